@@ -26,6 +26,17 @@ class SentenceSubject:
 
 NO_SUBJECT = SentenceSubject()
 
+MISTAKE = "mistake"
+"""The id of a reason in a recording which says that the cause of its event was a mistake."""
+
+
+def blamed_event(moment: Moment) -> int | None:
+    """If the last event before a moment names a mistake, return the number of the guilty event."""
+    record = moment.last if moment.history.recording else None
+    if record is None or record.cause < 0:
+        return None
+    return record.cause if any(one.reason.id == MISTAKE for one in record.because) else None
+
 
 def subject_of(explained: Moment, violations: Iterable[Violation] = ()) -> SentenceSubject:
     """Return the subject of the sentence about the last event before a moment."""
@@ -58,4 +69,6 @@ def milestone_subject(
     marked: tuple[Address, ...] = tuple(sorted(found[0])) if found else actors
     if unmarked := explained.secrecy.unmarked_servers:
         marked = tuple([one for one in marked if one not in unmarked])
+    if (blamed := blamed_event(explained)) is not None:
+        return SentenceSubject(blamed, marked)
     return SentenceSubject(number, marked, milestone.entries if milestone else ())

@@ -43,9 +43,10 @@ _PROGRESS = 100
 _COUNTED = 10_000
 """The number of lines to count before the window can respond again. This takes a few milliseconds."""
 
-_HEADER = frozenset(
-    {"schema", "version", "title", "servers", "events", "settings", "origin_us", "complete", "logs"}
-)
+_HEADER = frozenset({
+    "schema", "version", "title", "servers", "events", "settings", "origin_us", "complete", "logs",
+    "own_server",
+})  # fmt: skip
 _read_kind = valid.one_of("start", "branch", *EVENTS, any_case=False)
 _START = frozenset({"kind", "part", "state"})
 _BRANCH = frozenset(
@@ -172,7 +173,8 @@ class RecordingReader:
         settings, untold = read or (Settings(servers=size), SETTINGS)
         times = get(told, "logs", decode_log_times, None)
         self._settings = settings
-        self._recording = Recording(names.custom, untold, complete, log_times=times)
+        own = get(told, "own_server", names.server, 0)
+        self._recording = Recording(names.custom, untold, complete, log_times=times, own_server=own)
         entries = Entries(names, self._prescan.entries, all_told=complete)
         blank = settings.options.blank
         context = self._context = DecodeContext(names, entries, blank, self._clock)

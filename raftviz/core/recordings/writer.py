@@ -121,6 +121,8 @@ class _Writer:
         told["events"] = sum(end - branch.fork for _, branch, end in self.recorded_branches)
         if self.recording is None or self.recording.complete:
             told["complete"] = True
+        if self.recording and self.recording.own_server:
+            told["own_server"] = self.names.of(self.recording.own_server)
         if self.history.start.time_us:
             told["origin_us"] = self.history.start.time_us
         if self.history.is_from_logs:

@@ -357,6 +357,7 @@ class Recording:
     - ``complete`` says whether the recording contains all events, according to its header.
     - ``is_live`` says whether the cluster is still running. Then its servers add more events.
     - ``log_times`` is not None if the events are lines of logs. It says how their times are shown.
+    - ``own_server`` is the server that runs the user's program, or 0.
     """
 
     names: Mapping[int, str]
@@ -364,6 +365,7 @@ class Recording:
     complete: bool
     is_live: bool = False
     log_times: TimeDisplay | None = None
+    own_server: int = 0
     naming: Naming = attrs.field(
         init=False, default=attrs.Factory(lambda self: Naming.of(self.names), takes_self=True)
     )

@@ -51,7 +51,8 @@ def _keys(exchange: Exchange) -> tuple[Hashable, Hashable]:
     first = exchange[0]
     messages = [sent.message for event in exchange for sent in event.sends]
     if not messages:
-        return (first.kind, first.server, first.command), first.state and first.state.current_term
+        values = first.state and first.state.current_term, first.index, first.text
+        return (first.kind, first.server, first.command), values
     request = messages[0]
     term = request.term if isinstance(request, AppendEntriesRequest) else None
     results = [one.success for one in messages if isinstance(one, AppendEntriesResponse)]
@@ -69,7 +70,7 @@ def _examples(equal: Sequence[Exchange], tested: int) -> Sequence[Exchange]:
 
 
 def _necessary(transcript: Transcript) -> Iterator[Event]:
-    """Yield the restarts, the events that change a log or a commit index, and the last event."""
+    """Yield the restarts, the events that change a log or a commit index, the guilty and the last event."""
     known: dict[int, object] = {}
     for event in transcript.events:
         if event.kind is EventKind.RESTART:
@@ -79,4 +80,5 @@ def _necessary(transcript: Transcript) -> Iterator[Event]:
             if known.get(event.server) != now:
                 yield event
             known[event.server] = now
+    yield from transcript.events[transcript.guilty_position :][:1]
     yield from transcript.events[-1:]

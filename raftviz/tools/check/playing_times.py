@@ -4,7 +4,8 @@ In a transcript, messages take no time, and waits take seconds. Here, all messag
 waits are short. The requests of one broadcast travel together, but each server keeps the order of its events.
 """
 
-from collections.abc import Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Container, Iterator, Sequence
 
 import attrs
 
@@ -23,19 +24,31 @@ _STEP_US = 500
 _FEWEST_NAMED = 20
 """A recording says where it leaves out at least this number of events."""
 
+_MOST_EVENTS = 90
+"""Of a longer excerpt, a recording shows only the end."""
+
 
 @attrs.define
 class TimedEvent:
-    """An event with its time in the recording. ``left_out`` is the number of omitted events before it."""
+    """An event with its time in the recording.
+
+    ``omitted`` are the events of its server since its previous shown event. ``left_out`` is the number of
+    omitted events of all servers, if it is worth naming.
+    """
 
     event: Event
+    omitted: Sequence[Event] = ()
     left_out: int = 0
     time_us: int = 0
 
 
-def timed_events(transcript: Transcript) -> list[TimedEvent]:
-    """Return the excerpt of a transcript, in the order of the times."""
-    events = [*_with_losses(_with_broadcasts(transcript), transcript.tested)]
+def timed_events(transcript: Transcript) -> tuple[Sequence[Event], list[TimedEvent]]:
+    """Return the events before the recording, and the excerpt up to the mistake in the order of its times."""
+    whole = transcript.events[: transcript.guilty_position + 1]
+    excerpt = excerpt_of(attrs.evolve(transcript, events=whole))
+    kept = {id(event) for event in excerpt}
+    begin = _begin(transcript, whole, kept)
+    events = [*_with_losses(_with_broadcasts(whole[begin:], kept), transcript.tested)]
     sent_us: dict[SentMessage, int] = {}
     server_us: dict[int, int] = {}
     start_us = end_us = 0
@@ -44,9 +57,9 @@ def timed_events(transcript: Transcript) -> list[TimedEvent]:
         if message is None:
             start_us = timed.time_us = end_us + PAUSE_US
         elif event.kind is EventKind.LOSE:
-            timed.time_us = sent_us[message] + FLIGHT_US // 2
+            timed.time_us = sent_us.get(message, end_us) + FLIGHT_US // 2
         else:
-            is_late = sent_us[message] < start_us
+            is_late = sent_us.setdefault(message, 0) < start_us
             earliest_us = (end_us if is_late else server_us.get(event.server, 0)) + _STEP_US
             timed.time_us = max(sent_us[message] + FLIGHT_US, earliest_us)
         if timed is events[-1]:
@@ -55,23 +68,39 @@ def timed_events(transcript: Transcript) -> list[TimedEvent]:
             server_us[event.server] = timed.time_us
         sent_us.update(dict.fromkeys(event.sends, timed.time_us))
         end_us = max(end_us, timed.time_us)
-    return sorted(events, key=lambda timed: timed.time_us)
+    return whole[:begin], sorted(events, key=lambda timed: timed.time_us)
 
 
-def _with_broadcasts(transcript: Transcript) -> list[TimedEvent]:
+def _begin(transcript: Transcript, events: Sequence[Event], kept: Container[int]) -> int:
+    """Return the position of the first shown event. What the other servers do among themselves is skipped."""
+    shown = [at for at, event in enumerate(events) if id(event) in kept]
+    shown = [at for at in shown if at >= transcript.begin] or shown
+    involved = (
+        at
+        for at in shown[-_MOST_EVENTS:]
+        if transcript.tested in (events[at].server, *(one.receiver for one in events[at].sends))
+    )
+    return next(involved, max(shown, default=0))
+
+
+def _with_broadcasts(whole: Sequence[Event], kept: Container[int]) -> list[TimedEvent]:
     """Join the requests that a server sends to several servers in one event."""
-    kept, left_out = {id(event) for event in excerpt_of(transcript)}, 0
+    omitted, left_out = defaultdict[int, list[Event]](list), 0
     events: list[TimedEvent] = []
     start: TimedEvent | None = None
-    for event in transcript.events:
+    for event in whole:
         if id(event) not in kept:
+            omitted[event.server].append(event)
             left_out += 1
-        elif event.message is not None:
+        elif event.kind is EventKind.LOSE:
             events.append(TimedEvent(event))
+        elif event.message is not None:
+            events.append(TimedEvent(event, omitted.pop(event.server, ())))
         elif start and _belongs_to(start.event, event, is_next=start is events[-1]):
             start.event = attrs.evolve(start.event, sends=start.event.sends + event.sends)
         else:
-            start = TimedEvent(event, left_out if left_out >= _FEWEST_NAMED else 0)
+            named = left_out if left_out >= _FEWEST_NAMED else 0
+            start = TimedEvent(event, omitted.pop(event.server, ()), named)
             events.append(start)
             left_out = 0
     while events and events[-1].event.kind is EventKind.LOSE:

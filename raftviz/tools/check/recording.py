@@ -1,8 +1,9 @@
 """Turn a finding into a short recording that opens on the stage."""
 
 import json
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
+from raftviz.core.explain.subject import MISTAKE
 from raftviz.core.recordings import schema
 from raftviz.core.recordings.address_map import Names
 from raftviz.core.recordings.entries import Entries
@@ -20,11 +21,11 @@ from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, R
 from raftviz.raft.server import Persistent, Server
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
-from raftviz.tools.check.message_text import action_text, decision_text
+from raftviz.tools.check.message_text import action_text, decision_text, message_text
 from raftviz.tools.check.playing_times import FLIGHT_US, PAUSE_US, TimedEvent, timed_events
 from raftviz.tools.check.report import Finding
 from raftviz.tools.check.shown_state import ShownState
-from raftviz.tools.check.transcript import Event, EventKind, SentMessage, Transcript
+from raftviz.tools.check.transcript import Event, EventKind, OtherMessage, SentMessage, Transcript
 
 
 def recording_of(finding: Finding) -> str:
@@ -40,35 +41,56 @@ class _TranscriptWriter:
         blank = Options().blank
         self._context = DecodeContext(names, Entries(names, {}), blank)
         self._hosts = {id_: unknown_host(id_, blank) for id_ in range(1, transcript.size + 1)}
-        self._shown = ShownState(self._tested)
+        programs, terms = self._hosts if transcript.has_copies else [self._tested], dict[int, int]()
+        self._shown = {id_: ShownState(id_, terms) for id_ in programs}
         self._ids: dict[SentMessage, str] = {}
-        self._events = timed_events(transcript)
+        self._earlier, self._events = timed_events(transcript)
+        self._responses = {sent for one in transcript.events if one.message for sent in one.sends}
         self._ended = {one.event.message for one in self._events}
         self._end_us = max((one.time_us for one in self._events), default=0) + FLIGHT_US // 2
 
     def lines(self, finding: Finding) -> Iterator[Told]:
-        name = self._names.of(self._tested)
+        name, has_copies = self._names.of(self._tested), self._transcript.has_copies
+        whose = "Each server is your program" if has_copies else f"{name} is your program"
         yield {
             "schema": schema.SCHEMA,
             "version": schema.VERSION,
-            "title": f"{finding.title} ({name} is your program)",
+            "title": finding.title if has_copies else f"{finding.title} ({whose})",
             "servers": self._transcript.size,
+            **({} if has_copies else {"own_server": name}),
         }
-        for id_ in self._hosts:
-            first = Server(id_, current_term=self._transcript.first_term)
-            state = {"status": "up"} if id_ == self._tested else self._changes(first)
-            yield {"kind": "start", "part": self._names.of(id_), "state": state}
-        yield self._note(
-            0, "The times in this recording are not real, and repetitions are left out."
-        )
-        yield self._note(0, f"{name} is your program, and you see only what its messages prove.")
-        for timed in self._events:
-            if timed is self._events[-1]:
-                self._shown.broken_rule = finding.rule
-            yield from self._lines_of(timed)
+        yield from self._start()
+        lines = [
+            self._note(
+                0, "The times in this recording are not real, and repetitions are left out."
+            ),
+            self._note(0, f"{whose}, and you see only what its messages prove."),
+        ]
         last = self._note(self._end_us, for_display(finding.sentence))
-        last["reasons"][0]["section"] = RULES[finding.rule].section
-        yield last
+        last["reasons"][0] |= {"id": MISTAKE, "section": RULES[finding.rule].section}
+        own = [one for one in self._events if one.event.kind is not EventKind.LOSE]
+        guilty = next((one for one in reversed(own) if one.event.server == self._tested), None)
+        for timed in self._events:
+            lines += self._lines_of(timed, finding.rule if timed is guilty else "")
+            if timed is guilty:
+                last["cause"] = len(lines) - 1
+        yield from (*lines, last)
+
+    def _start(self) -> Iterator[Told]:
+        """Yield the states after the events that only prepare the situation."""
+        servers = {
+            id_: Server(id_, current_term=self._transcript.first_term) for id_ in self._hosts
+        }
+        self._follow(self._earlier)
+        servers |= {event.server: event.state for event in self._earlier if event.state}
+        for id_, server in servers.items():
+            state = self._shown_state(id_) if id_ in self._shown else self._changes(server)
+            yield {"kind": "start", "part": self._names.of(id_), "state": state}
+
+    def _follow(self, events: Iterable[Event]) -> None:
+        for event in events:
+            if event.server in self._shown:
+                self._shown[event.server].follow(event)
 
     def _note(self, time_us: int, sentence: str) -> Told:
         return {
@@ -79,38 +101,60 @@ class _TranscriptWriter:
             "reasons": [{"sentence": sentence, "notable": True}],
         }
 
-    def _lines_of(self, timed: TimedEvent) -> Iterator[Told]:
+    def _lines_of(self, timed: TimedEvent, broken_rule: str) -> Iterator[Told]:
+        """Yield the lines of an event. Only the guilty event has a ``broken_rule``."""
         event, name = timed.event, self._names.of(timed.event.server)
         line: Told = {"kind": "note", "time_us": timed.time_us, "part": name}
+        self._follow(timed.omitted)
         if timed.left_out:
             repetitions = counted(timed.left_out, "repeated event")
             yield self._note(timed.time_us, f"The recording leaves out {repetitions} here.")
-        if event.message is not None:
-            line |= {"kind": "deliver", "message": self._arrival(event.message)}
         if event.kind is EventKind.LOSE:
-            yield line | {"kind": "lose", "part": schema.NETWORK_NAME}
+            if event.message is not None and _is_drawn(event.message):
+                message = self._arrival(event.message)
+                yield line | {"kind": "lose", "part": schema.NETWORK_NAME, "message": message}
             return
         if event.kind is EventKind.RESTART:
             crash = {"act": f"crash {name}", "state": {"status": "crashed"}}
             yield line | {"kind": "act", "time_us": timed.time_us - PAUSE_US // 2, **crash}
-            line |= {"kind": "act", "act": f"restart {name}"}
-        elif event.kind is EventKind.TIMEOUT and self._is_timeout(event):
-            line["kind"] = "timeout"
-        elif event.message is None:
-            line["text"] = action_text(event) or f"sent {counted(len(event.sends), 'request')}"
-        if event.state is None:
-            self._shown.follow(event)
+        line |= self._kind_fields(event)
+        if event.state is not None:
+            line["state"] = self._changes(event.state)
+        else:
+            line["state"] = self._state_after(event, broken_rule)
             if sentence := decision_text(event):
-                line["reasons"] = [{"sentence": sentence, "notable": True}]
-        line["state"] = self._changes(event.state) if event.state else self._shown_state()
-        yield line | {"sends": [self._departure(sent) for sent in event.sends]}
+                line["reasons"] = [{"sentence": sentence, "notable": event.server == self._tested}]
+        yield line | {"sends": [self._departure(one) for one in event.sends if _is_drawn(one)]}
+
+    def _kind_fields(self, event: Event) -> Told:
+        """Return the kind of an event, unless it is a note, and the fields that only this kind has."""
+        if event.kind is EventKind.RESTART:
+            return {"kind": "act", "act": f"restart {self._names.of(event.server)}"}
+        if event.kind is EventKind.TIMEOUT and self._is_timeout(event):
+            return {"kind": "timeout"}
+        if event.message is None:
+            text = action_text(event) or f"sent {counted(len(event.sends), 'request')}"
+            return {"text": for_display(text)}
+        if _is_drawn(event.message):
+            return {"kind": "deliver", "message": self._arrival(event.message)}
+        return {"text": for_display(f"received {message_text(event.message.message)}")}
+
+    def _state_after(self, event: Event, broken_rule: str) -> Told:
+        """The guilty event already shows what only the probe has found out."""
+        shown, transcript = self._shown[event.server], self._transcript
+        before, shown.broken_rule = shown.log, broken_rule
+        shown.follow(event)
+        if broken_rule:
+            probe = () if transcript.probe is None else transcript.events[transcript.probe :]
+            shown.reveal(before, transcript.lost, probe)
+        return self._shown_state(event.server)
 
     def _is_timeout(self, event: Event) -> bool:
         """Of the tested server's requests, only the first vote request of a term proves a timeout."""
         request = event.sends[0].message if event.sends else None
         if event.state is None:
             return isinstance(request, RequestVoteRequest) and (
-                request.term > self._shown.campaign_term
+                request.term > self._shown[event.server].campaign_term
             )
         is_new_term = event.state.current_term > self._hosts[event.server].server.current_term
         return is_new_term or isinstance(request, AppendEntriesRequest)
@@ -128,8 +172,9 @@ class _TranscriptWriter:
         self._hosts[server.id] = after
         return _with_valid_numbers(encode_host_delta(before, after, self._context))
 
-    def _shown_state(self) -> Told:
-        shown, log = self._shown, self._shown.log
+    def _shown_state(self, server: int) -> Told:
+        shown = self._shown[server]
+        log = shown.log
         state: Told = {
             "status": "up",
             "role": shown.role,
@@ -140,7 +185,8 @@ class _TranscriptWriter:
             "last_applied": shown.last_applied,
         }
         if log is not None and _is_valid_log(log):
-            state["log"] = encode_whole_log(ReadLog(log, log.snapshot_index > 0), self._names)
+            is_hidden = log.snapshot_index not in (0, *shown.snapshot_terms)
+            state["log"] = encode_whole_log(ReadLog(log, is_hidden), self._names)
         return _with_valid_numbers(state)
 
     # Messages
@@ -148,12 +194,16 @@ class _TranscriptWriter:
     def _fields(self, sent: SentMessage) -> Told:
         """Values that a recording cannot contain, such as negative indexes, become unknown."""
         message = sent.message
-        told = _with_valid_numbers(encode_message(message, sent.sender, self._context))
+        if isinstance(message, OtherMessage):
+            kind = "InstallSnapshotResponse" if sent in self._responses else "InstallSnapshot"
+            told = _with_valid_numbers({"type": kind, "term": message.term})
+        else:
+            told = _with_valid_numbers(encode_message(message, sent.sender, self._context))
         if isinstance(message, AppendEntriesRequest):
             terms = [entry.term for entry in message.entries]
             if not all(map(_is_valid, (message.prev_log_index, message.last_new_index, *terms))):
                 told["entries"] = None
-        elif isinstance(message, AppendEntriesResponse) and sent.sender == self._tested:
+        elif isinstance(message, AppendEntriesResponse) and sent.sender in self._shown:
             told["conflict_index"] = told["conflict_term"] = None
         ends = {"from": self._names.of(sent.sender), "to": self._names.of(sent.receiver)}
         return ends | {key: value for key, value in told.items() if value is not None}
@@ -168,6 +218,11 @@ class _TranscriptWriter:
         """A duplicate has no id, because an id arrives only once."""
         id_, self._ids[sent] = self._ids.get(sent), ""
         return {"id": id_} if id_ else self._fields(sent)
+
+
+def _is_drawn(sent: SentMessage) -> bool:
+    """Of the messages that raftviz does not read, a recording has a type only for those about snapshots."""
+    return not isinstance(sent.message, OtherMessage) or "snapshot" in sent.message.name.lower()
 
 
 def _is_valid(number: int) -> bool:

@@ -1,26 +1,31 @@
-"""What a recording shows of the tested server: only what its own messages prove or claim."""
+"""What a recording shows of a server that runs the program: only what its own messages prove or claim."""
+
+from collections.abc import Iterable, Sequence
 
 import attrs
 
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
-from raftviz.raft.log import Command, Entry, Log
+from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
+    InstallSnapshotRequest,
     RequestVoteRequest,
     RequestVoteResponse,
 )
 from raftviz.raft.rules import merge_entries
-from raftviz.tools.check.transcript import MOST_UNSEEN, Event, EventKind, RaftMessage
+from raftviz.tools.check.transcript import MOST_UNSEEN, AnyMessage, Event, EventKind
 
 _FIGURE_8 = "own-term-only"
 
 
 @attrs.define
 class ShownState:
-    """The state of the tested server. None means that a value is unknown."""
+    """The state of a server that runs the program. None means that a value is unknown."""
 
     server: int
+    snapshot_terms: dict[int, int] = attrs.Factory(dict)
+    """For the snapshots of all copies, the last index and its term."""
     role: str | None = None
     term: int | None = None
     voted_for: int | None = None
@@ -47,8 +52,10 @@ class ShownState:
             self.commit_index = self.last_applied = None
             self.campaign_term = self._highest_term = 0
         elif event.kind is EventKind.APPLY:
-            self._apply(event.command)
-        elif event.message is not None:
+            self._apply(event)
+        elif event.kind in (EventKind.SNAPSHOT, EventKind.APPLY_SNAPSHOT):
+            self._compact(event.index)
+        elif event.kind is EventKind.DELIVER and event.message is not None:
             response = event.sends[0].message if event.sends else None
             self._receive(event.message.sender, event.message.message, response)
         else:
@@ -57,14 +64,29 @@ class ShownState:
                 if is_mistake or sent.message.term >= self._highest_term:
                     self._send(sent.message)
 
+    def reveal(self, before: Log | None, lost: Sequence[Entry], probe: Iterable[Event]) -> None:
+        """Show the log as the probe has found it. ``before`` is the log before the guilty event."""
+        logs = [one for one in (self._confirmed, before) if one is not None]
+        requests = (
+            sent.message for event in probe for sent in event.sends if sent.sender == self.server
+        )
+        if claim := next((one for one in requests if isinstance(one, RequestVoteRequest)), None):
+            index, term = claim.last_log_index, claim.last_log_term
+            self._confirmed = next((one for one in logs if one.term_at(index) == term), logs[0])
+            self._claim(index, term)
+        elif lost and (first := min(one.index for one in lost)) > logs[0].snapshot_index:
+            self.log = self._confirmed = logs[0].truncate_from(first)
+
     def _enter(self, term: int | None) -> None:
         if term != self.term:
             self.term, self.voted_for = term, None
             self.role = "follower" if term and self.role == "follower" else None
         self._highest_term = term or self._highest_term
 
-    def _receive(self, sender: int, message: RaftMessage, response: RaftMessage | None) -> None:
+    def _receive(self, sender: int, message: AnyMessage, response: AnyMessage | None) -> None:
         """Some programs write the term into a response before they adopt the term of the request."""
+        if isinstance(message, InstallSnapshotRequest):
+            self.snapshot_terms[message.last_included_index] = message.last_included_term
         if isinstance(response, RequestVoteResponse) and response.vote_granted:
             is_new_term = message.term != self.term
             self._enter(max(message.term, response.term))
@@ -76,12 +98,12 @@ class ShownState:
             self.role = "follower"
             if not self._store(message) and message.entries:
                 self.log = None
-        elif response is not None and response.term >= message.term:
+        elif response is not None and response.term >= max(message.term, 0):
             self._enter(response.term)
         elif self.term is not None and message.term > self.term:
             self._enter(None)
 
-    def _send(self, request: RaftMessage) -> None:
+    def _send(self, request: AnyMessage) -> None:
         if isinstance(request, RequestVoteRequest) and request.term > self.campaign_term:
             self._enter(request.term)
             self.role, self.voted_for, self.campaign_term = "candidate", self.server, request.term
@@ -96,9 +118,13 @@ class ShownState:
     def _store(self, request: AppendEntriesRequest) -> bool:
         """Add the entries of a request, and return whether they follow an entry of the log."""
         index, log = request.prev_log_index, self._confirmed
-        if index < log.snapshot_index or (index and log.term_at(index) != request.prev_log_term):
+        if index >= log.snapshot_index:
+            if index and log.term_at(index) != request.prev_log_term:
+                return False
+        elif log.snapshot_index not in self.snapshot_terms:
             return False
-        self._confirmed = merge_entries(log, request.entries)
+        entries = tuple(one for one in request.entries if one.index > log.snapshot_index)
+        self._confirmed = merge_entries(log, entries)
         if self.log is not None or request.last_new_index == self._confirmed.last_index:
             self.log = self._confirmed
         return True
@@ -121,8 +147,21 @@ class ShownState:
             log = Log((), index, term)
         self.log = self._confirmed = log
 
-    def _apply(self, command: Command | None) -> None:
-        index = next((entry.index for entry in self.log or () if entry.command == command), 0)
+    def _compact(self, index: int) -> None:
+        """Let a snapshot replace the entries up to this index."""
+        log = self._confirmed
+        if index <= log.snapshot_index:
+            return
+        own = log.term_at(index)
+        term = self.snapshot_terms.setdefault(index, own) if own else self.snapshot_terms.get(index)
+        if term is None:
+            self.log = None
+        else:
+            self.log = self._confirmed = log.compact(index) if own == term else Log((), index, term)
+
+    def _apply(self, event: Event) -> None:
+        entries = (one for one in self.log or () if event.index in (0, one.index))
+        index = next((one.index for one in entries if one.command == event.command), 0)
         if index and self._commit(index):
             self.last_applied = index
 

@@ -100,8 +100,21 @@ class Transcript:
     probe: int | None = None
     """The position from which the events only find out the state of the tested server."""
     guilty: int | None = None
-    """The position of the event in which the mistake happened. None means the last before the probe."""
+    """The position of the event in which the mistake happened. None means the tested server's last event before the probe."""
     lost: tuple[Entry, ...] = ()
     """The entries that the tested server must have, and no longer has after the guilty event."""
     has_copies: bool = False
     """Whether all servers run the program."""
+
+    @property
+    def guilty_position(self) -> int:
+        """The position of the event in which the mistake happened, or -1 if there are no events."""
+        if self.guilty is not None and self.guilty < len(self.events):
+            return self.guilty
+        before = self.events[: self.probe]
+        own = (
+            at
+            for at, one in enumerate(before)
+            if one.server == self.tested and one.kind is not EventKind.LOSE
+        )
+        return max(own, default=len(before) - 1)

@@ -40,7 +40,7 @@ class Words(NamedTuple):
     tone: Tone = "muted"
 
 
-_YOU = Words("you", "accent")
+_YOU, _YOUR_SERVER = Words("you", "accent"), Words("your server", "accent")
 
 
 @frequent_value
@@ -183,6 +183,8 @@ def _notes(
 ) -> tuple[Words, ...]:
     """Return the lines that always stand beside a server. Most servers have none."""
     server, details, notes = host.server, around.details, []
+    if (recording := moment.history.recording) and recording.own_server == server.id:
+        notes.append(_YOUR_SERVER)
     if broken := around.broken.get(server.id):
         notes.append(Words(broken, "broken"))
     if badges := around.badges[server.id]:
