@@ -17,7 +17,7 @@ from raftviz.tools.check.go_lab import built_lab
 from raftviz.tools.check.judgement import Judgement, is_failure
 from raftviz.tools.check.maelstrom import maelstrom_program
 from raftviz.tools.check.program import Ability, Program, ProgramError, Trouble
-from raftviz.tools.check.report import Problem, Progress, Report, Verdict
+from raftviz.tools.check.report import LabPart, Problem, Progress, Report, Verdict
 from raftviz.tools.check.situations.catalog import Situation, situation_named
 from raftviz.tools.check.situations.outcome import Outcome, Result
 from raftviz.tools.check.situations.runner import run_situation
@@ -83,10 +83,26 @@ def check_program(
     """Check a program that is ready to run. Setting ``cancelled`` must end its groups."""
     on_progress(Progress("Learning the messages of the program"))
     try:
-        dialect = learn(program, mapping)
+        dialect = _learn_until_sure(program, mapping)
     except ProgramError as error:
+        if error.is_diagnosed:
+            judgement = Judgement(program.abilities, frozenset())
+            judgement.add_first_hang(error, LabPart.ELECTIONS)
+            return judgement.report("")
         return _refusal(error, *program.remarks())
     return judge(program, dialect, on_progress, cancelled, longer_s=longer_s)
+
+
+def _learn_until_sure(program: Program, mapping: str) -> Dialect:
+    """Learn again after a diagnosed hang, because a finding must repeat."""
+    try:
+        dialect = learn(program, mapping)
+        if not (dialect.failure and dialect.failure.is_diagnosed):
+            return dialect
+    except ProgramError as error:
+        if not error.is_diagnosed:
+            raise
+    return learn(program, mapping)
 
 
 def judge(
@@ -110,7 +126,11 @@ def judge(
     failure = None
     if lacking and isinstance(lacking[0], Part):
         failure = dialect.failure or ProgramError(Trouble.UNFINISHED, _MISSING[lacking[0]])
-        judgement.add_problem(failure)
+        if failure.is_diagnosed:
+            part = LabPart.LOG if dialect.has_heartbeats else LabPart.ELECTIONS
+            judgement.add_first_hang(failure, part)
+        else:
+            judgement.add_problem(failure)
     for case in cases:
         missing = [need for need in lacking if need in case.needs]
         if abilities := [need for need in missing if isinstance(need, Ability)]:
@@ -200,7 +220,8 @@ def run_until_sure(
         outcome = case.run(program, dialect, pace)
         outcomes.append(outcome)
         failures = sum(map(is_failure, outcomes))
-        is_hopeless = outcome.error is not None and outcome.error.trouble is not Trouble.CRASH
+        error = outcome.error
+        is_hopeless = error and error.trouble is not Trouble.CRASH and not error.is_diagnosed
         if failures > 1 or is_hopeless or (outcome.result is Result.PASSED and not failures):
             break
         if outcome.result is Result.PASSED and not pace.is_exact:

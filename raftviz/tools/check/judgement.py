@@ -19,18 +19,22 @@ from raftviz.tools.check.report import (
     Verdict,
 )
 from raftviz.tools.check.situations.outcome import Outcome, Result, Trait
+from raftviz.tools.check.transcript import Transcript
 
 _STOPS_A_VERDICT = (Trouble.CRASH, Trouble.HANG, Trouble.FLOOD, Trouble.NOT_UNDERSTOOD)
 
 _NOT_REPEATED = "The server made a mistake once, but not again."
 BLOCKED = "These situations need a rule that the program breaks. Check again when it is fixed."
+_HIDDEN = "The program stops before the end of these situations, as a finding shows."
 _TOO_FEW = "The server got into too few situations for a verdict."
 
 
 def is_failure(outcome: Outcome) -> bool:
     """Return whether a run shows a mistake. A crash does so only after the opening of the situation."""
-    is_crash = outcome.error is not None and outcome.error.trouble is Trouble.CRASH
-    return outcome.result is Result.FAILED or (is_crash and outcome.has_begun)
+    if outcome.result is Result.FAILED or outcome.error is None:
+        return outcome.result is Result.FAILED
+    is_crash = outcome.error.trouble is Trouble.CRASH
+    return outcome.error.is_diagnosed or (is_crash and outcome.has_begun)
 
 
 @attrs.define
@@ -65,11 +69,27 @@ class Judgement:
         evidence = Evidence.SUSPECT if error.trouble in _STOPS_A_VERDICT else Evidence.UNJUDGED
         if error.trouble is Trouble.UNFINISHED:
             evidence = Evidence.UNFINISHED
-        self.omit(case, str(error), evidence)
+        self.omit(case, _HIDDEN if str(error) in self._findings else str(error), evidence)
 
     def add_problem(self, error: ProgramError) -> None:
         """Note a trouble, once."""
         self._problems.setdefault(str(error), Problem(error.trouble, str(error), error.lines))
+
+    def add_first_hang(self, error: ProgramError, part: LabPart) -> None:
+        """Note a diagnosed hang that has repeated before the first situation."""
+        rule = "win" if part is LabPart.ELECTIONS else "commit"
+        title = "A cluster starts, elects a leader and receives commands"
+        finding = Finding(
+            rule,
+            Severity.LIVENESS,
+            str(error),
+            "first-run",
+            title,
+            Transcript(3, 1, 0, ()),
+            lines=error.lines,
+            is_stop=True,
+        )
+        self._findings[str(error)] = finding, part
 
     def add_all(self, outcomes: Mapping[Case, Sequence[Outcome]]) -> None:
         """Judge the cases by the outcomes of their runs."""

@@ -26,11 +26,9 @@ from raftviz.tools.check.report import (
 )
 from raftviz.tools.check.transcript import Event
 
-LEGEND = (
-    "S3 is your server, and raftviz plays the others. Servers and log indexes are counted from 1, "
-    "even if your program counts differently."
-)
-"""How to read a finding."""
+_ROLES = "S3 is your server, and raftviz plays the others."
+_COPIES = "All servers run your program."
+_COUNTING = "Servers and log indexes are counted from 1, even if your program counts differently."
 
 LIMITS = "A result without faults is no proof, so also run the tests of your course."
 """What no check covers."""
@@ -82,6 +80,19 @@ def summary(report: Report) -> str:
     if report.passed:
         result += f" The program passed {counted(len(report.passed), 'situation')}."
     return result
+
+
+def legend(report: Report) -> str:
+    """Return how to read the findings, or an empty text if none of them has messages."""
+    transcripts = [one.transcript for one in report.findings if one.transcript.events]
+    if not transcripts:
+        return ""
+    return _COUNTING if all(one.has_copies for one in transcripts) else f"{_ROLES} {_COUNTING}"
+
+
+def roles_text(finding: Finding) -> str:
+    """Return a sentence if the legend does not say which servers run the program, or an empty text."""
+    return _COPIES if finding.transcript.has_copies else ""
 
 
 def was_judged(report: Report) -> bool:
@@ -174,13 +185,14 @@ def _omission_text(omission: Omission) -> str:
 
 
 def finding_text(finding: Finding) -> str:
-    """Return a finding with its rule and its proof, in several lines."""
+    """Return a finding with its rule and its proof, in several lines. A note has no messages."""
+    messages = [] if finding.severity is Severity.NOTE else last_messages(finding)
     lines = [
         f"{finding.severity.capitalize()}: {plain(finding.sentence)}",
         *([] if finding.is_stop else [f"  Rule ({rule_section(finding)}): {rule_text(finding)}"]),
         *([f"  Why this is only a note: {finding.remark}"] if finding.remark else []),
-        f"  Situation: {finding.title}.",
-        *_block("The last messages (long repetitions are shortened):", last_messages(finding)),
+        f"  Situation: {finding.title}. {roles_text(finding)}".rstrip(),
+        *_block("The last messages (long repetitions are shortened):", messages),
         *_block("Details:", plain_lines(finding.lines)),
     ]
     return "\n".join(lines)
@@ -198,7 +210,7 @@ def _block(title: str, lines: list[str]) -> list[str]:
 
 def report_text(report: Report, hints: Callable[[Finding], Iterable[str]] = lambda _: ()) -> str:
     """Return the whole report. ``hints`` returns further lines for a finding."""
-    parts = [LEGEND] if report.findings else []
+    parts = [*filter(None, [legend(report)])]
     parts += ("\n  ".join([finding_text(one), *hints(one)]) for one in report.findings)
     parts += map(problem_text, shown_problems(report))
     if report.omissions:

@@ -84,16 +84,20 @@ def test_a_bug_fails_a_situation_of_its_rule(program, dialect_and_pace, monkeypa
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("switch", "trouble"), [("panic", Trouble.CRASH), ("deadlock", Trouble.HANG)]
-)
-def test_a_trouble_is_no_finding_and_names_its_line(program, monkeypatch, switch, trouble):
-    monkeypatch.setenv(SWITCH, switch)
+def test_a_panic_before_the_situations_is_no_finding_and_names_its_line(program, monkeypatch):
+    monkeypatch.setenv(SWITCH, "panic")
     report = check.check_program(program)
     assert report.findings == ()
-    assert [(one.trouble, place_of(switch) in one.sentence) for one in report.problems] == [
-        (trouble, True)
-    ]
+    [problem] = report.problems
+    assert (problem.trouble, place_of("panic") in problem.sentence) == (Trouble.CRASH, True)
+
+
+@pytest.mark.slow
+def test_a_deadlock_is_a_finding_that_names_its_line(program, monkeypatch):
+    monkeypatch.setenv(SWITCH, "deadlock")
+    report = check.check_program(program)
+    assert [place_of("deadlock") in one.sentence for one in report.findings] == [True]
+    assert report.problems == ()
 
 
 @pytest.mark.slow

@@ -23,6 +23,7 @@ from tests.tools.check.correct_programs import PLAIN, REAL_TIME
 PASSED = Outcome(Result.PASSED, Transcript(5, 3, 3, ()))
 FAILED = attrs.evolve(PASSED, result=Result.FAILED, sentence="S3 made a mistake.")
 NOT_REACHED = attrs.evolve(PASSED, result=Result.NOT_REACHED, sentence="The server slept.")
+DEADLOCK = ProgramError(Trouble.HANG, "Two lines wait for each other.", is_diagnosed=True)
 
 
 def troubled(trouble, **changes):
@@ -104,6 +105,26 @@ def test_a_trouble_that_breaks_no_rule_prevents_a_clean_verdict(runs):
         (),
         1,
     )
+
+
+def test_a_diagnosed_hang_that_repeats_is_a_finding():
+    hang = attrs.evolve(PASSED, result=Result.TROUBLE, error=DEADLOCK)
+    [finding] = report_with({"gap": [hang, hang]}).findings
+    assert (finding.severity, finding.is_stop) == (Severity.LIVENESS, True)
+
+
+@pytest.mark.parametrize(
+    ("second", "verdict"),
+    [(DEADLOCK, Verdict.FAULTS), (ProgramError(Trouble.HANG, "Silence."), Verdict.NOT_UNDERSTOOD)],
+)
+def test_a_diagnosed_hang_in_the_first_run_must_repeat(monkeypatch, second, verdict):
+    errors = iter([DEADLOCK, second])
+
+    def fail(*_):
+        raise next(errors)
+
+    monkeypatch.setattr(check, "learn", fail)
+    assert check.check_program(PLAIN).verdict is verdict
 
 
 def test_a_trouble_hides_no_fault():

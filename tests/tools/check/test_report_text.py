@@ -10,10 +10,10 @@ from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.tools.check.program import Trouble
 from raftviz.tools.check.report import Omission, Problem, Report, Severity, Verdict
 from raftviz.tools.check.report_text import (
-    LEGEND,
     PRACTICE_TOPICS,
     finding_text,
     last_messages,
+    legend,
     report_json,
     report_text,
 )
@@ -28,7 +28,6 @@ def test_a_finding_has_its_sentence_its_rule_and_its_messages():
         rule.text,
         rule.section,
         *last_messages(finding),
-        LEGEND,
     ):
         assert part in text
 
@@ -47,6 +46,15 @@ def test_a_broadcast_needs_one_line():
 def test_a_duplicate_has_its_own_line():
     lines = last_messages(finding_in("duplicated-vote"))
     assert sum(line.startswith("S1 → S3") for line in lines) == 2
+
+
+def test_the_legend_names_no_server_if_all_servers_run_the_program():
+    finding = finding_in("gap")
+    among_copies = attrs.evolve(
+        finding, transcript=attrs.evolve(finding.transcript, has_copies=True)
+    )
+    assert "S3" in legend(Report(Verdict.FAULTS, (finding,)))
+    assert "S3" not in legend(Report(Verdict.FAULTS, (among_copies,)))
 
 
 def test_a_note_has_its_remark():

@@ -11,6 +11,7 @@ from raftviz.tools.check.report_text import (
     plain,
     plain_lines,
     practice_topic,
+    roles_text,
     rule_section,
     rule_text,
     state_text,
@@ -150,10 +151,11 @@ class FindingCard(_Card):
         )
         rounds.setObjectName("practice-rule")
         rule = paragraph(f"Rule ({rule_section(finding)}): {rule_text(finding)}", "muted")
+        sentences = plain(finding.sentence), finding.remark, roles_text(finding)
         self.effect = paragraph()
         self._fill(
             title,
-            paragraph(f"{plain(finding.sentence)} {finding.remark}".strip()),
+            paragraph(" ".join(filter(None, sentences))),
             *_last_lines(finding.lines),
             *([FlowRow(watch, self._cause)] if finding.transcript.events else []),
             self.effect,

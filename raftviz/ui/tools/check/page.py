@@ -6,8 +6,8 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.tools.check.report import Report, Verdict
 from raftviz.tools.check.report_text import (
-    LEGEND,
     LIMITS,
+    legend,
     needs_mapping,
     shown_problems,
     summary,
@@ -141,7 +141,7 @@ class CheckPage(QWidget):
         if report is None:
             return
         self.verdict.setText(summary(report))
-        self.legend.setText(LEGEND if report.findings else "")
+        self.legend.setText(legend(report))
         tone = "good" if report.verdict is Verdict.CLEAN else "strong"
         set_style_property(self.verdict, "tone", tone)
         self.cards += [
