@@ -10,11 +10,12 @@ import attrs
 
 from raftviz.tools.check.all_cases import all_cases, case_of
 from raftviz.tools.check.case import Case
+from raftviz.tools.check.conversations.campaign import CONVERSATIONS, converse
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.dialect.learning import DialectError, learn
 from raftviz.tools.check.dialect.mapping_file import mapping_text
 from raftviz.tools.check.go_lab import built_lab
-from raftviz.tools.check.judgement import Judgement, is_failure
+from raftviz.tools.check.judgement import BLOCKED, Judgement, is_failure
 from raftviz.tools.check.maelstrom import maelstrom_program
 from raftviz.tools.check.program import Ability, Program, ProgramError, Trouble
 from raftviz.tools.check.report import LabPart, Problem, Progress, Report, Verdict
@@ -42,6 +43,8 @@ _MISSING: dict[Need, str] = {
     Ability.EXACT_TIME: "These situations need exact times, which only virtual time gives.",
 }
 """Why a situation cannot run."""
+
+_NO_TIME = "In real time, random conversations run only with “raftviz check --longer”."
 
 
 def check(
@@ -117,9 +120,12 @@ def judge(
     has: dict[Need, bool] = dict.fromkeys(program.abilities, True)
     has |= {Part.HEARTBEATS: dialect.has_heartbeats, Part.ENTRIES: dialect.has_entries}
     lacking = [need for need in _MISSING if not has.get(need)]
-    cases = all_cases(program, longer_s)
+    cases = all_cases(program)
     possible = [one for one in cases if one.needs.isdisjoint(lacking)]
-    outcomes = _run_all(possible, program, dialect, on_progress, cancelled or threading.Event())
+    pace = pace_of(program, dialect)
+    outcomes = _run_all(
+        possible, program, dialect, pace, on_progress, cancelled or threading.Event()
+    )
     traits = frozenset(trait for runs in outcomes.values() for run in runs for trait in run.traits)
     judgement = Judgement(program.abilities, traits)
     judgement.add_all(outcomes)
@@ -131,7 +137,13 @@ def judge(
             judgement.add_first_hang(failure, part)
         else:
             judgement.add_problem(failure)
-    for case in cases:
+    elif judgement.has_faults:  # A conversation would show the same mistake again.
+        judgement.omit(CONVERSATIONS, BLOCKED)
+    elif conversations := converse(program, dialect, pace, longer_s, on_progress):
+        judgement.add_all(conversations)
+    else:
+        judgement.omit(CONVERSATIONS, _NO_TIME)
+    for case in (*cases, CONVERSATIONS):
         missing = [need for need in lacking if need in case.needs]
         if abilities := [need for need in missing if isinstance(need, Ability)]:
             judgement.omit(case, _MISSING[abilities[0]])
@@ -188,10 +200,10 @@ def _run_all(
     situations: Sequence[Case],
     program: Program,
     dialect: Dialect,
+    pace: Pace,
     on_progress: Callable[[Progress], None],
     cancelled: threading.Event,
 ) -> dict[Case, list[Outcome]]:
-    pace = pace_of(program, dialect)
     # The situations that wait longest begin first.
     order = sorted(situations, key=lambda one: -one.waits)
     with ThreadPoolExecutor(program.parallel) as pool:

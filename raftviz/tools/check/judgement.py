@@ -24,7 +24,7 @@ from raftviz.tools.check.transcript import Transcript
 _STOPS_A_VERDICT = (Trouble.CRASH, Trouble.HANG, Trouble.FLOOD, Trouble.NOT_UNDERSTOOD)
 
 _NOT_REPEATED = "The server made a mistake once, but not again."
-BLOCKED = "These situations need a rule that the program breaks. Check again when it is fixed."
+BLOCKED = "A finding can hide the result. Check again when it is fixed."
 _HIDDEN = "The program stops before the end of these situations, as a finding shows."
 _TOO_FEW = "The server got into too few situations for a verdict."
 

@@ -195,7 +195,7 @@ def test_raftviz_passes_each_situation_that_the_abilities_allow():
     report = check.check_program(attrs.evolve(PLAIN, abilities=MAELSTROM))
     impossible = {one.id for one in all_situations() if one.needs & (set(Ability) - MAELSTROM)}
     assert (report.verdict, report.findings, report.problems) == (Verdict.CLEAN, (), ())
-    assert omitted(report) == impossible
+    assert omitted(report) == impossible | {check.CONVERSATIONS.id}
 
 
 @pytest.mark.slow
