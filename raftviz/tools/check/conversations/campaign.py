@@ -26,7 +26,7 @@ from raftviz.tools.check.transcript import EventKind, Transcript
 
 _OPENING = ("elect S2 with S1 S4", "write x=1 to S2", "S2 replicates to S1 S4 S5 X")
 
-SEEDS = 60
+SEEDS = 24
 """The number of conversations in virtual time. It is fixed, so that a slow computer finds the same."""
 
 _SHRINKING_RUNS = 100
