@@ -1,10 +1,10 @@
 """Run random conversations until one fails twice, and shrink that one."""
 
-import time
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from functools import partial
+from time import monotonic
 
 import attrs
 
@@ -102,8 +102,8 @@ def _runs(
     with ThreadPoolExecutor(program.parallel) as pool:
         while True:
             if seed >= fixed:
-                end_s = min(end_s, time.monotonic() + longer_s)
-            if (left_s := end_s - time.monotonic()) <= 0:
+                end_s = min(end_s, monotonic() + longer_s)
+            if (left_s := end_s - monotonic()) <= 0:
                 return
             done = (seed, fixed) if seed < fixed else (int(longer_s - left_s), int(longer_s))
             on_progress(Progress("Trying random conversations", *done))
@@ -151,7 +151,7 @@ def run_conversation(
                 parse_step(line).perform(trial)
             begin = len(trial.events)
             for move in moves:
-                if time.monotonic() < end_s:
+                if monotonic() < end_s:
                     played.append(move)
                     conversation.play(move)
             conversation.probe()
