@@ -83,6 +83,12 @@ class _CheckCommand(click.Command):
     help="Spend this much more time on random conversations, such as 60s or 5min.",
 )
 @click.option(
+    "--race",
+    "detects_races",
+    is_flag=True,
+    help="Also run a Go lab with Go's race detector, which needs a C compiler.",
+)
+@click.option(
     "--mapping",
     "mapping_file",
     type=option_types.FILE,
@@ -100,6 +106,7 @@ def check(
     mapping_file: Path | None,
     *,
     longer_s: float,
+    detects_races: bool,
     json_wanted: bool,
     show_mapping: bool,
 ) -> None:
@@ -108,8 +115,8 @@ def check(
     FOLDER contains the Raft lab of MIT's course 6.5840, in Go. COMMAND starts a program in any language that
     uses the JSON lines of Maelstrom, as in “check -- python3 raft.py”.
 
-    raftviz runs one unchanged server of your program, plays the other servers, and checks its responses
-    in many situations. So use this command only for programs that you trust.
+    raftviz runs your unchanged program in many situations, as one server or as a cluster of copies.
+    So use this command only for programs that you trust.
 
     The exit code is 0 if raftviz finds no fault, or has only notes. It is 1 if raftviz finds a fault, and 2
     if raftviz cannot judge the program.
@@ -124,8 +131,10 @@ def check(
         mapping = stored_mapping(mapping_file)
     except (_WrongInputError, ProgramError) as error:
         _refuse(str(error), json_wanted=json_wanted)
+    if detects_races and not isinstance(target, Path):
+        _refuse("“--race” works only for a lab in Go.", json_wanted=json_wanted)
     with _progress() as show:
-        report = check_target(target, mapping, show, longer_s=longer_s)
+        report = check_target(target, mapping, show, longer_s=longer_s, detects_races=detects_races)
     saved: dict[str, Path] = {}
     try:
         if folder is not None:

@@ -14,6 +14,8 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.tools.check.program import Trouble
 from raftviz.tools.check.report import Problem, Progress, Report, Verdict
+from raftviz.tools.check.report_text import rule_text
+from raftviz.tools.check.transcript import Transcript
 from tests.cli.test_run import raftviz
 from tests.tools.check.findings import finding_in
 
@@ -85,6 +87,7 @@ def test_two_hyphens_begin_a_command(fake, words, target):
         ("lab/raft.go", "check lab"),
         ("lab --mapping nothing.toml", "nothing.toml"),
         ("lab --save raft.py", "raft.py"),
+        ("--race -- ruby", "--race"),
         ("lab --longer soon", "--longer"),
     ],
 )
@@ -121,6 +124,20 @@ def test_json_has_a_verdict_for_each_part(fake):
 def test_longer_takes_a_duration(fake, text, seconds):
     raftviz("check", "lab", "--longer", text)
     assert fake.options["longer_s"] == seconds
+
+
+def test_race_turns_the_detector_on(fake):
+    raftviz("check", "lab", "--race")
+    assert fake.options["detects_races"]
+
+
+def test_a_finding_without_messages_has_no_rule_and_no_recording(fake):
+    finding = attrs.evolve(finding_in("gap"), transcript=Transcript(3, 1, 0, ()))
+    fake.report = Report(Verdict.FAULTS, (finding,))
+    result = raftviz("check", "lab", "--save", "runs")
+    assert finding.sentence in result.stdout
+    assert rule_text(finding) not in result.stdout
+    assert not Path("runs").exists()
 
 
 def test_a_finding_names_its_topic_of_practice(fake):

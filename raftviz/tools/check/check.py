@@ -15,6 +15,7 @@ from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.dialect.learning import DialectError, learn
 from raftviz.tools.check.dialect.mapping_file import mapping_text
 from raftviz.tools.check.go_lab import built_lab
+from raftviz.tools.check.go_lab.races import find_races
 from raftviz.tools.check.judgement import BLOCKED, Judgement, is_failure
 from raftviz.tools.check.maelstrom import maelstrom_program
 from raftviz.tools.check.program import Ability, Program, ProgramError, Trouble
@@ -25,6 +26,8 @@ from raftviz.tools.check.situations.runner import run_situation
 from raftviz.tools.check.situations.steps import Need, Part
 from raftviz.tools.check.situations.trial import Pace
 from raftviz.tools.check.transcript import EventKind
+
+Outcomes = dict[Case, list[Outcome]]
 
 _RUNS = 3
 """The highest number of runs of a situation."""
@@ -55,14 +58,22 @@ def check(
     *,
     folder: Path | None = None,
     longer_s: float = 0,
+    detects_races: bool = False,
 ) -> Report:
     """Check a Go lab in a folder, or a command that runs in ``folder``. Raises CheckCancelledError.
 
     ``mapping`` is the TOML text with which the user corrects the names of the fields. ``longer_s`` is
-    the additional time for random conversations.
+    the additional time for random conversations. ``detects_races`` works only for a Go lab.
     """
     cancelled = cancelled or threading.Event()
     opened: AbstractContextManager[Program]
+
+    def races() -> Outcomes:
+        if not (detects_races and isinstance(target, Path)):
+            return {}
+        on_progress(Progress("Running the race detector"))
+        return find_races(target, cancelled)
+
     try:
         if isinstance(target, Path):
             on_progress(Progress("Building the program"))
@@ -70,7 +81,9 @@ def check(
         else:
             opened = maelstrom_program(target, folder, cancelled)
         with opened as program:
-            return check_program(program, mapping, on_progress, cancelled, longer_s=longer_s)
+            return check_program(
+                program, mapping, on_progress, cancelled, longer_s=longer_s, run_last=races
+            )
     except ProgramError as error:
         return _refusal(error)
 
@@ -82,6 +95,7 @@ def check_program(
     cancelled: threading.Event | None = None,
     *,
     longer_s: float = 0,
+    run_last: Callable[[], Outcomes] = dict,
 ) -> Report:
     """Check a program that is ready to run. Setting ``cancelled`` must end its groups."""
     on_progress(Progress("Learning the messages of the program"))
@@ -93,7 +107,7 @@ def check_program(
             judgement.add_first_hang(error, LabPart.ELECTIONS)
             return judgement.report("")
         return _refusal(error, *program.remarks())
-    return judge(program, dialect, on_progress, cancelled, longer_s=longer_s)
+    return judge(program, dialect, on_progress, cancelled, longer_s=longer_s, run_last=run_last)
 
 
 def _learn_until_sure(program: Program, mapping: str) -> Dialect:
@@ -115,8 +129,9 @@ def judge(
     cancelled: threading.Event | None = None,
     *,
     longer_s: float = 0,
+    run_last: Callable[[], Outcomes] = dict,
 ) -> Report:
-    """Put a program whose dialect is known into each situation."""
+    """Put a program whose dialect is known into each situation. ``run_last`` adds other outcomes."""
     has: dict[Need, bool] = dict.fromkeys(program.abilities, True)
     has |= {Part.HEARTBEATS: dialect.has_heartbeats, Part.ENTRIES: dialect.has_entries}
     lacking = [need for need in _MISSING if not has.get(need)]
@@ -149,6 +164,7 @@ def judge(
             judgement.omit(case, _MISSING[abilities[0]])
         elif missing and failure:
             judgement.omit_after(case, failure)
+    judgement.add_all(run_last())
     for remark in program.remarks():
         judgement.add_problem(remark)
     return judgement.report(mapping_text(dialect))
@@ -203,7 +219,7 @@ def _run_all(
     pace: Pace,
     on_progress: Callable[[Progress], None],
     cancelled: threading.Event,
-) -> dict[Case, list[Outcome]]:
+) -> Outcomes:
     # The situations that wait longest begin first.
     order = sorted(situations, key=lambda one: -one.waits)
     with ThreadPoolExecutor(program.parallel) as pool:

@@ -66,6 +66,11 @@ class Finding:
     is_stop: bool = False
     """Whether the program crashed or hung. Then ``rule`` is only the rule of the situation."""
 
+    @property
+    def proves_rule(self) -> bool:
+        """Whether messages show that ``rule`` is broken. A crash, a hang and a data race do not."""
+        return bool(self.transcript.events) and not self.is_stop
+
 
 @attrs.frozen
 class Problem:

@@ -117,7 +117,7 @@ def shown_problems(report: Report) -> list[Problem]:
 
 def practice_topic(finding: Finding) -> str:
     """Return the id of the topic in *Practice* for the broken rule, or an empty text."""
-    return "" if finding.is_stop else PRACTICE_TOPICS.get(finding.rule, "")
+    return PRACTICE_TOPICS.get(finding.rule, "") if finding.proves_rule else ""
 
 
 def needs_mapping(report: Report) -> bool:
@@ -189,7 +189,11 @@ def finding_text(finding: Finding) -> str:
     messages = [] if finding.severity is Severity.NOTE else last_messages(finding)
     lines = [
         f"{finding.severity.capitalize()}: {plain(finding.sentence)}",
-        *([] if finding.is_stop else [f"  Rule ({rule_section(finding)}): {rule_text(finding)}"]),
+        *(
+            [f"  Rule ({rule_section(finding)}): {rule_text(finding)}"]
+            if finding.proves_rule
+            else []
+        ),
         *([f"  Why this is only a note: {finding.remark}"] if finding.remark else []),
         f"  Situation: {finding.title}. {roles_text(finding)}".rstrip(),
         *_block("The last messages (long repetitions are shortened):", messages),

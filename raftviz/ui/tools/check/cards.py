@@ -159,7 +159,7 @@ class FindingCard(_Card):
             *_last_lines(finding.lines),
             *([FlowRow(watch, self._cause)] if finding.transcript.events else []),
             self.effect,
-            *([] if finding.is_stop else [rule, FlowRow(book, *([rounds] if topic else []))]),
+            *([rule, FlowRow(book, *([rounds] if topic else []))] if finding.proves_rule else []),
         )
         self.refresh()
 
