@@ -71,6 +71,17 @@ def _truncates_after_heartbeat(turn):
     return None
 
 
+def _deletes_conflicting_term(turn):
+    if not turn.gets(AppendEntriesRequest) or turn.gets_stale(AppendEntriesRequest):
+        return None
+    log = turn.server.log
+    term = log.term_at(turn.message.prev_log_index)
+    if term in (None, turn.message.prev_log_term):
+        return None
+    first = next(entry.index for entry in log if entry.term == term)
+    return turn.ending_with(log=log.truncate_from(first), commit_index=0, last_applied=0)
+
+
 MUTANTS = {
     "vote-for-equal-log": program_with(log_is_up_to_date=_compares(lambda own, other: other > own)),
     "vote-for-longer-log": program_with(
@@ -178,6 +189,7 @@ MUTANTS = {
             and t.responding(AppendEntriesResponse(t.message.term, success=True))
         )
     ),
+    "entries-after-rejection": program_with(_deletes_conflicting_term),
     "conflict": program_with(
         merge_entries=lambda log, new: log.append(
             [one for one in new if one.index > log.last_index]

@@ -2,6 +2,7 @@
 
 import attrs
 
+from raftviz.raft.cluster import Options
 from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
@@ -199,6 +200,7 @@ MUTANTS = {
     "send-command": program_with(lambda t: t.sending(_without_entries)),
     "repair-short-log": program_with(lambda t: _is_rejection(t) and t.ignored()),
     "repair-empty-log": program_with(back_off=lambda *values: max(2, RULES.back_off(*values))),
+    "repair-long-conflict": program_with(options=Options(no_op=False, skip_terms=False)),
     "late-rejections": program_with(_decrements_for_each_rejection),
     "commit-with-majority": program_with(
         replicated_index=lambda leader, _: min(leader.match_index.values())
@@ -224,6 +226,14 @@ MUTANTS = {
         )
     ),
     "match-index-of-earlier-term": program_with(_keeps_match_index),
+    "replaced-entry-survives": program_with(
+        lambda t: (
+            t.gets(AppendEntriesRequest)
+            and t.message.term == t.server.current_term
+            and t.usual().server.log.last_index == t.server.log.last_index
+            and t.usual(persist=None)
+        )
+    ),
     "own-entries-survive": program_with(
         lambda t: t.leads and t.gets(ClientRequest) and t.usual(persist=t.server.persistent)
     ),

@@ -2,11 +2,11 @@
 
 from raftviz.raft.cluster import Options
 from raftviz.raft.variants import variant_rules
-from tests.tools.check import follower_mutants, leader_mutants
+from tests.tools.check import follower_mutants, leader_mutants, waiting_programs
 from tests.tools.check.behaviors import MAELSTROM
 from tests.tools.check.simulated_program import SimulatedProgram
 
-MUTANTS = follower_mutants.MUTANTS | leader_mutants.MUTANTS
+MUTANTS = follower_mutants.MUTANTS | leader_mutants.MUTANTS | waiting_programs.MUTANTS
 
 _VARIANT_SETTINGS = {
     "ack_before_commit": {"abilities": MAELSTROM},

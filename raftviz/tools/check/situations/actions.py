@@ -5,6 +5,7 @@ from functools import partial
 
 from raftviz.raft.log import Command, Log
 from raftviz.tools.check.program import Ability
+from raftviz.tools.check.situations.other_servers import common_index
 from raftviz.tools.check.situations.outcome import NotReachedError
 from raftviz.tools.check.situations.steps import Part, StepForm, form
 from raftviz.tools.check.situations.trial import TESTED, Link, Question, Trial, is_positive
@@ -195,7 +196,7 @@ def _replicate(trial: Trial, leader: int, followers: Sequence[int]) -> None:
     log = others[leader].log
     for follower in followers:
         has = trial.seen.log if follower == TESTED else others[follower].log
-        request = others.send(leader, follower, _common_index(log, has), log.last_index)
+        request = others.send(leader, follower, common_index(log, has), log.last_index)
         if follower != TESTED:
             others.deliver(others.answer(request))
             continue
@@ -203,10 +204,6 @@ def _replicate(trial: Trial, leader: int, followers: Sequence[int]) -> None:
         if not is_accepted(trial, request):
             raise NotReachedError("did not accept a correct AppendEntries request")
         others.deliver(trial.events[trial.questions[-1].event].sends[0])
-
-
-def _common_index(log: Log, other: Log) -> int:
-    return sum(entry.term == other.term_at(entry.index) for entry in log)
 
 
 # The network, the clients and the disk

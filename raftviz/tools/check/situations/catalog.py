@@ -7,9 +7,8 @@ from functools import cache
 import attrs
 
 from raftviz.resources import asset_path
-from raftviz.tools.check.lab_part import LabPart
 from raftviz.tools.check.program import Ability
-from raftviz.tools.check.report import Severity
+from raftviz.tools.check.report import LabPart, Severity
 from raftviz.tools.check.situations.actions import ACTIONS
 from raftviz.tools.check.situations.expectations import EXPECTATIONS
 from raftviz.tools.check.situations.outcome import MistakeError, NotReachedError, Trait

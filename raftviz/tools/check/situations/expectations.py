@@ -7,10 +7,12 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from raftviz.raft.log import Command
-from raftviz.raft.messages import RequestVoteRequest
+from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
 from raftviz.tools.check.program import Ability
+from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.actions import is_accepted, wait_for_response
 from raftviz.tools.check.situations.outcome import MistakeError, NotReachedError
+from raftviz.tools.check.situations.probe import loss, lost_entries
 from raftviz.tools.check.situations.steps import Part, StepForm, form
 from raftviz.tools.check.situations.trial import TESTED, Link, Question, Trial, is_positive
 from raftviz.tools.check.transcript import EventKind
@@ -20,6 +22,8 @@ _HEARTBEATS = 3
 _TOLERANCE_S = 0.001
 
 _MOST_RANGES = 50
+
+_MANY_REJECTIONS = 10
 
 _LONGEST_STALL_S = 3.0
 """Even a busy computer does not stop a program for so long in two runs."""
@@ -180,12 +184,22 @@ def _entry_of(trial: Trial, command: Command) -> tuple[int, int]:
 def _log_ends(trial: Trial, command: Command) -> None:
     """The next vote request names the last entry."""
     index, term = _entry_of(trial, command)
+    trial.probe = len(trial.events)
     if not trial.wait_for_campaign():
         raise NotReachedError("started no election")
     request = trial.seen.campaigns[-1]
     if (request.last_log_index, request.last_log_term) != (index, term):
         found = f"index {request.last_log_index} with term {request.last_log_term}"
         raise MistakeError(found=found, expected=f"index {index} with term {term}")
+
+
+@form("no lost entry", Part.ENTRIES)
+def _keeps_entries(trial: Trial) -> None:
+    """The probe that follows each situation, as the subject of this one."""
+    if lost := lost_entries(trial):
+        mistake = loss(trial, lost)
+        mistake.rule = ""
+        raise mistake
 
 
 @form("COMMANDS to be applied", Ability.APPLY)
@@ -197,7 +211,10 @@ def _applies(trial: Trial, commands: Sequence[Command]) -> None:
         trial.pace.longest_timeout_s, lambda: len(applied) > len(commands), may_campaign=True
     )
     if applied != [*commands]:
-        raise MistakeError(found=_texts(applied), expected=_texts(commands))
+        mistake = MistakeError(found=_texts(applied), expected=_texts(commands))
+        if applied != [*commands[: len(applied)]]:  # Waiting longer would not help.
+            mistake.rule, mistake.severity = "apply", Severity.SAFETY
+        raise mistake
 
 
 @form("COMMAND to be applied at last", Ability.APPLY)
@@ -296,6 +313,35 @@ def _wait_for_copy(trial: Trial, command: Command, server: int) -> None:
             follower=f"S{server}",
             command=command.text,
         )
+
+
+def _rejected_indexes(trial: Trial, server: int) -> set[int]:
+    """Return the previous indexes of the requests that a server has rejected."""
+    return {
+        event.message.message.prev_log_index
+        for event in trial.events
+        if event.server == server
+        and event.message is not None
+        and isinstance(event.message.message, AppendEntriesRequest)
+        and any(
+            isinstance(one.message, AppendEntriesResponse) and not one.message.success
+            for one in event.sends
+        )
+    }
+
+
+@form("COMMAND on SERVER after few rejections", Ability.EXACT_TIME)
+def _backs_up_quickly(trial: Trial, command: Command, server: int) -> None:
+    """Only the course's labs have exact times, and only their tests demand this."""
+    has_command = partial(_has_command, trial, server, command)
+    trial.wait(
+        _MANY_REJECTIONS * trial.pace.longest_timeout_s,
+        lambda: has_command() or len(_rejected_indexes(trial, server)) >= _MANY_REJECTIONS,
+    )
+    if (count := len(_rejected_indexes(trial, server))) >= _MANY_REJECTIONS:
+        raise MistakeError(follower=f"S{server}", count=count)
+    if not has_command():
+        raise NotReachedError("did not repair the log of a follower")
 
 
 @form("COMMAND to be committed")

@@ -11,7 +11,7 @@ from raftviz.raft.messages import (
     RequestVoteResponse,
 )
 from raftviz.raft.rules import entries_match, merge_entries
-from raftviz.tools.check.situations.other_servers import FIRST_TERM, OtherServers
+from raftviz.tools.check.situations.other_servers import FIRST_TERM, OtherServers, common_index
 from raftviz.tools.check.situations.outcome import MistakeError, Trait
 from raftviz.tools.check.transcript import MOST_UNSEEN, Event, RaftRequest, RaftResponse
 
@@ -46,6 +46,12 @@ class Observer:
         self._confirmed: defaultdict[int, dict[int, int]] = defaultdict(dict)
         """The last index that each follower has confirmed to the server, by the term."""
         self._may_commit = 0
+        self._kept = 0
+
+    @property
+    def kept(self) -> Log:
+        """The entries that the server has confirmed or may commit, and that no later leader lacked."""
+        return Log(self.log.slice(1, self._kept))
 
     @property
     def is_leader(self) -> bool:
@@ -66,6 +72,9 @@ class Observer:
         """Forget what a server forgets in a crash, or may forget by mistake."""
         self._campaign_term = 0
         self.applied.clear()
+        # A leader may send its entries before it has saved them.
+        own = (entry.index - 1 for entry in self.kept if entry.term in self.led_terms)
+        self._kept = next(own, self._kept)
 
     # Messages to the server
 
@@ -73,6 +82,16 @@ class Observer:
         """Note a term that the server has sent or received."""
         if term > self.term:
             self.term, self.voted_for = term, 0
+
+    def received_request(self, request: RaftRequest) -> None:
+        """Note a request to the server."""
+        self.see_term(request.term)
+        if isinstance(request, AppendEntriesRequest) and request.term == self.term:
+            self._allow_deletion(request.term)
+
+    def _allow_deletion(self, term: int) -> None:
+        """No server relies on an entry that the leader of this term lacks."""
+        self._kept = common_index(self.kept, self._others.leader_logs.get(term, Log()))
 
     def received_response(self, sender: int, request: RaftRequest, response: RaftResponse) -> None:
         """Note a response to a request of the server."""
@@ -94,6 +113,8 @@ class Observer:
         on_majority = indexes[self._size // 2 - 1]
         is_own = self.log.term_at(on_majority) == term
         self._may_commit = max(self._may_commit, on_majority if is_own else indexes[-1])
+        if is_own and term == self.term:
+            self._kept = max(self._kept, on_majority)
 
     # Outputs of the server
 
@@ -107,7 +128,10 @@ class Observer:
             and response.success
             and entries_match(self.log, request.prev_log_index, request.prev_log_term)
         ):
+            self._allow_deletion(request.term)
             self.log = merge_entries(self.log, request.entries)
+            if request.term == self.term:
+                self._kept = max(self._kept, request.last_new_index)
 
     def requested(self, receiver: int, request: RaftRequest) -> None:
         """Note a request of the server. Programs repeat old requests, so these show nothing new."""
@@ -179,6 +203,8 @@ class Observer:
             self._commits_early(index, command)
         elif index > request.last_new_index:
             self.traits.add(Trait.COMMITS_PAST_REQUEST)
+        if request.last_new_index < self.log.last_index and not request.entries:
+            self.traits.add(Trait.HOLDS_BACK_ENTRIES)
         if not request.entries and index > self._confirmed[request.term].get(receiver, 0):
             self.traits.add(Trait.COMMITS_PAST_MATCH)
 

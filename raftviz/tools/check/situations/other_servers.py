@@ -5,7 +5,7 @@ from collections.abc import Callable
 from raftviz.raft.algorithm import step
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.inputs import Input, Persisted, Received, TimerFired
-from raftviz.raft.log import Command
+from raftviz.raft.log import Command, Log
 from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
@@ -42,6 +42,8 @@ class OtherServers:
         }
         self.committed: list[Command | None] = []
         """The commands that these servers have committed as leaders."""
+        self.leader_logs: dict[int, Log] = {}
+        """The last log that each leader had, by its term."""
 
     def __getitem__(self, server: int) -> Server:
         return self.servers[server]
@@ -122,8 +124,10 @@ class OtherServers:
             written = Persisted(after.current_term, after.log.last_index)
             after = step(self._cluster, after, written).server
         self.servers[server] = after
-        if isinstance(after.role, Leader) and after.commit_index > len(self.committed):
-            self.committed = [entry.command for entry in after.log.slice(1, after.commit_index)]
+        if isinstance(after.role, Leader):
+            self.leader_logs[after.current_term] = after.log
+            if after.commit_index > len(self.committed):
+                self.committed = [one.command for one in after.log.slice(1, after.commit_index)]
         return transition
 
     def _record(
@@ -136,6 +140,11 @@ class OtherServers:
     ) -> None:
         event = Event(kind, server, self._clock(), message, sends, self[server], command)
         self._events.append(event)
+
+
+def common_index(log: Log, other: Log) -> int:
+    """Return the index up to which two logs match."""
+    return sum(entry.term == other.term_at(entry.index) for entry in log)
 
 
 def _response_in(transition: Transition) -> RaftResponse:

@@ -4,6 +4,7 @@ from enum import StrEnum
 
 import attrs
 
+from raftviz.raft.log import Entry
 from raftviz.tools.check.program import ProgramError
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.transcript import Transcript
@@ -16,6 +17,8 @@ class Trait(StrEnum):
     """The commit index in a request is higher than the index of its last entry."""
     COMMITS_PAST_MATCH = "commits-past-match"
     """The commit index in a heartbeat is higher than what the follower has confirmed."""
+    HOLDS_BACK_ENTRIES = "holds-back-entries"
+    """A heartbeat has no entries, although it ends before the leader's log does."""
 
 
 class NotReachedError(Exception):
@@ -26,8 +29,14 @@ class MistakeError(Exception):
     """The server did not do what a step expects.
 
     ``values`` fill the sentence of the situation, unless the mistake has its own ``sentence``. The first
-    ``events`` events show the mistake; 0 means all events.
+    ``events`` events show the mistake; 0 means all events. The other attributes are those of the outcome
+    and of its transcript.
     """
+
+    rule = ""
+    severity: Severity | None = None
+    guilty: int | None = None
+    lost: tuple[Entry, ...] = ()
 
     def __init__(self, sentence: str = "", events: int = 0, **values: object) -> None:
         super().__init__(sentence)

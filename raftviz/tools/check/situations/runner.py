@@ -2,6 +2,8 @@
 
 from contextlib import closing
 
+import attrs
+
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.dialect.translator import Translator
 from raftviz.tools.check.program import Program, ProgramError, Trouble
@@ -9,27 +11,34 @@ from raftviz.tools.check.situations.actions import NothingSavedError
 from raftviz.tools.check.situations.catalog import Situation, parse_step
 from raftviz.tools.check.situations.other_servers import FIRST_TERM
 from raftviz.tools.check.situations.outcome import MistakeError, NotReachedError, Outcome, Result
+from raftviz.tools.check.situations.probe import probe
 from raftviz.tools.check.situations.trial import TESTED, Pace, Trial
-from raftviz.tools.check.transcript import Transcript
+from raftviz.tools.check.transcript import EventKind, Transcript
+
+_INPUTS = (EventKind.DELIVER, EventKind.RESTART, EventKind.WRITE)
 
 _UNFINISHED = "The program saves no state yet, so it was not restarted."
 
 
 def run_situation(situation: Situation, program: Program, dialect: Dialect, pace: Pace) -> Outcome:
-    """Start a new copy of the program, and put it into a situation. Raises CheckCancelledError."""
-    size, has_begun = situation.size, False
-    result, sentence, error, count = Result.PASSED, "", None, 0
+    """Put a new copy of the program into a situation, and probe it. Raises CheckCancelledError."""
+    size, begin = situation.size, None
+    result, sentence, error, mistake = Result.PASSED, "", None, MistakeError()
     with closing(program.open(size)) as group:
         trial = Trial(group, Translator(program, dialect, size), size, pace)
         try:
             group.start(TESTED)
             for line in _opening(dialect, situation):
                 parse_step(line).perform(trial)
-            has_begun = True
+            begin = len(trial.events)
             for step in situation.steps:
                 step.perform(trial)
-        except MistakeError as mistake:
-            result, count = Result.FAILED, mistake.events
+                trial.probe = None
+            end = len(trial.events)
+            probe(trial)
+            del trial.events[end:]
+        except MistakeError as found:
+            result, mistake = Result.FAILED, found
             sentence = _sentence(situation, trial, mistake)
         except NothingSavedError:
             result, error = Result.TROUBLE, ProgramError(Trouble.UNFINISHED, _UNFINISHED)
@@ -37,8 +46,31 @@ def run_situation(situation: Situation, program: Program, dialect: Dialect, pace
             result, sentence = Result.NOT_REACHED, f"The server {obstacle}."
         except ProgramError as trouble:
             result, error = Result.TROUBLE, trouble
-    transcript = Transcript(size, TESTED, FIRST_TERM, tuple(trial.events[: count or None]))
-    return Outcome(result, transcript, sentence, error, has_begun, frozenset(trial.seen.traits))
+    events = tuple(trial.events[: mistake.events or None])
+    transcript = Transcript(size, TESTED, FIRST_TERM, events, begin or 0)
+    if len(events) <= transcript.begin:
+        transcript = attrs.evolve(transcript, begin=0)
+    # In a situation about elections, the vote request itself is the mistake.
+    if result is Result.FAILED and (mistake.lost or situation.rule != "start-election"):
+        transcript = _with_probe(transcript, trial.probe, mistake)
+    traits, has_begun = frozenset(trial.seen.traits), begin is not None
+    return Outcome(
+        result, transcript, sentence, error, has_begun, traits, mistake.rule, mistake.severity
+    )
+
+
+def _with_probe(transcript: Transcript, start: int | None, mistake: MistakeError) -> Transcript:
+    """Unless the mistake knows better, the last input of the server before the probe is guilty."""
+    if start is None:
+        return transcript
+    inputs = (
+        position
+        for position, event in enumerate(transcript.events[:start])
+        if event.server == TESTED and event.kind in _INPUTS
+    )
+    guilty = mistake.guilty or max(inputs, default=0)
+    begin = min(transcript.begin, guilty)
+    return attrs.evolve(transcript, begin=begin, probe=start, guilty=guilty, lost=mistake.lost)
 
 
 def _opening(dialect: Dialect, situation: Situation) -> list[str]:

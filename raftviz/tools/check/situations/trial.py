@@ -97,6 +97,8 @@ class Trial:
         """Whether no request has reached the server since its start or its last election."""
         self.unknown_requests = 0
         """The number of requests of extensions, such as PreVote."""
+        self.probe: int | None = None
+        """The position from which the events only find out the state of the server."""
         self._delayed: list[_Answer] = []
         self._delivered: list[_Answer] = []
 
@@ -146,7 +148,7 @@ class Trial:
         question = Question(sent, request, id_, self.group.time_s, len(self.events), values)
         self.questions.append(question)
         self.events.append(Event(EventKind.DELIVER, TESTED, question.time_s, sent))
-        seen.see_term(request.term)
+        seen.received_request(request)
         self.has_timed_out = False
         return question
 
