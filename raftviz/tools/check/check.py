@@ -19,6 +19,7 @@ from raftviz.tools.check.go_lab.races import find_races
 from raftviz.tools.check.judgement import BLOCKED, Judgement, is_failure
 from raftviz.tools.check.maelstrom import maelstrom_program
 from raftviz.tools.check.program import Ability, Program, ProgramError, Trouble
+from raftviz.tools.check.relevance import relevant
 from raftviz.tools.check.report import LabPart, Problem, Progress, Report, Verdict
 from raftviz.tools.check.situations.catalog import Situation, situation_named
 from raftviz.tools.check.situations.outcome import Outcome, Result
@@ -143,7 +144,7 @@ def judge(
     )
     traits = frozenset(trait for runs in outcomes.values() for run in runs for trait in run.traits)
     judgement = Judgement(program.abilities, traits)
-    judgement.add_all(outcomes)
+    judgement.add_all(relevant(outcomes))
     failure = None
     if lacking and isinstance(lacking[0], Part):
         failure = dialect.failure or ProgramError(Trouble.UNFINISHED, _MISSING[lacking[0]])

@@ -59,7 +59,7 @@ def _waiting(for_type, **settings):
 
 
 MUTANTS = {
-    "next-election-despite-silence": _waiting("RequestVoteRequest"),
-    "former-leader-times-out-despite-silence": _waiting("AppendEntriesRequest"),
-    "commit-despite-silent-servers": _waiting("AppendEntriesRequest", stops_commits=True),
+    "next-election-despite-silence": _waiting("RequestVote"),
+    "former-leader-times-out-despite-silence": _waiting("AppendEntries"),
+    "commit-despite-silent-servers": _waiting("AppendEntries", stops_commits=True),
 }
