@@ -173,6 +173,13 @@ def test_a_missing_import_is_named_with_the_way_to_get_it(tmp_path, path, requir
 
 
 @pytest.mark.slow
+def test_a_lab_for_a_later_go_names_this_version(tmp_path):
+    require_go()
+    edit(copy_lab(tmp_path).parent / "go.mod", "go 1.15", "go 1.999")
+    assert "1.999" in str(error_of(tmp_path))
+
+
+@pytest.mark.slow
 def test_a_changed_network_is_not_called_a_compile_error(tmp_path):
     require_go()
     edit(copy_lab(tmp_path).parent / "labrpc" / "labrpc.go", "endname", "name")

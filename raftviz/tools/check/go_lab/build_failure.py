@@ -11,12 +11,15 @@ MISSING_MODULE = re.compile(
 _MODULE_NAME = re.compile(r"\b[a-z][\w-]*(?:\.[a-z][\w-]*)+/[\w./-]*\w")
 _REQUIREMENT = re.compile(r"([\w.~/-]+)[ \t]+v\d")
 _MISSING_FOLDER = re.compile(r"is not in std|relative import|local import")
+_LATER_GO = re.compile(r"requires go >= (\S+) \(running go ([^;)]+)")
 _ERROR_IN_DRIVER = re.compile(r"raftviz(?:_test|[/\\]driver[/\\]\w+)?\.go:\d")
 
 
 def failure_reason(layout: LabLayout, lines: list[str]) -> str:
     """Return the reason and the advice for the lines that Go has printed."""
     text = "\n".join(lines)
+    if found := _LATER_GO.search(text):
+        return f"The program needs Go {found[1]}, but this computer has Go {found[2]}. Install a later version."
     if MISSING_MODULE.search(text) or _MISSING_FOLDER.search(text):
         missing = _missing_imports(layout, text)
         for path in missing:

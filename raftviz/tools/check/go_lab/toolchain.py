@@ -25,6 +25,7 @@ _SETTINGS = {
     "GOTOOLCHAIN": "local",
     "GOWORK": "off",
 }
+_IGNORED = frozenset({"CGO_ENABLED", "GOOS", "GOARCH", "PWD"})
 _MOST_LINES = 200
 
 
@@ -50,10 +51,11 @@ def run_go(
     command: Sequence[str], folder: Path | None, cancelled: threading.Event
 ) -> tuple[bool, list[str]]:
     """Return whether a command succeeds, and its lines. Raises CheckCancelledError."""
-    kept = {
-        name: value for name, value in os.environ.items() if name not in {"GOOS", "GOARCH", "PWD"}
-    }
-    kept["CGO_ENABLED"] = "1" if "-race" in command else "0"
+    kept = {name: value for name, value in os.environ.items() if name not in _IGNORED}
+    if (
+        "-race" not in command
+    ):  # With -race, Go looks for a C compiler, and refuses at once without one.
+        kept["CGO_ENABLED"] = "0"
     queue, lines = LineQueue(cancelled), []
     try:
         child = ChildProcess(command, queue, folder, kept | _SETTINGS)
