@@ -6,7 +6,7 @@ from raftviz.core.session.split_vote import split_votes
 from raftviz.core.sim.actions.servers import unsaved_state_text
 from raftviz.core.sim.clients import client as clients
 from raftviz.core.sim.clients.client import Client, Operation
-from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.fault_reasons import DECIDED, RESTART
 from raftviz.core.sim.history import Moment, Part, hosts_at
 from raftviz.core.sim.host import Host, Status, servers_with_lost_data
@@ -141,7 +141,7 @@ class MilestoneText:
             case Topic.CATCH_UP:
                 return f"{me} received missing entries."
             case Topic.OVERWRITE:
-                return f"{me} lost {entries}{f': overwritten by {self._sender}' if self._sender else ''}."
+                return f"{me} lost {entries}{f': overwritten by {self._sender}' * self._is_overwritten}."
         return ""
 
     @property
@@ -162,6 +162,13 @@ class MilestoneText:
         """The name of the server whose message caused the event, or an empty text."""
         event = self._record.event
         return self._naming.name(event.flight.source) if isinstance(event, Delivered) else ""
+
+    @property
+    def _is_overwritten(self) -> bool:
+        """Whether a message has put another entry in the place of the deleted ones."""
+        return (
+            bool(self._sender) and self._server.log.last_index >= self._milestone.entries[0].index
+        )
 
     @property
     def _command(self) -> str:
@@ -268,12 +275,12 @@ class MilestoneText:
         return f"{self._me} rejected {self._command}, because it is not the leader. {because.format('{known_leader}')}."
 
     def _overwrite(self) -> str:
-        entries, record = self._milestone.entries, self._record
+        entries = self._milestone.entries
         first, last = entries[0].index, entries[-1].index
         place = f"entry {first}" if first == last else f"entries {first}–{last}"
         is_named = len(entries) <= _MOST_NAMED and "entry " not in self._entries
         lost = f"{place} ({self._entries.replace('the no-op', 'no-op')})" if is_named else place
-        if self._because(why.DELETE_ENTRIES) or not self._sender or isinstance(record.event, Acted):
+        if self._because(why.DELETE_ENTRIES) or not self._is_overwritten:
             return ""
         committed = self._moment.branch.committed(self._milestone.number)
         is_harmless = self._concludes and committed.event_of(first, entries[0].term) is None

@@ -18,6 +18,9 @@ FLIGHT_US = 12_000
 PAUSE_US = 8_000
 """The time before an event that no message causes."""
 
+DOWN_US = 20_000
+"""The time between a crash and the restart."""
+
 _STEP_US = 500
 """The time between two events of one server."""
 
@@ -55,7 +58,8 @@ def timed_events(transcript: Transcript) -> tuple[Sequence[Event], list[TimedEve
     for timed in events:
         event, message = timed.event, timed.event.message
         if message is None:
-            start_us = timed.time_us = end_us + PAUSE_US
+            down_us = DOWN_US if event.kind is EventKind.RESTART else 0
+            start_us = timed.time_us = end_us + PAUSE_US + down_us
         elif event.kind is EventKind.LOSE:
             timed.time_us = sent_us.get(message, end_us) + FLIGHT_US // 2
         else:

@@ -22,7 +22,7 @@ from raftviz.raft.server import Persistent, Server
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 from raftviz.tools.check.message_text import action_text, decision_text, message_text
-from raftviz.tools.check.playing_times import FLIGHT_US, PAUSE_US, TimedEvent, timed_events
+from raftviz.tools.check.playing_times import DOWN_US, FLIGHT_US, TimedEvent, timed_events
 from raftviz.tools.check.report import Finding
 from raftviz.tools.check.shown_state import ShownState
 from raftviz.tools.check.transcript import Event, EventKind, OtherMessage, SentMessage, Transcript
@@ -116,7 +116,7 @@ class _TranscriptWriter:
             return
         if event.kind is EventKind.RESTART:
             crash = {"act": f"crash {name}", "state": {"status": "crashed"}}
-            yield line | {"kind": "act", "time_us": timed.time_us - PAUSE_US // 2, **crash}
+            yield line | {"kind": "act", "time_us": timed.time_us - DOWN_US, **crash}
         line |= self._kind_fields(event)
         if event.state is not None:
             line["state"] = self._changes(event.state)

@@ -63,6 +63,9 @@ class ShownState:
                 is_mistake = self.broken_rule and isinstance(sent.message, RequestVoteRequest)
                 if is_mistake or sent.message.term >= self._highest_term:
                     self._send(sent.message)
+        if self.log is not None and (index := self.log.snapshot_index) in self.snapshot_terms:
+            self.commit_index = max(self.commit_index or 0, index)
+            self.last_applied = max(self.last_applied or 0, index)
 
     def reveal(self, before: Log | None, lost: Sequence[Entry], probe: Iterable[Event]) -> None:
         """Show the log as the probe has found it. ``before`` is the log before the guilty event."""
@@ -113,7 +116,7 @@ class ShownState:
             self.role, self._led_term = "leader", request.term
             self._add_unseen(request.prev_log_index, request.prev_log_term)
             self._store(request)
-            self._commit(request.leader_commit)
+            self._commit(min(request.leader_commit, self._confirmed.last_index))
 
     def _store(self, request: AppendEntriesRequest) -> bool:
         """Add the entries of a request, and return whether they follow an entry of the log."""

@@ -10,19 +10,15 @@ import attrs
 
 from raftviz.core.explain.bug_text import title_of
 from raftviz.core.explain.setting_text import badges_at
-from raftviz.core.explain.subject import blamed_event
 from raftviz.core.explain.vote_states import Votes
 from raftviz.core.properties.properties import Violation
-from raftviz.core.session.milestones import Topic, milestone_at
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.details import Details
-from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.links.partition import partition_sides, side_members
 from raftviz.core.sim.members import Members, cluster_at
 from raftviz.core.sim.secrecy import UNNAMED_VIOLATION, Secrecy
-from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.viewpoint import as_seen
 from raftviz.raft.addresses import Address
 from raftviz.system.immutable import frequent_value, value
@@ -52,9 +48,6 @@ Broken = Mapping[int, str]
 NOTHING_BROKEN: Broken = {}
 
 _LONGEST_COMMAND = 10
-
-_ARRIVED = 0.7
-"""The position on its lane of a request that is still shown after its arrival."""
 
 _LAST_ENTRIES = 16
 """The terms of this number of entries at the end of each log count as terms of the picture."""
@@ -132,7 +125,7 @@ def stage_state(
     if moment.secrecy.shows_only_facts:
         broken = NOTHING_BROKEN
     whole, history, secrecy = moment.state, moment.history, moment.secrecy
-    cluster = _with_guilty_request(moment, _shown_part(whole, secrecy.details))
+    cluster = _shown_part(whole, secrecy.details)
     network, hosts = preview or cluster.network, cluster.hosts
     inputs = history, id(network), secrecy, broken, history.hidden_variants, history.is_bug_hunt
     if previous is None or previous.setting.inputs != inputs:
@@ -173,18 +166,6 @@ def _shown_part(state: State, details: Details) -> State:
         return state
     flights = {key: one for key, one in state.flights.items() if is_shown(one, details)}
     return attrs.evolve(state, hosts={1: state.hosts[1]}, flights=flights)
-
-
-def _with_guilty_request(moment: Moment, state: State) -> State:
-    """If a request has made a server delete entries by mistake, let it stand in front of this server."""
-    number = blamed_event(moment)
-    if number is None or not isinstance(event := moment.branch[number].event, Delivered):
-        return state
-    milestone = milestone_at(moment.history, moment.branch, number)
-    if milestone is None or milestone.kind is not Topic.OVERWRITE:
-        return state
-    flight = attrs.evolve(event.flight, cause=number, arrives_us=NEVER, progress=_ARRIVED)
-    return attrs.evolve(state, flights={**state.flights, flight.id: flight})
 
 
 def _setting(

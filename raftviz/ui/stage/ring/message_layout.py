@@ -15,8 +15,10 @@ from raftviz.core.explain.message_words import (
     decision_of,
     stage_words,
 )
+from raftviz.core.explain.subject import blamed_event
 from raftviz.core.session.auto_speed import motion_us
-from raftviz.core.sim.events import Lost
+from raftviz.core.session.milestones import Topic, milestone_at
+from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.units import NEVER
@@ -29,6 +31,9 @@ from raftviz.ui.stage.ring.message_data import Tokens, Way
 
 _MOST_RECORDS = 3_000
 """The maximum number of previous events that are searched for lost messages."""
+
+_ARRIVED = 0.7
+"""The position on its lane of a request that is still shown after its arrival."""
 
 _MANY = 100
 """From this number of messages on, NumPy calculates their positions."""
@@ -61,7 +66,7 @@ def trajectories(plan: Layout, state: StageState, before: Trajectories | None) -
         is_same = kept is not None and kept[0] is flight
         known[flight.id] = kept if kept and is_same else (flight, way_of(plan, state, flight))
     recent = (loss_of(plan, state, *event) for event in _latest_losses(state))
-    flying = *[way for _, way in known.values()], *leaving(plan, state)
+    flying = *[way for _, way in known.values()], *standing(plan, state)
     return Trajectories(of, known, shown_ways(flying, state), shown_ways(recent, state))
 
 
@@ -83,7 +88,23 @@ def longest_wait_us(state: StageState) -> int:
     return -1 if is_hidden else moment.history.settings.latency_us[0] // 2
 
 
-def leaving(plan: Layout, state: StageState) -> Iterator[Way]:
+def standing(plan: Layout, state: StageState) -> Iterator[Way]:
+    """Yield the messages that the ring shows although they are not in flight."""
+    yield from _leaving(plan, state)
+    yield from _guilty_request(plan, state)
+
+
+def _guilty_request(plan: Layout, state: StageState) -> Iterator[Way]:
+    """If a server has deleted entries by mistake, yield the request that it was handling."""
+    moment, number = state.moment, blamed_event(state.moment)
+    if number is not None and isinstance(event := moment.branch[number].event, Delivered):
+        milestone = milestone_at(moment.history, moment.branch, number)
+        if milestone and milestone.kind is Topic.OVERWRITE:
+            way = way_of(plan, state, event.flight)
+            yield attrs.evolve(way, flight_id=-1, event=number, progress=_ARRIVED, rate=0.0)
+
+
+def _leaving(plan: Layout, state: StageState) -> Iterator[Way]:
     """Yield the messages that leave their senders as soon as a short disk write has ended."""
     branch, count, network = state.moment.branch, state.moment.count, state.setting.network
     for server, host in state.cluster.hosts.items() if plan.has_labels else ():

@@ -32,7 +32,7 @@ class MessageTracks:
     def __init__(self, symbols: ShapeSymbols, stretch: Stretch, kinds: set[str]) -> None:
         start = stretch.moment(stretch.start.count)
         self._is_long = len(stretch) > MOST_DECISIONS
-        self._leaving: list[Way] = []
+        self._standing: list[Way] = []
         self._symbols, self._start, self._kinds = symbols, start, kinds
         self._of: tuple[object, ...] = ()
         self._count, self._first_subject = 0, -2
@@ -67,16 +67,16 @@ class MessageTracks:
         else:
             self._note_event(plan, state, last)
         if not self._is_long:
-            self._note_leaving(plan, [*message_layout.leaving(plan, state)])
+            self._note_standing(plan, [*message_layout.standing(plan, state)])
 
-    def _note_leaving(self, plan: Layout, ways: list[Way]) -> None:
-        """Replace the messages that wait for a disk. They have no ids yet, so they get negative ones."""
-        if ways != self._leaving:
-            for at in range(len(self._leaving)):
+    def _note_standing(self, plan: Layout, ways: list[Way]) -> None:
+        """Replace the messages that are not in flight. They have no ids, so they get negative ones."""
+        if ways != self._standing:
+            for at in range(len(self._standing)):
                 self._end(-1 - at)
             for at, way in enumerate(ways):
                 self._begin(attrs.evolve(way, flight_id=-1 - at), plan)
-            self._leaving = ways
+            self._standing = ways
 
     def _note_event(self, plan: Layout, state: StageState, last: Record) -> None:
         flights = (one for one in last.flights if is_shown(one, state.details))
@@ -98,7 +98,7 @@ class MessageTracks:
     def _end_all(self, count: int) -> None:
         for message in (*self._flying.values(), *self._lost):
             message[1] = count
-        self._flying, self._lost, self._leaving = {}, [], []
+        self._flying, self._lost, self._standing = {}, [], []
 
     def _begin(self, way: Way, plan: Layout) -> None:
         """Store a message: its first and last event, its look, the event that it belongs to, and its motion."""
