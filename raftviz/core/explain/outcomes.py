@@ -11,6 +11,7 @@ from raftviz.core.explain.action_text import event_words
 from raftviz.core.explain.event_text import event_sentence
 from raftviz.core.explain.facts import fact_sentence
 from raftviz.core.explain.milestone_text import MilestoneText
+from raftviz.core.explain.subject import MISTAKE
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestones import Milestone, Topic, milestone_at
 from raftviz.core.sim.actions.types import Cut, Restore
@@ -105,6 +106,8 @@ def headline(record: Record, naming: Naming) -> Headline:
     if because.reason is why.GRANT_VOTE and _compares_no_entries(record):
         because = because.with_text("fact")
     section = _section(because)
+    if because.reason.id == MISTAKE:
+        return Headline(because.sentence, section)
     if isinstance(record.event, Lost):
         return Headline(event_sentence(record, naming), section)
     if because.reason is why.HEAR_HEARTBEAT and (known := _known_entries(record)):

@@ -40,6 +40,13 @@ def message_text(message: AnyMessage) -> str:
     return f"{message_name(message)}, term {message.term}, {values}"
 
 
+def is_about_snapshot(message: AnyMessage) -> bool:
+    """Return whether a message is InstallSnapshot or the response to it."""
+    if isinstance(message, OtherMessage):
+        return "snapshot" in message.name.lower()
+    return isinstance(message, InstallSnapshotRequest)
+
+
 def decision_text(event: Event) -> str:
     """Return how a server responded to a request, as a sentence. Without a response, return an empty text."""
     if event.message is None or not event.sends:
@@ -49,6 +56,8 @@ def decision_text(event: Event) -> str:
     if isinstance(response, RequestVoteResponse):
         did = "voted for" if response.vote_granted else "refused its vote to"
         return f"{server} {did} {sender} in term {request.term}."
+    if is_about_snapshot(request):
+        return f"{server} received a snapshot from {sender}."
     if not (
         isinstance(request, AppendEntriesRequest) and isinstance(response, AppendEntriesResponse)
     ):
@@ -56,6 +65,7 @@ def decision_text(event: Event) -> str:
     entries = entries_text(request.prev_log_index + 1, request.last_new_index)
     did = "accepted" if response.success else "rejected"
     what = entries if request.entries else "a heartbeat"
+    what += f" ({request.entries[0].text})" if len(request.entries) == 1 else ""
     return f"{server} {did} {what} from {sender}, the leader of term {request.term}."
 
 

@@ -21,7 +21,12 @@ from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, R
 from raftviz.raft.server import Persistent, Server
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
-from raftviz.tools.check.message_text import action_text, decision_text, message_text
+from raftviz.tools.check.message_text import (
+    action_text,
+    decision_text,
+    is_about_snapshot,
+    message_text,
+)
 from raftviz.tools.check.playing_times import DOWN_US, FLIGHT_US, TimedEvent, timed_events
 from raftviz.tools.check.report import Finding
 from raftviz.tools.check.shown_state import ShownState
@@ -105,7 +110,11 @@ class _TranscriptWriter:
         """Yield the lines of an event. Only the guilty event has a ``broken_rule``."""
         event, name = timed.event, self._names.of(timed.event.server)
         line: Told = {"kind": "note", "time_us": timed.time_us, "part": name}
-        self._follow(timed.omitted)
+        if timed.omitted and event.server in self._shown:
+            before = self._shown_state(event.server)
+            self._follow(timed.omitted)
+            if (state := self._shown_state(event.server)) != before:
+                yield line | {"text": "handled messages that are left out", "state": state}
         if timed.left_out:
             repetitions = counted(timed.left_out, "repeated event")
             yield self._note(timed.time_us, f"The recording leaves out {repetitions} here.")
@@ -122,8 +131,10 @@ class _TranscriptWriter:
             line["state"] = self._changes(event.state)
         else:
             line["state"] = self._state_after(event, broken_rule)
-            if sentence := decision_text(event):
-                line["reasons"] = [{"sentence": sentence, "notable": event.server == self._tested}]
+            if sentence := decision_text(event) or self._service_sentence(event):
+                line["reasons"] = [
+                    {"sentence": for_display(sentence), "notable": event.server == self._tested}
+                ]
         yield line | {"sends": [self._departure(one) for one in event.sends if _is_drawn(one)]}
 
     def _kind_fields(self, event: Event) -> Told:
@@ -138,6 +149,12 @@ class _TranscriptWriter:
         if _is_drawn(event.message):
             return {"kind": "deliver", "message": self._arrival(event.message)}
         return {"text": for_display(f"received {message_text(event.message.message)}")}
+
+    def _service_sentence(self, event: Event) -> str:
+        """Among copies, what passes between a server and its service is the subject."""
+        is_told = self._transcript.has_copies and event.kind is not EventKind.RESTART
+        action = action_text(event) if is_told else ""
+        return action and f"{self._names.of(event.server)} {action}."
 
     def _state_after(self, event: Event, broken_rule: str) -> Told:
         """The guilty event already shows what only the probe has found out."""
@@ -222,7 +239,7 @@ class _TranscriptWriter:
 
 def _is_drawn(sent: SentMessage) -> bool:
     """Of the messages that raftviz does not read, a recording has a type only for those about snapshots."""
-    return not isinstance(sent.message, OtherMessage) or "snapshot" in sent.message.name.lower()
+    return not isinstance(sent.message, OtherMessage) or is_about_snapshot(sent.message)
 
 
 def _is_valid(number: int) -> bool:
