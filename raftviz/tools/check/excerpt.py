@@ -3,6 +3,8 @@
 from collections import defaultdict
 from collections.abc import Hashable, Iterator, Sequence
 
+import attrs
+
 from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
@@ -13,11 +15,31 @@ from raftviz.tools.check.transcript import Event, EventKind, SentMessage, Transc
 _FIRST, _LAST = 3, 2
 """Of a series of similar requests, such as elections in rising terms, so many stay at its two ends."""
 
+_PROOFS = 2
+"""The number of different events after the mistake that stay."""
+
 Exchange = list[Event]
 """The events of a request and its response, or a single event without messages."""
 
 
 def excerpt_of(transcript: Transcript) -> list[Event]:
+    """Return the events up to the mistake that show something new, and then the last ones, which prove it."""
+    end, tested = transcript.guilty_position + 1, transcript.tested
+    later = [one for one in transcript.events[end:] if one.server == tested]
+    proofs = [*dict.fromkeys(_content(one) for one in reversed(later))][:_PROOFS]
+    proof = [one for one in later if _content(one) in proofs]
+    return [
+        *news_in(attrs.evolve(transcript, events=transcript.events[:end])),
+        *proof[-transcript.size :],
+    ]
+
+
+def _content(event: Event) -> Hashable:
+    """Return what the requests of one broadcast have in common."""
+    return event.message or event.command, *(sent.message for sent in event.sends)
+
+
+def news_in(transcript: Transcript) -> list[Event]:
     """Return the events that show something new, and the last event. A request stays with its response."""
     series = defaultdict[Hashable, dict[Hashable, list[Exchange]]](dict)
     for exchange in _exchanges(transcript.events):
@@ -70,7 +92,7 @@ def _examples(equal: Sequence[Exchange], tested: int) -> Sequence[Exchange]:
 
 
 def _necessary(transcript: Transcript) -> Iterator[Event]:
-    """Yield the restarts, the events that change a log or a commit index, the guilty and the last event."""
+    """Yield the restarts, the events that change a log or a commit index, and the last event."""
     known: dict[int, object] = {}
     for event in transcript.events:
         if event.kind is EventKind.RESTART:
@@ -80,5 +102,4 @@ def _necessary(transcript: Transcript) -> Iterator[Event]:
             if known.get(event.server) != now:
                 yield event
             known[event.server] = now
-    yield from transcript.events[transcript.guilty_position :][:1]
     yield from transcript.events[-1:]

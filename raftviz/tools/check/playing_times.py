@@ -9,7 +9,7 @@ from collections.abc import Container, Iterator, Sequence
 
 import attrs
 
-from raftviz.tools.check.excerpt import excerpt_of
+from raftviz.tools.check.excerpt import news_in
 from raftviz.tools.check.transcript import Event, EventKind, SentMessage, Transcript
 
 FLIGHT_US = 12_000
@@ -48,8 +48,7 @@ class TimedEvent:
 def timed_events(transcript: Transcript) -> tuple[Sequence[Event], list[TimedEvent]]:
     """Return the events before the recording, and the excerpt up to the mistake in the order of its times."""
     whole = transcript.events[: transcript.guilty_position + 1]
-    excerpt = excerpt_of(attrs.evolve(transcript, events=whole))
-    kept = {id(event) for event in excerpt}
+    kept = {id(event) for event in news_in(attrs.evolve(transcript, events=whole))}
     begin = _begin(transcript, whole, kept)
     events = [*_with_losses(_with_broadcasts(whole[begin:], kept), transcript.tested)]
     sent_us: dict[SentMessage, int] = {}
