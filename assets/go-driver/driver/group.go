@@ -30,10 +30,11 @@ const (
 
 // A call is a request that waits for its reply.
 type call struct {
-	caller *server
-	method string
-	since  time.Time
-	finish func(ok bool, reply []byte)
+	caller  *server
+	method  string
+	since   time.Time
+	finish  func(ok bool, reply []byte)
+	handler *server // while its handler runs
 }
 
 type group struct {
@@ -53,6 +54,7 @@ type group struct {
 
 	habits       map[int]habits
 	serviceCalls []*serviceCall
+	nextRead     time.Time // when the last pause of a slow reader ends
 }
 
 // Run serves raftviz until the process ends. It needs the lab's function Make, and a nil *Raft.
@@ -136,6 +138,11 @@ func (g *group) execute(c command, fields map[string]any) {
 		if target != nil {
 			go target.write(false, c.Value)
 		}
+	case "write_together":
+		labSync.Interleaves.Store(true)
+		for _, value := range c.Values {
+			go target.write(false, value)
+		}
 	case "serve":
 		g.setHabits(c.Server, c.Habits)
 	case "snapshot":
@@ -193,7 +200,11 @@ func (g *group) detectHang() {
 			fail("hang", "Make does not return")
 		}
 	}
-	since, place := labSync.OldestLock()
+	if time.Since(g.nextRead) < g.longestLock {
+		return
+	}
+	g.detectStuckService()
+	since, holder := labSync.OldestLock()
 	if time.Since(since) < g.longestLock {
 		return
 	}
@@ -203,6 +214,38 @@ func (g *group) detectHang() {
 		}
 	}
 	if time.Since(g.lastDelay) > g.longestLock {
-		fail("hang", "it locks a mutex at %v and does not unlock it", place)
+		deadlock := facts{"lock": holder.String(), "holder": holder.Goroutine}
+		if waiting := g.stuckCall(func(one *serviceCall) bool { return one.isReader }); waiting != nil {
+			deadlock = waiting.deadlock()
+		}
+		failWith(facts{"trouble": "hang", "deadlock": deadlock})
 	}
+}
+
+// detectStuckService fails if a call of the service does not return, although its server waits for nothing.
+// In a cluster, the requests of the other servers hide such a hang from detectHang.
+func (g *group) detectStuckService() {
+	for _, waiting := range g.calls {
+		if waiting.handler == nil {
+			waiting.caller.lastActive = time.Now()
+		}
+	}
+	isStuck := func(one *serviceCall) bool {
+		_, hasHabits := g.habits[one.server.number]
+		return hasHabits && time.Since(one.since) > g.longestLock && time.Since(one.server.lastActive) > g.longestLock
+	}
+	if waiting := g.stuckCall(isStuck); waiting != nil {
+		failWith(facts{"trouble": "hang", "deadlock": waiting.deadlock()})
+	}
+}
+
+// stuckCall returns a call that has waited for long. It prefers that of a reader, which can be the cause.
+func (g *group) stuckCall(accepts func(*serviceCall) bool) (found *serviceCall) {
+	for _, one := range g.serviceCalls {
+		isOld := !one.server.isKilled && time.Since(one.since) > g.longestLock/2
+		if isOld && accepts(one) && (found == nil || one.isReader && !found.isReader) {
+			found = one
+		}
+	}
+	return found
 }

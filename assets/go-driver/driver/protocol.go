@@ -36,6 +36,7 @@ type command struct {
 	Body     any
 	ID       int
 	Value    int
+	Values   []int
 	Duration time.Duration
 	Habits   habits
 }
@@ -97,7 +98,12 @@ func stacks(all bool) string {
 
 // fail reports why the lab cannot continue, and ends the process.
 func fail(trouble, format string, values ...any) {
-	report(map[string]any{"trouble": trouble, "text": fmt.Sprintf(format, values...), "stacks": stacks(true)})
+	failWith(facts{"trouble": trouble, "text": fmt.Sprintf(format, values...)})
+}
+
+func failWith(fields facts) {
+	fields["stacks"] = stacks(true)
+	report(fields)
 	os.Exit(1)
 }
 

@@ -23,10 +23,11 @@ type server struct {
 	persister reflect.Value
 	isReady   chan struct{}
 
-	raft     reflect.Value
-	atOutput savedData
-	isKilled bool
-	values   []int // the state of the service
+	raft       reflect.Value
+	atOutput   savedData
+	isKilled   bool
+	lastActive time.Time // when it last had a request that raftviz could delay
+	values     []int     // the state of the service
 }
 
 func (g *group) start(number int, data savedData) *server {
@@ -43,7 +44,7 @@ func (g *group) start(number int, data savedData) *server {
 	ends := make([]*labrpc.ClientEnd, g.size)
 	for i := range ends {
 		ends[i] = labrpc.RaftvizEnd(fmt.Sprint(number, "-", i+1), func(method string, args []byte, finish func(bool, []byte)) {
-			s.send(i+1, args, &call{s, method, time.Now(), finish})
+			s.send(i+1, args, &call{caller: s, method: method, since: time.Now(), finish: finish})
 		})
 	}
 	applied := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, kind.In(3).Elem()), 0)
@@ -104,8 +105,18 @@ func (s *server) respond(c command) {
 	method := s.group.handler(c.Type)
 	args := reflect.New(method.Type.In(1))
 	fromJSON(c.Body, args.Elem(), "the request")
-	if reply := s.handle(method, args); !isOneWay(method) {
+	s.group.setHandler(c.ID, s)
+	reply := s.handle(method, args)
+	if s.group.setHandler(c.ID, nil); !isOneWay(method) {
 		s.emit(output{Receiver: c.Sender, Type: c.Type + ".reply", Body: toJSON(reply), ReplyTo: c.ID}, nil)
+	}
+}
+
+func (g *group) setHandler(id int, handler *server) {
+	g.guard.Lock()
+	defer g.guard.Unlock()
+	if found := g.calls[id]; found != nil {
+		found.handler = handler
 	}
 }
 
@@ -178,6 +189,9 @@ func (s *server) kill() (savedData, bool) {
 	for id, waiting := range g.calls {
 		if waiting.caller == s {
 			delete(g.calls, id)
+		} else if waiting.handler == s {
+			delete(g.calls, id)
+			go waiting.lose()
 		}
 	}
 	go s.call("Kill")

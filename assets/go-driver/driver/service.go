@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"6.5840/labgob"
+	labSync "6.5840/raftviz/sync"
 )
 
 // The habits of a service stay the same after a restart.
@@ -24,10 +25,19 @@ type habits struct {
 
 // A serviceCall is a call of Start, GetState or Snapshot that has not returned.
 type serviceCall struct {
-	server   *server
-	name     string
-	isReader bool
-	since    time.Time
+	server    *server
+	name      string
+	isReader  bool
+	since     time.Time
+	goroutine int
+}
+
+func (c *serviceCall) deadlock() facts {
+	found := facts{"call": c.name, "caller": c.goroutine, "is_reader": c.isReader}
+	if holder, isWaiting := labSync.HolderFor(c.goroutine); isWaiting {
+		found["lock"], found["holder"] = holder.String(), holder.Goroutine
+	}
+	return found
 }
 
 type facts = map[string]any
@@ -88,10 +98,12 @@ func (s *server) read(applied reflect.Value, values []int) {
 		s.values = values
 		s.group.guard.Unlock()
 		if delay := s.habits().Delay; delay > 0 {
-			time.Sleep(delay)
 			s.group.guard.Lock()
-			s.group.lastDelay = time.Now()
+			if end := time.Now().Add(delay); end.After(s.group.nextRead) {
+				s.group.nextRead = end
+			}
 			s.group.guard.Unlock()
+			time.Sleep(delay)
 		}
 		message, ok := applied.Recv()
 		if !ok {
@@ -174,7 +186,7 @@ func (s *server) getState(isReader bool) {
 
 // invoke calls a method for the service. It returns nil if the lab has no such method.
 func (s *server) invoke(isReader bool, name string, arguments ...any) (results []any) {
-	g, waiting := s.group, &serviceCall{s, name, isReader, time.Now()}
+	g, waiting := s.group, &serviceCall{s, name, isReader, time.Now(), labSync.Goroutine()}
 	if method, ok := g.raft.Type().MethodByName(name); !ok || method.Type.NumIn() != len(arguments)+1 {
 		return nil
 	}

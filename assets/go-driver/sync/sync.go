@@ -12,6 +12,7 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -44,11 +45,24 @@ var (
 	}
 )
 
-// callers has enough frames to get past the methods of this package and of Cond.
-type callers [3]uintptr
+// Interleaves lets other goroutines run after each unlock, as they can with several processors.
+var Interleaves atomic.Bool
+
+// A Caller is a goroutine at the line where it locks a mutex.
+type Caller struct {
+	frames    [3]uintptr // enough to get past the methods of this package and of Cond
+	Goroutine int        // 0 in a busy loop, where finding the number would take too long
+}
+
+// Goroutine returns the number that the current goroutine has in Go's stacks.
+func Goroutine() (number int) {
+	var header [32]byte
+	fmt.Sscanf(string(header[:runtime.Stack(header[:], false)]), "goroutine %d", &number)
+	return number
+}
 
 type waiter struct {
-	from   callers
+	from   Caller
 	writes bool
 	turn   chan struct{}
 }
@@ -59,7 +73,7 @@ type RWMutex struct {
 	written    bool
 	waiters    []waiter
 	since      time.Time
-	from       callers
+	from       Caller
 	generation int
 }
 
@@ -83,13 +97,16 @@ func (m *Mutex) TryLock() bool { return m.inner.TryLock() }
 func (m *Mutex) Unlock()       { m.inner.Unlock() }
 
 func (m *RWMutex) acquire(writes, waits bool) bool {
-	var from callers
-	runtime.Callers(3, from[:])
+	var from Caller
+	runtime.Callers(3, from.frames[:])
 	guard.Lock()
 	if needsPause() {
 		guard.Unlock()
 		time.Sleep(time.Millisecond)
 		guard.Lock()
+	}
+	if !pauses.enabled || pauses.limit == locksOfBusyLoop && pauses.locks < locksOfBusyLoop/20 {
+		from.Goroutine = Goroutine()
 	}
 	if m.generation == 0 {
 		m.generation = generation
@@ -107,7 +124,7 @@ func (m *RWMutex) acquire(writes, waits bool) bool {
 	return true
 }
 
-func (m *RWMutex) take(writes bool, from callers) bool {
+func (m *RWMutex) take(writes bool, from Caller) bool {
 	if m.written || writes && m.readers > 0 {
 		return false
 	}
@@ -134,6 +151,9 @@ func (m *RWMutex) release(writes bool) {
 		}
 	}
 	guard.Unlock()
+	if Interleaves.Load() {
+		runtime.Gosched()
+	}
 }
 
 func needsPause() bool {
@@ -165,10 +185,10 @@ func IgnoreExistingMutexes() {
 }
 
 // OldestLock returns when and where a mutex was locked for which goroutines wait. Without one, it returns now.
-func OldestLock() (time.Time, fmt.Stringer) {
+func OldestLock() (time.Time, Caller) {
 	guard.Lock()
 	defer guard.Unlock()
-	oldest, from := time.Now(), callers{}
+	oldest, from := time.Now(), Caller{}
 	for m := range contended {
 		if m.generation == generation && m.since.Before(oldest) {
 			oldest, from = m.since, m.from
@@ -177,9 +197,23 @@ func OldestLock() (time.Time, fmt.Stringer) {
 	return oldest, from
 }
 
+// HolderFor returns who has locked the mutex for which a goroutine waits.
+func HolderFor(goroutine int) (holder Caller, isWaiting bool) {
+	guard.Lock()
+	defer guard.Unlock()
+	for m := range contended {
+		for _, one := range m.waiters {
+			if one.from.Goroutine == goroutine {
+				return m.from, true
+			}
+		}
+	}
+	return holder, false
+}
+
 // String returns the line of the lab, such as "raft.go:12".
-func (c callers) String() string {
-	for frames := runtime.CallersFrames(c[:]); ; {
+func (c Caller) String() string {
+	for frames := runtime.CallersFrames(c.frames[:]); ; {
 		frame, more := frames.Next()
 		if !more || !strings.HasSuffix(path.Dir(frame.File), "/sync") {
 			return fmt.Sprint(path.Base(frame.File), ":", frame.Line)

@@ -59,6 +59,9 @@ class ApplyWatcher:
                 self.last[event.server], self._repeatable[event.server] = event.index, 0
             case Started():
                 self.started[event.value] = event
+                for index, value in self.values.items():
+                    if value == event.value:
+                        _check_result(event, index)
 
     def _see_entry(self, entry: EntryApplied) -> None:
         server, index, last = entry.server, entry.index, self.last[entry.server]
@@ -78,18 +81,8 @@ class ApplyWatcher:
                 server, f"{sent}, but S{first} had applied {value_text(known)} at this index."
             )
         self.last[server] = index
-        started = self.started.get(entry.value)
-        if started and not started.is_leader:
-            raise ApplyError(
-                started.server,
-                f"{sent}, but Start of S{started.server} had returned false for this command.",
-            )
-        if started and started.index != index:
-            raise ApplyError(
-                server,
-                f"{sent}, but Start of S{started.server} had returned the index {started.index} "
-                "for this command.",
-            )
+        if started := self.started.get(entry.value):
+            _check_result(started, index)
 
     def _see_snapshot(self, snapshot: SnapshotApplied) -> None:
         server, index, last = snapshot.server, snapshot.index, self.last[snapshot.server]
@@ -108,3 +101,14 @@ class ApplyWatcher:
             snapshot.was_asked
         ):  # In these years, the service ignores entries that a snapshot covers.
             self._repeatable[server] = index
+
+
+def _check_result(started: Started, index: int) -> None:
+    """Compare what ``Start`` has returned with the index at which its command was applied."""
+    if not started.is_leader or started.index != index:
+        result = f"the index {started.index}" if started.is_leader else "false"
+        sentence = (
+            f"Start of S{started.server} returned {result} for {value_text(started.value)}, "
+            f"but this command arrived on applyCh with the index {index}."
+        )
+        raise ApplyError(started.server, sentence, "take-command")

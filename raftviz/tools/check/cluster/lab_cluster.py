@@ -15,7 +15,14 @@ from raftviz.tools.check.go_lab.service import (
     Started,
     StateReturned,
 )
-from raftviz.tools.check.program import FIRST_VALUE, Envelope, Program, ProgramError, command_of
+from raftviz.tools.check.program import (
+    FIRST_VALUE,
+    Envelope,
+    Program,
+    ProgramError,
+    Trouble,
+    command_of,
+)
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.outcome import NotReachedError, Outcome, Result
 from raftviz.tools.check.situations.trial import Pace
@@ -70,10 +77,12 @@ class LabCluster:
             self.group.serve(server, service)
 
     def restart(self, server: int) -> None:
-        """Crash a server after its latest output, and start it. Raises NotReachedError without saved data."""
+        """Crash a server after its latest output, and start it. Raises ProgramError without saved data."""
         self.events.append(Event(EventKind.RESTART, server, self.group.time_s))
         if not self.group.restart(server):
-            raise NotReachedError("saves no state yet")
+            raise ProgramError(
+                Trouble.UNFINISHED, "The program saves no state yet, so it was not restarted."
+            )
         self._observe(0)
 
     # Messages

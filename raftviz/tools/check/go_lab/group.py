@@ -145,6 +145,10 @@ class LabGroup:
         """Call ``Start``."""
         self._commands.append({"do": "write", "server": server, "value": value_of(command)})
 
+    def write_together(self, server: int, values: list[int]) -> None:
+        """Call ``Start`` in several goroutines. From now on, each unlock lets other goroutines run."""
+        self._commands.append({"do": "write_together", "server": server, "values": values})
+
     def read(self, server: int) -> None:
         """Fail, because the program does not have ``Ability.READ``."""
         raise ProgramError(Trouble.NOT_UNDERSTOOD, f"S{server} of a Go lab has no read requests.")
@@ -222,6 +226,9 @@ class LabGroup:
                 if "stacks" not in report:
                     return report
                 goroutines = stacks.goroutines_in(report["stacks"].splitlines(), self._lab.package)
+                if "deadlock" in report:
+                    deadlock = stacks.Deadlock(**report["deadlock"])
+                    report["text"] = deadlock.cause(goroutines, self._lab.package)
                 if "trouble" in report:
                     self._child.exit_code(5)  # This waits for the last lines.
                     raise stacks.reported_error(

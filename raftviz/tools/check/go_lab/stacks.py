@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path, PurePosixPath
 
 import attrs
@@ -11,12 +12,14 @@ from raftviz.tools.check.program import ProgramError, Trouble
 
 SHOWN_LINES = 20
 
-_HEADER = re.compile(r"goroutine \d+ .*?\[([^,\]]+)(.*)\]:")
+_HEADER = re.compile(r"goroutine (\d+) .*?\[([^,\]]+)(.*)\]:")
 _PLACE = re.compile(r"\s+(.+\.go):(\d+)(?: .*)?$")
 _PANIC = re.compile(r"(?:panic|fatal error): (.*?)(?: \[recovered.*)?$")
 _LOG_TIME = re.compile(r"^[\d/]{10} [\d:.]+ ")
 _LOCKING = re.compile(r"sync\.\(\*(?:RW)?Mutex\)\.R?Lock")
+_MUTEX = re.compile(r"([\w.]+)\.R?Lock\(\)")
 _SHOWN_PLACES = 3
+_WAITS = {"chan send": " to send on a channel", "chan receive": " to receive from a channel"}
 
 
 @attrs.define
@@ -29,11 +32,61 @@ class Goroutine:
     is_locking: bool = False
     entry: str = ""
     """Its outermost function in the lab's package."""
+    number: int = 0
+
+    @property
+    def wait(self) -> str:
+        """Where and for what it waits, such as “at raft.go:12 to send on a channel”."""
+        reason = next((text for key, text in _WAITS.items() if self.state.startswith(key)), "")
+        return f"at {self.place}{' for a mutex' if self.is_locking else reason}"
 
     @property
     def is_active(self) -> bool:
         """Whether it runs, or would run if it had a processor."""
         return self.state.startswith(("run", "syscall", "preempted", "GC ", "IO wait", "copystack"))
+
+
+@attrs.frozen
+class Deadlock:
+    """What the driver knows about a hang. ``holder`` and ``caller`` are numbers of goroutines."""
+
+    lock: str = ""
+    """The line that has locked a mutex for which a goroutine waits."""
+    holder: int = 0
+    call: str = ""
+    """The method that the service has called, and that does not return."""
+    caller: int = 0
+    is_reader: bool = False
+
+    def cause(self, goroutines: Sequence[Goroutine], package: Path) -> str:
+        """Return the lines that wait for each other, in words."""
+        own = {one.number: one for one in goroutines if one.place}
+        holder, caller, parts = own.get(self.holder), own.get(self.caller), []
+        mutex = _mutex_name(self.lock, package)
+        if self.lock:
+            then = f"keeps it while it waits {holder.wait}" if holder else "does not unlock it"
+            parts.append(f"a goroutine locks {mutex} at {self.lock} and {then}")
+        elif waits := {
+            one.wait
+            for one in own.values()
+            if one.state.startswith("chan send") and one is not caller
+        }:
+            parts.append(f"a goroutine waits {min(waits)}")
+        if self.call and not (holder and caller is holder):
+            who = "the reader of applyCh" if self.is_reader else "the service"
+            wait = caller and (f"at {caller.place} for {mutex}" if self.lock else caller.wait)
+            result = f"waits {wait}" if wait else "does not return"
+            parts.append(f"{who} calls {self.call}, which {result}")
+        return ". Meanwhile, ".join(parts) or f"{self.call} does not return"
+
+
+def _mutex_name(place: str, package: Path) -> str:
+    file, _, line = place.partition(":")
+    with suppress(OSError, ValueError, IndexError):
+        text = (package / file).read_text("utf-8", "replace").split("\n")[int(line) - 1]
+        if found := _MUTEX.search(text):
+            return f"the mutex {found[1]}"
+    return "a mutex"
 
 
 def goroutines_in(lines: Sequence[str], package: Path) -> list[Goroutine]:
@@ -42,7 +95,9 @@ def goroutines_in(lines: Sequence[str], package: Path) -> list[Goroutine]:
     function = ""
     for line in lines:
         if header := _HEADER.match(line):
-            found.append(Goroutine(header[1], "synctest bubble" in header[2]))
+            found.append(
+                Goroutine(header[2], "synctest bubble" in header[3], number=int(header[1]))
+            )
         elif not (place := _PLACE.match(line)):
             function = line
         elif found and not function.startswith("created by"):
@@ -105,12 +160,7 @@ def hang_error(cause: str, goroutines: Sequence[Goroutine], lines: Sequence[str]
 def busy_error(goroutines: Sequence[Goroutine], lines: Sequence[str]) -> ProgramError:
     """Describe a loop that uses the processor and never waits."""
     at = _at(goroutines)
-    return ProgramError(
-        Trouble.HANG,
-        f"The program hangs: a loop{at} runs without a pause.",
-        lines,
-        is_diagnosed=bool(at),
-    )
+    return ProgramError(Trouble.HANG, f"The program hangs: a loop{at} runs without a pause.", lines)
 
 
 def _at(goroutines: Sequence[Goroutine]) -> str:

@@ -1,0 +1,301 @@
+"""Use a lab as the course's tests and the next lab do: read ``applyCh``, and call Start and GetState."""
+
+from collections.abc import Callable, Sequence
+from functools import partial
+
+import attrs
+
+from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
+from raftviz.tools.check.case import Case
+from raftviz.tools.check.cluster.apply_watcher import ApplyError, ServerMistakeError, value_text
+from raftviz.tools.check.cluster.cluster_transcript import message_in
+from raftviz.tools.check.cluster.lab_cluster import PATIENCE_S, LabCluster, run_script
+from raftviz.tools.check.go_lab.service import Service
+from raftviz.tools.check.lab_part import LabPart
+from raftviz.tools.check.program import Ability, Program, command_of
+from raftviz.tools.check.report import Severity
+from raftviz.tools.check.situations.catalog import all_situations
+from raftviz.tools.check.situations.outcome import NotReachedError
+from raftviz.tools.check.situations.steps import Part
+from raftviz.tools.check.transcript import Event, EventKind
+
+_CALM_S = 0.4
+_START_S = 0.4
+"""A call of ``Start`` that takes longer waits for the other servers."""
+_ATTEMPTS = 8
+
+
+@attrs.frozen
+class _Reign:
+    """A leader as its messages show it, and the number of messages before it was first seen."""
+
+    leader: int
+    term: int
+    followers: tuple[int, ...]
+    since: int
+
+    def lasts(self, cluster: LabCluster) -> bool:
+        """Return whether no message has shown a later term."""
+        sent = (one for one in cluster.sent[self.since :] if one.sender in cluster.connected)
+        return all(message_in(cluster.dialect, one).term <= self.term for one in sent)
+
+
+def _reign(cluster: LabCluster) -> _Reign:
+    """Wait until only one server sends requests, to all connected servers. GetState is not trusted here."""
+    end_s = cluster.group.time_s + PATIENCE_S
+    while cluster.group.time_s < end_s:
+        since = len(cluster.sent)
+        cluster.run(_CALM_S)
+        sent = [one for one in cluster.sent[since:] if one.sender in cluster.connected]
+        read = [(one, message_in(cluster.dialect, one)) for one in sent]
+        requests = [(one, it.term) for one, it in read if isinstance(it, AppendEntriesRequest)]
+        leaders = {(one.sender, term) for one, term in requests}
+        if len(leaders) == 1 and not any(isinstance(it, RequestVoteRequest) for _, it in read):
+            [(leader, term)] = leaders
+            followers = tuple(one for one in cluster.connected if one != leader)
+            answered = {one.reply_to for one in sent}
+            reached = {one.receiver for one, _ in requests if one.id is None or one.id in answered}
+            if reached >= set(followers):
+                return _Reign(leader, term, followers, since)
+    raise NotReachedError("kept no leader among its copies")
+
+
+def _wrong_result(cluster: LabCluster, server: int, result: str, fact: str) -> ServerMistakeError:
+    cluster.events.append(Event(EventKind.CALL, server, cluster.group.time_s, text=result))
+    return ServerMistakeError(server, f"S{server} {result}, but {fact}.")
+
+
+# The results of GetState and Start
+
+
+def _check_roles(cluster: LabCluster, *, starts: bool) -> _Reign:
+    """Call each server while one leads. An election directly afterwards can explain any result."""
+    for _ in range(_ATTEMPTS):
+        reign = _reign(cluster)
+        call = cluster.start if starts else cluster.state
+        results = [call(one) for one in cluster.connected]
+        cluster.run(_CALM_S / 2)
+        if not reign.lasts(cluster):
+            continue
+        for one in results:
+            leads = one.server == reign.leader
+            if one.is_leader != leads or (one.term != reign.term and (leads or not starts)):
+                method = "Start" if starts else "GetState"
+                result = f"returned term {one.term} and {str(one.is_leader).lower()} from {method}"
+                fact = f"it was {'the leader' if leads else 'a follower'} in term {reign.term}"
+                raise _wrong_result(cluster, one.server, result, fact)
+        return reign
+    raise NotReachedError("kept no leader among its copies")
+
+
+def _check_candidate(cluster: LabCluster, reign: _Reign, *, starts: bool) -> None:
+    server, since = reign.followers[0], len(cluster.sent)
+    cluster.isolated = {server}
+    if not cluster.run(PATIENCE_S, lambda: _requests(cluster, server, since)):
+        raise NotReachedError("started no election without a leader")
+    cluster.run(0.005)
+    result = cluster.start(server) if starts else cluster.state(server)
+    if result.is_leader and AppendEntriesRequest not in _requests(cluster, server, since):
+        text = f"returned true from {'Start' if starts else 'GetState'}"
+        raise _wrong_result(cluster, server, text, "it was a candidate without another vote")
+    cluster.heal()
+
+
+def _requests(cluster: LabCluster, server: int, since: int) -> set[type]:
+    own = (one for one in cluster.sent[since:] if one.sender == server and one.reply_to is None)
+    return {type(message_in(cluster.dialect, one)) for one in own}
+
+
+def _results(cluster: LabCluster, *, starts: bool) -> None:
+    """Ask the followers, the leader, a candidate and a deposed leader."""
+    _check_candidate(cluster, _check_roles(cluster, starts=starts), starts=starts)
+    reign = _reign(cluster)
+    cluster.begin()
+    cluster.isolated = {reign.leader}
+    if starts:
+        cluster.start(reign.leader)
+    _check_roles(cluster, starts=starts)
+    cluster.heal()
+    _check_roles(cluster, starts=starts)
+    if starts:
+        cluster.commit()
+
+
+def _start_without_majority(cluster: LabCluster) -> None:
+    leader = _reign(cluster).leader
+    cluster.begin()
+    cluster.isolated = {leader}
+    value = cluster.write(leader)
+    if not cluster.run(_START_S, lambda: value in cluster.applied.started):
+        text = f"did not return from Start within {_START_S} s while it reached no follower"
+        raise _wrong_result(cluster, leader, text, "Start must not wait for the commit")
+
+
+# The entries on applyCh
+
+
+def _expect_everywhere(cluster: LabCluster, reign: _Reign, values: Sequence[int]) -> None:
+    """While the leader stays, all servers learn what is committed, without a further command."""
+
+    def missing() -> list[tuple[int, int]]:
+        pairs = ((server, value) for value in values for server in cluster.servers)
+        return [pair for pair in pairs if not cluster.applied.has(*pair)]
+
+    if not cluster.run(PATIENCE_S, lambda: not missing()) and reign.lasts(cluster):
+        server, value = missing()[0]
+        if other := next((one for one in cluster.servers if cluster.applied.has(one, value)), 0):
+            raise ApplyError(
+                server,
+                f"S{server} did not send {value_text(value)} on applyCh, although S{other} had "
+                f"applied this command and the servers stayed connected for {PATIENCE_S:.0f} s.",
+            )
+    cluster.commit()
+
+
+def _slow_reader(cluster: LabCluster) -> None:
+    """One follower has a quick reader, which shows what is committed."""
+    cluster.commit()
+    for delay_s, counts in ((0.15, (3, 2, 1)), (1.1, (2, 1))):
+        reign = _reign(cluster)
+        cluster.begin()
+        cluster.serve(Service(delay_s), reign.leader, reign.followers[0])
+        values = []
+        for count in counts:
+            values += [cluster.write(reign.leader) for _ in range(count)]
+            cluster.run(0.22)
+        cluster.run(delay_s)
+        cluster.serve(Service())
+        cluster.run(delay_s)
+        _expect_everywhere(cluster, reign, _accepted(cluster, values))
+
+
+def _accepted(cluster: LabCluster, values: Sequence[int]) -> list[int]:
+    started = cluster.applied.started
+    if not cluster.run(PATIENCE_S, lambda: all(one in started for one in values)):
+        raise NotReachedError("did not return from Start")
+    return [one for one in values if started[one].is_leader]
+
+
+def _concurrent_starts(cluster: LabCluster) -> None:
+    for _ in range(2):
+        reign, values = _reign(cluster), [cluster.new_value() for _ in range(6)]
+        cluster.begin()
+        cluster.events += [
+            Event(EventKind.WRITE, reign.leader, cluster.group.time_s, command=command_of(one))
+            for one in values
+        ]
+        cluster.group.write_together(reign.leader, values)
+        values = _accepted(cluster, values)
+        promised: dict[tuple[int, int], int] = {}
+        for one in (cluster.applied.started[value] for value in values):
+            if (first := promised.setdefault((one.term, one.index), one.value)) != one.value:
+                result = f"returned the index {one.index} from Start for {value_text(one.value)}"
+                fact = f"it had returned this index for {value_text(first)} in the same term"
+                raise _wrong_result(cluster, one.server, result, fact)
+        _expect_everywhere(cluster, reign, values)
+
+
+def _calls_from_reader(cluster: LabCluster) -> None:
+    reign = _reign(cluster)
+    cluster.begin()
+    for server in cluster.servers:
+        writes = tuple(cluster.new_value() for _ in range(3))
+        cluster.serve(Service(0.002, gets_state=True, writes=writes), server)
+    values = [cluster.write(reign.leader) for _ in range(5)]
+    _expect_everywhere(cluster, reign, _accepted(cluster, values))
+
+
+def _restart(cluster: LabCluster) -> None:
+    """Without a snapshot, a service needs all entries again."""
+    cluster.commit(3)
+    cluster.begin()
+    for server in cluster.servers:
+        cluster.restart(server)
+    cluster.commit()
+
+
+def _run_as_service(script: Callable[[LabCluster], None], cluster: LabCluster) -> None:
+    try:
+        script(cluster)
+    except ApplyError as error:
+        error.rule = error.rule or "apply"
+        raise
+
+
+def _case(
+    id_: str, title: str, rule: str, script: Callable[[LabCluster], None], *explanations: str
+) -> Case:
+    """A fault in one of the rules ``explanations`` can be the cause of a failure."""
+    faults = (one for one in all_situations() if one.severity is not Severity.NOTE)
+    return Case(
+        id_,
+        title,
+        rule,
+        Severity.SAFETY,
+        LabPart.LOG,
+        partial(run_script, partial(_run_as_service, script)),
+        frozenset({*Part, Ability.EXACT_TIME}),
+        waits=4,
+        relies_on=[
+            one.id for one in faults if one.rule in explanations and not one.harmless_without
+        ],
+    )
+
+
+def service_cases(program: Program) -> list[Case]:
+    """Return the cases, or none if raftviz cannot play the program's service."""
+    if Ability.SERVICE not in program.abilities:
+        return []
+    roles = ("win", "count-votes", "step-down", "follow-leader", "refuse-old-leader")
+    entries = ("follower-commits", "store-entries", "send-entries")
+    conflicts = ("entries-match", "replace-entries", "up-to-date", "commit", "count-copies")
+    get_state = _case(
+        "get-state",
+        "GetState is called in each role",
+        "current-term",
+        partial(_results, starts=False),
+        *roles,
+    )
+    start = _case(
+        "start-results",
+        "Start is called in each role",
+        "take-command",
+        partial(_results, starts=True),
+        *roles,
+        *entries,
+        *conflicts,
+    )
+    alone = _case(
+        "start-without-majority",
+        "Start is called on a leader without followers",
+        "take-command",
+        _start_without_majority,
+    )
+    restart = _case(
+        "apply-after-restart",
+        "The service restarts with its server",
+        "apply",
+        _restart,
+        "persist-first",
+    )
+    return [
+        attrs.evolve(get_state, part=LabPart.ELECTIONS, needs=get_state.needs - {Part.ENTRIES}),
+        start,
+        attrs.evolve(alone, severity=Severity.LIVENESS),
+        _case(
+            "concurrent-starts",
+            "Several goroutines call Start at once",
+            "take-command",
+            _concurrent_starts,
+            *entries,
+        ),
+        _case("slow-reader", "The service reads applyCh slowly", "apply", _slow_reader, *entries),
+        _case(
+            "calls-from-reader",
+            "The reader of applyCh calls GetState and Start",
+            "apply",
+            _calls_from_reader,
+            *entries,
+        ),
+        attrs.evolve(restart, part=LabPart.PERSISTENCE),
+    ]
