@@ -90,6 +90,10 @@ def copy_lab(repository, year=2023):
 
 def place_of(switch):
     """Return the line that a comment marks with the name of a switch, such as ``troubles.go:12``."""
-    lines = (GO_RAFT / "raft" / "troubles.go").read_text("utf-8").splitlines()
-    [number] = [number for number, line in enumerate(lines, 1) if line.endswith(f"// {switch}")]
-    return f"troubles.go:{number}"
+    [place] = [
+        f"{file.name}:{number}"
+        for file in (GO_RAFT / "raft").glob("*.go")
+        for number, line in enumerate(file.read_text("utf-8").splitlines(), 1)
+        if line.endswith(f"// {switch}")
+    ]
+    return place

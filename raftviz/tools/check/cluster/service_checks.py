@@ -55,8 +55,9 @@ def _reign(cluster: LabCluster) -> _Reign:
             followers = tuple(one for one in cluster.connected if one != leader)
             answered = {one.reply_to for one in sent}
             reached = {one.receiver for one, _ in requests if one.id is None or one.id in answered}
-            if reached >= set(followers):
-                return _Reign(leader, term, followers, since)
+            reign = _Reign(leader, term, followers, since)
+            if reached >= set(followers) and reign.lasts(cluster):
+                return reign
     raise NotReachedError("kept no leader among its copies")
 
 

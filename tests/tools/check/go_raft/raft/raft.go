@@ -85,23 +85,23 @@ func (rf *Raft) Kill() {
 }
 
 func (rf *Raft) GetState() (int, bool) {
-	rf.mu.Lock()
+	rf.mu.Lock() // reader-waits
 	defer rf.mu.Unlock()
-	return rf.term, rf.role == leader
+	return rf.term, rf.role == leader || on("candidate-claims-lead") && rf.role != follower
 }
 
 func (rf *Raft) Start(command interface{}) (int, int, bool) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
 	if rf.role != leader || on("only-elections") {
-		return 0, rf.term, false
+		return 0, rf.term, on("follower-claims-start")
 	}
 	if on("encoded-commands") {
 		command = []byte(fmt.Sprint(command))
 	}
 	rf.log = append(rf.log, Entry{rf.term, command})
 	rf.persist()
-	return rf.lastIndex(), rf.term, true
+	return rf.startedIndex(), rf.term, true
 }
 
 func (rf *Raft) run() {
@@ -127,12 +127,9 @@ func (rf *Raft) run() {
 
 func (rf *Raft) apply(applyCh chan ApplyMsg) {
 	for ; ; time.Sleep(10 * time.Millisecond) {
-		rf.mu.Lock()
+		rf.mu.Lock() // applier-locks
 		for !rf.isKilled && rf.applied < rf.commitIndex && rf.applied < rf.lastIndex() {
-			message := rf.nextMessage()
-			rf.mu.Unlock()
-			applyCh <- message
-			rf.mu.Lock()
+			rf.deliver(applyCh, rf.nextMessage())
 		}
 		isKilled := rf.isKilled
 		rf.mu.Unlock()
