@@ -12,6 +12,7 @@ from raftviz.tools.check.program import Trouble
 from raftviz.tools.check.report import Severity, Verdict
 from raftviz.tools.check.situations.catalog import all_situations, situation_named
 from raftviz.tools.check.situations.outcome import Result
+from raftviz.tools.check.situations.runner import run_situation
 from tests.tools.check.go_labs import GO_RAFT, SWITCH, place_of, require_go
 
 RULES_OF_BUGS = {
@@ -70,6 +71,24 @@ def test_a_lab_with_one_bug_has_one_finding(monkeypatch):
     assert [(one.rule, one.severity) for one in report.findings] == [
         ("own-term-only", Severity.SAFETY)
     ]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("bug", "name"),
+    [
+        ("back-up-slowly", "repair-long-conflict"),
+        ("delete-conflicting-term", "entries-after-rejection"),
+        ("lead-with-half", "win-with-half"),
+        ("same-length-not-saved", "replaced-entry-survives"),
+        ("wait-for-votes", "next-election-despite-silence"),
+    ],
+)
+def test_a_rare_bug_fails_its_situation(program, dialect_and_pace, monkeypatch, bug, name):
+    situation = situation_named(name)
+    assert run_situation(situation, program, *dialect_and_pace).result is Result.PASSED
+    monkeypatch.setenv(SWITCH, bug)
+    assert run_situation(situation, program, *dialect_and_pace).result is Result.FAILED
 
 
 @pytest.mark.slow

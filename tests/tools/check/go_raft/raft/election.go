@@ -29,6 +29,10 @@ func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
 }
 
 func (rf *Raft) campaign() {
+	if rf.openVotes > 0 && on("wait-for-votes") {
+		rf.resetTimer()
+		return
+	}
 	rf.term, rf.votedFor, rf.role, rf.votes = rf.term+1, rf.me, candidate, 1
 	if on("call-self") {
 		rf.votes = 0
@@ -38,12 +42,18 @@ func (rf *Raft) campaign() {
 	args := RequestVoteArgs{rf.term, rf.me, rf.lastIndex(), rf.entry(rf.lastIndex()).Term}
 	for peer := range rf.peers {
 		if peer != rf.me || on("call-self") {
+			rf.openVotes++
 			go rf.requestVote(peer, args)
 		}
 	}
 }
 
 func (rf *Raft) requestVote(peer int, args RequestVoteArgs) {
+	defer func() {
+		rf.mu.Lock()
+		defer rf.mu.Unlock()
+		rf.openVotes--
+	}()
 	if on("one-way-votes") {
 		rf.peers[peer].Call("Raft.AskForVote", &args, &Nothing{})
 		return
@@ -64,7 +74,7 @@ func (rf *Raft) countVote(args RequestVoteArgs, reply RequestVoteReply) {
 	if rf.role != candidate || !reply.VoteGranted || args.Term != rf.term && !on("count-old-votes") {
 		return
 	}
-	if rf.votes++; rf.votes > len(rf.peers)/2 || on("lead-with-minority") {
+	if rf.votes++; rf.votes > len(rf.peers)/2 || on("lead-with-minority") || on("lead-with-half") && 2*rf.votes >= len(rf.peers) {
 		rf.role, rf.deadline = leader, time.Now()
 		rf.nextIndex, rf.matchIndex = make([]int, len(rf.peers)), make([]int, len(rf.peers))
 		for i := range rf.peers {

@@ -50,6 +50,7 @@ type Raft struct {
 	base                  int     // the index of log[0]
 	snapshot              []byte
 	role, votes           int
+	openVotes             int // the vote requests that have not returned
 	commitIndex, applied  int
 	nextIndex, matchIndex []int
 	deadline              time.Time

@@ -36,18 +36,27 @@ func (rf *Raft) AppendEntries(args AppendEntriesArgs, reply *AppendEntriesReply)
 		return
 	} else if rf.entry(args.PrevLogIndex).Term != args.PrevLogTerm && !on("previous-term-unchecked") {
 		reply.RetryIndex = args.PrevLogIndex
+		if !on("back-up-slowly") {
+			reply.RetryIndex = rf.firstOfTerm(args.PrevLogIndex)
+		}
+		if on("delete-conflicting-term") {
+			rf.log = rf.log[:reply.RetryIndex-rf.base]
+		}
 		return
 	}
 	if on("always-truncate") {
 		rf.log = rf.log[:args.PrevLogIndex+1-rf.base]
 	}
+	length := len(rf.log)
 	for i, entry := range args.Entries {
 		index := args.PrevLogIndex + 1 + i
 		if index > rf.lastIndex() || rf.entry(index).Term != entry.Term && !on("keep-conflicts") {
 			rf.log = append(rf.log[:index-rf.base], entry)
 		}
 	}
-	rf.persist()
+	if len(rf.log) != length || !on("same-length-not-saved") {
+		rf.persist()
+	}
 	commit := args.PrevLogIndex + len(args.Entries)
 	if args.LeaderCommit < commit {
 		commit = args.LeaderCommit
@@ -56,6 +65,13 @@ func (rf *Raft) AppendEntries(args AppendEntriesArgs, reply *AppendEntriesReply)
 		rf.commitIndex = commit
 	}
 	reply.Success = true
+}
+
+func (rf *Raft) firstOfTerm(index int) int {
+	for index > rf.base+1 && rf.entry(index-1).Term == rf.entry(index).Term {
+		index--
+	}
+	return index
 }
 
 func (rf *Raft) replicate() {
