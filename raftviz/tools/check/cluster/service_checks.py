@@ -11,9 +11,8 @@ from raftviz.tools.check.cluster.apply_watcher import ApplyError, ServerMistakeE
 from raftviz.tools.check.cluster.cluster_transcript import message_in
 from raftviz.tools.check.cluster.lab_cluster import PATIENCE_S, LabCluster, run_script
 from raftviz.tools.check.go_lab.service import Service
-from raftviz.tools.check.lab_part import LabPart
 from raftviz.tools.check.program import Ability, Program, command_of
-from raftviz.tools.check.report import Severity
+from raftviz.tools.check.report import LabPart, Severity
 from raftviz.tools.check.situations.catalog import all_situations
 from raftviz.tools.check.situations.outcome import NotReachedError
 from raftviz.tools.check.situations.steps import Part
