@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Iterable, Iterator
+from itertools import takewhile
 
 from raftviz.core.explain.subject import MISTAKE
 from raftviz.core.recordings import schema
@@ -163,7 +164,9 @@ class _TranscriptWriter:
         shown.follow(event)
         if broken_rule:
             probe = () if transcript.probe is None else transcript.events[transcript.probe :]
-            shown.reveal(before, transcript.lost, probe)
+            own = (one for one in probe if one.server == event.server)
+            unchanged = takewhile(lambda one: one.kind is not EventKind.DELIVER, own)
+            shown.reveal(before, transcript.lost, unchanged)
         return self._shown_state(event.server)
 
     def _is_timeout(self, event: Event) -> bool:

@@ -70,9 +70,7 @@ class ShownState:
     def reveal(self, before: Log | None, lost: Sequence[Entry], probe: Iterable[Event]) -> None:
         """Show the log as the probe has found it. ``before`` is the log before the guilty event."""
         logs = [one for one in (self._confirmed, before) if one is not None]
-        requests = (
-            sent.message for event in probe for sent in event.sends if sent.sender == self.server
-        )
+        requests = (sent.message for event in probe for sent in event.sends)
         if claim := next((one for one in requests if isinstance(one, RequestVoteRequest)), None):
             index, term = claim.last_log_index, claim.last_log_term
             self._confirmed = next((one for one in logs if one.term_at(index) == term), logs[0])

@@ -5,11 +5,9 @@ import json
 import attrs
 import pytest
 
-from raftviz.core.explain.outcomes import headline
 from raftviz.core.properties.checker import Checker
 from raftviz.core.recordings.reader import RecordingReader
 from raftviz.core.sim.events import Delivered
-from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
 from raftviz.tools.check.playing_times import FLIGHT_US
@@ -142,10 +140,3 @@ def test_impossible_numbers_do_not_spoil_the_recording(number):
 def test_a_program_that_crashes_at_once_has_a_recording():
     finding = with_requests([])
     assert opened(finding)[0][-1].because[0].sentence == finding.sentence
-
-
-def test_the_stage_shows_the_sentence_unchanged():
-    """The stage adds the command to an entry, but a sentence can already contain it."""
-    finding = finding_in("figure-8")
-    record = opened(finding)[0][-1]
-    assert headline(record, STANDARD_NAMING).sentence == finding.sentence

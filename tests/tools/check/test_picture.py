@@ -1,0 +1,130 @@
+"""The last picture of a finding shows the mistake."""
+
+import json
+
+import attrs
+import pytest
+
+from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.explain.subject import subject_of
+from raftviz.core.recordings.writer import recording_lines
+from raftviz.files.trace_files import RecordingOpening
+from raftviz.raft.log import Command, Entry
+from raftviz.raft.messages import (
+    AppendEntriesRequest,
+    AppendEntriesResponse,
+    RequestVoteRequest,
+)
+from raftviz.tools.check.recording import recording_of
+from raftviz.tools.check.report_text import last_messages
+from raftviz.tools.check.transcript import Event, EventKind, OtherMessage, SentMessage, Transcript
+from raftviz.ui.stage.logs.focus import focus_of
+from raftviz.ui.stage.model.frame import still_frame
+from raftviz.ui.stage.ring.scene import cluster_picture
+from tests.tools.check.findings import finding_in
+
+
+def session_of(text):
+    opening = RecordingOpening("finding", text)
+    for _ in opening.working():
+        pass
+    opening.session.seek_event(len(opening.session.branch) - 1)
+    return opening.session
+
+
+def last_moment(finding):
+    return session_of(recording_of(finding)).moment
+
+
+def last_picture(finding):
+    moment = last_moment(finding)
+    return cluster_picture(still_frame(moment, subject=subject_of(moment)), (600, 420))
+
+
+def test_only_the_tested_server_has_a_note(qapp):
+    assert [note.server for note in last_picture(finding_in("late-request")).notes] == [3]
+
+
+def test_a_recording_that_is_saved_again_still_names_the_own_server():
+    history = session_of(recording_of(finding_in("late-request"))).history
+    assert json.loads(next(recording_lines(history)))["own_server"] == "S3"
+
+
+def test_the_recording_begins_after_the_first_election():
+    start = last_moment(finding_in("late-request")).history.start
+    assert start.hosts[3].server.log.last_index == 1
+
+
+def test_the_probe_is_not_shown():
+    moment = last_moment(finding_in("late-request"))
+    sent = [
+        one.message for record in moment.branch.records(0, moment.count) for one in record.flights
+    ]
+    assert not any(isinstance(one, RequestVoteRequest) for one in sent)
+
+
+def test_the_guilty_request_stands_on_its_lane(qapp):
+    looks = [one.way.look for one in last_picture(finding_in("late-request")).capsules]
+    assert (2, 3) in [(look.source, look.target) for look in looks]
+
+
+@pytest.mark.parametrize(("name", "first"), [("late-request", 3), ("entries-survive", 2)])
+def test_the_logs_show_the_lost_entries(name, first):
+    moment = last_moment(finding_in(name))
+    deletion = focus_of(moment, subject_of(moment)).deletion
+    assert (deletion.server, deletion.first) == (3, first)
+
+
+def test_a_conflicting_entry_that_was_kept_stays_in_the_log():
+    hosts = last_moment(finding_in("conflict")).state.hosts
+    assert hosts[3].server.log[2] == hosts[2].server.log[2]
+
+
+def test_the_stage_shows_the_sentence_unchanged():
+    finding = attrs.evolve(finding_in("late-request"), sentence="S3 lost entry 1.")
+    assert moment_headline(last_moment(finding), ()).sentence == finding.sentence
+
+
+def exchange(sender, receiver, request, response):
+    sent, back = SentMessage(sender, receiver, request), SentMessage(receiver, sender, response)
+    yield Event(EventKind.TIMEOUT, sender, 0.0, sends=(sent,))
+    yield Event(EventKind.DELIVER, receiver, 0.0, sent, (back,))
+    yield Event(EventKind.DELIVER, sender, 0.0, back)
+
+
+def replication(receiver, index):
+    entry = Entry(index, 1, Command(f"x={index}"))
+    request = AppendEntriesRequest(1, 1, index - 1, min(1, index - 1), (entry,), index - 1)
+    return exchange(1, receiver, request, AppendEntriesResponse(1, True, index))
+
+
+def among_copies(count):
+    """S1 copies entries to S2, creates a snapshot, and sends it to S3."""
+    events = (
+        *(event for index in range(1, count + 2) for event in replication(2, index)),
+        Event(EventKind.SNAPSHOT, 1, 0.0, index=count),
+        Event(EventKind.RESTART, 2, 0.0),
+        *exchange(1, 3, OtherMessage("Ping"), OtherMessage("Ping reply")),
+        *exchange(1, 3, OtherMessage("InstallSnapshot"), OtherMessage("InstallSnapshot reply")),
+        Event(EventKind.APPLY_SNAPSHOT, 3, 0.0, index=count),
+        *replication(3, count + 1),
+    )
+    transcript = Transcript(3, 3, 0, events, has_copies=True)
+    return attrs.evolve(finding_in("vote-twice"), transcript=transcript)
+
+
+@pytest.mark.parametrize("count", [2, 100])
+def test_a_copy_has_its_snapshot_and_the_entries_after_it(count):
+    log = last_moment(among_copies(count)).state.hosts[3].server.log
+    assert (log.snapshot_index, log.last_index) == (count, count + 1)
+
+
+def test_correct_copies_violate_no_property():
+    assert not session_of(recording_of(among_copies(100))).checker.violations
+
+
+def test_a_long_probe_leaves_the_guilty_request_among_the_last_messages():
+    events = tuple(event for index in range(1, 30) for event in replication(3, index))
+    transcript = Transcript(3, 3, 0, events, probe=3, has_copies=True)
+    finding = attrs.evolve(finding_in("vote-twice"), transcript=transcript)
+    assert "x=1 " in last_messages(finding)[0]
