@@ -144,6 +144,7 @@ func (g *group) execute(c command, fields map[string]any) {
 			go target.write(false, value)
 		}
 	case "serve":
+		labSync.NameMoreHolders()
 		g.setHabits(c.Server, c.Habits)
 	case "snapshot":
 		g.guard.Lock()

@@ -38,6 +38,8 @@ var (
 	guard      sync.Mutex // protects the variables below and the fields of all mutexes
 	contended  = map[*RWMutex]bool{}
 	generation = 1
+	locksAt    = map[[3]uintptr]int{}
+	namedLocks = 100 // for each line, because finding the number of a goroutine is slow
 	pauses     struct {
 		enabled      bool
 		millisecond  int64
@@ -51,7 +53,7 @@ var Interleaves atomic.Bool
 // A Caller is a goroutine at the line where it locks a mutex.
 type Caller struct {
 	frames    [3]uintptr // enough to get past the methods of this package and of Cond
-	Goroutine int        // 0 in a busy loop, where finding the number would take too long
+	Goroutine int        // 0 if it is unknown
 }
 
 // Goroutine returns the number that the current goroutine has in Go's stacks.
@@ -105,7 +107,7 @@ func (m *RWMutex) acquire(writes, waits bool) bool {
 		time.Sleep(time.Millisecond)
 		guard.Lock()
 	}
-	if !pauses.enabled || pauses.limit == locksOfBusyLoop && pauses.locks < locksOfBusyLoop/20 {
+	if locksAt[from.frames]++; locksAt[from.frames] < namedLocks || m.written || m.readers > 0 {
 		from.Goroutine = Goroutine()
 	}
 	if m.generation == 0 {
@@ -175,6 +177,13 @@ func PauseBusyLoops() {
 	guard.Lock()
 	defer guard.Unlock()
 	pauses.enabled, pauses.limit = true, locksOfBusyLoop
+}
+
+// NameMoreHolders lets a long run know which goroutine has locked a mutex.
+func NameMoreHolders() {
+	guard.Lock()
+	defer guard.Unlock()
+	namedLocks = 2000
 }
 
 // IgnoreExistingMutexes hides them from OldestLock, because a killed server can keep its mutex for ever.

@@ -72,12 +72,14 @@ class Deadlock:
             if one.state.startswith("chan send") and one is not caller
         }:
             parts.append(f"a goroutine waits {min(waits)}")
-        if self.call and not (holder and caller is holder):
+        # The same deadlock has the same sentence, whichever call runs into it.
+        is_in_cycle = self.is_reader and holder is not None and not holder.is_locking
+        if self.call and (not self.lock or (is_in_cycle and caller is not holder)):
             who = "the reader of applyCh" if self.is_reader else "the service"
             wait = caller and (f"at {caller.place} for {mutex}" if self.lock else caller.wait)
             result = f"waits {wait}" if wait else "does not return"
             parts.append(f"{who} calls {self.call}, which {result}")
-        return ". Meanwhile, ".join(parts) or f"{self.call} does not return"
+        return ". Meanwhile, ".join(parts)
 
 
 def _mutex_name(place: str, package: Path) -> str:
