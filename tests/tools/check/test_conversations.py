@@ -100,7 +100,7 @@ def test_a_failure_that_does_not_repeat_is_no_failure(monkeypatch):
         ("vote-in-old-term", "refuse-old-candidate"),
         ("old-leader", "refuse-old-leader"),
         ("gap", "entries-match"),
-        ("entries-survive", "store-entries"),
+        ("entries-survive", "persist-first"),
         ("win-with-minority", "win"),
         ("commit-with-minority", "apply"),
     ],

@@ -8,6 +8,7 @@ from time import monotonic
 
 import attrs
 
+from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.tools.check.case import Case
 from raftviz.tools.check.conversations.conversation import Conversation
 from raftviz.tools.check.conversations.moves import SIZE, Move, moves_of
@@ -22,7 +23,7 @@ from raftviz.tools.check.situations.other_servers import FIRST_TERM
 from raftviz.tools.check.situations.outcome import NotReachedError, Outcome, Result
 from raftviz.tools.check.situations.steps import Part
 from raftviz.tools.check.situations.trial import TESTED, Pace, Trial
-from raftviz.tools.check.transcript import EventKind, Transcript
+from raftviz.tools.check.transcript import Event, EventKind, Transcript
 
 _OPENING = ("elect S2 with S1 S4", "write x=1 to S2", "S2 replicates to S1 S4 S5 X")
 
@@ -172,14 +173,23 @@ def run_conversation(
 def _failure(
     moves: Sequence[Move], trial: Trial, begin: int, count: int, violation: ViolationError
 ) -> Run:
-    """A vote request only proves that entries are lost. The server lost them in an earlier event."""
-    events = tuple(trial.events[:count])
+    """A vote request or a probe only proves that entries are lost. The server lost them earlier."""
+    events = tuple(trial.events[: count if trial.probe is None else None])
     transcript = Transcript(SIZE, TESTED, FIRST_TERM, events, begin=min(begin, count - 1))
     if violation.lost:
-        guilty = max(
+        probe = trial.probe or count - 1
+        inputs = [
             at
-            for at, event in enumerate(events)
-            if event.server == TESTED and event.kind in (EventKind.DELIVER, EventKind.RESTART)
+            for at, event in enumerate(events[:probe])
+            if event.server == TESTED and _can_delete_entries(event)
+        ]
+        guilty, lost = inputs[-1], violation.lost
+        transcript = attrs.evolve(
+            transcript, begin=min(begin, guilty), probe=probe, guilty=guilty, lost=lost
         )
-        transcript = attrs.evolve(transcript, probe=count - 1, guilty=guilty, lost=violation.lost)
     return Run(moves, Outcome(Result.FAILED, transcript, str(violation), rule=violation.rule))
+
+
+def _can_delete_entries(event: Event) -> bool:
+    received = event.message and event.message.message
+    return event.kind is EventKind.RESTART or isinstance(received, AppendEntriesRequest)

@@ -14,9 +14,14 @@ from raftviz.raft.log import Command
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.server import Leader
 from raftviz.tools.check.conversations.moves import OTHERS, Move, MoveKind
-from raftviz.tools.check.conversations.safety_rules import SafetyRules, common_length
+from raftviz.tools.check.conversations.safety_rules import (
+    SafetyRules,
+    ViolationError,
+    common_length,
+)
 from raftviz.tools.check.program import Ability
 from raftviz.tools.check.situations.outcome import NotReachedError
+from raftviz.tools.check.situations.probe import loss, lost_entries
 from raftviz.tools.check.situations.trial import TESTED, Link, Trial, is_positive
 from raftviz.tools.check.transcript import EventKind, SentMessage
 
@@ -53,10 +58,16 @@ class Conversation:
                 self._restart()
 
     def probe(self) -> None:
-        """Let the server apply its commands, and show the end of its log in a vote request."""
-        self._trial.links.update(dict.fromkeys(OTHERS, Link.CUT))
+        """End the conversation. The server shows its log in a vote request, and then to a leader."""
+        trial = self._trial
+        trial.links.update(dict.fromkeys(OTHERS, Link.CUT))
         if not self._leads:
             self._time_out()
+        self._wait()
+        lost = lost_entries(trial)
+        if lost and lost[0] in self.rules.kept:
+            mistake = loss(trial, lost)
+            raise ViolationError(mistake.rule, mistake.sentence.format(X=f"S{TESTED}"), lost)
 
     @property
     def _leads(self) -> bool:

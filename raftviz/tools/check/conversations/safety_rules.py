@@ -49,9 +49,11 @@ class SafetyRules:
         self._entries: dict[tuple[int, int], tuple[Command | None, int]] = {}
         """The command and the previous term of each entry, by its index and term."""
         self._offered: set[tuple[int, int]] = set()
-        self._kept: Entries = ()
+        self.kept: Entries = ()
         """The entries that the server has confirmed, and that no leader has contradicted since."""
         self._kept_term = 0
+        self._has_run_since_kept = True
+        """Whether the server has not restarted since it last confirmed entries."""
         self._committed: Entries = ()
         self._stored: dict[SentMessage, Entries] = {}
         """The entries that each response to the server confirms."""
@@ -67,7 +69,7 @@ class SafetyRules:
             if event.state is not None:
                 self._read_other(event, event.state)
             elif event.kind is EventKind.RESTART:
-                self._applied = None
+                self._applied, self._has_run_since_kept = None, False
             elif event.kind is EventKind.APPLY and event.command:
                 self._read_applied(event.command)
             elif event.kind is EventKind.TIMEOUT:
@@ -117,7 +119,7 @@ class SafetyRules:
             raise ViolationError(
                 "up-to-date",
                 f"{voted}, whose log ended at {_end(request)}, although {_X} had confirmed "
-                f"{_name(self._kept[-1])}.",
+                f"{_name(self.kept[-1])}.",
             )
         self._votes[term], self.binding_term = candidate, term
 
@@ -133,8 +135,8 @@ class SafetyRules:
                 raise ViolationError("refuse-old-leader", sentence)
             return
         was_given = (index, previous) in self._offered or self._votes.get(previous) == TESTED
-        is_replaced = 0 < index <= len(self._kept) and self._kept[index - 1].term != previous
-        self._kept = self._kept[: common_length(self._kept, log)]
+        is_replaced = 0 < index <= len(self.kept) and self.kept[index - 1].term != previous
+        self.kept = self.kept[: common_length(self.kept, log)]
         if not is_accepted:
             return
         if index and request.entries and (is_replaced or not was_given):
@@ -168,10 +170,10 @@ class SafetyRules:
             self._read_commit_index(request)
         elif isinstance(request, RequestVoteRequest) and self._lacks_kept(request):
             raise ViolationError(
-                "store-entries",
-                f"{_X} had confirmed {_name(self._kept[-1])}, and no leader had replaced this entry. "
+                "store-entries" if self._has_run_since_kept else "persist-first",
+                f"{_X} had confirmed {_name(self.kept[-1])}, and no leader had replaced this entry. "
                 f"But in its next election, its log ended at {_end(request)}.",
-                self._kept[min(max(request.last_log_index, 0), len(self._kept) - 1) :],
+                self.kept[min(max(request.last_log_index, 0), len(self.kept) - 1) :],
             )
 
     def _read_leadership(self, term: int) -> None:
@@ -214,7 +216,7 @@ class SafetyRules:
                 f"The leader of term {request.term}, {_X}, announced the commit index {index}, "
                 f"although only the entries up to {len(self._committed)} were committed.",
             )
-        if index > len(self._kept):
+        if index > len(self.kept):
             self._keep(self._committed[:index], request.term)
 
     def _read_applied(self, command: Command) -> None:
@@ -231,13 +233,13 @@ class SafetyRules:
         self._most_applied = max(self._most_applied, self._applied)
 
     def _keep(self, entries: Entries, term: int) -> None:
-        self._kept = max(self._kept, entries, key=len)
-        self._kept_term = max(self._kept_term, term)
+        self.kept = max(self.kept, entries, key=len)
+        self._kept_term, self._has_run_since_kept = max(self._kept_term, term), True
 
     def _lacks_kept(self, request: RequestVoteRequest) -> bool:
         """A request of an earlier term can be older than the confirmation."""
         last = request.last_log_term, request.last_log_index
-        return bool(self._kept) and request.term > self._kept_term and last < _last(self._kept)
+        return bool(self.kept) and request.term > self._kept_term and last < _last(self.kept)
 
 
 def common_length(first: Entries, second: Entries) -> int:
