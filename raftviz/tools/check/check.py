@@ -44,7 +44,7 @@ _MISSING: dict[Need, str] = {
     Ability.APPLY: "The program does not report what its followers apply.",
     Ability.READ: "This situation is only for Maelstrom, whose clients can read a value.",
     Ability.DUPLICATE: "This situation is only for Maelstrom, because a call in Go returns only once.",
-    Ability.EXACT_TIME: "These situations need exact times, which only virtual time gives.",
+    Ability.EXACT_TIME: "These situations need virtual time, but your program ran in real time.",
 }
 """Why a situation cannot run."""
 
