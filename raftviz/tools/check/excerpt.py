@@ -26,6 +26,7 @@ def excerpt_of(transcript: Transcript) -> list[Event]:
     """Return the events up to the mistake that show something new, and then the last ones, which prove it."""
     end, tested = transcript.guilty_position + 1, transcript.tested
     later = [one for one in transcript.events[end:] if one.server == tested]
+    later = [one for one in later if one.sends] or later
     proofs = [*dict.fromkeys(_content(one) for one in reversed(later))][:_PROOFS]
     proof = [one for one in later if _content(one) in proofs]
     return [

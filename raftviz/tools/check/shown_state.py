@@ -77,6 +77,8 @@ class ShownState:
             self._claim(index, term)
         elif lost and (first := min(one.index for one in lost)) > logs[0].snapshot_index:
             self.log = self._confirmed = logs[0].truncate_from(first)
+        if self.log is not None and self.log.last_index < (self.commit_index or 0):
+            self.commit_index = self.last_applied = None
 
     def _enter(self, term: int | None) -> None:
         if term != self.term:

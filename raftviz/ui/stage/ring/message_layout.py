@@ -101,7 +101,7 @@ def _guilty_request(plan: Layout, state: StageState) -> Iterator[Way]:
         milestone = milestone_at(moment.history, moment.branch, number)
         if milestone and milestone.kind is Topic.OVERWRITE:
             way = way_of(plan, state, event.flight)
-            yield attrs.evolve(way, flight_id=-1, event=number, progress=_ARRIVED, rate=0.0)
+            yield Way(-1, attrs.evolve(way.look, rank=0.0), number, way.since_us, _ARRIVED)
 
 
 def _leaving(plan: Layout, state: StageState) -> Iterator[Way]:
