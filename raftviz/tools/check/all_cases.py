@@ -4,6 +4,7 @@ from functools import partial
 
 from raftviz.tools.check.case import Case
 from raftviz.tools.check.cluster.service_checks import service_cases
+from raftviz.tools.check.maelstrom.clients import client_cases
 from raftviz.tools.check.program import Program
 from raftviz.tools.check.report import LabPart
 from raftviz.tools.check.situations.catalog import Situation, all_situations
@@ -18,6 +19,7 @@ def all_cases(program: Program, longer_s: float = 0) -> list[Case]:  # noqa: ARG
     return [
         *map(case_of, all_situations()),
         *service_cases(program),
+        *client_cases(program),
     ]
 
 

@@ -34,6 +34,11 @@ BUGS = {
     "never-back-off": "back-off",
     "read-locally": "confirm-leader",
     "heartbeat-keeps-timer": "hear-leader",
+    "wait-in-handler": "answer-committed",
+    "answer-at-once": "answer-committed",
+    "answer-by-index": "answer-committed",
+    "answer-by-id": "answer-committed",
+    "read-at-follower": "read-index",
 }
 """Each bug, with the id of the rule that it breaks."""
 
@@ -72,11 +77,12 @@ class Server:
         self.options, self.bugs, self.shift = options, set(options.bug), options.first_index - 1
         self.name, self.others = name, [other for other in names if other != name]
         self.majority = len(names) // 2 + 1
-        self.term, self.voted_for, self.log = 0, None, []
+        self.term, self.voted_for, self.log = options.early_terms, None, []
         self.role, self.leader, self.votes = "follower", None, set()
         self.commit_index, self.values = 0, {}
         self.next_index, self.match_index = {}, {}
         self.requests, self.next_id = {}, 0
+        self.waiting = {}
         self.reset_timer()
 
     def send(self, receiver, body, sender=None):
@@ -244,8 +250,13 @@ class Server:
             self.commit_index += 1
             if op := entry["op"]:
                 result = self.execute(op)
-                if self.role == "leader":
-                    self.send(op["client"], result)
+                if "answer-by-index" in self.bugs or "answer-by-id" in self.bugs:
+                    op = self.waiting.get(self.waiting_key(self.commit_index, op))
+                if self.role == "leader" and op and not op.get("is_given_up"):
+                    self.send(op["client"], {**result, "in_reply_to": op["msg_id"]})
+
+    def waiting_key(self, index, op):
+        return op["msg_id"] if "answer-by-id" in self.bugs else index
 
     def execute(self, op):
         key, result = op["key"], {"type": f"{op['type']}_ok", "in_reply_to": op["msg_id"]}
@@ -264,15 +275,26 @@ class Server:
     def on_client(self, client, body):
         if self.options.misbehave == "only-elects":
             return
-        if self.role == "leader" and body["type"] == "read" and "read-locally" in self.bugs:
+        local_bug = "read-locally" if self.role == "leader" else "read-at-follower"
+        if body["type"] == "read" and local_bug in self.bugs:
             self.send(client, self.execute(body))
         elif self.role == "leader":
-            self.log.append({"term": self.term, "op": {**body, "client": client}})
-            self.replicate()
+            self.take_command({**body, "client": client})
         elif self.leader:
             self.send(self.leader, body, sender=client)
         else:
             self.send(client, {"type": "error", "code": 11, "in_reply_to": body["msg_id"]})
+
+    def take_command(self, op):
+        self.log.append({"term": self.term, "op": op})
+        self.waiting[self.waiting_key(len(self.log), op)] = op
+        self.replicate()
+        if "answer-at-once" in self.bugs and op["type"] == "write":
+            self.send(op["client"], {"type": "write_ok", "in_reply_to": op["msg_id"]})
+        if "wait-in-handler" in self.bugs:
+            time.sleep(self.options.timeout / 2)  # No response is read meanwhile.
+            op["is_given_up"] = True
+            self.send(op["client"], {"type": "error", "code": 0, "in_reply_to": op["msg_id"]})
 
 
 def misbehave_at_start(server):
@@ -317,6 +339,7 @@ def main():
     parser.add_argument("--misbehave", choices=MISBEHAVIORS)
     parser.add_argument("--timeout", type=float, default=0.5, help="the shortest, in seconds")
     parser.add_argument("--first-index", type=int, default=1)
+    parser.add_argument("--early-terms", type=int, default=0, help="elections before init")
     parser.add_argument("--other-names", action="store_true", help="rename types and fields")
     parser.add_argument("--one-way", action="store_true", help="use no ids between servers")
     parser.add_argument("--no-op", action="store_true", help="begin each term with an empty entry")

@@ -2,6 +2,7 @@
 
 import threading
 
+import attrs
 import pytest
 
 from raftviz.system.platforms.python_command import python_command
@@ -47,6 +48,12 @@ def test_a_situation_fails_only_with_its_bug(dialect, bug, situation):
 
 
 @pytest.mark.slow
+def test_elections_before_init_do_not_disturb_a_situation(dialect):
+    raised = attrs.evolve(dialect, term_offset=100)
+    assert runs_of("old-leader", raised, "--early-terms", "9")[0].result is Result.PASSED
+
+
+@pytest.mark.slow
 def test_a_crash_in_a_situation_is_a_failure_with_the_last_lines(dialect):
     runs = runs_of("gap", dialect, "--misbehave", "crash-at-gap")
     assert [*map(is_failure, runs)] == [True, True]
@@ -63,4 +70,5 @@ def test_a_program_that_cannot_start_is_not_judged():
 
 
 def test_each_bug_breaks_a_rule_that_a_situation_tests():
-    assert set(python_raft.BUGS.values()) <= {one.rule for one in all_situations()}
+    rules_of_clients = {"answer-committed", "read-index"}
+    assert {*python_raft.BUGS.values()} - rules_of_clients <= {one.rule for one in all_situations()}

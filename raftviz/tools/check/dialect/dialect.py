@@ -126,6 +126,8 @@ class Dialect:
     """The silent times before the campaigns that raftviz has seen."""
     failure: ProgramError | None = attrs.field(default=None, eq=False)
     """The trouble, such as a crash, that has kept the program from sending the missing parts."""
+    term_offset: int = 0
+    """What raftviz adds to its terms, so that they are higher than those of the program's first elections."""
 
     @property
     def has_heartbeats(self) -> bool:
@@ -136,3 +138,16 @@ class Dialect:
     def has_entries(self) -> bool:
         """Whether commands, the previous entry and the commit index are understood."""
         return self.has_heartbeats and MessagePart.ENTRY in self.layouts
+
+    def with_raised_terms(self) -> "Dialect":
+        """Return a dialect in which the fields of all terms include ``term_offset``."""
+
+        def raised(field: Field) -> Field:
+            is_term = field.means in (Meaning.TERM, Meaning.LAST_TERM, Meaning.PREV_TERM)
+            return attrs.evolve(field, offset=field.offset + self.term_offset) if is_term else field
+
+        layouts = {
+            part: attrs.evolve(one, fields={at: raised(field) for at, field in one.fields.items()})
+            for part, one in self.layouts.items()
+        }
+        return attrs.evolve(self, layouts=layouts, term_offset=0)

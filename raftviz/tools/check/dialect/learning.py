@@ -16,6 +16,10 @@ from raftviz.tools.check.dialect.unreadable import UnreadableError
 from raftviz.tools.check.dialect.verification import Verification
 from raftviz.tools.check.program import Ability, Program, ProgramError, Trouble
 
+_HASTY_S = 0.5
+"""With a shorter timeout, a program can go through several terms while it starts, even before ``init``."""
+_TERM_OFFSET = 100
+
 
 class DialectError(ProgramError):
     """raftviz does not understand a program. ``mapping`` is the TOML text that the user can correct."""
@@ -57,7 +61,13 @@ def learn(program: Program, mapping: str = "") -> Dialect:
         cause = seen.errors[0] if seen.errors and not stated else error
         raise _explained(cause, mapping_text(draft.dialect)) from None
     failure = None if dialect.has_entries else seen.failure
-    return attrs.evolve(dialect, election_timeouts_s=tuple(timeouts_s), failure=failure)
+    is_hasty = Ability.EXACT_TIME not in program.abilities and min(timeouts_s, default=0) < _HASTY_S
+    return attrs.evolve(
+        dialect,
+        election_timeouts_s=tuple(timeouts_s),
+        failure=failure,
+        term_offset=_TERM_OFFSET if is_hasty else 0,
+    )
 
 
 def _observe(

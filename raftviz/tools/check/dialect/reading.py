@@ -29,7 +29,9 @@ def read_message(dialect: Dialect, envelope: Envelope) -> RaftRequest | RaftResp
     body = _Body(dialect.layouts[part], envelope.body, f"The message {envelope.type}")
     if part is MessagePart.VOTE_REQUEST:
         last = body.position(Meaning.LAST_INDEX, Meaning.LAST_TERM)
-        return RequestVoteRequest(body.number(Meaning.TERM), envelope.sender, *last)
+        term = body.number(Meaning.TERM)
+        is_early = term <= 0 < body.offset(Meaning.TERM)  # The term is before raftviz's first one.
+        return RequestVoteRequest(1 if is_early else term, envelope.sender, *last)
     if part is MessagePart.APPEND_REQUEST:
         return _append_request(dialect, body, envelope)
     term = body.number(Meaning.TERM) if body.layout.path_of(Meaning.TERM) else -1
@@ -88,6 +90,10 @@ class _Body:
         if type(value) is not int:
             raise _wrong_value(self._title, path, value, "a whole number")
         return value - field.offset
+
+    def offset(self, meaning: Meaning) -> int:
+        path = self.layout.path_of(meaning)
+        return self.layout.fields[path].offset if path else 0
 
     def position(self, index_meaning: Meaning, term_meaning: Meaning) -> tuple[int, int]:
         """If a program writes 0 both for an empty log and for its first entry, the term decides."""

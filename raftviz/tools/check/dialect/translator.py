@@ -31,6 +31,7 @@ class Translator:
     """Translates the messages of one run. It sends the program's own entries back unchanged."""
 
     def __init__(self, program: Program, dialect: Dialect, size: int) -> None:
+        dialect = dialect.with_raised_terms() if dialect.term_offset else dialect
         self._program, self._dialect, self._size = program, dialect, size
         self._layouts = dialect.layouts
         self._entries: dict[Entry, Any] = {}
@@ -109,8 +110,10 @@ class Translator:
         if not isinstance(read, AppendEntriesResponse) or read.success != response.success:
             return None
         assert worded is not None
-        if path := self._layouts[MessagePart.APPEND_RESPONSE].path_of(Meaning.TERM):
-            return attrs.evolve(worded, body=with_value(worded.body, path, response.term))
+        layout = self._layouts[MessagePart.APPEND_RESPONSE]
+        if path := layout.path_of(Meaning.TERM):
+            term = layout.fields[path].written(response.term)
+            return attrs.evolve(worded, body=with_value(worded.body, path, term))
         return worded
 
     def _ask_copy(self, to: Envelope, before: Sequence[AppendEntriesRequest]) -> Envelope | None:

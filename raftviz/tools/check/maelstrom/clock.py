@@ -5,6 +5,7 @@ program waits for a processor. Programs measure their timeouts in real time, and
 get a small share of a processor.
 """
 
+import threading
 import time
 from collections.abc import Callable, Sequence
 
@@ -18,6 +19,9 @@ _ENOUGH_SHARE = 0.1
 """A program that gets this share of a processor does not starve."""
 _SLOWEST = 0.05
 """The lowest speed of the clock, so that each time limit passes."""
+_LIMIT_STEP_S = 1.0
+_FULL_USE = 0.85
+"""The share of the processors that the measurements show if a check uses them alone."""
 
 
 class FairClock:
@@ -56,3 +60,35 @@ def _starved_s(before: ProcessorUse, after: ProcessorUse, span_s: float) -> floa
     is_waiting = before.is_runnable and after.is_runnable and not running_s
     waiting_s = span_s if is_waiting else min(after.waiting_s - before.waiting_s, span_s)
     return max(waiting_s - running_s / _ENOUGH_SHARE, 0.0)
+
+
+class TimeLimit:
+    """The time of a whole check, counted as on a computer that does nothing else. Any thread can use it."""
+
+    def __init__(
+        self, seconds: float, cores: int, real_time: Callable[[], float] = time.monotonic
+    ) -> None:
+        self._left_s, self._cores, self._real_time = seconds, cores, real_time
+        self._since_s, self._own_s = real_time(), time.process_time()
+        self._running_s = self._waiting_s = 0.0
+        self._lock = threading.Lock()
+
+    def add(self, before: ProcessorUse, after: ProcessorUse) -> None:
+        """Count how a copy has used the processors between two measurements."""
+        with self._lock:
+            self._running_s += max(after.running_s - before.running_s, 0.0)
+            self._waiting_s += max(after.waiting_s - before.waiting_s, 0.0)
+
+    def has_passed(self) -> bool:
+        """Return whether the time is over. It passes as fast as the check gets the processors it needs."""
+        with self._lock:
+            if (span_s := self._real_time() - self._since_s) >= _LIMIT_STEP_S:
+                own_s = time.process_time()
+                got_s = self._running_s + own_s - self._own_s
+                needed_s = min(got_s + self._waiting_s, _FULL_USE * self._cores * span_s)
+                # A few late wake-ups delay nothing.
+                is_delayed = self._waiting_s > _ENOUGH_SHARE * span_s
+                self._left_s -= span_s * (min(got_s / needed_s, 1.0) if is_delayed else 1.0)
+                self._since_s, self._own_s = self._since_s + span_s, own_s
+                self._running_s = self._waiting_s = 0.0
+            return self._left_s <= 0

@@ -9,6 +9,7 @@ from pathlib import Path
 from raftviz.system.platforms.installation import usable_cpus
 from raftviz.system.text_rules import for_display
 from raftviz.tools.check.maelstrom import troubles
+from raftviz.tools.check.maelstrom.clock import TimeLimit
 from raftviz.tools.check.maelstrom.group import MaelstromGroup, Patience, SharedState
 from raftviz.tools.check.maelstrom.launcher import MOST_PARALLEL, Launcher, parallel_copies
 from raftviz.tools.check.maelstrom.wire import address_of
@@ -23,10 +24,13 @@ def maelstrom_program(
     folder: Path | None,
     cancelled: threading.Event,
     patience: Patience = _USUAL_PATIENCE,
+    *,
+    longer_s: float = 0,
 ) -> Iterator[Program]:
     """Yield a command that has answered ``init`` once. Raises ProgramError and CheckCancelledError.
 
     Relative paths in the command begin at ``folder``. At the end, all processes are killed.
+    ``longer_s`` extends the time limit of the check.
     """
     folder = (folder or Path()).absolute()
     if not command or not command[0]:
@@ -35,44 +39,51 @@ def maelstrom_program(
         raise ProgramError(
             Trouble.MISSING, f"The folder “{for_display(str(folder))}” was not found."
         )
+    limit = TimeLimit(patience.check_s + longer_s, usable_cpus())
     with (
         tempfile.TemporaryDirectory(prefix="raftviz-check-", ignore_cleanup_errors=True) as scratch,
         closing(Launcher(command, folder, Path(scratch), cancelled)) as launcher,
     ):
-        program = _CommandProgram(launcher, cancelled, patience)
+        program = CommandProgram(launcher, cancelled, patience, limit)
         try:
             program.try_start()
         except ProgramError as error:
             if error.trouble not in (Trouble.CRASH, Trouble.MISSING, Trouble.OTHER_TEXT):
                 raise
             launcher.uses_own_folders = False
-            program = _CommandProgram(launcher, cancelled, patience)
+            program = CommandProgram(launcher, cancelled, patience, limit)
             program.try_start()
         yield program
 
 
-class _CommandProgram:
+class CommandProgram:
     """``parallel`` follows what the copies have used so far."""
 
-    def __init__(self, launcher: Launcher, cancelled: threading.Event, patience: Patience) -> None:
+    def __init__(
+        self, launcher: Launcher, cancelled: threading.Event, patience: Patience, limit: TimeLimit
+    ) -> None:
         self.abilities = frozenset({Ability.READ, Ability.DUPLICATE})
         self.parallel = MOST_PARALLEL
-        self._shared = SharedState(launcher, cancelled, patience, self._add_measurement)
+        self.shared = SharedState(launcher, cancelled, patience, limit, self._add_measurement)
         self._lifetime_s, self._running_s, self._memory = 0.0, 0.0, 0
         self._lock = threading.Lock()
 
     def try_start(self) -> None:
+        """Start a copy, and end it."""
         with closing(self.open(3)) as group:
             group.start(1)
 
     def address(self, server: int) -> str:
+        """Return the node id of a server."""
         return address_of(server)
 
     def open(self, size: int) -> MaelstromGroup:
-        return MaelstromGroup(self._shared, size)
+        """Return a group in which no server runs yet."""
+        return MaelstromGroup(self.shared, size)
 
     def remarks(self) -> list[ProgramError]:
-        lines = [*self._shared.other_text.copy()]
+        """Return the other text among the messages, as a trouble."""
+        lines = [*self.shared.other_text.copy()]
         return [ProgramError(Trouble.OTHER_TEXT, troubles.OTHER_TEXT, lines)] if lines else []
 
     def _add_measurement(self, lifetime_s: float, running_s: float, memory: int) -> None:

@@ -4,16 +4,17 @@ import itertools
 import threading
 import time
 from collections import deque
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, nullcontext
 from typing import Any
 
 import attrs
 
 from raftviz.raft.log import Command
+from raftviz.system.platforms.process_tree import ProcessorUse
 from raftviz.tools.check.child_process import ChildProcess, LineQueue, OutputLine, readable
 from raftviz.tools.check.maelstrom import troubles, wire
-from raftviz.tools.check.maelstrom.clock import LOOK_S, FairClock
+from raftviz.tools.check.maelstrom.clock import LOOK_S, FairClock, TimeLimit
 from raftviz.tools.check.maelstrom.launcher import Launcher
 from raftviz.tools.check.maelstrom.wire import WireMessage, address_of
 from raftviz.tools.check.program import (
@@ -29,7 +30,7 @@ from raftviz.tools.check.program import (
 
 _FIRST_ID = 1_000_000
 """Ids and the key are high, so that they cannot be mistaken for a term, an index or a value."""
-_KEY = 550_000
+KEY = 550_000
 _SHOWN_LINES = 20
 _BATCH = 200
 
@@ -47,6 +48,8 @@ class Patience:
     """The time until ``init_ok``. The processor time of the program is added, up to three times this time."""
     input_s: float = 3.0
     """The time for which a line can stay unread."""
+    check_s: float = 84.0
+    """The time for the whole check."""
 
 
 class _ThreadState(threading.local):
@@ -65,6 +68,7 @@ class SharedState:
     launcher: Launcher
     cancelled: threading.Event
     patience: Patience
+    limit: TimeLimit
     on_measured: Callable[[float, float, int], None]
     """Receives the lifetime of a copy, its processor time and its memory."""
     ids: Iterator[int] = attrs.field(factory=lambda: itertools.count(_FIRST_ID + 1))
@@ -77,7 +81,9 @@ class SharedState:
 
 
 @attrs.define
-class _Copy:
+class RunningCopy:
+    """The process of a server, and what raftviz knows about it."""
+
     server: int
     child: ChildProcess
     is_ready: bool = False
@@ -89,6 +95,8 @@ class _Copy:
     stuck: tuple[int | None, float] = (None, 0.0)
     """The position in the input at which the copy stands, and since when."""
     has_ended: bool = False
+    use: ProcessorUse = attrs.Factory(ProcessorUse)
+    """The latest measurement."""
 
 
 class MaelstromGroup:
@@ -99,8 +107,8 @@ class MaelstromGroup:
         self._zero_s = time.monotonic() - shared.thread.waited_s
         self._servers = {address_of(server): server for server in range(1, size + 1)}
         self._lines = LineQueue(shared.cancelled)
-        self._copies: dict[int, _Copy] = {}
-        self._clock = FairClock(lambda: [c.child.processor_use() for c in self._copies.values()])
+        self._copies: dict[int, RunningCopy] = {}
+        self._clock = FairClock(lambda: [*map(self._measure, self._copies.values())])
         self._outputs: list[Output] = []
         self._error: ProgramError | None = None
         self._is_closed = False
@@ -120,16 +128,23 @@ class MaelstromGroup:
 
     def start(self, server: int) -> None:
         """Start a server, and return when it has answered ``init``."""
+        self.start_all([server])
+
+    def start_all(self, servers: Iterable[int]) -> None:
+        """Start servers at the same time, and return when all have answered ``init``."""
         launcher, patience_s = self._shared.launcher, self._shared.patience.start_s
         # If other copies of this thread run, their timers leave no time to wait for a turn.
         with self._waiting(), nullcontext() if self._shared.thread.copies else launcher.turns:
-            copy = self._copies[server] = _Copy(server, launcher.start(self._lines))
-            self._shared.thread.copies += 1
-            body = {"type": "init", "node_id": address_of(server), "node_ids": [*self._servers]}
-            self._deliver(copy, "c0", {**body, "msg_id": 1})
+            self._check_limit()
+            for server in servers:
+                copy = self._copies[server] = RunningCopy(server, launcher.start(self._lines))
+                self._shared.thread.copies += 1
+                body = {"type": "init", "node_id": address_of(server), "node_ids": [*self._servers]}
+                self._deliver(copy, "c0", {**body, "msg_id": 1})
             self._clock.advance()
             end_s = self._clock.time_s + patience_s
-            while not copy.is_ready:
+            while starting := [one for one in self._copies.values() if not one.is_ready]:
+                copy = starting[0]
                 if self._error is not None:
                     raise self._error
                 late_s = self._clock.time_s - end_s
@@ -198,9 +213,19 @@ class MaelstromGroup:
         for copy in self._copies.values():
             if copy.is_ready and copy.child.exit_code() is None:
                 since_s, used_s = copy.ready_at
-                running_s = max(copy.child.processor_use().running_s - used_s, 0.0)
+                running_s = max(self._measure(copy).running_s - used_s, 0.0)
                 self._shared.on_measured(time.monotonic() - since_s, running_s, copy.child.memory())
             copy.child.close()
+
+    def _measure(self, copy: RunningCopy) -> ProcessorUse:
+        use = copy.child.processor_use()
+        self._shared.limit.add(copy.use, use)
+        copy.use = use
+        return use
+
+    def _check_limit(self) -> None:
+        if self._shared.limit.has_passed():
+            raise ProgramError(Trouble.HANG, troubles.TIME_LIMIT)
 
     @contextmanager
     def _waiting(self) -> Iterator[None]:
@@ -218,9 +243,9 @@ class MaelstromGroup:
         id_ = next(self._shared.ids)
         client = f"c{id_}"
         self._requests[client] = command
-        self._deliver(self._copies[server], client, {**body, "key": _KEY, "msg_id": id_})
+        self._deliver(self._copies[server], client, {**body, "key": KEY, "msg_id": id_})
 
-    def _deliver(self, copy: _Copy, sender: str, body: Mapping[str, Any]) -> None:
+    def _deliver(self, copy: RunningCopy, sender: str, body: Mapping[str, Any]) -> None:
         copy.has_received_id_0 |= body.get("msg_id") == 0
         copy.allowance += _LINES_PER_INPUT
         message = WireMessage(sender, address_of(copy.server), body)
@@ -229,6 +254,7 @@ class MaelstromGroup:
 
     def _receive(self, seconds: float) -> None:
         """Wait for a line, and handle all lines that have arrived."""
+        self._check_limit()
         line, before_s = self._lines.get(seconds), self._clock.time_s
         self._clock.advance(seconds)
         for copy in self._copies.values():
@@ -241,7 +267,7 @@ class MaelstromGroup:
             self._handle(line)
             line = self._lines.get(0.0) if count < _BATCH else None
 
-    def _watch(self, copy: _Copy, *, is_quiet: bool) -> None:
+    def _watch(self, copy: RunningCopy, *, is_quiet: bool) -> None:
         # The output stays open after a crash if the program has started another process.
         if is_quiet and copy.child.exit_code():
             if copy.has_ended:
@@ -273,7 +299,7 @@ class MaelstromGroup:
             copy.has_sent = True
             self._route(copy, message)
 
-    def _route(self, copy: _Copy, message: WireMessage) -> None:
+    def _route(self, copy: RunningCopy, message: WireMessage) -> None:
         dest, body = message.dest, message.body
         if body["type"] == "init_ok" and not copy.is_ready:
             copy.is_ready = True
@@ -288,9 +314,9 @@ class MaelstromGroup:
             self._add_envelope(copy, self._servers[dest], message)
         elif dest in self._requests:
             self._shared.has_answered_client = True
-            self._add_result(copy.server, self._requests[dest], body)
+            self._add_result(copy.server, dest, body)
 
-    def _add_envelope(self, copy: _Copy, receiver: int, message: WireMessage) -> None:
+    def _add_envelope(self, copy: RunningCopy, receiver: int, message: WireMessage) -> None:
         body = dict(message.body)
         type_, id_, reply_to = body.pop("type"), *(body.pop(name, None) for name in wire.ID_FIELDS)
         if any(value is not None and type(value) is not int for value in (id_, reply_to)):
@@ -305,8 +331,8 @@ class MaelstromGroup:
             self._forwarded[copy.server, type_, id_] = message.src
         self._outputs.append(Envelope(copy.server, receiver, type_, body, id_, reply_to))
 
-    def _add_result(self, server: int, command: Command | None, body: Mapping[str, Any]) -> None:
-        if command is not None:
+    def _add_result(self, server: int, client: str, body: Mapping[str, Any]) -> None:
+        if (command := self._requests[client]) is not None:
             if body["type"] == "write_ok":
                 self._outputs.append(Applied(server, command))
         elif body["type"] == "read_ok":
@@ -314,26 +340,26 @@ class MaelstromGroup:
         elif body["type"] == "error" and str(body.get("code")) == wire.KEY_DOES_NOT_EXIST:
             self._outputs.append(ValueRead(server, None))
 
-    def _silence(self, copy: _Copy) -> ProgramError:
+    def _silence(self, copy: RunningCopy) -> ProgramError:
         if copy.has_sent:
             return self._fail(copy, Trouble.NOT_UNDERSTOOD, troubles.NO_INIT_OK)
         if self._other_text:
             return self._fail(copy, Trouble.OTHER_TEXT, troubles.ONLY_OTHER_TEXT)
         return self._fail(copy, Trouble.HANG, troubles.NO_OUTPUT)
 
-    def _fail_at_hang(self, copy: _Copy) -> None:
+    def _fail_at_hang(self, copy: RunningCopy) -> None:
         """A program for another workload can stop at the first request that it cannot parse."""
         is_at_client = self._requests and not self._shared.has_answered_client
         self._fail(copy, Trouble.HANG, troubles.HANG_AT_CLIENT if is_at_client else troubles.HANG)
 
-    def _fail_at_exit(self, copy: _Copy) -> None:
+    def _fail_at_exit(self, copy: RunningCopy) -> None:
         code = copy.child.exit_code(2.0)
         if code == 0 and self._other_text and not copy.has_sent:
             self._silence(copy)
         lines = copy.child.last_lines(10 * _SHOWN_LINES)
         self._fail(copy, Trouble.CRASH, troubles.exit_sentence(code, lines, is_ready=copy.is_ready))
 
-    def _fail(self, copy: _Copy, trouble: Trouble, sentence: str) -> ProgramError:
+    def _fail(self, copy: RunningCopy, trouble: Trouble, sentence: str) -> ProgramError:
         """Keep the first error of the group, and return it."""
         if self._error is None:
             errors = copy.child.last_lines(_SHOWN_LINES)

@@ -42,6 +42,10 @@ HANG_AT_CLIENT = (
     "The program hangs: it has stopped reading its standard input, and has never answered a client. "
     "It must handle “read” and “write” of Maelstrom's workload lin-kv."
 )
+TIME_LIMIT = (
+    "The check has reached its time limit. "
+    "It is faster if the program starts quickly, and has election timeouts of about one second."
+)
 FLOOD = "The program floods its standard output."
 ODD_ID = "The program sent a message whose “msg_id” or “in_reply_to” is not an integer."
 SERVICE = (
