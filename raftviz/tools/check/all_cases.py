@@ -1,4 +1,4 @@
-"""The list of everything that a check tries."""
+"""The list of the fixed situations of all kinds."""
 
 from functools import partial
 
@@ -6,16 +6,12 @@ from raftviz.tools.check.case import Case
 from raftviz.tools.check.cluster.service_checks import service_cases
 from raftviz.tools.check.maelstrom.clients import client_cases
 from raftviz.tools.check.program import Program
-from raftviz.tools.check.report import LabPart
 from raftviz.tools.check.situations.catalog import Situation, all_situations
 from raftviz.tools.check.situations.runner import run_situation
 
 
-def all_cases(program: Program, longer_s: float = 0) -> list[Case]:  # noqa: ARG001
-    """Return the cases for this kind of program, in the order of the report.
-
-    ``longer_s`` is the additional time for random conversations.
-    """
+def all_cases(program: Program) -> list[Case]:
+    """Return the cases for this kind of program, in the order of the report."""
     return [
         *map(case_of, all_situations()),
         *service_cases(program),
@@ -30,7 +26,7 @@ def case_of(situation: Situation) -> Case:
         situation.title,
         situation.rule,
         situation.severity,
-        LabPart(situation.part),
+        situation.part,
         partial(run_situation, situation),
         situation.needs,
         sum(step.waits for step in situation.steps),

@@ -18,6 +18,7 @@ from raftviz.tools.check.go_lab import built_lab
 from raftviz.tools.check.go_lab.races import find_races
 from raftviz.tools.check.judgement import BLOCKED, Judgement, is_failure
 from raftviz.tools.check.maelstrom import maelstrom_program
+from raftviz.tools.check.maelstrom.clients import client_cases
 from raftviz.tools.check.program import Ability, Program, ProgramError, Trouble
 from raftviz.tools.check.relevance import relevant
 from raftviz.tools.check.report import LabPart, Problem, Progress, Report, Verdict
@@ -80,7 +81,7 @@ def check(
             on_progress(Progress("Building the program"))
             opened = built_lab(target, cancelled)
         else:
-            opened = maelstrom_program(target, folder, cancelled)
+            opened = maelstrom_program(target, folder, cancelled, longer_s=longer_s)
         with opened as program:
             return check_program(
                 program, mapping, on_progress, cancelled, longer_s=longer_s, run_last=races
@@ -107,7 +108,8 @@ def check_program(
             judgement = Judgement(program.abilities, frozenset())
             judgement.add_first_hang(error, LabPart.ELECTIONS)
             return judgement.report("")
-        return _refusal(error, *program.remarks())
+        refusal = _refusal(error, *program.remarks())
+        return _with_client_faults(refusal, program, on_progress, cancelled or threading.Event())
     return judge(program, dialect, on_progress, cancelled, longer_s=longer_s, run_last=run_last)
 
 
@@ -175,6 +177,24 @@ def _refusal(*errors: ProgramError) -> Report:
     problems = {str(one): Problem(one.trouble, str(one), one.lines) for one in errors}
     mapping = errors[0].mapping if isinstance(errors[0], DialectError) else ""
     return Report(Verdict.NOT_UNDERSTOOD, problems=tuple(problems.values()), mapping=mapping)
+
+
+def _with_client_faults(
+    refusal: Report,
+    program: Program,
+    on_progress: Callable[[Progress], None],
+    cancelled: threading.Event,
+) -> Report:
+    """Clients need no dialect, so they can find a fault in a program that raftviz does not understand."""
+    cases = client_cases(program)
+    if not cases or refusal.problems[0].trouble is not Trouble.NOT_UNDERSTOOD:
+        return refusal
+    pace = _pace(*_USUAL_TIMEOUTS_S, is_exact=False)
+    judgement = Judgement(program.abilities, frozenset())
+    judgement.add_all(_run_all(cases, program, Dialect({}), pace, on_progress, cancelled))
+    if not judgement.has_faults:
+        return refusal
+    return attrs.evolve(judgement.report(refusal.mapping), problems=refusal.problems)
 
 
 def pace_of(program: Program, dialect: Dialect) -> Pace:
