@@ -25,7 +25,7 @@ _ATTEMPTS = 8
 
 
 @attrs.frozen
-class _Reign:
+class _Leadership:
     """A leader as its messages show it, and the number of messages before it was first seen."""
 
     leader: int
@@ -39,7 +39,7 @@ class _Reign:
         return all(message_in(cluster.dialect, one).term <= self.term for one in sent)
 
 
-def _reign(cluster: LabCluster) -> _Reign:
+def _stable_leadership(cluster: LabCluster) -> _Leadership:
     """Wait until only one server sends requests, to all connected servers. GetState is not trusted here."""
     end_s = cluster.group.time_s + PATIENCE_S
     while cluster.group.time_s < end_s:
@@ -54,9 +54,11 @@ def _reign(cluster: LabCluster) -> _Reign:
             followers = tuple(one for one in cluster.connected if one != leader)
             answered = {one.reply_to for one in sent}
             reached = {one.receiver for one, _ in requests if one.id is None or one.id in answered}
-            reign = _Reign(leader, term, followers, since)
-            if reached >= set(followers) and reign.lasts(cluster):
-                return reign
+            current = _Leadership(leader, term, followers, since)
+            if reached >= set(followers) and current.lasts(cluster):
+                return current
+    for server in cluster.connected:
+        cluster.state(server)  # If a deadlock is the cause, this call runs into it.
     raise NotReachedError("kept no leader among its copies")
 
 
@@ -68,28 +70,28 @@ def _wrong_result(cluster: LabCluster, server: int, result: str, fact: str) -> S
 # The results of GetState and Start
 
 
-def _check_roles(cluster: LabCluster, *, starts: bool) -> _Reign:
+def _check_roles(cluster: LabCluster, *, starts: bool) -> _Leadership:
     """Call each server while one leads. An election directly afterwards can explain any result."""
     for _ in range(_ATTEMPTS):
-        reign = _reign(cluster)
+        current = _stable_leadership(cluster)
         call = cluster.start if starts else cluster.state
         results = [call(one) for one in cluster.connected]
         cluster.run(_CALM_S / 2)
-        if not reign.lasts(cluster):
+        if not current.lasts(cluster):
             continue
         for one in results:
-            leads = one.server == reign.leader
-            if one.is_leader != leads or (one.term != reign.term and (leads or not starts)):
+            leads = one.server == current.leader
+            if one.is_leader != leads or (one.term != current.term and (leads or not starts)):
                 method = "Start" if starts else "GetState"
                 result = f"returned term {one.term} and {str(one.is_leader).lower()} from {method}"
-                fact = f"it was {'the leader' if leads else 'a follower'} in term {reign.term}"
+                fact = f"it was {'the leader' if leads else 'a follower'} in term {current.term}"
                 raise _wrong_result(cluster, one.server, result, fact)
-        return reign
+        return current
     raise NotReachedError("kept no leader among its copies")
 
 
-def _check_candidate(cluster: LabCluster, reign: _Reign, *, starts: bool) -> None:
-    server, since = reign.followers[0], len(cluster.sent)
+def _check_candidate(cluster: LabCluster, current: _Leadership, *, starts: bool) -> None:
+    server, since = current.followers[0], len(cluster.sent)
     cluster.isolated = {server}
     if not cluster.run(PATIENCE_S, lambda: _requests(cluster, server, since)):
         raise NotReachedError("started no election without a leader")
@@ -109,11 +111,11 @@ def _requests(cluster: LabCluster, server: int, since: int) -> set[type]:
 def _results(cluster: LabCluster, *, starts: bool) -> None:
     """Ask the followers, the leader, a candidate and a deposed leader."""
     _check_candidate(cluster, _check_roles(cluster, starts=starts), starts=starts)
-    reign = _reign(cluster)
+    current = _stable_leadership(cluster)
     cluster.begin()
-    cluster.isolated = {reign.leader}
+    cluster.isolated = {current.leader}
     if starts:
-        cluster.start(reign.leader)
+        cluster.start(current.leader)
     _check_roles(cluster, starts=starts)
     cluster.heal()
     _check_roles(cluster, starts=starts)
@@ -122,26 +124,29 @@ def _results(cluster: LabCluster, *, starts: bool) -> None:
 
 
 def _start_without_majority(cluster: LabCluster) -> None:
-    leader = _reign(cluster).leader
+    leader = _stable_leadership(cluster).leader
     cluster.begin()
     cluster.isolated = {leader}
     value = cluster.write(leader)
     if not cluster.run(_START_S, lambda: value in cluster.applied.started):
-        text = f"did not return from Start within {_START_S} s while it reached no follower"
+        count = len(cluster.events)
+        cluster.run(PATIENCE_S / 2)  # If a deadlock is the cause, the driver names it.
+        del cluster.events[count:]
+        text = f"reached no follower and did not return from Start within {_START_S} s"
         raise _wrong_result(cluster, leader, text, "Start must not wait for the commit")
 
 
 # The entries on applyCh
 
 
-def _expect_everywhere(cluster: LabCluster, reign: _Reign, values: Sequence[int]) -> None:
+def _expect_everywhere(cluster: LabCluster, current: _Leadership, values: Sequence[int]) -> None:
     """While the leader stays, all servers learn what is committed, without a further command."""
 
     def missing() -> list[tuple[int, int]]:
         pairs = ((server, value) for value in values for server in cluster.servers)
         return [pair for pair in pairs if not cluster.applied.has(*pair)]
 
-    if not cluster.run(PATIENCE_S, lambda: not missing()) and reign.lasts(cluster):
+    if not cluster.run(PATIENCE_S, lambda: not missing()) and current.lasts(cluster):
         server, value = missing()[0]
         if other := next((one for one in cluster.servers if cluster.applied.has(one, value)), 0):
             raise ApplyError(
@@ -156,17 +161,17 @@ def _slow_reader(cluster: LabCluster) -> None:
     """One follower has a quick reader, which shows what is committed."""
     cluster.commit()
     for delay_s, counts in ((0.15, (3, 2, 1)), (1.1, (2, 1))):
-        reign = _reign(cluster)
+        current = _stable_leadership(cluster)
         cluster.begin()
-        cluster.serve(Service(delay_s), reign.leader, reign.followers[0])
+        cluster.serve(Service(delay_s), current.leader, current.followers[0])
         values = []
         for count in counts:
-            values += [cluster.write(reign.leader) for _ in range(count)]
+            values += [cluster.write(current.leader) for _ in range(count)]
             cluster.run(0.22)
         cluster.run(delay_s)
         cluster.serve(Service())
         cluster.run(delay_s)
-        _expect_everywhere(cluster, reign, _accepted(cluster, values))
+        _expect_everywhere(cluster, current, _accepted(cluster, values))
 
 
 def _accepted(cluster: LabCluster, values: Sequence[int]) -> list[int]:
@@ -178,13 +183,13 @@ def _accepted(cluster: LabCluster, values: Sequence[int]) -> list[int]:
 
 def _concurrent_starts(cluster: LabCluster) -> None:
     for _ in range(2):
-        reign, values = _reign(cluster), [cluster.new_value() for _ in range(6)]
+        current, values = _stable_leadership(cluster), [cluster.new_value() for _ in range(6)]
         cluster.begin()
         cluster.events += [
-            Event(EventKind.WRITE, reign.leader, cluster.group.time_s, command=command_of(one))
+            Event(EventKind.WRITE, current.leader, cluster.group.time_s, command=command_of(one))
             for one in values
         ]
-        cluster.group.write_together(reign.leader, values)
+        cluster.group.write_together(current.leader, values)
         values = _accepted(cluster, values)
         promised: dict[tuple[int, int], int] = {}
         for one in (cluster.applied.started[value] for value in values):
@@ -192,17 +197,17 @@ def _concurrent_starts(cluster: LabCluster) -> None:
                 result = f"returned the index {one.index} from Start for {value_text(one.value)}"
                 fact = f"it had returned this index for {value_text(first)} in the same term"
                 raise _wrong_result(cluster, one.server, result, fact)
-        _expect_everywhere(cluster, reign, values)
+        _expect_everywhere(cluster, current, values)
 
 
 def _calls_from_reader(cluster: LabCluster) -> None:
-    reign = _reign(cluster)
+    current = _stable_leadership(cluster)
     cluster.begin()
     for server in cluster.servers:
         writes = tuple(cluster.new_value() for _ in range(3))
         cluster.serve(Service(0.002, gets_state=True, writes=writes), server)
-    values = [cluster.write(reign.leader) for _ in range(5)]
-    _expect_everywhere(cluster, reign, _accepted(cluster, values))
+    values = [cluster.write(current.leader) for _ in range(5)]
+    _expect_everywhere(cluster, current, _accepted(cluster, values))
 
 
 def _restart(cluster: LabCluster) -> None:
@@ -225,7 +230,7 @@ def _run_as_service(script: Callable[[LabCluster], None], cluster: LabCluster) -
 def _case(
     id_: str, title: str, rule: str, script: Callable[[LabCluster], None], *explanations: str
 ) -> Case:
-    """A fault in one of the rules ``explanations`` can be the cause of a failure."""
+    """Return a case. A fault in one of the rules ``explanations`` can be the cause of its failure."""
     faults = (one for one in all_situations() if one.severity is not Severity.NOTE)
     return Case(
         id_,
