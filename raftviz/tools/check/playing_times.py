@@ -18,8 +18,8 @@ FLIGHT_US = 12_000
 PAUSE_US = 8_000
 """The time before an event that no message causes."""
 
-DOWN_US = 20_000
-"""The time between a crash and the restart."""
+LONG_PAUSE_US = 20_000
+"""The time before a restart or a late guilty message, in which earlier messages leave the stage."""
 
 _STEP_US = 500
 """The time between two events of one server."""
@@ -57,13 +57,14 @@ def timed_events(transcript: Transcript) -> tuple[Sequence[Event], list[TimedEve
     for timed in events:
         event, message = timed.event, timed.event.message
         if message is None:
-            down_us = DOWN_US if event.kind is EventKind.RESTART else 0
+            down_us = LONG_PAUSE_US if event.kind is EventKind.RESTART else 0
             start_us = timed.time_us = end_us + PAUSE_US + down_us
         elif event.kind is EventKind.LOSE:
             timed.time_us = sent_us.get(message, end_us) + FLIGHT_US // 2
         else:
             is_late = sent_us.setdefault(message, 0) < start_us
             earliest_us = (end_us if is_late else server_us.get(event.server, 0)) + _STEP_US
+            earliest_us += LONG_PAUSE_US if is_late and timed is events[-1] else 0
             timed.time_us = max(sent_us[message] + FLIGHT_US, earliest_us)
         if timed is events[-1]:
             timed.time_us = max(timed.time_us, end_us)

@@ -28,7 +28,7 @@ from raftviz.tools.check.message_text import (
     is_about_snapshot,
     message_text,
 )
-from raftviz.tools.check.playing_times import DOWN_US, FLIGHT_US, TimedEvent, timed_events
+from raftviz.tools.check.playing_times import FLIGHT_US, LONG_PAUSE_US, TimedEvent, timed_events
 from raftviz.tools.check.report import Finding
 from raftviz.tools.check.shown_state import ShownState
 from raftviz.tools.check.transcript import Event, EventKind, OtherMessage, SentMessage, Transcript
@@ -126,7 +126,7 @@ class _TranscriptWriter:
             return
         if event.kind is EventKind.RESTART:
             crash = {"act": f"crash {name}", "state": {"status": "crashed"}}
-            yield line | {"kind": "act", "time_us": timed.time_us - DOWN_US, **crash}
+            yield line | {"kind": "act", "time_us": timed.time_us - LONG_PAUSE_US, **crash}
         line |= self._kind_fields(event)
         if event.state is not None:
             line["state"] = self._changes(event.state)
