@@ -22,7 +22,8 @@ def relevant(outcomes: Mapping[Case, Sequence[Outcome]]) -> dict[Case, Sequence[
     traits = {trait for runs in outcomes.values() for run in runs for trait in run.traits}
     is_explained = any(
         case.rule in _RULES_THAT_KEEP_ENTRIES
-        and (case.severity, case.harmless_without) == (Severity.SAFETY, None)
+        and case.severity is not Severity.NOTE
+        and case.harmless_without is None
         and case.part is not LabPart.SNAPSHOTS
         and sum(run.result is Result.FAILED and not run.rule for run in runs) > 1
         for case, runs in outcomes.items()
