@@ -214,6 +214,11 @@ def _applies(trial: Trial, commands: Sequence[Command]) -> None:
         mistake = MistakeError(found=_texts(applied), expected=_texts(commands))
         if applied != [*commands[: len(applied)]]:  # Waiting longer would not help.
             mistake.rule, mistake.severity = "apply", Severity.SAFETY
+        mistake.guilty = max(
+            position
+            for position, event in enumerate(trial.events)
+            if event.server == TESTED and event.kind in (EventKind.APPLY, EventKind.DELIVER)
+        )
         raise mistake
 
 

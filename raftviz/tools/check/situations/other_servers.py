@@ -19,6 +19,7 @@ from raftviz.tools.check.situations.outcome import NotReachedError
 from raftviz.tools.check.transcript import (
     Event,
     EventKind,
+    RaftRequest,
     RaftResponse,
     SentMessage,
 )
@@ -90,22 +91,20 @@ class OtherServers:
 
     def would_accept(self, request: SentMessage) -> bool:
         """Return whether the receiver would accept these entries."""
-        received = Received(request.sender, request.message)
+        received = _received(request)
         response = _response_in(step(self._cluster, self[request.receiver], received))
         return isinstance(response, AppendEntriesResponse) and response.success
 
     def answer(self, request: SentMessage) -> SentMessage:
         """Deliver a request, and return the response."""
-        response = _response_in(
-            self._step(request.receiver, Received(request.sender, request.message))
-        )
+        response = _response_in(self._step(request.receiver, _received(request)))
         sent = SentMessage(request.receiver, request.sender, response)
         self._record(EventKind.DELIVER, request.receiver, request, (sent,))
         return sent
 
     def deliver(self, response: SentMessage) -> None:
         """Deliver a response."""
-        self._step(response.receiver, Received(response.sender, response.message))
+        self._step(response.receiver, _received(response))
         self._record(EventKind.DELIVER, response.receiver, response)
 
     def _in_role(self, server: int, role: type) -> Server:
@@ -145,6 +144,11 @@ class OtherServers:
 def common_index(log: Log, other: Log) -> int:
     """Return the index up to which two logs match."""
     return sum(entry.term == other.term_at(entry.index) for entry in log)
+
+
+def _received(sent: SentMessage) -> Received:
+    assert isinstance(sent.message, RaftRequest | RaftResponse)
+    return Received(sent.sender, sent.message)
 
 
 def _response_in(transition: Transition) -> RaftResponse:

@@ -62,7 +62,7 @@ def run_situation(situation: Situation, program: Program, dialect: Dialect, pace
 def _with_probe(transcript: Transcript, start: int | None, mistake: MistakeError) -> Transcript:
     """Unless the mistake knows better, the last input of the server before the probe is guilty."""
     if start is None:
-        return transcript
+        return attrs.evolve(transcript, guilty=mistake.guilty)
     inputs = (
         position
         for position, event in enumerate(transcript.events[:start])
