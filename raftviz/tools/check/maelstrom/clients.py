@@ -122,11 +122,12 @@ def _serve_concurrent_clients(clients: _Clients) -> None:
     if first is None:
         if not cluster.carried:
             raise NotReachedError("raftviz saw no command in the messages between three copies.")
+        last = [*cluster.clients.values()][-1]
         raise _ServiceError(
             "Three copies elected a leader and lost no message, but no client received write_ok "
             "for any of several writes.",
-            [*cluster.clients.values()][-1].server,
-            None,
+            last.responder or last.server,
+            last.event + 1 if last.response else None,
             severity=Severity.LIVENESS,
         )
     writes = clients.write(2 * SERVERS)

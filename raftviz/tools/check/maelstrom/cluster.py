@@ -111,9 +111,9 @@ class Cluster(MaelstromGroup):
         self.cut = {(a, b) for a in SERVERS for b in SERVERS if server in (a, b)}
         self.note(server, "was cut off from the other servers")
 
-    def note(self, server: int, text: str, kind: EventKind = EventKind.CALL) -> None:
+    def note(self, server: int, text: str) -> None:
         """Record what a server did."""
-        self.events.append(Event(kind, server, self.time_s, text=text))
+        self.events.append(Event(EventKind.CALL, server, self.time_s, text=text))
 
     def ask(self, type_: str, number: int, server: int, id_: int) -> ClientRequest:
         """Send the request of a new client."""
@@ -131,7 +131,8 @@ class Cluster(MaelstromGroup):
         request = self.clients[client]
         if request.response is None and body.get("in_reply_to") == request.id:
             request.response, request.responder, request.event = body, server, len(self.events)
-            self.note(server, f"responded to “{request}” with {body['type']}")
+            code = f" {body.get('code')}" if body["type"] == "error" else ""
+            self.note(server, f"responded to “{request}” with {body['type']}{code}")
 
     def _add_envelope(self, copy: RunningCopy, receiver: int, message: WireMessage) -> None:
         sender, body, target = copy.server, message.body, self._copies.get(receiver)
