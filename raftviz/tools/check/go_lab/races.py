@@ -52,7 +52,8 @@ def find_races(folder: Path, cancelled: threading.Event) -> dict[Case, list[Outc
             layout = find_layout(folder)
             file = build(layout, scratch, cancelled, detects_races=True)
         except ProgramError as error:
-            return {RACES: [Outcome(Result.NOT_REACHED, _NO_EVENTS, str(error))]}
+            reason = " ".join([str(error), *(f"Go reports: “{line}”" for line in error.lines[-1:])])
+            return {RACES: [Outcome(Result.NOT_REACHED, _NO_EVENTS, reason)]}
         program = LabProgram(LabExecutable(file, layout.package, cancelled, is_virtual=False))
         try:
             with closing(program.open(len(_SERVERS))) as group:
