@@ -133,9 +133,8 @@ class _TranscriptWriter:
         else:
             line["state"] = self._state_after(event, broken_rule)
             if sentence := decision_text(event) or self._service_sentence(event):
-                line["reasons"] = [
-                    {"sentence": for_display(sentence), "notable": event.server == self._tested}
-                ]
+                is_notable = event.server == self._tested or event.kind is EventKind.CALL
+                line["reasons"] = [{"sentence": for_display(sentence), "notable": is_notable}]
         yield line | {"sends": [self._departure(one) for one in event.sends if _is_drawn(one)]}
 
     def _kind_fields(self, event: Event) -> Told:
