@@ -152,15 +152,21 @@ class FindingCard(_Card):
         rounds.setObjectName("practice-rule")
         rule = paragraph(f"Rule ({rule_section(finding)}): {rule_text(finding)}", "muted")
         sentences = plain(finding.sentence), finding.remark, roles_text(finding)
+        buttons, links = FlowRow(watch, self._cause), FlowRow(book, rounds)
         self.effect = paragraph()
         self._fill(
             title,
             paragraph(" ".join(filter(None, sentences))),
             *_last_lines(finding.lines),
-            *([FlowRow(watch, self._cause)] if finding.transcript.events else []),
+            buttons,
             self.effect,
-            *([rule, FlowRow(book, *([rounds] if topic else []))] if finding.proves_rule else []),
+            rule,
+            links,
         )
+        buttons.setVisible(bool(finding.transcript.events))
+        rule.setVisible(finding.proves_rule)
+        links.setVisible(finding.proves_rule)
+        rounds.setVisible(bool(topic))
         self.refresh()
 
     def refresh(self) -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 import attrs
 import pytest
 from PySide6.QtGui import QDesktopServices
-from PySide6.QtWidgets import QApplication, QLabel, QTextBrowser
+from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QTextBrowser
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
@@ -21,6 +21,7 @@ from raftviz.tools.check.check import check_program
 from raftviz.tools.check.program import Trouble
 from raftviz.tools.check.report import Problem, Progress, Report, Verdict
 from raftviz.tools.check.report_text import rule_section, rule_text
+from raftviz.tools.check.transcript import Transcript
 from raftviz.tools.search import results
 from raftviz.tools.search.search_process import SearchRequest, search_of
 from raftviz.ui.base.files import editor
@@ -186,6 +187,13 @@ def test_a_finding_leads_to_the_rounds_for_its_rule(student: Student, qtbot: QtB
     click(student.person, "practice-rule")
     practice = student.person.window.home.practice
     qtbot.waitUntil(lambda: practice.text is not None, timeout=PATIENCE_MS)
+
+
+def test_a_finding_without_messages_has_no_buttons(student: Student) -> None:
+    finding = attrs.evolve(faults().findings[0], transcript=Transcript(3, 1, 0, ()))
+    student.check(Report(Verdict.FAULTS, (finding,)))
+    [card] = panel(student.person).check_page.cards
+    assert not any(button.isVisible() for button in card.findChildren(QPushButton))
 
 
 def test_watch_plays_the_recording_beside_the_findings(student: Student) -> None:
