@@ -42,7 +42,7 @@ class SimulatedProgram:
     step: object = step
     timeouts_s: tuple = (0.15, 0.3)
     heartbeat_s: float = 0.05
-    abilities: frozenset = frozenset(Ability)
+    abilities: frozenset = frozenset(Ability) - {Ability.SERVICE}
     seed: int = 1
     parallel: int = 1
     campaigns_at_start: bool = False
