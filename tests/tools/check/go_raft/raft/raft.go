@@ -167,9 +167,9 @@ func (rf *Raft) persist() {
 	var encoded bytes.Buffer
 	labgob.NewEncoder(&encoded).Encode(saved)
 	if on("save-after-responding") {
-		go rf.persister.Save(encoded.Bytes(), rf.snapshot)
+		go rf.persister.Save(encoded.Bytes(), rf.savedSnapshot())
 	} else if !on("nothing-saved") {
-		rf.persister.Save(encoded.Bytes(), rf.snapshot)
+		rf.persister.Save(encoded.Bytes(), rf.savedSnapshot())
 	}
 }
 

@@ -10,25 +10,49 @@ type InstallSnapshotReply struct{ Term int }
 func (rf *Raft) Snapshot(index int, snapshot []byte) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	if index <= rf.base {
+	if index <= rf.base && !on("compact-old-index") || on("no-snapshots") {
 		return
 	}
-	rf.log, rf.base, rf.snapshot = append([]Entry{}, rf.log[index-rf.base:]...), index, snapshot
+	log := append([]Entry{}, rf.log[index-rf.base:]...)
+	switch enabled {
+	case "compact-everything":
+		log = log[:1]
+	case "compact-with-current-term":
+		log[0].Term = rf.term
+	case "compact-nothing":
+		log, index = rf.log, rf.base
+	}
+	rf.log, rf.base, rf.snapshot = log, index, snapshot
 	rf.persist()
 }
 
 func (rf *Raft) restoreSnapshot(base int) {
 	rf.base, rf.commitIndex, rf.applied, rf.snapshot = base, base, base, rf.persister.ReadSnapshot()
+	switch enabled {
+	case "snapshot-not-read":
+		rf.snapshot = nil
+	case "snapshot-index-not-restored":
+		rf.base, rf.commitIndex, rf.applied = 0, 0, 0
+	}
+}
+
+func (rf *Raft) savedSnapshot() []byte {
+	if on("save-erases-snapshot") && len(rf.log) > 3 {
+		return nil
+	}
+	return rf.snapshot
 }
 
 func (rf *Raft) snapshotMessage() ApplyMsg {
-	rf.applied = rf.base
+	if rf.applied = rf.base; on("skip-after-snapshot") {
+		rf.applied++
+	}
 	return ApplyMsg{Snapshot: rf.snapshot, SnapshotIndex: rf.base, SnapshotTerm: rf.log[0].Term, SnapshotValid: true}
 }
 
 // afterSnapshot removes the entries that the snapshot covers.
 func (rf *Raft) afterSnapshot(args AppendEntriesArgs) AppendEntriesArgs {
-	if covered := rf.base - args.PrevLogIndex; covered > 0 {
+	if covered := rf.base - args.PrevLogIndex; covered > 0 && !on("entries-below-snapshot") {
 		if covered > len(args.Entries) {
 			covered = len(args.Entries)
 		}
@@ -40,37 +64,58 @@ func (rf *Raft) afterSnapshot(args AppendEntriesArgs) AppendEntriesArgs {
 func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapshotReply) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	rf.seeTerm(args.Term)
-	if reply.Term = rf.term; args.Term < rf.term {
+	if !on("install-ignores-term") {
+		rf.seeTerm(args.Term)
+	}
+	if reply.Term = rf.term; args.Term < rf.term && !on("install-from-old-leader") {
 		return
 	}
-	rf.role = follower
-	rf.resetTimer()
+	if rf.role = follower; !on("install-keeps-timer") {
+		rf.resetTimer()
+	}
 	index := args.LastIncludedIndex
+	if on("install-old-snapshot") && index < rf.base || on("install-applied-snapshot") && index > rf.base {
+		rf.commitIndex, rf.applied = 0, 0
+	}
 	if index <= rf.commitIndex {
 		return
 	}
 	log := []Entry{{Term: args.LastIncludedTerm}}
-	if index <= rf.lastIndex() && rf.entry(index).Term == args.LastIncludedTerm {
+	if rf.base <= index && index <= rf.lastIndex() && !on("install-deletes-log") &&
+		(rf.entry(index).Term == args.LastIncludedTerm || on("install-keeps-conflicts")) {
 		log = append(log, rf.log[index-rf.base+1:]...)
 	}
 	rf.log, rf.base, rf.commitIndex, rf.snapshot = log, index, index, args.Data
-	rf.persist()
+	if !on("install-not-saved") {
+		rf.persist()
+	}
 }
 
 func (rf *Raft) snapshotArgs() InstallSnapshotArgs {
-	return InstallSnapshotArgs{rf.term, rf.me, rf.base, rf.log[0].Term, rf.snapshot}
+	args := InstallSnapshotArgs{rf.term, rf.me, rf.base, rf.log[0].Term, rf.snapshot}
+	if on("send-current-term") {
+		args.LastIncludedTerm = rf.term
+	}
+	return args
 }
 
 func (rf *Raft) sendSnapshot(peer int, args InstallSnapshotArgs) {
 	var reply InstallSnapshotReply
-	if !rf.peers[peer].Call("Raft.InstallSnapshot", &args, &reply) {
+	if on("snapshot-never-sent") || !rf.peers[peer].Call("Raft.InstallSnapshot", &args, &reply) {
 		return
 	}
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	rf.seeTerm(reply.Term)
-	if match := args.LastIncludedIndex; rf.role == leader && args.Term == rf.term && match >= rf.matchIndex[peer] {
+	if !on("install-reply-ignores-term") {
+		rf.seeTerm(reply.Term)
+	}
+	match := args.LastIncludedIndex
+	if on("install-keeps-next-index") {
+		return
+	} else if on("install-matches-log") {
+		match = rf.lastIndex()
+	}
+	if rf.role == leader && args.Term == rf.term && match >= rf.matchIndex[peer] {
 		rf.matchIndex[peer], rf.nextIndex[peer] = match, match+1
 	}
 }
