@@ -8,6 +8,7 @@ from raftviz.tools.check.maelstrom.clients import client_cases
 from raftviz.tools.check.program import Program
 from raftviz.tools.check.situations.catalog import Situation, all_situations
 from raftviz.tools.check.situations.runner import run_situation
+from raftviz.tools.check.snapshots.cases import snapshot_cases
 
 
 def all_cases(program: Program) -> list[Case]:
@@ -16,6 +17,7 @@ def all_cases(program: Program) -> list[Case]:
         *map(case_of, all_situations()),
         *service_cases(program),
         *client_cases(program),
+        *snapshot_cases(program),
     ]
 
 

@@ -20,6 +20,9 @@ func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
 	if on("longer-log-wins") {
 		isUpToDate = args.LastLogIndex >= rf.lastIndex()
 	}
+	if on("vote-without-snapshot") {
+		isUpToDate = args.LastLogTerm >= lastTerm && args.LastLogIndex >= len(rf.log)-1
+	}
 	isFree := rf.votedFor == noVote || rf.votedFor == args.CandidateId || on("vote-twice")
 	if (args.Term == rf.term || on("vote-in-old-term")) && isFree && (isUpToDate || on("vote-for-any-log")) {
 		rf.votedFor, reply.VoteGranted = args.CandidateId, true
@@ -40,6 +43,9 @@ func (rf *Raft) campaign() {
 	rf.persist()
 	rf.resetTimer()
 	args := RequestVoteArgs{rf.term, rf.me, rf.lastIndex(), rf.entry(rf.lastIndex()).Term}
+	if on("last-index-without-snapshot") {
+		args.LastLogIndex -= rf.base
+	}
 	for peer := range rf.peers {
 		if peer != rf.me || on("call-self") {
 			rf.openVotes++

@@ -130,7 +130,7 @@ func (rf *Raft) apply(applyCh chan ApplyMsg) {
 	for ; ; time.Sleep(10 * time.Millisecond) {
 		rf.mu.Lock() // applier-locks
 		for !rf.isKilled && rf.applied < rf.commitIndex && rf.applied < rf.lastIndex() {
-			rf.deliver(applyCh, rf.nextMessage())
+			rf.deliver(applyCh, rf.letSnapshotOvertake(rf.nextMessage(), applyCh))
 		}
 		isKilled := rf.isKilled
 		rf.mu.Unlock()

@@ -19,11 +19,15 @@ func (rf *Raft) Snapshot(index int, snapshot []byte) {
 		log = log[:1]
 	case "compact-with-current-term":
 		log[0].Term = rf.term
+	case "previous-term-without-snapshot":
+		log[0].Term = 0
 	case "compact-nothing":
 		log, index = rf.log, rf.base
 	}
 	rf.log, rf.base, rf.snapshot = log, index, snapshot
-	rf.persist()
+	if !on("compact-not-saved") {
+		rf.persist()
+	}
 }
 
 func (rf *Raft) restoreSnapshot(base int) {
@@ -48,6 +52,18 @@ func (rf *Raft) snapshotMessage() ApplyMsg {
 		rf.applied++
 	}
 	return ApplyMsg{Snapshot: rf.snapshot, SnapshotIndex: rf.base, SnapshotTerm: rf.log[0].Term, SnapshotValid: true}
+}
+
+// letSnapshotOvertake acts like a second goroutine that sends snapshots while an entry waits.
+func (rf *Raft) letSnapshotOvertake(entry ApplyMsg, applyCh chan ApplyMsg) ApplyMsg {
+	if !on("snapshot-overtakes-entries") || !entry.CommandValid {
+		return entry
+	}
+	rf.deliver(applyCh, ApplyMsg{}) // The service ignores this message, but takes its time.
+	if rf.applied < rf.base {
+		rf.deliver(applyCh, rf.snapshotMessage())
+	}
+	return entry
 }
 
 // afterSnapshot removes the entries that the snapshot covers.

@@ -1,0 +1,101 @@
+"""The list of the situations for snapshots."""
+
+from collections.abc import Callable
+from functools import partial
+
+import attrs
+
+from raftviz.tools.check.case import Case
+from raftviz.tools.check.cluster.apply_watcher import ServerMistakeError
+from raftviz.tools.check.cluster.lab_cluster import LabCluster, run_script
+from raftviz.tools.check.dialect.dialect import Dialect
+from raftviz.tools.check.program import Ability, Program
+from raftviz.tools.check.report import LabPart, Severity
+from raftviz.tools.check.situations.outcome import NotReachedError, Outcome, Result
+from raftviz.tools.check.situations.steps import Part
+from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.snapshots import scripts
+from raftviz.tools.check.snapshots.trial import SnapshotTrial
+
+_Script = Callable[[SnapshotTrial], None]
+
+_SITUATIONS: tuple[tuple[_Script, str, str], ...] = (
+    (scripts.trim_log, "compact", "The service calls Snapshot, and the log continues after it"),
+    (scripts.save_snapshot, "persist-first", "Snapshot saves the snapshot"),
+    (scripts.elect_with_snapshots, "up-to-date", "An election while the log ends in the snapshot"),
+    (scripts.catch_up, "install", "A follower needs entries from the leader's snapshot"),
+    (scripts.restart_with_snapshot, "restart", "A restart with a snapshot"),
+    (scripts.send_restored_snapshot, "restart", "A leader sends its snapshot after a restart"),
+    (scripts.restart_after_install, "persist-first", "A restart directly after InstallSnapshot"),
+    (scripts.last_included_term, "snapshot", "The last entry of a snapshot has an earlier term"),
+    (scripts.newer_snapshot, "install", "The leader takes a snapshot during InstallSnapshot"),
+    (scripts.older_snapshot, "snapshot-known", "InstallSnapshot with an older snapshot"),
+    (scripts.repeated_snapshot, "snapshot-known", "A repeated InstallSnapshot request"),
+    (scripts.applied_snapshot, "snapshot-known", "InstallSnapshot with entries that are applied"),
+    (scripts.keep_later_entries, "install", "The follower has entries after the snapshot"),
+    (
+        scripts.delete_conflicting_entries,
+        "install",
+        "The follower's log conflicts with the snapshot",
+    ),
+    (scripts.entries_below_snapshot, "entries-match", "AppendEntries begins inside the snapshot"),
+    (scripts.back_off_to_snapshot, "back-off", "A conflict directly after the snapshot"),
+    (scripts.snapshot_confirms_no_entries, "count-copies", "A response confirms only the snapshot"),
+    (scripts.term_from_snapshot, "step-down", "InstallSnapshot with a higher term"),
+    (scripts.snapshot_of_old_leader, "refuse-old-leader", "InstallSnapshot with a stale term"),
+    (scripts.term_in_snapshot_response, "step-down", "A higher term in the response to a snapshot"),
+    (scripts.timer_after_snapshot, "hear-leader", "InstallSnapshot resets the election timer"),
+    (scripts.order_on_apply_channel, "apply", "A snapshot arrives while entries wait for applyCh"),
+    (scripts.snapshot_with_old_index, "compact", "Snapshot with an index in an installed snapshot"),
+)
+
+_REMARK = (
+    "The old data is still complete, but the service sees no smaller state until the next save."
+)
+"""Only a late save is a note."""
+
+_RELIES_ON = {
+    "keep-later-entries": ("late-request", "late-heartbeat"),
+    "entries-below-snapshot": ("late-request", "late-heartbeat"),
+    "elect-with-snapshots": ("vote-for-shorter-log", "win-with-minority"),
+    "snapshot-confirms-no-entries": ("commit-alone", "response-confirms-only-its-request"),
+    "timer-after-snapshot": ("timer-after-heartbeat",),
+    "snapshot-with-old-index": ("order-on-apply-channel",),
+}
+
+
+def snapshot_cases(program: Program) -> list[Case]:
+    """Return no cases unless raftviz plays the program's service."""
+    if Ability.SERVICE not in program.abilities:
+        return []
+    needs = frozenset({*Part, Ability.EXACT_TIME})
+    cases = []
+    for script, rule, title in _SITUATIONS:
+        id_, run = script.__name__.replace("_", "-"), partial(_run, script)
+        case = Case(id_, title, rule, Severity.LIVENESS, LabPart.SNAPSHOTS, run, needs, waits=5)
+        cases.append(attrs.evolve(case, relies_on=_RELIES_ON.get(id_, ()), remark=_REMARK))
+    return cases
+
+
+def _run(script: _Script, program: Program, dialect: Dialect, pace: Pace) -> Outcome:
+    trials: list[SnapshotTrial] = []
+
+    def play(cluster: LabCluster) -> None:
+        trial = SnapshotTrial(cluster, pace)
+        trials.append(trial)
+        try:
+            trial.open()
+            script(trial)
+        except ServerMistakeError as mistake:
+            if not trial.context:
+                raise NotReachedError(
+                    "made a mistake before a snapshot could cause it"
+                ) from mistake
+            mistake.sentence = f"{trial.context}, {mistake.sentence}"
+            mistake.rule = mistake.rule or trial.rule
+            raise
+
+    outcome = run_script(play, program, dialect, pace)
+    if outcome.result is Result.FAILED:
+        return attrs.evolve(outcome, severity=outcome.severity or trials[0].severity)
+    return attrs.evolve(outcome, has_begun=any(trial.context for trial in trials))

@@ -1,0 +1,442 @@
+"""The situations for snapshots. Each begins when all servers have a snapshot of their whole log."""
+
+from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
+from raftviz.tools.check.cluster.lab_cluster import Fate
+from raftviz.tools.check.dialect.json_values import commands_in, leaves
+from raftviz.tools.check.go_lab.service import Service
+from raftviz.tools.check.program import Envelope, command_of
+from raftviz.tools.check.report import Severity
+from raftviz.tools.check.situations.outcome import NotReachedError
+from raftviz.tools.check.snapshots.trial import SnapshotTrial, is_install
+
+_INSTALLED = "After a follower received InstallSnapshot"
+_RESTARTED = "After a restart with a snapshot"
+
+
+def _leave_behind(trial: SnapshotTrial, count: int = 3, kept: int = 0) -> int:
+    """Let the follower miss entries, of which the others keep some. Return the index of their snapshot."""
+    trial.hold_back(trial.follower)
+    index = trial.write(count) - kept
+    trial.snapshot(index)
+    return index
+
+
+def _only_requests_to(trial: SnapshotTrial, server: int) -> None:
+    trial.isolate(server)
+    trial.fate = lambda one: (
+        Fate.DELIVER
+        if one.receiver == server and isinstance(trial.read(one), AppendEntriesRequest)
+        else None
+    )
+
+
+def _await_applied(trial: SnapshotTrial, server: int, index: int) -> None:
+    if not trial.cluster.run(trial.pace.patience_s, lambda: trial.applied.last[server] >= index):
+        raise NotReachedError("did not apply the entries that the situation needs")
+
+
+def trim_log(trial: SnapshotTrial) -> None:
+    """The saved log shrinks, and keeps the entries after the snapshot. A lab may keep some more."""
+    index = trial.write(4) - 2
+    trial.step("After a call of Snapshot with an index before the end of the log")
+    trial.snapshot(index, trial.follower)
+    trial.campaign_of(trial.follower)
+    trial.connect()
+    trial.write()
+    trial.snapshot(index + 1)
+    trial.write()
+    trial.step("After its service called Snapshot")
+    for count in (3, 60):
+        index = trial.write(count)
+        before = trial.cluster.group.saved(trial.leader).state_size
+        trial.snapshot(index)
+        trial.write()
+        if trial.cluster.group.saved(trial.leader).state_size < before:
+            return
+    trial.fail(trial.leader, f"still saved the entries up to index {index} in its log")
+
+
+def save_snapshot(trial: SnapshotTrial) -> None:
+    """The leader saves a snapshot although nothing else changes."""
+    index = trial.write(3)
+    trial.snapshot(index)
+    trial.cluster.run(trial.pace.shortest_timeout_s)
+    if len(trial.cluster.group.saved(trial.leader).values) < index:
+        text = f"did not save the snapshot up to index {index}"
+        trial.fail(trial.leader, text, "persist-first", Severity.NOTE)
+
+
+def elect_with_snapshots(trial: SnapshotTrial) -> None:
+    """Servers whose logs are empty refuse a candidate that lacks entries, and elect another one."""
+    _leave_behind(trial, 2)
+    candidate, term = trial.follower, trial.cluster.state(trial.leader).term
+    trial.step("With a log that ends in its snapshot")
+    trial.isolate(candidate)
+    trial.fate = lambda one: (
+        Fate.DELIVER
+        if (one.sender == candidate and one.reply_to is None)
+        or (one.receiver == candidate and one.reply_to is not None)
+        else None
+    )
+    if trial.next_sent(lambda one: one.sender == candidate and one.reply_to is None, 3):
+        trial.pause()
+    state = trial.cluster.state(candidate)
+    if state.is_leader and state.term > term:
+        text = f"voted for S{candidate}, whose log lacks entries of this snapshot"
+        trial.fail(trial.third, text, severity=Severity.SAFETY)
+    trial.fate = lambda _: None
+    trial.write()
+
+
+def last_included_term(trial: SnapshotTrial) -> None:
+    """The snapshot's last entry has another term than its neighbors and than the leader."""
+    trial.depose()
+    index = trial.write()
+    trial.elect_again()
+    trial.write()
+    trial.snapshot(index)
+    request, term = trial.intercept(), trial.positions.term_at(index)
+    trial.step(_INSTALLED)
+    terms = [one for path, one in leaves(request.body).items() if "term" in path.lower()]
+    if terms and term and term not in terms:
+        trial.step(f"After S{trial.leader} sent InstallSnapshot without the term of entry {index}")
+    trial.install(request)
+    trial.campaign_of(trial.follower)
+    trial.connect()
+    trial.write()
+
+
+def catch_up(trial: SnapshotTrial) -> None:
+    """The follower lacks only the snapshot's last entry, and then more."""
+    for count, kept in ((1, 0), (3, 2), (6, 2)):
+        _leave_behind(trial, count, kept)
+        trial.step("When a follower needed entries from the leader's snapshot")
+        trial.connect()
+        trial.write(2)
+    trial.step("After a follower installed a snapshot and took its own", "compact")
+    trial.snapshot(trial.write(2) - 1)
+    trial.write()
+
+
+def newer_snapshot(trial: SnapshotTrial) -> None:
+    """The leader takes another snapshot before the response to InstallSnapshot arrives."""
+    _leave_behind(trial)
+    request = trial.intercept()
+    trial.snapshot(trial.write(3))
+    trial.step("After the leader took a newer snapshot during InstallSnapshot")
+    trial.connect()
+    trial.install(request)
+    trial.write()
+
+
+def _late_snapshot(trial: SnapshotTrial, *, is_older: bool) -> None:
+    _leave_behind(trial)
+    request = trial.intercept()
+    trial.cluster.drop(request)
+    if is_older:
+        trial.snapshot(trial.write(3))
+    trial.step(_INSTALLED, "install")
+    trial.connect()
+    trial.write(2)
+    trial.step(
+        f"After {'an older' if is_older else 'a repeated'} InstallSnapshot request arrived late"
+    )
+    trial.install(request)
+    trial.check_saved()
+    trial.campaign_of(request.receiver)
+    trial.connect()
+    trial.write()
+
+
+def older_snapshot(trial: SnapshotTrial) -> None:
+    """The follower has a newer snapshot than the one that arrives."""
+    _late_snapshot(trial, is_older=True)
+
+
+def repeated_snapshot(trial: SnapshotTrial) -> None:
+    """The follower has installed the snapshot that arrives, and has applied more entries."""
+    _late_snapshot(trial, is_older=False)
+
+
+def applied_snapshot(trial: SnapshotTrial) -> None:
+    """The follower's responses are lost, so it gets a snapshot of entries that it has applied."""
+    _only_requests_to(trial, trial.follower)
+    index = trial.write(5)
+    _await_applied(trial, trial.follower, index)
+    trial.hold_back(trial.follower)
+    trial.snapshot(index - 2, trial.leader)
+    _install_if_sent(trial, "After InstallSnapshot with entries that the follower had applied")
+    trial.connect()
+    trial.write()
+
+
+def _install_if_sent(trial: SnapshotTrial, context: str) -> bool:
+    """A leader that asks the follower first learns that it needs no snapshot."""
+    trial.fate = lambda _: None
+    request = trial.next_sent(lambda one: is_install(one) and one.receiver == trial.follower, 1)
+    trial.step(context)
+    if request:
+        trial.install(request)
+    return request is not None
+
+
+def keep_later_entries(trial: SnapshotTrial) -> None:
+    """The follower has confirmed entries after the snapshot, but does not know that any is committed."""
+    follower = trial.follower
+    trial.hold_back(trial.third)
+    _only_requests_to(trial, follower)
+    started = trial.start(5)
+    command = command_of(started.value)
+    sent = trial.next_sent(
+        lambda one: one.receiver == follower and command in commands_in(one.body), 1
+    )
+    response = sent and trial.next_sent(lambda one: one.reply_to == sent.id, 1)
+    message = response and trial.read(response)
+    if not (isinstance(message, AppendEntriesResponse) and message.success):
+        return  # This leader sends few entries at a time.
+    trial.connect(trial.third)
+    trial.hold_back(follower)
+    _await_applied(trial, trial.leader, started.index)
+    trial.snapshot(started.index - 2, trial.leader)
+    if _install_if_sent(trial, f"After InstallSnapshot up to index {started.index - 2}"):
+        vote = trial.campaign_of(follower)
+        if vote and trial.has_positions and vote.last_log_index < started.index:
+            text = f"deleted the entries after the snapshot, up to {started.index}, which it had confirmed"
+            trial.fail(follower, text, severity=Severity.SAFETY)
+    trial.connect()
+    trial.write()
+
+
+def delete_conflicting_entries(trial: SnapshotTrial) -> None:
+    """A former leader has uncommitted entries that reach past the snapshot."""
+    trial.isolate(trial.leader)
+    stale = trial.start(8)
+    trial.depose()
+    index = trial.write(3)
+    trial.snapshot(index)
+    request = trial.intercept()
+    trial.step(f"After InstallSnapshot up to index {index}")
+    trial.install(request)
+    vote = trial.campaign_of(trial.follower)
+    has_installed = stale.is_leader and trial.installed(trial.follower)
+    if vote and has_installed and vote.last_log_index > index and vote.last_log_term == stale.term:
+        text = f"kept entries of term {stale.term}, although they conflict with the snapshot"
+        trial.fail(trial.follower, text, severity=Severity.SAFETY)
+    trial.connect()
+    trial.write()
+
+
+def entries_below_snapshot(trial: SnapshotTrial) -> None:
+    """The follower takes a snapshot of entries that the leader sends again."""
+    follower, count = trial.follower, len(trial.cluster.sent)
+    _only_requests_to(trial, follower)
+    trial.write(2)
+    index = trial.write(3)
+    _await_applied(trial, follower, index)
+    requests = [one for one in trial.cluster.sent[count:] if one.receiver == follower]
+    trial.step("After AppendEntries with a previous index inside the follower's snapshot")
+    trial.snapshot(index - 1, follower)
+    trial.connect()
+    trial.write()
+    for request in requests:
+        trial.cluster.deliver(request)
+    trial.campaign_of(follower)
+    trial.connect()
+    trial.write()
+
+
+def back_off_to_snapshot(trial: SnapshotTrial) -> None:
+    """All entries after the snapshot of a former leader conflict with the leader's log."""
+    trial.isolate(trial.leader)
+    trial.start(5)
+    trial.depose()
+    trial.write(3)
+    trial.elect_again()
+    trial.step("When a follower's log conflicted directly after its snapshot")
+    trial.connect()
+    trial.write()
+
+
+def snapshot_confirms_no_entries(trial: SnapshotTrial) -> None:
+    """Only the leader has an entry. A late response of the third server makes it count the copies."""
+    _leave_behind(trial)
+    cluster, leader, third = trial.cluster, trial.leader, trial.third
+    trial.fate = lambda one: Fate.HOLD if one.sender == third and one.reply_to else None
+    cluster.run(trial.pace.shortest_timeout_s, lambda: cluster.held)
+    trial.fate = lambda _: None
+    trial.hold_back(third)
+    started = trial.start(1)
+    command = command_of(started.value)
+    trial.step("After the response to InstallSnapshot")
+    trial.connect(trial.follower)
+    trial.fate = lambda one: Fate.DROP if command in commands_in(one.body) else None
+    cluster.run(trial.pace.shortest_timeout_s, lambda: trial.installed(trial.follower))
+    trial.pause()
+    for response in cluster.held:
+        cluster.deliver(response)
+    if cluster.run(trial.pace.shortest_timeout_s, lambda: trial.applied.has(leader, started.value)):
+        text = (
+            f"committed entry {started.index}, which is not in the snapshot and on no other server"
+        )
+        trial.fail(leader, text, severity=Severity.SAFETY)
+
+
+def term_from_snapshot(trial: SnapshotTrial) -> None:
+    """InstallSnapshot is the first message of a later term that a former leader receives."""
+    trial.depose()
+    trial.snapshot(trial.write(3))
+    request, term = trial.intercept(), trial.cluster.state(trial.leader).term
+    trial.step(f"After InstallSnapshot of term {term}")
+    trial.install(request)
+    state = trial.cluster.state(trial.follower)
+    if state.is_leader or state.term < term:
+        role = "the leader of" if state.is_leader else "in"
+        trial.fail(trial.follower, f"was still {role} term {state.term}", severity=Severity.SAFETY)
+
+
+def _stale_request(trial: SnapshotTrial) -> tuple[Envelope, int] | None:
+    """Return a fresh request to a follower whose term is higher, and this term."""
+    _leave_behind(trial)
+    follower = trial.follower
+    trial.cluster.drop(trial.intercept())
+    trial.campaign_of(follower)
+    trial.fate = lambda one: Fate.HOLD if is_install(one) else None
+    request = trial.next_sent(lambda one: is_install(one) and one.receiver == follower, 1)
+    term = trial.cluster.state(follower).term
+    is_stale = term > trial.cluster.state(trial.leader).term and not trial.installed(follower)
+    return (request, term) if request and is_stale else None
+
+
+def snapshot_of_old_leader(trial: SnapshotTrial) -> None:
+    """The follower rejects a request with a stale term."""
+    if stale := _stale_request(trial):
+        request, term = stale
+        trial.step("After InstallSnapshot with a stale term")
+        trial.install(request)
+        if (now := trial.cluster.state(trial.follower).term) < term:
+            trial.fail(
+                trial.follower, f"went back from term {term} to {now}", severity=Severity.SAFETY
+            )
+        if trial.installed(trial.follower):
+            trial.fail(trial.follower, f"installed the snapshot, although it was in term {term}")
+
+
+def term_in_snapshot_response(trial: SnapshotTrial) -> None:
+    """The leader learns of a higher term only from the response."""
+    if stale := _stale_request(trial):
+        request, term = stale
+        trial.step("After InstallSnapshot with a stale term")
+        trial.fate = lambda one: Fate.DELIVER if one.reply_to == request.id else None
+        trial.cluster.deliver(request)
+        response = trial.next_sent(lambda one: one.reply_to == request.id, 0.1)
+        trial.pause()
+        if response and trial.cluster.state(trial.leader).term < term:
+            if not any(type(one) is int and one >= term for one in leaves(response.body).values()):
+                trial.fail(trial.follower, f"responded without its term {term}")
+            trial.fail(trial.leader, f"ignored the higher term {term} in the response")
+
+
+def timer_after_snapshot(trial: SnapshotTrial) -> None:
+    """The follower receives only snapshots, and each is newer than the previous one."""
+    _leave_behind(trial)
+    cluster, pace, follower = trial.cluster, trial.pace, trial.follower
+    requests, arrived_s, campaigns_s = [trial.intercept()], [cluster.group.time_s], list[float]()
+
+    def fate(one: Envelope) -> Fate | None:
+        if one.sender == follower and isinstance(trial.read(one), RequestVoteRequest):
+            campaigns_s.append(cluster.group.time_s)
+        elif (
+            one.receiver == follower
+            and is_install(one)
+            and one.body != requests[-1].body
+            and not campaigns_s
+        ):
+            requests.append(one)
+            arrived_s.append(cluster.group.time_s)
+            return Fate.DELIVER
+        return None
+
+    trial.isolate(follower)
+    trial.fate = fate
+    trial.step("While the leader sent one snapshot after the other")
+    cluster.deliver(requests[0])
+    cluster.serve(Service(snapshot_every=1), trial.leader)
+    while not campaigns_s and cluster.group.time_s < arrived_s[0] + 2 * pace.longest_timeout_s:
+        cluster.write(trial.leader)
+        trial.pause()
+    # A request that is still on its way cannot have reset the timer.
+    if (
+        campaigns_s
+        and 0.002 < (after_s := campaigns_s[0] - arrived_s[-1]) < pace.shortest_timeout_s / 3
+    ):
+        trial.fail(
+            follower, f"started an election only {after_s * 1000:.0f} ms after InstallSnapshot"
+        )
+
+
+def restart_with_snapshot(trial: SnapshotTrial) -> None:
+    """The log is empty at the first restart, and has entries at the second."""
+    for _ in range(2):
+        trial.step(_RESTARTED)
+        trial.restart(*trial.cluster.servers)
+        trial.write()
+        trial.step("After a restart and a call of Snapshot")
+        trial.snapshot(trial.write(3) - 2)
+
+
+def send_restored_snapshot(trial: SnapshotTrial) -> None:
+    """A leader sends the snapshot that it has read from its persister."""
+    _leave_behind(trial, kept=1)
+    trial.step(_RESTARTED)
+    trial.isolate(trial.follower)
+    trial.restart(trial.leader, trial.third)
+    trial.connect()
+    trial.write()
+
+
+def restart_after_install(trial: SnapshotTrial) -> None:
+    """The follower crashes before any other request makes it save its state."""
+    index, follower = _leave_behind(trial), trial.follower
+    request = trial.intercept()
+    trial.step(_INSTALLED)
+    trial.install(request)
+    if trial.installed(follower) >= index > len(trial.cluster.group.saved(follower).values):
+        trial.fail(
+            follower, f"did not save the snapshot up to index {index}", severity=Severity.SAFETY
+        )
+    trial.step("After InstallSnapshot and a restart")
+    trial.isolate(follower)
+    trial.restart(follower)
+    trial.campaign_of(follower)
+    trial.connect()
+    trial.write()
+
+
+def _install_while_applying(trial: SnapshotTrial, context: str, snapshot_every: int) -> None:
+    """The follower's service is still reading earlier entries when the snapshot arrives."""
+    cluster, follower = trial.cluster, trial.follower
+    trial.step("")
+    delay_s = trial.pace.shortest_timeout_s
+    cluster.serve(Service(delay_s=delay_s), follower)
+    index = trial.start(8).index
+    _await_applied(trial, trial.leader, index)
+    _await_applied(trial, follower, index - 6)
+    _leave_behind(trial, kept=1)
+    request = trial.intercept()
+    cluster.serve(Service(delay_s=delay_s / 4, snapshot_every=snapshot_every), follower)
+    trial.step(context)
+    trial.connect()
+    trial.install(request)
+    trial.write(2)
+
+
+def order_on_apply_channel(trial: SnapshotTrial) -> None:
+    """No entry overtakes the snapshot, and no earlier entry follows it."""
+    _install_while_applying(trial, "When a snapshot arrived while entries waited for applyCh", 0)
+
+
+def snapshot_with_old_index(trial: SnapshotTrial) -> None:
+    """The service takes a snapshot of an entry that an installed snapshot already covers."""
+    _install_while_applying(
+        trial, "After a call of Snapshot with an index in an installed snapshot", 1
+    )

@@ -1,0 +1,317 @@
+"""The steps from which the situations for snapshots are made."""
+
+import itertools
+from collections.abc import Callable
+from typing import NoReturn
+
+import attrs
+
+from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
+from raftviz.tools.check.cluster.apply_watcher import ServerMistakeError
+from raftviz.tools.check.cluster.cluster_transcript import message_in
+from raftviz.tools.check.cluster.lab_cluster import PATIENCE_S, Fate, LabCluster
+from raftviz.tools.check.dialect.json_values import leaves
+from raftviz.tools.check.go_lab.service import SnapshotApplied, SnapshotTaken, Started
+from raftviz.tools.check.program import Envelope, ProgramError, Trouble
+from raftviz.tools.check.report import Severity
+from raftviz.tools.check.situations.outcome import NotReachedError
+from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.snapshots.positions import PositionWatcher
+
+_NOT_BEGUN = "The program takes no snapshots yet."
+_FIRST_ID = 500_000_000
+"""A duplicate has its own id, so that its response does not end the original call."""
+_REPETITIONS = 5
+"""A leader that sends a request so often makes no progress."""
+
+
+def is_install(envelope: Envelope) -> bool:
+    """Return whether a message is an InstallSnapshot request."""
+    name = envelope.type.lower()
+    is_response = envelope.reply_to is not None or "reply" in name or "resp" in name
+    return not is_response and ("snap" in name or "install" in name)
+
+
+class SnapshotTrial:
+    """Three servers. Each step can raise ServerMistakeError, NotReachedError and ProgramError."""
+
+    def __init__(self, cluster: LabCluster, pace: Pace) -> None:
+        self.cluster, self.pace, self.applied = cluster, pace, cluster.applied
+        self.leader, self.follower, self.third = cluster.servers
+        self.context = ""
+        """The words with which the sentence of a mistake begins. Without them, it is not about snapshots."""
+        self.rule = ""
+        self.severity: Severity | None = None
+        self.cut: set[int] = set()
+        """These servers send and receive only what ``fate`` allows."""
+        self.fate: Callable[[Envelope], Fate | None] = lambda _: None
+        self.has_positions = True
+        """Whether the requests have the indexes of ``Start``. Some labs do not count their no-ops."""
+        self.positions = PositionWatcher(cluster.applied)
+        self.taken = dict.fromkeys(cluster.servers, 0)
+        self._saved = dict.fromkeys(cluster.servers, 0)
+        self._requests: dict[int, Envelope] = {}
+        self._waiting_s: dict[int, float] = {}
+        self._ids = itertools.count(_FIRST_ID)
+        cluster.route = self._route
+
+    def step(self, context: str, rule: str = "") -> None:
+        """Name what happens next. Without a rule, a mistake breaks the rule of the situation."""
+        self.context, self.rule = context, rule
+
+    def fail(
+        self, server: int, text: str, rule: str = "", severity: Severity = Severity.LIVENESS
+    ) -> NoReturn:
+        """Report a mistake. ``text`` is a predicate."""
+        self.severity = severity
+        raise ServerMistakeError(server, f"S{server} {text}.", rule)
+
+    # The network
+
+    def read(self, envelope: Envelope) -> object:
+        """Return the message of Figure 2 in an envelope, or None."""
+        return message_in(self.cluster.dialect, envelope)
+
+    def _route(self, envelope: Envelope) -> Fate:
+        message = self.read(envelope)
+        self._check_position(envelope.sender, message)
+        now_s = self.cluster.group.time_s
+        for server, since_s in self._waiting_s.items():
+            if now_s - since_s > self.pace.moment_s and server in self._requests:
+                self._waiting_s[server] = now_s
+                self.cluster.deliver(attrs.evolve(self._requests[server], id=next(self._ids)))
+        is_cut = not self.cut.isdisjoint((envelope.sender, envelope.receiver))
+        fate = self.fate(envelope) or (Fate.DROP if is_cut else Fate.DELIVER)
+        if fate is Fate.DELIVER and isinstance(message, AppendEntriesRequest):
+            self._requests[envelope.receiver] = envelope
+        return fate
+
+    def _check_position(self, server: int, message: object) -> None:
+        text, rule = "", "send-entries"
+        if isinstance(message, RequestVoteRequest):
+            text, rule = self.positions.in_vote_request(server, message), "snapshot"
+        elif isinstance(message, AppendEntriesRequest):
+            # A leader can send such a request as a heartbeat while it sends its snapshot.
+            text = self.positions.in_append_request(server, message)
+            text = text if message.prev_log_index >= self.taken[server] else ""
+        if text and not any(self.taken.values()):
+            self.has_positions = False
+        elif text and self.has_positions:
+            self.fail(server, text, rule)
+
+    def hold_back(self, server: int) -> None:
+        """Cut a follower off. Duplicates of the leader's last request keep it from starting an election."""
+        self.cut.add(server)
+        self._waiting_s[server] = 0
+
+    def isolate(self, server: int) -> None:
+        """Cut a server off, so that it receives nothing."""
+        self.cut.add(server)
+        self._waiting_s.pop(server, None)
+
+    def connect(self, *servers: int) -> None:
+        """Connect these servers, or all, and forget ``fate``."""
+        self.fate = lambda _: None
+        for server in servers or self.cluster.servers:
+            self.cut.discard(server)
+            self._waiting_s.pop(server, None)
+
+    def pause(self) -> None:
+        """Give the servers time to react."""
+        self.cluster.run(self.pace.moment_s)
+
+    def next_sent(self, matches: Callable[[Envelope], bool], timeouts: float) -> Envelope | None:
+        """Wait for a message, at most for a number of election timeouts."""
+        sent, found = self.cluster.sent, list[Envelope]()
+        count = len(sent)
+
+        def look() -> bool:
+            nonlocal count
+            found.extend(filter(matches, sent[count:]))
+            count = len(sent)
+            return bool(found)
+
+        self.cluster.run(timeouts * self.pace.longest_timeout_s, look)
+        return found[0] if found else None
+
+    def campaign_of(self, server: int) -> RequestVoteRequest | None:
+        """Isolate a server, and return its next vote request. With PreVote, there is none."""
+        self.fate = lambda _: None
+        self.isolate(server)
+        sent = self.next_sent(
+            lambda one: one.sender == server and isinstance(self.read(one), RequestVoteRequest), 3
+        )
+        request = sent and self.read(sent)
+        return request if isinstance(request, RequestVoteRequest) else None
+
+    def intercept(self) -> Envelope:
+        """Hold the leader's next InstallSnapshot request to the follower, which is cut off."""
+        held: list[Envelope] = []
+        pair = {self.leader, self.follower}
+
+        def fate(envelope: Envelope) -> Fate | None:
+            if not held and is_install(envelope) and envelope.receiver == self.follower:
+                held.append(envelope)
+                return Fate.HOLD
+            is_pair = {envelope.sender, envelope.receiver} == pair
+            return Fate.DELIVER if is_pair and needs_rejection and not held else None
+
+        self.fate = fate
+        for needs_rejection in (False, True):
+            if self.cluster.run(
+                (1 + 3 * needs_rejection) * self.pace.shortest_timeout_s, lambda: held
+            ):
+                return held[0]
+        raise NotReachedError("sent no InstallSnapshot request that raftviz recognizes")
+
+    def install(self, request: Envelope) -> None:
+        """Deliver a request, and wait for its effects. No duplicate follows it."""
+        self._waiting_s.pop(request.receiver, None)
+        self.cluster.deliver(request)
+        self.pause()
+
+    # The service
+
+    def elect(self) -> None:
+        """Wait for a leader among the connected servers. A server that is cut off keeps its name."""
+        try:
+            leader = self.cluster.leader(self._connected())
+        except NotReachedError:
+            self.fail(self._connected()[0], "and the other servers elected no leader", "up-to-date")
+        if leader == self.follower:
+            self.follower = self.leader
+        elif leader == self.third:
+            self.third = self.leader
+        self.leader = leader
+
+    def depose(self) -> None:
+        """Isolate the leader, which is the follower from now on. It keeps its term and sends no votes."""
+        self.leader, self.follower = self.follower, self.leader
+        self.isolate(self.follower)
+        self.elect()
+
+    def elect_again(self) -> None:
+        """Let the two connected servers begin a term."""
+        self.campaign_of(self.third)
+        self.connect(self.third)
+        self.cluster.run(self.pace.shortest_timeout_s)
+        self.elect()
+
+    def start(self, count: int) -> Started:
+        """Give commands to the leader, and return the result for the last one."""
+        for _ in range(count):
+            earlier = [one for one in self.applied.started.values() if one.is_leader]
+            started = self.cluster.start(self.leader)
+            last = max((one.index for one in earlier if one.term == started.term), default=0)
+            last = max(last, self.taken[self.leader])
+            if started.is_leader and started.index <= last:
+                text = (
+                    f"returned the index {started.index} from Start, but its log had reached {last}"
+                )
+                self.fail(self.leader, text, "compact", severity=Severity.SAFETY)
+        return started
+
+    def write(self, count: int = 1) -> int:
+        """Commit commands on the connected servers, and return the last index."""
+        for _ in range(3):
+            self.elect()
+            started, since = self.start(count), len(self.cluster.sent)
+            for _ in range(5):
+                if self.cluster.run(PATIENCE_S / 5, lambda: not self._lacking(started)):  # noqa: B023
+                    self.check_saved()
+                    return started.index
+                state = self.cluster.state(self.leader)
+                if not (started.is_leader and state.is_leader and state.term == started.term):
+                    break
+            else:
+                self._fail_to_apply(started, self.cluster.sent[since:])
+        # A follower that gets no snapshot times out, and so deposes each leader.
+        if any(self.applied.last[one] < self.taken[self.leader] for one in self._lacking(started)):
+            self._fail_to_apply(started, self.cluster.sent[since:])
+        raise NotReachedError("changed its leader too often")
+
+    def snapshot(self, index: int, *servers: int) -> None:
+        """Call ``Snapshot`` on these servers, or on the connected ones."""
+        for server in servers or self._connected():
+            self.taken[server], count = index, len(self.cluster.seen)
+            self.cluster.group.snapshot(server, index)
+
+            def results(since: int = count) -> list[SnapshotTaken]:
+                return [one for one in self.cluster.seen[since:] if isinstance(one, SnapshotTaken)]
+
+            if not self.cluster.run(PATIENCE_S, results):
+                self.fail(server, "did not return from Snapshot", "compact")
+        self.pause()
+
+    def restart(self, *servers: int) -> None:
+        """Crash and restart servers."""
+        for server in servers:
+            self.cluster.state(server)  # A server restarts with the data at its latest output.
+            self.cluster.restart(server)
+
+    def check_saved(self) -> None:
+        """Fail if a persister has lost its snapshot."""
+        for server, before in self._saved.items():
+            index = self._saved[server] = len(self.cluster.group.saved(server).values)
+            if index < before:
+                text = f"replaced its saved snapshot up to index {before} with an older one, up to {index}"
+                if not index:
+                    text = f"erased its saved snapshot up to index {before} when it saved its state"
+                self.fail(server, text, "" if index else "persist-first", severity=Severity.SAFETY)
+
+    def installed(self, server: int) -> int:
+        """Return the index of the last snapshot that a server has sent on ``applyCh``, or 0."""
+        snapshots = (one for one in self.cluster.seen if isinstance(one, SnapshotApplied))
+        return max((one.index for one in snapshots if one.server == server), default=0)
+
+    def open(self) -> None:
+        """Begin as all situations do: each server has a snapshot of its whole log."""
+        before = self.write(6)
+        size = self.cluster.group.saved(self.leader).state_size
+        self.step("After its service called Snapshot", "compact")
+        self.snapshot(before)
+        if not self.cluster.group.saved(self.leader).size:
+            self.write()  # Some labs save a snapshot only with the next change of their state.
+        saved = self.cluster.group.saved(self.leader)
+        if not size or (not saved.size and saved.state_size >= size):
+            raise ProgramError(Trouble.UNFINISHED, _NOT_BEGUN)
+        if not saved.size:
+            text = f"saved its log without the entries up to index {before}, but not the snapshot"
+            self.fail(self.leader, text, "persist-first", severity=Severity.SAFETY)
+        if not saved.values:
+            raise NotReachedError("saves a snapshot that is not the service's data")
+        self.check_saved()
+        self.cluster.begin()
+
+    def _connected(self) -> list[int]:
+        return [one for one in self.cluster.servers if one not in self.cut]
+
+    def _lacking(self, started: Started) -> list[int]:
+        return [one for one in self._connected() if not self.applied.has(one, started.value)]
+
+    def _fail_to_apply(self, started: Started, sent: list[Envelope]) -> NoReturn:
+        """Find out from the last messages why a server does not get a command."""
+        leader, lacking = self.leader, self._lacking(started)
+        server = next((one for one in lacking if one != leader), leader)
+        last, base = self.applied.last[server], self.taken[leader]
+        to_server = [one for one in sent if (one.sender, one.receiver) == (leader, server)]
+        installs = [*filter(is_install, to_server)]
+        if installs and not any("$gob" in path for path in leaves(installs[-1].body)):
+            self.fail(leader, f"sent InstallSnapshot to S{server} without data", "send-chunks")
+        if last < base and not installs:
+            text = f"sent no InstallSnapshot to S{server}, which needs entries from its snapshot"
+            self.fail(leader, text, "send-chunks")
+        if last < base:
+            self.fail(
+                server, "received InstallSnapshot, but sent no snapshot on applyCh", "install"
+            )
+        responses = [self.read(one) for one in sent if one.sender == server][-_REPETITIONS:]
+        if any(isinstance(one, AppendEntriesResponse) and not one.success for one in responses):
+            text = f"rejected the AppendEntries requests of S{leader} again and again, and never caught up"
+            self.fail(server, text, "entries-match")
+        if len(installs) > _REPETITIONS:
+            text = (
+                f"sent its snapshot to S{server} again and again, instead of the entries after it"
+            )
+            self.fail(leader, text, "next-index")
+        self.fail(server, f"never sent entry {last + 1} on applyCh")

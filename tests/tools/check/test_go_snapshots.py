@@ -1,0 +1,93 @@
+"""The situations for snapshots, with our own Raft in Go. The whole check shows that it passes them."""
+
+import threading
+
+import pytest
+
+from raftviz.core.reference.rulebook import RULES
+from raftviz.tools.check import check
+from raftviz.tools.check.dialect.learning import learn
+from raftviz.tools.check.go_lab import built_lab
+from raftviz.tools.check.program import Trouble
+from raftviz.tools.check.report import Severity
+from raftviz.tools.check.situations.outcome import Result
+from raftviz.tools.check.snapshots.cases import snapshot_cases
+from tests.tools.check.go_labs import GO_RAFT, SWITCH, require_go
+
+pytestmark = pytest.mark.slow
+
+SAFETY, LIVENESS = Severity.SAFETY, Severity.LIVENESS
+
+BUGS = {
+    "compact-everything": ("trim-log", "snapshot", LIVENESS),
+    "compact-not-saved": ("save-snapshot", "persist-first", Severity.NOTE),
+    "compact-nothing": ("trim-log", "compact", LIVENESS),
+    "compact-with-current-term": ("last-included-term", "send-entries", LIVENESS),
+    "install-applied-snapshot": ("applied-snapshot", "snapshot-known", SAFETY),
+    "install-deletes-log": ("keep-later-entries", "install", SAFETY),
+    "install-from-old-leader": ("snapshot-of-old-leader", "refuse-old-leader", LIVENESS),
+    "install-ignores-term": ("term-from-snapshot", "step-down", SAFETY),
+    "install-keeps-conflicts": ("delete-conflicting-entries", "install", SAFETY),
+    "install-keeps-next-index": ("catch-up", "next-index", LIVENESS),
+    "install-keeps-timer": ("timer-after-snapshot", "hear-leader", LIVENESS),
+    "install-matches-log": ("snapshot-confirms-no-entries", "count-copies", SAFETY),
+    "install-not-saved": ("restart-after-install", "persist-first", SAFETY),
+    "install-old-snapshot": ("older-snapshot", "snapshot-known", SAFETY),
+    "install-reply-ignores-term": ("term-in-snapshot-response", "step-down", LIVENESS),
+    "last-index-without-snapshot": ("elect-with-snapshots", "snapshot", LIVENESS),
+    "previous-term-without-snapshot": ("trim-log", "send-entries", LIVENESS),
+    "save-erases-snapshot": ("trim-log", "persist-first", SAFETY),
+    "send-current-term": ("last-included-term", "snapshot", LIVENESS),
+    "skip-after-snapshot": ("catch-up", "install", SAFETY),
+    "snapshot-index-not-restored": ("restart-with-snapshot", "snapshot", LIVENESS),
+    "snapshot-never-sent": ("catch-up", "send-chunks", LIVENESS),
+    "snapshot-not-read": ("restart-with-snapshot", "persist-first", SAFETY),
+    "snapshot-overtakes-entries": ("order-on-apply-channel", "apply", SAFETY),
+    "vote-without-snapshot": ("elect-with-snapshots", "up-to-date", SAFETY),
+}
+CRASHES = {
+    "compact-old-index": "snapshot-with-old-index",
+    "entries-below-snapshot": "entries-below-snapshot",
+}
+
+
+@pytest.fixture(scope="module")
+def lab():
+    require_go()
+    with built_lab(GO_RAFT, threading.Event()) as program:
+        dialect = learn(program)
+        yield program, dialect, check.pace_of(program, dialect)
+
+
+@pytest.fixture
+def run(lab, monkeypatch):
+    def run_case(switch, id_):
+        monkeypatch.setenv(SWITCH, switch)
+        [case] = [one for one in snapshot_cases(lab[0]) if one.id == id_]
+        return case, case.run(*lab)
+
+    return run_case
+
+
+@pytest.mark.parametrize("switch", BUGS)
+def test_a_bug_is_named_with_its_rule(run, switch):
+    id_, rule, severity = BUGS[switch]
+    case, outcome = run(switch, id_)
+    assert outcome.result is Result.FAILED
+    assert (outcome.rule or case.rule, outcome.severity) == (rule, severity)
+
+
+@pytest.mark.parametrize(("switch", "id_"), CRASHES.items())
+def test_an_index_inside_the_snapshot_crashes_in_its_situation(run, switch, id_):
+    _, outcome = run(switch, id_)
+    assert (outcome.error.trouble, outcome.has_begun) == (Trouble.CRASH, True)
+
+
+@pytest.mark.parametrize("switch", ["no-snapshots", "nothing-saved"])
+def test_a_lab_without_snapshots_has_not_begun_them(run, switch):
+    _, outcome = run(switch, "catch-up")
+    assert outcome.error.trouble is Trouble.UNFINISHED
+
+
+def test_each_situation_has_a_rule_of_the_rule_book(lab):
+    assert {case.rule for case in snapshot_cases(lab[0])} <= RULES.keys()
