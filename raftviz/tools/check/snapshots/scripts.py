@@ -4,7 +4,7 @@ from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, R
 from raftviz.tools.check.cluster.lab_cluster import Fate
 from raftviz.tools.check.dialect.json_values import commands_in, leaves
 from raftviz.tools.check.go_lab.service import Service
-from raftviz.tools.check.program import Envelope, command_of
+from raftviz.tools.check.program import Envelope, value_of
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.outcome import NotReachedError
 from raftviz.tools.check.snapshots.trial import SnapshotTrial, is_install
@@ -28,6 +28,10 @@ def _only_requests_to(trial: SnapshotTrial, server: int) -> None:
         if one.receiver == server and isinstance(trial.read(one), AppendEntriesRequest)
         else None
     )
+
+
+def _contains(envelope: Envelope, value: int) -> bool:
+    return value in map(value_of, commands_in(envelope.body))
 
 
 def _await_applied(trial: SnapshotTrial, server: int, index: int) -> None:
@@ -186,9 +190,8 @@ def keep_later_entries(trial: SnapshotTrial) -> None:
     trial.hold_back(trial.third)
     _only_requests_to(trial, follower)
     started = trial.start(5)
-    command = command_of(started.value)
     sent = trial.next_sent(
-        lambda one: one.receiver == follower and command in commands_in(one.body), 1
+        lambda one: one.receiver == follower and _contains(one, started.value), 1
     )
     response = sent and trial.next_sent(lambda one: one.reply_to == sent.id, 1)
     message = response and trial.read(response)
@@ -266,10 +269,9 @@ def snapshot_confirms_no_entries(trial: SnapshotTrial) -> None:
     trial.fate = lambda _: None
     trial.hold_back(third)
     started = trial.start(1)
-    command = command_of(started.value)
     trial.step("After the response to InstallSnapshot")
     trial.connect(trial.follower)
-    trial.fate = lambda one: Fate.DROP if command in commands_in(one.body) else None
+    trial.fate = lambda one: Fate.DROP if _contains(one, started.value) else None
     cluster.run(trial.pace.shortest_timeout_s, lambda: trial.installed(trial.follower))
     trial.pause()
     for response in cluster.held:
@@ -416,6 +418,7 @@ def _install_while_applying(trial: SnapshotTrial, context: str, snapshot_every: 
     """The follower's service is still reading earlier entries when the snapshot arrives."""
     cluster, follower = trial.cluster, trial.follower
     trial.step("")
+    trial.has_slow_service = True
     delay_s = trial.pace.shortest_timeout_s
     cluster.serve(Service(delay_s=delay_s), follower)
     index = trial.start(8).index

@@ -21,6 +21,8 @@ from raftviz.tools.check.snapshots.positions import PositionWatcher
 _NOT_BEGUN = "The program takes no snapshots yet."
 _FIRST_ID = 500_000_000
 """A duplicate has its own id, so that its response does not end the original call."""
+_MOST_FAILURES = 300
+"""No log in these situations needs so many rejections and snapshots in a row."""
 _REPETITIONS = 5
 """A leader that sends a request so often makes no progress."""
 
@@ -52,6 +54,8 @@ class SnapshotTrial:
         self._saved = dict.fromkeys(cluster.servers, 0)
         self._requests: dict[int, Envelope] = {}
         self._waiting_s: dict[int, float] = {}
+        self.has_slow_service = False
+        self._failures_s = {one: list[float]() for one in cluster.servers}
         self._ids = itertools.count(_FIRST_ID)
         cluster.route = self._route
 
@@ -84,7 +88,26 @@ class SnapshotTrial:
         fate = self.fate(envelope) or (Fate.DROP if is_cut else Fate.DELIVER)
         if fate is Fate.DELIVER and isinstance(message, AppendEntriesRequest):
             self._requests[envelope.receiver] = envelope
+        if fate is Fate.DELIVER:
+            self._count_repetition(envelope, message)
         return fate
+
+    def _count_repetition(self, envelope: Envelope, message: object) -> None:
+        """End the run early if two servers repeat an exchange without a pause, because that is slow."""
+        is_response = isinstance(message, AppendEntriesResponse)
+        if isinstance(message, AppendEntriesResponse) and message.success:
+            self._failures_s[envelope.sender].clear()
+        elif is_response or is_install(envelope):
+            server = envelope.sender if is_response else envelope.receiver
+            times_s = self._failures_s[server]
+            times_s.append(self.cluster.group.time_s)
+            if (
+                len(times_s) > _MOST_FAILURES
+                and times_s[-1] - times_s[0] > self.pace.shortest_timeout_s
+            ):
+                if self.has_slow_service:
+                    raise NotReachedError("repeated its requests without a pause")
+                self._fail_to_catch_up(server, self.cluster.sent[-_MOST_FAILURES:])
 
     def _check_position(self, server: int, message: object) -> None:
         text, rule = "", "send-entries"
@@ -199,32 +222,33 @@ class SnapshotTrial:
 
     def start(self, count: int) -> Started:
         """Give commands to the leader, and return the result for the last one."""
-        for _ in range(count):
-            earlier = [one for one in self.applied.started.values() if one.is_leader]
-            started = self.cluster.start(self.leader)
-            last = max((one.index for one in earlier if one.term == started.term), default=0)
-            last = max(last, self.taken[self.leader])
-            if started.is_leader and started.index <= last:
-                text = (
-                    f"returned the index {started.index} from Start, but its log had reached {last}"
-                )
-                self.fail(self.leader, text, "compact", severity=Severity.SAFETY)
+        return [self._start_one() for _ in range(count)][-1]
+
+    def _start_one(self) -> Started:
+        earlier = [one for one in self.applied.started.values() if one.is_leader]
+        started = self.cluster.start(self.leader)
+        last = max((one.index for one in earlier if one.term == started.term), default=0)
+        last = max(last, self.taken[self.leader])
+        if started.is_leader and started.index <= last:
+            text = f"returned the index {started.index} from Start, but its log had reached {last}"
+            self.fail(self.leader, text, "compact", severity=Severity.SAFETY)
         return started
 
-    def write(self, count: int = 1) -> int:
+    def write(self, count: int = 1, attempts: int = 3) -> int:
         """Commit commands on the connected servers, and return the last index."""
-        for _ in range(3):
-            self.elect()
-            started, since = self.start(count), len(self.cluster.sent)
-            for _ in range(5):
-                if self.cluster.run(PATIENCE_S / 5, lambda: not self._lacking(started)):  # noqa: B023
-                    self.check_saved()
-                    return started.index
-                state = self.cluster.state(self.leader)
-                if not (started.is_leader and state.is_leader and state.term == started.term):
-                    break
-            else:
-                self._fail_to_apply(started, self.cluster.sent[since:])
+        self.elect()
+        started, since = self.start(count), len(self.cluster.sent)
+        for _ in range(5):
+            if self.cluster.run(PATIENCE_S / 5, lambda: not self._lacking(started)):
+                self.check_saved()
+                return started.index
+            state = self.cluster.state(self.leader)
+            if not (started.is_leader and state.is_leader and state.term == started.term):
+                break
+        else:
+            self._fail_to_apply(started, self.cluster.sent[since:])
+        if attempts > 1:
+            return self.write(count, attempts - 1)
         # A follower that gets no snapshot times out, and so deposes each leader.
         if any(self.applied.last[one] < self.taken[self.leader] for one in self._lacking(started)):
             self._fail_to_apply(started, self.cluster.sent[since:])
@@ -290,9 +314,12 @@ class SnapshotTrial:
         return [one for one in self._connected() if not self.applied.has(one, started.value)]
 
     def _fail_to_apply(self, started: Started, sent: list[Envelope]) -> NoReturn:
-        """Find out from the last messages why a server does not get a command."""
-        leader, lacking = self.leader, self._lacking(started)
-        server = next((one for one in lacking if one != leader), leader)
+        followers = (one for one in self._lacking(started) if one != self.leader)
+        self._fail_to_catch_up(next(followers, self.leader), sent)
+
+    def _fail_to_catch_up(self, server: int, sent: list[Envelope]) -> NoReturn:
+        """Find out from the last messages why a server does not get the entries."""
+        leader = self.leader
         last, base = self.applied.last[server], self.taken[leader]
         to_server = [one for one in sent if (one.sender, one.receiver) == (leader, server)]
         installs = [*filter(is_install, to_server)]
