@@ -18,8 +18,7 @@ import (
 type habits struct {
 	Delay         time.Duration // before each message is read
 	SnapshotEvery int
-	SnapshotAt    []int
-	CallsBack     bool  // whether the reader calls GetState after each entry
+	GetsState     bool  // whether the reader calls GetState after each entry
 	Writes        []int // the reader passes one of them to Start after each entry
 }
 
@@ -147,10 +146,10 @@ func (s *server) install(message reflect.Value, values []int) []int {
 // react makes the reader's calls after an entry.
 func (s *server) react(values []int) {
 	own, index := s.habits(), len(values)
-	if own.SnapshotEvery > 0 && index%own.SnapshotEvery == 0 || slices.Contains(own.SnapshotAt, index) {
+	if own.SnapshotEvery > 0 && index%own.SnapshotEvery == 0 {
 		s.takeSnapshot(true, values)
 	}
-	if own.CallsBack {
+	if own.GetsState {
 		s.getState(true)
 	}
 	if len(own.Writes) > 0 {
@@ -162,8 +161,8 @@ func (s *server) react(values []int) {
 }
 
 func (s *server) takeSnapshot(isReader bool, values []int) {
-	exists := s.invoke(isReader, "Snapshot", len(values), encodeSnapshot(values)) != nil
-	s.tell("snapshot_taken", facts{"index": len(values), "has_method": exists})
+	s.invoke(isReader, "Snapshot", len(values), encodeSnapshot(values))
+	s.tell("snapshot_taken", facts{"index": len(values)})
 }
 
 func (g *group) setHabits(server int, own habits) {
@@ -193,7 +192,6 @@ func (s *server) invoke(isReader bool, name string, arguments ...any) (results [
 	g.guard.Lock()
 	g.serviceCalls = append(g.serviceCalls, waiting)
 	g.guard.Unlock()
-	results = []any{}
 	var values []reflect.Value
 	for _, argument := range arguments {
 		values = append(values, reflect.ValueOf(argument))

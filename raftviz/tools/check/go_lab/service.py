@@ -16,8 +16,6 @@ class Service:
     """The time before each message is read."""
     snapshot_every: int = 0
     """The reader calls ``Snapshot`` at each multiple of this index."""
-    snapshot_at: tuple[int, ...] = ()
-    """The reader also calls ``Snapshot`` when it receives these indexes."""
     gets_state: bool = False
     """Whether the reader calls ``GetState`` after each entry."""
     writes: tuple[int, ...] = ()
@@ -28,8 +26,7 @@ class Service:
         return {
             "delay": round(self.delay_s * 1e9),
             "snapshotEvery": self.snapshot_every,
-            "snapshotAt": self.snapshot_at,
-            "callsBack": self.gets_state,
+            "getsState": self.gets_state,
             "writes": self.writes,
         }
 
@@ -81,7 +78,6 @@ class SnapshotTaken(ServiceEvent):
     """``Snapshot`` has returned, or the lab has no such method."""
 
     index: int
-    has_method: bool
 
 
 @attrs.frozen
