@@ -93,9 +93,8 @@ def _own_place(stack: str, package: Path) -> str:
 
 
 def _run_cluster(group: LabGroup) -> None:
-    """Snapshots begin late, because a lab with unfinished snapshots can crash."""
+    """The service begins late: unfinished snapshots can crash, and its reports hide races in GetState."""
     for server in _SERVERS:
-        group.serve(server, Service(gets_state=True))
         group.start(server)
     for phase, cut_off in enumerate(_CUT_OFF):
         for number in range(1, _WRITES_IN_PHASE + 1):
