@@ -41,6 +41,10 @@ def test_a_race_with_an_access_outside_the_lab_is_left_out():
     assert not [*races.races_in(report, PACKAGE)]
 
 
+def test_a_race_with_an_access_in_make_is_left_out():
+    assert not [*races.races_in(REPORT.replace("(*Raft).AppendEntries", "Make"), PACKAGE)]
+
+
 def test_without_a_race_detector_the_lab_is_not_judged(monkeypatch):
     def build(*_, **__):
         raise ProgramError(Trouble.MISSING, "No compiler.")

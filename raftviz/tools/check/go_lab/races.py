@@ -85,6 +85,8 @@ def races_in(reports: str, package: Path) -> Iterator[str]:
 
 
 def _own_place(stack: str, package: Path) -> str:
+    if ".Make()" in stack:
+        return ""  # The driver starts the copies concurrently, but the course's tests do not.
     for name, line in _PLACE.findall(stack):
         file = PurePosixPath(name.replace("\\", "/"))
         if file.parent.name == package.name and not file.name.startswith("raftviz"):
