@@ -83,6 +83,11 @@ def test_an_index_inside_the_snapshot_crashes_in_its_situation(run, switch, id_)
     assert (outcome.error.trouble, outcome.has_begun) == (Trouble.CRASH, True)
 
 
+def test_a_lock_during_the_send_on_apply_ch_blocks_the_readers_snapshot(run):
+    _, outcome = run("apply-with-mutex", "snapshot-from-reader")
+    assert (outcome.error.trouble, outcome.error.is_diagnosed) == (Trouble.HANG, True)
+
+
 @pytest.mark.parametrize("switch", ["no-snapshots", "nothing-saved"])
 def test_a_lab_without_snapshots_has_not_begun_them(run, switch):
     _, outcome = run(switch, "catch-up")

@@ -22,6 +22,7 @@ _Script = Callable[[SnapshotTrial], None]
 _SITUATIONS: tuple[tuple[_Script, str, str], ...] = (
     (scripts.trim_log, "compact", "The service calls Snapshot, and the log continues after it"),
     (scripts.save_snapshot, "persist-first", "Snapshot saves the snapshot"),
+    (scripts.snapshot_from_reader, "apply", "The reader of applyCh calls Snapshot"),
     (scripts.elect_with_snapshots, "up-to-date", "An election while the log ends in the snapshot"),
     (scripts.catch_up, "install", "A follower needs entries from the leader's snapshot"),
     (scripts.restart_with_snapshot, "restart", "A restart with a snapshot"),
@@ -60,7 +61,7 @@ _RELIES_ON = {
     "elect-with-snapshots": ("vote-for-shorter-log", "win-with-minority"),
     "snapshot-confirms-no-entries": ("commit-alone", "response-confirms-only-its-request"),
     "timer-after-snapshot": ("timer-after-heartbeat",),
-    "snapshot-with-old-index": ("order-on-apply-channel",),
+    "snapshot-with-old-index": ("order-on-apply-channel", "snapshot-from-reader"),
 }
 
 

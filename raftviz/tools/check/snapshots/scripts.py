@@ -70,6 +70,14 @@ def save_snapshot(trial: SnapshotTrial) -> None:
         trial.fail(trial.leader, text, "persist-first", Severity.NOTE)
 
 
+def snapshot_from_reader(trial: SnapshotTrial) -> None:
+    """As in the course's tests, the reader of ``applyCh`` calls ``Snapshot`` before it reads again."""
+    trial.step("While the reader of applyCh called Snapshot")
+    trial.cluster.serve(Service(snapshot_every=3))
+    trial.write(7)
+    trial.write(4)
+
+
 def elect_with_snapshots(trial: SnapshotTrial) -> None:
     """Servers whose logs are empty refuse a candidate that lacks entries, and elect another one."""
     _leave_behind(trial, 2)
