@@ -9,6 +9,7 @@ from raftviz.tools.check.case import Case
 from raftviz.tools.check.cluster.apply_watcher import ServerMistakeError
 from raftviz.tools.check.cluster.lab_cluster import LabCluster, run_script
 from raftviz.tools.check.dialect.dialect import Dialect
+from raftviz.tools.check.go_lab.service import SnapshotApplied
 from raftviz.tools.check.program import Ability, Program
 from raftviz.tools.check.report import LabPart, Severity
 from raftviz.tools.check.situations.outcome import NotReachedError, Outcome, Result
@@ -94,6 +95,9 @@ def _run(script: _Script, program: Program, dialect: Dialect, pace: Pace) -> Out
                 ) from mistake
             mistake.sentence = f"{trial.context}, {mistake.sentence}"
             mistake.rule = mistake.rule or trial.rule
+            last = cluster.seen[-1]
+            if isinstance(last, SnapshotApplied) and last.index < cluster.applied.last[last.server]:
+                mistake.rule = "snapshot-known"  # This mistake shows in many situations.
             raise
 
     outcome = run_script(play, program, dialect, pace)

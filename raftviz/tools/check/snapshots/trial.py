@@ -200,6 +200,8 @@ class SnapshotTrial:
         try:
             leader = self.cluster.leader(self._connected())
         except NotReachedError:
+            for server in self._connected():
+                self.cluster.state(server)  # A server that does not return has another trouble.
             self.fail(self._connected()[0], "and the other servers elected no leader", "up-to-date")
         if leader == self.follower:
             self.follower = self.leader
