@@ -25,7 +25,7 @@ _SETTINGS = {
     "GOTOOLCHAIN": "local",
     "GOWORK": "off",
 }
-_IGNORED = frozenset({"CGO_ENABLED", "GOOS", "GOARCH", "PWD"})
+_IGNORED = frozenset({"GOOS", "GOARCH", "PWD"})
 _MOST_LINES = 200
 
 
@@ -52,9 +52,8 @@ def run_go(
 ) -> tuple[bool, list[str]]:
     """Return whether a command succeeds, and its lines. Raises CheckCancelledError."""
     kept = {name: value for name, value in os.environ.items() if name not in _IGNORED}
-    if (
-        "-race" not in command
-    ):  # With -race, Go looks for a C compiler, and refuses at once without one.
+    # With -race, Go looks for a C compiler, and refuses at once without one.
+    if "-race" not in command:
         kept["CGO_ENABLED"] = "0"
     queue, lines = LineQueue(cancelled), []
     try:
