@@ -73,13 +73,13 @@ def copy_lab(repository, year=2023):
         edit((package / name).rename(src / folder / name), "package raft", f"package {declared}")
     raft = package / "raft.go"
     edit(src / "go.mod", "go 1.15", "go 1.22\n\nrequire github.com/anishathalye/porcupine v1.0.3")
-    edit(raft, '"6.5840/labrpc"', r'\g<0>\n"6.5840/raftapi"\ntester "6.5840/tester1"')
+    edit(raft, '"6.5840/labrpc"', r'\g<0>\ntester "6.5840/tester1"')
     edit(raft, r"\*Persister", "*tester.Persister")
     edit(raft, r"\) \*Raft \{", ') interface{} {\ntester.Annotate("S", "starts", "")')
-    edit(package / "troubles.go", '"time"', '"time"\n"6.5840/raftapi"')
-    edit(package / "snapshot.go", "package raft", 'package raft\nimport "6.5840/raftapi"')
-    for file in (raft, package / "troubles.go", package / "snapshot.go"):
-        edit(file, "ApplyMsg", "raftapi.ApplyMsg")
+    for file in package.glob("*.go"):
+        if "ApplyMsg" in file.read_text("utf-8"):
+            edit(file, "(?m)^package raft$", 'package raft\nimport "6.5840/raftapi"')
+            edit(file, "ApplyMsg", "raftapi.ApplyMsg")
     (src / "tester1" / "annotation.go").write_text(_ANNOTATIONS, "utf-8")
     if year > 2025:
         (src / "tester1" / "annotation.go").unlink()
