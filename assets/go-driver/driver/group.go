@@ -7,6 +7,7 @@ package driver
 import (
 	"os"
 	"reflect"
+	"runtime"
 	"strconv"
 	"sync"
 	"testing"
@@ -85,8 +86,11 @@ func (g *group) serve(batches <-chan []command) {
 	for batch := range batches {
 		fields := map[string]any{}
 		for _, next := range batch {
-			g.execute(next, fields)
-			g.settle()
+			if g.execute(next, fields); next.Do == "write_together" {
+				runtime.Gosched() // The calls reach their first unlock, and continue beside the next command.
+			} else {
+				g.settle()
+			}
 		}
 		fields["time_ns"] = time.Since(g.began)
 		report(fields)
@@ -143,6 +147,7 @@ func (g *group) execute(c command, fields map[string]any) {
 		for _, value := range c.Values {
 			go target.write(false, value)
 		}
+		go target.getState(false)
 	case "serve":
 		labSync.NameMoreHolders()
 		g.setHabits(c.Server, c.Habits)

@@ -76,6 +76,7 @@ def run_case():
         ("follower-claims-start", "start-results"),
         ("start-index-too-high", "concurrent-starts"),
         ("start-index-after-unlock", "concurrent-starts"),
+        ("start-in-two-steps", "calls-during-step-down"),
         ("start-waits-for-commit", "start-without-majority"),
     ],
 )

@@ -37,6 +37,7 @@ BUGS = {
     "last-index-without-snapshot": ("elect-with-snapshots", "snapshot", LIVENESS),
     "previous-term-without-snapshot": ("trim-log", "send-entries", LIVENESS),
     "save-erases-snapshot": ("trim-log", "persist-first", SAFETY),
+    "second-snapshot-forgotten": ("two-waiting-snapshots", "apply", SAFETY),
     "send-current-term": ("last-included-term", "snapshot", LIVENESS),
     "skip-after-snapshot": ("catch-up", "install", SAFETY),
     "snapshot-index-not-restored": ("restart-with-snapshot", "snapshot", LIVENESS),
@@ -46,6 +47,8 @@ BUGS = {
     "vote-without-snapshot": ("elect-with-snapshots", "up-to-date", SAFETY),
 }
 CRASHES = {
+    "back-up-reads-snapshot": "conflict-inside-snapshot",
+    "late-response-reads-log": "late-responses",
     "compact-old-index": "snapshot-with-old-index",
     "entries-below-snapshot": "entries-below-snapshot",
 }

@@ -166,6 +166,15 @@ class LabCluster:
         self.group.write(server, command)
         return value
 
+    def write_together(self, server: int, count: int) -> list[int]:
+        """Like ``write``, in several goroutines. A message that is delivered next runs beside them."""
+        values, now_s = [self.new_value() for _ in range(count)], self.group.time_s
+        self.events += [
+            Event(EventKind.WRITE, server, now_s, command=command_of(one)) for one in values
+        ]
+        self.group.write_together(server, values)
+        return values
+
     def start(self, server: int) -> Started:
         """Call ``Start`` with a new value, and return the result."""
         value = self.write(server)

@@ -9,9 +9,9 @@ from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
 from raftviz.tools.check.case import Case
 from raftviz.tools.check.cluster.apply_watcher import ApplyError, ServerMistakeError, value_text
 from raftviz.tools.check.cluster.cluster_transcript import message_in
-from raftviz.tools.check.cluster.lab_cluster import PATIENCE_S, LabCluster, run_script
-from raftviz.tools.check.go_lab.service import Service
-from raftviz.tools.check.program import Ability, Program, command_of
+from raftviz.tools.check.cluster.lab_cluster import PATIENCE_S, Fate, LabCluster, run_script
+from raftviz.tools.check.go_lab.service import Service, Started, StateReturned
+from raftviz.tools.check.program import Ability, Program
 from raftviz.tools.check.report import LabPart, Severity
 from raftviz.tools.check.situations.catalog import all_situations
 from raftviz.tools.check.situations.outcome import NotReachedError
@@ -183,14 +183,9 @@ def _accepted(cluster: LabCluster, values: Sequence[int]) -> list[int]:
 
 def _concurrent_starts(cluster: LabCluster) -> None:
     for _ in range(2):
-        current, values = _stable_leadership(cluster), [cluster.new_value() for _ in range(6)]
+        current = _stable_leadership(cluster)
         cluster.begin()
-        cluster.events += [
-            Event(EventKind.WRITE, current.leader, cluster.group.time_s, command=command_of(one))
-            for one in values
-        ]
-        cluster.group.write_together(current.leader, values)
-        values = _accepted(cluster, values)
+        values = _accepted(cluster, cluster.write_together(current.leader, 6))
         promised: dict[tuple[int, int], int] = {}
         for one in (cluster.applied.started[value] for value in values):
             if (first := promised.setdefault((one.term, one.index), one.value)) != one.value:
@@ -198,6 +193,37 @@ def _concurrent_starts(cluster: LabCluster) -> None:
                 fact = f"it had returned this index for {value_text(first)} in the same term"
                 raise _wrong_result(cluster, one.server, result, fact)
         _expect_everywhere(cluster, current, values)
+
+
+def _calls_during_step_down(cluster: LabCluster) -> None:
+    """The first request of the next leader arrives between any two locks of Start and GetState."""
+    old = _stable_leadership(cluster)
+    cluster.isolated = {old.leader}
+    new = _stable_leadership(cluster)
+    cluster.begin()
+    cluster.isolated = set()
+    cluster.route = lambda one: (
+        Fate.DELIVER
+        if old.leader not in (one.sender, one.receiver)
+        else Fate.HOLD
+        if (one.sender, one.reply_to) == (new.leader, None)
+        else Fate.DROP
+    )
+    if not cluster.run(PATIENCE_S, lambda: cluster.held):
+        raise NotReachedError("kept no leader among its copies")
+    count = len(cluster.seen)
+    values = cluster.write_together(old.leader, 1)
+    cluster.deliver(cluster.held[0])
+    _accepted(cluster, values)
+    for one in cluster.seen[count:]:
+        if isinstance(one, Started | StateReturned) and one.is_leader and one.term == new.term:
+            method = "Start" if isinstance(one, Started) else "GetState"
+            result = f"returned term {one.term} and true from {method} while it stepped down"
+            raise _wrong_result(cluster, one.server, result, f"S{new.leader} led this term")
+    for request in cluster.held:
+        cluster.deliver(request)
+    cluster.heal()
+    cluster.commit()
 
 
 def _calls_from_reader(cluster: LabCluster) -> None:
@@ -293,6 +319,15 @@ def service_cases(program: Program) -> list[Case]:
             "take-command",
             _concurrent_starts,
             *entries,
+        ),
+        _case(
+            "calls-during-step-down",
+            "Start and GetState are called while the leader steps down",
+            "take-command",
+            _calls_during_step_down,
+            *roles,
+            *entries,
+            *conflicts,
         ),
         _case("slow-reader", "The service reads applyCh slowly", "apply", _slow_reader, *entries),
         _case(

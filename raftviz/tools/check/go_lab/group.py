@@ -146,7 +146,7 @@ class LabGroup:
         self._commands.append({"do": "write", "server": server, "value": value_of(command)})
 
     def write_together(self, server: int, values: list[int]) -> None:
-        """Call ``Start`` in several goroutines. From now on, each unlock lets other goroutines run."""
+        """Call ``Start`` in several goroutines, and ``GetState``. From now on, each unlock lets others run."""
         self._commands.append({"do": "write_together", "server": server, "values": values})
 
     def read(self, server: int) -> None:

@@ -42,12 +42,16 @@ _SITUATIONS: tuple[tuple[_Script, str, str], ...] = (
     ),
     (scripts.entries_below_snapshot, "entries-match", "AppendEntries begins inside the snapshot"),
     (scripts.back_off_to_snapshot, "back-off", "A conflict directly after the snapshot"),
+    (scripts.conflict_inside_snapshot, "back-off", "A conflict inside the leader's snapshot"),
+    (scripts.short_log_after_snapshot, "back-off", "A short log with a later snapshot"),
+    (scripts.late_responses, "next-index", "Late responses about entries in the snapshot"),
     (scripts.snapshot_confirms_no_entries, "count-copies", "A response confirms only the snapshot"),
     (scripts.term_from_snapshot, "step-down", "InstallSnapshot with a higher term"),
     (scripts.snapshot_of_old_leader, "refuse-old-leader", "InstallSnapshot with a stale term"),
     (scripts.term_in_snapshot_response, "step-down", "A higher term in the response to a snapshot"),
     (scripts.timer_after_snapshot, "hear-leader", "InstallSnapshot resets the election timer"),
     (scripts.order_on_apply_channel, "apply", "A snapshot arrives while entries wait for applyCh"),
+    (scripts.two_waiting_snapshots, "apply", "Two snapshots wait for applyCh"),
     (scripts.snapshot_with_old_index, "compact", "Snapshot with an index in an installed snapshot"),
 )
 

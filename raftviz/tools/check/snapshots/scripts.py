@@ -9,6 +9,7 @@ from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.outcome import NotReachedError
 from raftviz.tools.check.snapshots.trial import SnapshotTrial, is_install
 
+_NOT_SENT = "sent no InstallSnapshot request at the moment that the situation needs"
 _INSTALLED = "After a follower received InstallSnapshot"
 _RESTARTED = "After a restart with a snapshot"
 
@@ -177,19 +178,19 @@ def applied_snapshot(trial: SnapshotTrial) -> None:
     _await_applied(trial, trial.follower, index)
     trial.hold_back(trial.follower)
     trial.snapshot(index - 2, trial.leader)
-    _install_if_sent(trial, "After InstallSnapshot with entries that the follower had applied")
+    _install_unasked(trial, "After InstallSnapshot with entries that the follower had applied")
     trial.connect()
     trial.write()
 
 
-def _install_if_sent(trial: SnapshotTrial, context: str) -> bool:
+def _install_unasked(trial: SnapshotTrial, context: str) -> None:
     """A leader that asks the follower first learns that it needs no snapshot."""
     trial.fate = lambda _: None
     request = trial.next_sent(lambda one: is_install(one) and one.receiver == trial.follower, 1)
+    if request is None:
+        raise NotReachedError(_NOT_SENT)
     trial.step(context)
-    if request:
-        trial.install(request)
-    return request is not None
+    trial.install(request)
 
 
 def keep_later_entries(trial: SnapshotTrial) -> None:
@@ -204,16 +205,18 @@ def keep_later_entries(trial: SnapshotTrial) -> None:
     response = sent and trial.next_sent(lambda one: one.reply_to == sent.id, 1)
     message = response and trial.read(response)
     if not (isinstance(message, AppendEntriesResponse) and message.success):
-        return  # This leader sends few entries at a time.
+        raise NotReachedError("sent too few entries at a time for this situation")
     trial.connect(trial.third)
     trial.hold_back(follower)
     _await_applied(trial, trial.leader, started.index)
     trial.snapshot(started.index - 2, trial.leader)
-    if _install_if_sent(trial, f"After InstallSnapshot up to index {started.index - 2}"):
-        vote = trial.campaign_of(follower)
-        if vote and trial.has_positions and vote.last_log_index < started.index:
-            text = f"deleted the entries after the snapshot, up to {started.index}, which it had confirmed"
-            trial.fail(follower, text, severity=Severity.SAFETY)
+    _install_unasked(trial, f"After InstallSnapshot up to index {started.index - 2}")
+    vote = trial.campaign_of(follower)
+    if vote and trial.has_positions and vote.last_log_index < started.index:
+        text = (
+            f"deleted the entries after the snapshot, up to {started.index}, which it had confirmed"
+        )
+        trial.fail(follower, text, severity=Severity.SAFETY)
     trial.connect()
     trial.write()
 
@@ -304,7 +307,7 @@ def term_from_snapshot(trial: SnapshotTrial) -> None:
         trial.fail(trial.follower, f"was still {role} term {state.term}", severity=Severity.SAFETY)
 
 
-def _stale_request(trial: SnapshotTrial) -> tuple[Envelope, int] | None:
+def _stale_request(trial: SnapshotTrial) -> tuple[Envelope, int]:
     """Return a fresh request to a follower whose term is higher, and this term."""
     _leave_behind(trial)
     follower = trial.follower
@@ -313,37 +316,33 @@ def _stale_request(trial: SnapshotTrial) -> tuple[Envelope, int] | None:
     trial.fate = lambda one: Fate.HOLD if is_install(one) else None
     request = trial.next_sent(lambda one: is_install(one) and one.receiver == follower, 1)
     term = trial.cluster.state(follower).term
-    is_stale = term > trial.cluster.state(trial.leader).term and not trial.installed(follower)
-    return (request, term) if request and is_stale else None
+    if not request or term <= trial.cluster.state(trial.leader).term or trial.installed(follower):
+        raise NotReachedError(_NOT_SENT)
+    trial.step("After InstallSnapshot with a stale term")
+    return request, term
 
 
 def snapshot_of_old_leader(trial: SnapshotTrial) -> None:
     """The follower rejects a request with a stale term."""
-    if stale := _stale_request(trial):
-        request, term = stale
-        trial.step("After InstallSnapshot with a stale term")
-        trial.install(request)
-        if (now := trial.cluster.state(trial.follower).term) < term:
-            trial.fail(
-                trial.follower, f"went back from term {term} to {now}", severity=Severity.SAFETY
-            )
-        if trial.installed(trial.follower):
-            trial.fail(trial.follower, f"installed the snapshot, although it was in term {term}")
+    request, term = _stale_request(trial)
+    trial.install(request)
+    if (now := trial.cluster.state(trial.follower).term) < term:
+        trial.fail(trial.follower, f"went back from term {term} to {now}", severity=Severity.SAFETY)
+    if trial.installed(trial.follower):
+        trial.fail(trial.follower, f"installed the snapshot, although it was in term {term}")
 
 
 def term_in_snapshot_response(trial: SnapshotTrial) -> None:
     """The leader learns of a higher term only from the response."""
-    if stale := _stale_request(trial):
-        request, term = stale
-        trial.step("After InstallSnapshot with a stale term")
-        trial.fate = lambda one: Fate.DELIVER if one.reply_to == request.id else None
-        trial.cluster.deliver(request)
-        response = trial.next_sent(lambda one: one.reply_to == request.id, 0.1)
-        trial.pause()
-        if response and trial.cluster.state(trial.leader).term < term:
-            if not any(type(one) is int and one >= term for one in leaves(response.body).values()):
-                trial.fail(trial.follower, f"responded without its term {term}")
-            trial.fail(trial.leader, f"ignored the higher term {term} in the response")
+    request, term = _stale_request(trial)
+    trial.fate = lambda one: Fate.DELIVER if one.reply_to == request.id else None
+    trial.cluster.deliver(request)
+    response = trial.next_sent(lambda one: one.reply_to == request.id, 0.1)
+    trial.pause()
+    if response and trial.cluster.state(trial.leader).term < term:
+        if not any(type(one) is int and one >= term for one in leaves(response.body).values()):
+            trial.fail(trial.follower, f"responded without its term {term}")
+        trial.fail(trial.leader, f"ignored the higher term {term} in the response")
 
 
 def timer_after_snapshot(trial: SnapshotTrial) -> None:
@@ -451,3 +450,72 @@ def snapshot_with_old_index(trial: SnapshotTrial) -> None:
     _install_while_applying(
         trial, "After a call of Snapshot with an index in an installed snapshot", 1
     )
+
+
+def conflict_inside_snapshot(trial: SnapshotTrial) -> None:
+    """The leader backs up to a term of which its log has no entries left."""
+    trial.isolate(trial.leader)
+    trial.start(6)
+    trial.depose()
+    index = trial.write(4)
+    trial.elect_again()
+    trial.snapshot(index - 2)
+    trial.step("When a follower's log conflicted with entries in the leader's snapshot")
+    trial.connect()
+    trial.write()
+
+
+def short_log_after_snapshot(trial: SnapshotTrial) -> None:
+    """A new leader backs up to the end of a log that is trimmed further than its own."""
+    trial.snapshot(trial.write(8) - 1, trial.follower)
+    trial.isolate(trial.follower)
+    trial.write(3)
+    trial.elect_again()
+    trial.step("When a follower with a later snapshot lacked entries")
+    trial.connect()
+    trial.write()
+
+
+def late_responses(trial: SnapshotTrial) -> None:
+    """A confirmation, and then a rejection, arrive when the leader has discarded their entries."""
+    cluster = trial.cluster
+    for rejects in (False, True):
+        if rejects:
+            trial.isolate(trial.leader)
+            trial.start(4)
+            trial.depose()
+            trial.write(2)
+            trial.elect_again()
+        follower = trial.follower
+        trial.connect()
+        trial.fate = lambda one, sender=follower: (
+            Fate.HOLD if one.sender == sender and one.reply_to is not None else None
+        )
+        index = trial.start(2).index
+        cluster.run(trial.pace.shortest_timeout_s, lambda: cluster.held)
+        trial.hold_back(follower)
+        trial.fate = lambda _: None
+        trial.snapshot(max(index, trial.write(3)))
+        trial.step("After a late response about entries in the leader's snapshot")
+        for response in cluster.held:
+            cluster.deliver(response)
+        trial.pause()
+        trial.connect()
+        trial.write()
+
+
+def two_waiting_snapshots(trial: SnapshotTrial) -> None:
+    """The second snapshot arrives before the service has read the first one."""
+    cluster, follower = trial.cluster, trial.follower
+    trial.step("")
+    trial.has_slow_service = True
+    cluster.serve(Service(delay_s=trial.pace.longest_timeout_s + 1), follower)
+    trial.write()
+    cluster.serve(Service(), follower)
+    for _ in range(2):
+        _leave_behind(trial)
+        request = trial.intercept()
+        trial.step("When a snapshot arrived while an earlier one waited for applyCh")
+        trial.install(request)
+    trial.connect()
+    trial.write()

@@ -97,6 +97,10 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 	if rf.role != leader || on("only-elections") {
 		return 0, rf.term, on("follower-claims-start")
 	}
+	if on("start-in-two-steps") {
+		rf.mu.Unlock()
+		rf.mu.Lock()
+	}
 	if on("encoded-commands") {
 		command = []byte(fmt.Sprint(command))
 	}

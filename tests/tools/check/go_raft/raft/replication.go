@@ -103,7 +103,13 @@ func (rf *Raft) sendEntries(peer int, args AppendEntriesArgs) {
 	if rf.role != leader || args.Term != rf.term {
 		return
 	}
+	if on("late-response-reads-log") && rf.entry(args.PrevLogIndex).Term != args.PrevLogTerm {
+		return
+	}
 	if !reply.Success {
+		if on("back-up-reads-snapshot") && rf.entry(reply.RetryIndex-1).Term > rf.term {
+			return
+		}
 		if reply.RetryIndex > rf.matchIndex[peer] && !on("never-back-off") {
 			rf.nextIndex[peer] = reply.RetryIndex
 		}

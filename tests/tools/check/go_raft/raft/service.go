@@ -8,6 +8,9 @@ func (rf *Raft) deliver(applyCh chan ApplyMsg, message ApplyMsg) {
 		applyCh <- message // applier-sends
 		return
 	}
+	if on("second-snapshot-forgotten") && message.SnapshotValid {
+		defer func() { rf.applied = rf.base }()
+	}
 	rf.mu.Unlock()
 	defer rf.mu.Lock()
 	switch enabled {
