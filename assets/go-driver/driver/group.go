@@ -5,6 +5,7 @@
 package driver
 
 import (
+	"math/rand"
 	"os"
 	"reflect"
 	"runtime"
@@ -63,6 +64,7 @@ func Run(t *testing.T, makeRaft, raft any) {
 	g := &group{make: reflect.ValueOf(makeRaft), raft: reflect.ValueOf(raft)}
 	g.size, _ = strconv.Atoi(os.Getenv("RAFTVIZ_SERVERS"))
 	g.isVirtual = os.Getenv("RAFTVIZ_TIME") == "virtual"
+	begin := applySeed()
 	// Waiting for a channel from outside the bubble stops the virtual time.
 	batches := make(chan []command, 1)
 	go readCommands(batches)
@@ -71,13 +73,25 @@ func Run(t *testing.T, makeRaft, raft any) {
 		g.longestLock = 10 * time.Second
 		g.serve(batches)
 	}
-	now := time.Now()
 	synctest.Test(t, func(*testing.T) {
-		time.Sleep(time.Until(now)) // The lab's global variables can contain the real time.
+		time.Sleep(time.Until(begin))
 		labSync.PauseBusyLoops()
 		g.longestLock = 1500 * time.Millisecond
 		g.serve(batches)
 	})
+}
+
+// applySeed sets both sources of a lab's random timeouts: the package rand, and the time that it returns.
+func applySeed() time.Time {
+	seed, _ := strconv.Atoi(os.Getenv("RAFTVIZ_SEED"))
+	for range make([]struct{}, seed%4999*7) {
+		rand.Int()
+	}
+	begin := time.Date(2037, 1, 1, 0, 0, 0, 0, time.UTC)
+	for begin.Before(time.Now()) { // The lab's global variables can contain the real time.
+		begin = begin.AddDate(1, 0, 0)
+	}
+	return begin.Add(time.Duration(seed) * 1_037_123_457)
 }
 
 func (g *group) serve(batches <-chan []command) {

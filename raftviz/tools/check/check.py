@@ -14,7 +14,7 @@ from raftviz.tools.check.conversations.campaign import CONVERSATIONS, converse
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.dialect.learning import DialectError, learn
 from raftviz.tools.check.dialect.mapping_file import mapping_text
-from raftviz.tools.check.go_lab import built_lab
+from raftviz.tools.check.go_lab import built_lab, seeded
 from raftviz.tools.check.go_lab.races import find_races
 from raftviz.tools.check.judgement import BLOCKED, Judgement, is_failure
 from raftviz.tools.check.maelstrom import maelstrom_program
@@ -264,7 +264,7 @@ def run_until_sure(
     In real time, each further run waits longer, because the computer may be busy.
     """
     case = situation if isinstance(situation, Case) else case_of(situation)
-    outcomes: list[Outcome] = []
+    program, outcomes = seeded(program, case.id), list[Outcome]()
     for _ in range(_RUNS):
         outcome = case.run(program, dialect, pace)
         outcomes.append(outcome)

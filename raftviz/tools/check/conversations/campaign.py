@@ -15,6 +15,7 @@ from raftviz.tools.check.conversations.moves import SIZE, Move, moves_of
 from raftviz.tools.check.conversations.safety_rules import ViolationError
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.dialect.translator import Translator
+from raftviz.tools.check.go_lab import seeded
 from raftviz.tools.check.judgement import is_failure
 from raftviz.tools.check.program import Program, ProgramError, Trouble
 from raftviz.tools.check.report import LabPart, Progress, Severity
@@ -99,6 +100,10 @@ def _runs(
     on_progress: Callable[[Progress], None],
 ) -> Iterator[Run]:
     """Yield the conversations in the order of their seeds."""
+
+    def play(end_s: float, seed: int) -> Run:
+        return run_conversation(seeded(program, str(seed)), dialect, pace, moves_of(seed), end_s)
+
     fixed, seed, end_s = SEEDS if pace.is_exact else 0, 0, float("inf")
     with ThreadPoolExecutor(program.parallel) as pool:
         while True:
@@ -108,8 +113,7 @@ def _runs(
                 return
             done = (seed, fixed) if seed < fixed else (int(longer_s - left_s), int(longer_s))
             on_progress(Progress("Trying random conversations", *done))
-            play = partial(run_conversation, program, dialect, pace, end_s=end_s)
-            yield from pool.map(play, map(moves_of, range(seed, seed + program.parallel)))
+            yield from pool.map(partial(play, end_s), range(seed, seed + program.parallel))
             seed += program.parallel
 
 

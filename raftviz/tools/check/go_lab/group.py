@@ -75,7 +75,12 @@ class LabGroup:
     """A ``ServerGroup``. Commands wait in a list until a result is needed, which saves round trips."""
 
     def __init__(
-        self, lab: LabExecutable, size: int, folder: Path, on_close: Callable[["LabGroup"], None]
+        self,
+        lab: LabExecutable,
+        size: int,
+        seed: int,
+        folder: Path,
+        on_close: Callable[["LabGroup"], None],
     ) -> None:
         self._lab, self._on_close = lab, on_close
         self._commands: list[dict[str, Any]] = []
@@ -86,11 +91,13 @@ class LabGroup:
         environment = (
             os.environ
             | {
-                "GODEBUG": "asynctimerchan=0",  # synctest needs the timers of Go 1.23.
+                # synctest needs the timers of Go 1.23.
+                "GODEBUG": "asynctimerchan=0,randautoseed=0",
                 "GOGC": "300",
                 "GOMAXPROCS": "1" if lab.is_virtual else "2",
                 "GORACE": "log_path=race",  # A build with -race writes its reports to the group's folder.
                 "GOTRACEBACK": "single",
+                "RAFTVIZ_SEED": str(seed),
                 "RAFTVIZ_SERVERS": str(size),
                 "RAFTVIZ_TIME": "virtual" if lab.is_virtual else "real",
             }

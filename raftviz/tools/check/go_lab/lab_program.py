@@ -1,7 +1,10 @@
 """A compiled lab as a ``Program``."""
 
+import copy
+import itertools
 import tempfile
 import threading
+import zlib
 from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
@@ -21,6 +24,7 @@ from raftviz.tools.check.program import (
     ServerGroup,
 )
 
+_SEEDS = 100_000
 _TRIAL_S = 4.0
 _TRIAL_MESSAGES = 1_000
 
@@ -34,6 +38,8 @@ class LabProgram:
         self.parallel = 2 if lab.is_virtual else 4
         self._lab = lab
         self._groups: set[LabGroup] = set()
+        self.seeds = itertools.count()
+        """Each group gets the next one. In virtual time, it decides the lab's random numbers."""
 
     def address(self, server: int) -> int:
         """Return the server's index in ``peers``."""
@@ -42,7 +48,7 @@ class LabProgram:
     def open(self, size: int) -> LabGroup:
         """Return a group in a folder of its own, because some labs write log files."""
         folder = Path(tempfile.mkdtemp(dir=self._lab.file.parent))
-        group = LabGroup(self._lab, size, folder, self._groups.discard)
+        group = LabGroup(self._lab, size, next(self.seeds), folder, self._groups.discard)
         self._groups.add(group)
         return group
 
@@ -54,6 +60,14 @@ class LabProgram:
         """End all groups."""
         for group in self._groups.copy():
             group.close()
+
+
+def seeded(program: Program, name: str) -> Program:
+    """Return the program for one task. A lab's random numbers then do not depend on other threads."""
+    if isinstance(program, LabProgram):
+        program = copy.copy(program)
+        program.seeds = itertools.count(zlib.crc32(name.encode()) % _SEEDS)
+    return program
 
 
 @contextmanager
