@@ -157,8 +157,11 @@ def message_words(moment: Moment, flight: Flight) -> MessageWords | None:
 
 def _other_text(flight: Flight) -> str:
     message = flight.message
-    if isinstance(message, raft.InstallSnapshotRequest) and not flight.unknown:
-        is_whole = message.done and not message.offset
+    if (
+        isinstance(message, raft.InstallSnapshotRequest)
+        and "last_included_index" not in flight.unknown
+    ):
+        is_whole = "done" in flight.unknown or (message.done and not message.offset)
         return f"snapshot to #{message.last_included_index}{'' if is_whole else ', a part'}"
     if isinstance(message, raft.InstallSnapshotResponse) and not flight.unknown:
         return "stored the snapshot" if message.installed else "got a part"

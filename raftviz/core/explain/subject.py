@@ -1,6 +1,6 @@
 """Find what the sentence below the stage is about. The stage highlights only this subject."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestones import Milestone, milestone_at
@@ -27,7 +27,10 @@ class SentenceSubject:
 NO_SUBJECT = SentenceSubject()
 
 MISTAKE = "mistake"
-"""The id of a reason in a recording which says that the cause of its event was a mistake."""
+"""The id of a reason in a recording which says that the cause of its event was a mistake.
+
+Its values ``first`` and ``last`` can name the entries that the mistake is about, and ``note`` stands beside the server.
+"""
 
 
 def blamed_event(moment: Moment) -> int | None:
@@ -36,6 +39,21 @@ def blamed_event(moment: Moment) -> int | None:
     if record is None or record.cause < 0:
         return None
     return record.cause if any(one.reason.id == MISTAKE for one in record.because) else None
+
+
+def mistake_values(moment: Moment, server: Address) -> Mapping[str, object]:
+    """If the last event before a moment names a mistake of this server, return the values of its reason."""
+    record = moment.last if moment.history.recording else None
+    reasons = record.because if record and record.part == server else ()
+    return next((one.values for one in reasons if one.reason.id == MISTAKE), {})
+
+
+def _named_entries(moment: Moment, server: Address) -> tuple[Entry, ...]:
+    values, host = mistake_values(moment, server), moment.state.hosts.get(server)
+    first, last = values.get("first"), values.get("last")
+    if host is None or not (isinstance(first, int) and isinstance(last, int)):
+        return ()
+    return tuple(one for one in host.server.log if first <= one.index <= last)
 
 
 def subject_of(explained: Moment, violations: Iterable[Violation] = ()) -> SentenceSubject:
@@ -70,5 +88,5 @@ def milestone_subject(
     if unmarked := explained.secrecy.unmarked_servers:
         marked = tuple([one for one in marked if one not in unmarked])
     if (blamed := blamed_event(explained)) is not None:
-        return SentenceSubject(blamed, marked)
+        return SentenceSubject(blamed, marked, _named_entries(explained, record.part))
     return SentenceSubject(number, marked, milestone.entries if milestone else ())

@@ -45,7 +45,6 @@ _COUNTED = 10_000
 
 _HEADER = frozenset({
     "schema", "version", "title", "servers", "events", "settings", "origin_us", "complete", "logs",
-    "own_server",
 })  # fmt: skip
 _read_kind = valid.one_of("start", "branch", *EVENTS, any_case=False)
 _START = frozenset({"kind", "part", "state"})
@@ -173,7 +172,7 @@ class RecordingReader:
         settings, untold = read or (Settings(servers=size), SETTINGS)
         times = get(told, "logs", decode_log_times, None)
         self._settings = settings
-        own = get(told, "own_server", names.server, 0)
+        own = get(told, schema.OWN_SERVER, names.server, 0)
         self._recording = Recording(names.custom, untold, complete, log_times=times, own_server=own)
         entries = Entries(names, self._prescan.entries, all_told=complete)
         blank = settings.options.blank

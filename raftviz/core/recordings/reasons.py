@@ -3,7 +3,7 @@
 Each reason has an id, a section of the Raft paper, a sentence and the values in this sentence. The
 reader finds a reason by its id. Recordings of old versions of raftviz have no ids. For them, the reader
 looks for the sentence in ``assets/traces/old-reasons.json``. If it finds no reason, it keeps the
-sentence without values.
+sentence, and the values only if the id is not one of raftviz's reasons.
 """
 
 import json
@@ -85,8 +85,9 @@ def _read(told: Told, naming: Naming) -> Explanation:
             known = Explanation(_BY_ID[known_id], values, naming)
             if _is_complete(known):
                 return known
+    is_own = bool(reason_id) and reason_id not in _BY_ID
     template = sentence.replace("{", "{{").replace("}", "}}")
-    return Explanation(Reason(reason_id, section, template, notable), {})
+    return Explanation(Reason(reason_id, section, template, notable), values if is_own else {})
 
 
 def _is_complete(because: Explanation) -> bool:

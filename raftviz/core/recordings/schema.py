@@ -50,3 +50,6 @@ NETWORK_NAME = "network"
 
 STATUSES = ("up", "crashed", "paused")
 ROLES = ("follower", "pre-candidate", "candidate", "leader")
+
+OWN_SERVER = "x-own-server"
+"""The field of the header that names the user's server. Older versions ignore fields that begin with ``x-``."""

@@ -122,7 +122,7 @@ class _Writer:
         if self.recording is None or self.recording.complete:
             told["complete"] = True
         if self.recording and self.recording.own_server:
-            told["own_server"] = self.names.of(self.recording.own_server)
+            told[schema.OWN_SERVER] = self.names.of(self.recording.own_server)
         if self.history.start.time_us:
             told["origin_us"] = self.history.start.time_us
         if self.history.is_from_logs:

@@ -10,6 +10,7 @@ from raftviz.raft.messages import (
     AppendEntriesResponse,
     RequestVoteResponse,
 )
+from raftviz.tools.check.message_text import is_known
 from raftviz.tools.check.transcript import Event, EventKind, SentMessage, Transcript
 
 _FIRST, _LAST = 3, 2
@@ -26,6 +27,7 @@ def excerpt_of(transcript: Transcript) -> list[Event]:
     """Return the events up to the mistake that show something new, and then the last ones, which prove it."""
     end, tested = transcript.guilty_position + 1, transcript.tested
     later = [one for one in transcript.events[end:] if one.server == tested]
+    later = [one for one in later if one.kind is not EventKind.LOSE]
     later = [one for one in later if one.sends] or later
     proofs = [*dict.fromkeys(_content(one) for one in reversed(later))][:_PROOFS]
     proof = [one for one in later if _content(one) in proofs]
@@ -44,13 +46,16 @@ def news_in(transcript: Transcript) -> list[Event]:
     """Return the events that show something new, and the last event. A request stays with its response."""
     series = defaultdict[Hashable, dict[Hashable, list[Exchange]]](dict)
     for exchange in _exchanges(transcript.events):
-        kind, content = _keys(exchange)
-        series[kind].setdefault(content, []).append(exchange)
+        if all(is_known(sent.message) for sent in exchange[0].sends):
+            kind, content = _keys(exchange)
+            series[kind].setdefault(content, []).append(exchange)
     kept = {id(event) for event in _necessary(transcript)}
     for contents in series.values():
         groups = [*contents.values()]
         for group in (*groups[:_FIRST], *groups[_FIRST:][-_LAST:]):
-            kept.update(id(one[0]) for one in _examples(group, transcript.tested))
+            is_plain = transcript.has_copies and not any(map(_is_setback, group[0]))
+            examples = group[:1] if is_plain else _examples(group, transcript.tested)
+            kept.update(id(one[0]) for one in examples)
     for exchange in _exchanges(transcript.events):
         if not kept.isdisjoint(map(id, exchange)):
             kept.update(map(id, exchange))
@@ -74,14 +79,20 @@ def _keys(exchange: Exchange) -> tuple[Hashable, Hashable]:
     first = exchange[0]
     messages = [sent.message for event in exchange for sent in event.sends]
     if not messages:
-        values = first.state and first.state.current_term, first.index, first.text
-        return (first.kind, first.server, first.command), values
+        values = first.state and first.state.current_term, first.index
+        return (first.kind, first.server, first.command, first.text), values
     request = messages[0]
     term = request.term if isinstance(request, AppendEntriesRequest) else None
     results = [one.success for one in messages if isinstance(one, AppendEntriesResponse)]
     results += [one.vote_granted for one in messages if isinstance(one, RequestVoteResponse)]
     way = [(event.kind, event.server) for event in exchange]
     return (first.sends[0].receiver, term, *results, *way), tuple(messages)
+
+
+def _is_setback(event: Event) -> bool:
+    """Among copies, the repetition of an exchange matters only if it gets no entries accepted."""
+    responses = [sent.message for sent in event.sends if event.message]
+    return any(not (isinstance(one, AppendEntriesResponse) and one.success) for one in responses)
 
 
 def _examples(equal: Sequence[Exchange], tested: int) -> Sequence[Exchange]:

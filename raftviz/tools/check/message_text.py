@@ -1,5 +1,7 @@
 """Describe the events of a transcript in words, with the values of the messages."""
 
+import attrs
+
 from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
@@ -43,8 +45,13 @@ def message_text(message: AnyMessage) -> str:
 def is_about_snapshot(message: AnyMessage) -> bool:
     """Return whether a message is InstallSnapshot or the response to it."""
     if isinstance(message, OtherMessage):
-        return "snapshot" in message.name.lower()
+        return "snap" in message.name.lower() or "install" in message.name.lower()
     return isinstance(message, InstallSnapshotRequest)
+
+
+def is_known(message: AnyMessage) -> bool:
+    """Return whether raftviz knows at least the type of a message, so that the stage can draw it."""
+    return not isinstance(message, OtherMessage) or is_about_snapshot(message)
 
 
 def decision_text(event: Event) -> str:
@@ -57,7 +64,8 @@ def decision_text(event: Event) -> str:
         did = "voted for" if response.vote_granted else "refused its vote to"
         return f"{server} {did} {sender} in term {request.term}."
     if is_about_snapshot(request):
-        return f"{server} received a snapshot from {sender}."
+        applied = f", and {action_text(attrs.evolve(event, kind=EventKind.APPLY_SNAPSHOT))}"
+        return f"{server} received InstallSnapshot from {sender}{applied if event.index else ''}."
     if not (
         isinstance(request, AppendEntriesRequest) and isinstance(response, AppendEntriesResponse)
     ):
@@ -73,6 +81,10 @@ def action_text(event: Event) -> str:
     """Return what a server did in an event without messages, such as “applied x=1”, or an empty text."""
     command = event.command.text if event.command else "no value"
     place = f" at index {event.index}" if event.index else ""
+    if event.count > 1 and event.kind is EventKind.APPLY:
+        return f"applied {entries_text(event.index - event.count + 1, event.index)}"
+    if event.count > 1:
+        return f"received {event.count} commands from clients, up to {command}"
     return event.text or {
         EventKind.WRITE: f"received the command {command} from a client",
         EventKind.APPLY: f"applied {command}{place}",

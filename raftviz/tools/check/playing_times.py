@@ -10,6 +10,7 @@ from collections.abc import Container, Iterator, Sequence
 import attrs
 
 from raftviz.tools.check.excerpt import news_in
+from raftviz.tools.check.message_text import is_about_snapshot
 from raftviz.tools.check.transcript import Event, EventKind, SentMessage, Transcript
 
 FLIGHT_US = 12_000
@@ -31,7 +32,7 @@ _MOST_EVENTS = 90
 """Of a longer excerpt, a recording shows only the end."""
 
 
-@attrs.define
+@attrs.define(eq=False)
 class TimedEvent:
     """An event with its time in the recording.
 
@@ -50,7 +51,9 @@ def timed_events(transcript: Transcript) -> tuple[Sequence[Event], list[TimedEve
     whole = transcript.events[: transcript.guilty_position + 1]
     kept = {id(event) for event in news_in(attrs.evolve(transcript, events=whole))}
     begin = _begin(transcript, whole, kept)
-    events = [*_with_losses(_with_broadcasts(whole[begin:], kept), transcript.tested)]
+    events = _with_broadcasts(whole[begin:], kept)
+    if not transcript.has_copies:
+        events = [*_with_losses(events, transcript.tested)]
     sent_us: dict[SentMessage, int] = {}
     server_us: dict[int, int] = {}
     start_us = end_us = 0
@@ -100,6 +103,10 @@ def _with_broadcasts(whole: Sequence[Event], kept: Container[int]) -> list[Timed
             events.append(TimedEvent(event))
         elif event.message is not None:
             events.append(TimedEvent(event, omitted.pop(event.server, ())))
+        elif install := _install_of(event, events):
+            install.event = attrs.evolve(install.event, index=event.index)
+            if event is whole[-1]:
+                del events[events.index(install) + 1 :]
         elif start and _belongs_to(start.event, event, is_next=start is events[-1]):
             start.event = attrs.evolve(start.event, sends=start.event.sends + event.sends)
         else:
@@ -110,6 +117,16 @@ def _with_broadcasts(whole: Sequence[Event], kept: Container[int]) -> list[Timed
     while events and events[-1].event.kind is EventKind.LOSE:
         events.pop()  # The last requests stay on their way, because they show the mistake.
     return events
+
+
+def _install_of(event: Event, earlier: Sequence[TimedEvent]) -> TimedEvent | None:
+    """If a server applies a snapshot directly after it has arrived, return the arrival, which then shows both."""
+    for timed in reversed(earlier) if event.kind is EventKind.APPLY_SNAPSHOT else ():
+        one = timed.event
+        if one.server == event.server and one.kind is not EventKind.LOSE:
+            is_install = one.message and one.sends and is_about_snapshot(one.message.message)
+            return timed if is_install and not one.index else None
+    return None
 
 
 def _belongs_to(start: Event, event: Event, *, is_next: bool) -> bool:

@@ -4,6 +4,8 @@ import json
 from collections.abc import Iterable, Iterator
 from itertools import takewhile
 
+import attrs
+
 from raftviz.core.explain.subject import MISTAKE
 from raftviz.core.recordings import schema
 from raftviz.core.recordings.address_map import Names
@@ -18,26 +20,74 @@ from raftviz.core.sim.host import Disk
 from raftviz.core.sim.partial_state import PartlyKnownHost
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Log
-from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
+from raftviz.raft.messages import (
+    AppendEntriesRequest,
+    AppendEntriesResponse,
+    InstallSnapshotRequest,
+    RequestVoteRequest,
+)
 from raftviz.raft.server import Persistent, Server
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 from raftviz.tools.check.message_text import (
     action_text,
     decision_text,
-    is_about_snapshot,
+    is_known,
     message_text,
 )
 from raftviz.tools.check.playing_times import FLIGHT_US, LONG_PAUSE_US, TimedEvent, timed_events
-from raftviz.tools.check.report import Finding
+from raftviz.tools.check.report import Finding, Severity
 from raftviz.tools.check.shown_state import ShownState
 from raftviz.tools.check.transcript import Event, EventKind, OtherMessage, SentMessage, Transcript
+
+_SERVING = (EventKind.APPLY, EventKind.APPLY_SNAPSHOT, EventKind.DELIVER)
+"""If an event of these kinds has an index, the server has sent something on ``applyCh``."""
+
+_LAST_SERVED = 3
+"""After a wrong message on ``applyCh``, the stage lists this number of the last ones."""
 
 
 def recording_of(finding: Finding) -> str:
     """Return the text of a recording in JSON Lines. Its last event has the sentence of the finding."""
-    lines = _TranscriptWriter(finding.transcript).lines(finding)
+    lines = _TranscriptWriter(_with_guilty_event(finding)).lines(finding)
     return "".join(f"{json.dumps(line, ensure_ascii=False)}\n" for line in lines)
+
+
+def _with_guilty_event(finding: Finding) -> Transcript:
+    """Among copies, the mistake against some rules precedes the last messages, which only prove it."""
+    transcript, last = finding.transcript, finding.transcript.guilty_position
+    if not (transcript.has_copies and finding.proves_rule):
+        return transcript
+    own = {at: one for at, one in enumerate(transcript.events) if one.server == transcript.tested}
+    sent = {at: one.sends[0].message for at, one in own.items() if one.sends}
+    installs = [at for at, one in own.items() if one.kind is EventKind.APPLY_SNAPSHOT]
+    if finding.rule == "install" and installs and isinstance(sent.get(last), RequestVoteRequest):
+        return attrs.evolve(transcript, guilty=installs[-1], probe=last)
+    rejections = [
+        at for at, one in sent.items() if isinstance(one, AppendEntriesResponse) and not one.success
+    ]
+    if finding.rule == "entries-match" and rejections and finding.severity is Severity.LIVENESS:
+        return attrs.evolve(transcript, guilty=rejections[-1])
+    return transcript
+
+
+def _service_values(shown: ShownState) -> Told:
+    """Name the entries that a server has just skipped, repeated, taken back or applied."""
+    now = shown.served[-1]
+    end = shown.served[-2][-1] if shown.served[1:] else now[0] - 1
+    is_snapshot, values = now[0] == 0, Told()
+    if now[-1] < end if is_snapshot else now[0] != end + 1:
+        values["note"] = f"applyCh: {' → '.join(map(_served_text, shown.served[-_LAST_SERVED:]))}"
+    indexes = range(now[-1] + 1, end + 1) if is_snapshot else range(end + 1, now[0]) or now[-1:]
+    if indexes and shown.has_positions:
+        values |= {"first": indexes[0], "last": indexes[-1]}
+    return values if _is_valid(now[-1]) else {}
+
+
+def _served_text(indexes: range) -> str:
+    if indexes[0] == 0:
+        return f"snapshot\N{NO-BREAK SPACE}{indexes[-1]}"
+    return f"{indexes[0]}–{indexes[-1]}" if indexes[1:] else str(indexes[0])
 
 
 class _TranscriptWriter:
@@ -63,7 +113,7 @@ class _TranscriptWriter:
             "version": schema.VERSION,
             "title": finding.title if has_copies else f"{finding.title} ({whose})",
             "servers": self._transcript.size,
-            **({} if has_copies else {"own_server": name}),
+            **({} if has_copies else {schema.OWN_SERVER: name}),
         }
         yield from self._start()
         lines = [
@@ -80,6 +130,8 @@ class _TranscriptWriter:
             lines += self._lines_of(timed, finding.rule if timed is guilty else "")
             if timed is guilty:
                 last["cause"] = len(lines) - 1
+                if timed.event.index > 0 and timed.event.kind in _SERVING:
+                    last["reasons"][0]["values"] = _service_values(self._shown[self._tested])
         yield from (*lines, last)
 
     def _start(self) -> Iterator[Told]:
@@ -120,7 +172,7 @@ class _TranscriptWriter:
             repetitions = counted(timed.left_out, "repeated event")
             yield self._note(timed.time_us, f"The recording leaves out {repetitions} here.")
         if event.kind is EventKind.LOSE:
-            if event.message is not None and _is_drawn(event.message):
+            if event.message is not None and is_known(event.message.message):
                 message = self._arrival(event.message)
                 yield line | {"kind": "lose", "part": schema.NETWORK_NAME, "message": message}
             return
@@ -135,7 +187,9 @@ class _TranscriptWriter:
             if sentence := decision_text(event) or self._service_sentence(event):
                 is_notable = event.server == self._tested or event.kind is EventKind.CALL
                 line["reasons"] = [{"sentence": for_display(sentence), "notable": is_notable}]
-        yield line | {"sends": [self._departure(one) for one in event.sends if _is_drawn(one)]}
+        yield line | {
+            "sends": [self._departure(one) for one in event.sends if is_known(one.message)]
+        }
 
     def _kind_fields(self, event: Event) -> Told:
         """Return the kind of an event, unless it is a note, and the fields that only this kind has."""
@@ -146,7 +200,7 @@ class _TranscriptWriter:
         if event.message is None:
             text = action_text(event) or f"sent {counted(len(event.sends), 'request')}"
             return {"text": for_display(text)}
-        if _is_drawn(event.message):
+        if is_known(event.message.message):
             return {"kind": "deliver", "message": self._arrival(event.message)}
         return {"text": for_display(f"received {message_text(event.message.message)}")}
 
@@ -218,7 +272,9 @@ class _TranscriptWriter:
             told = _with_valid_numbers({"type": kind, "term": message.term})
         else:
             told = _with_valid_numbers(encode_message(message, sent.sender, self._context))
-        if isinstance(message, AppendEntriesRequest):
+        if isinstance(message, InstallSnapshotRequest):
+            told["offset"] = told["data"] = told["done"] = None
+        elif isinstance(message, AppendEntriesRequest):
             terms = [entry.term for entry in message.entries]
             if not all(map(_is_valid, (message.prev_log_index, message.last_new_index, *terms))):
                 told["entries"] = None
@@ -237,11 +293,6 @@ class _TranscriptWriter:
         """A duplicate has no id, because an id arrives only once."""
         id_, self._ids[sent] = self._ids.get(sent), ""
         return {"id": id_} if id_ else self._fields(sent)
-
-
-def _is_drawn(sent: SentMessage) -> bool:
-    """Of the messages that raftviz does not read, a recording has a type only for those about snapshots."""
-    return not isinstance(sent.message, OtherMessage) or is_about_snapshot(sent.message)
 
 
 def _is_valid(number: int) -> bool:

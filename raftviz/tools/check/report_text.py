@@ -2,7 +2,7 @@
 
 import re
 import textwrap
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Container, Iterable, Iterator
 from typing import Any
 
 import attrs
@@ -24,7 +24,7 @@ from raftviz.tools.check.report import (
     Severity,
     Verdict,
 )
-from raftviz.tools.check.transcript import Event
+from raftviz.tools.check.transcript import Event, EventKind, SentMessage
 
 _ROLES = "S3 is your server, and raftviz plays the others."
 _COPIES = "All servers run your program."
@@ -40,7 +40,7 @@ _WIDTH = 100
 PRACTICE_TOPICS = {
     rule: topic
     for topic, rules in {
-        "terms": ("refuse-old-candidate", "refuse-old-leader", "ignore-stale"),
+        "terms": ("refuse-old-candidate", "refuse-old-leader", "ignore-stale", "late-vote"),
         "one-vote": ("vote-once", "voted-for"),
         "majority": ("win", "count-votes"),
         "step-down": ("step-down",),
@@ -164,18 +164,22 @@ class _Row:
 def last_messages(finding: Finding) -> list[str]:
     """Return what the tested server received, sent and did before the mistake, without repetitions."""
     rows: list[_Row] = []
-    for event in excerpt_of(finding.transcript):
-        for row in _rows(event) if event.server == finding.transcript.tested else ():
+    transcript = finding.transcript
+    lost = {one.message for one in transcript.events if one.kind is EventKind.LOSE}
+    for event in excerpt_of(transcript):
+        is_own = event.server == transcript.tested and event.kind is not EventKind.LOSE
+        for row in _rows(event, lost if transcript.has_copies else ()) if is_own else ():
             if not (rows and rows[-1].join(row)):
                 rows.append(row)
     return [*map(str, rows[-_MOST_MESSAGES:])]
 
 
-def _rows(event: Event) -> Iterator[_Row]:
+def _rows(event: Event, lost: Container[SentMessage | None]) -> Iterator[_Row]:
     if action := action_text(event):
         yield _Row([event.server], [], action)
     for sent in filter(None, (event.message, *event.sends)):
-        yield _Row([sent.sender], [sent.receiver], message_text(sent.message))
+        fate = " (lost)" if sent in lost else ""
+        yield _Row([sent.sender], [sent.receiver], message_text(sent.message) + fate)
 
 
 def _omission_text(omission: Omission) -> str:

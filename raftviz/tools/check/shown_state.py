@@ -37,6 +37,12 @@ class ShownState:
     """The term of the server's last election since its start."""
     broken_rule: str = ""
     """The id of the rule that the next event breaks, or an empty text."""
+    served: list[range] = attrs.Factory(list)
+    """The indexes that the service has received since the start. Those of a snapshot begin at 0."""
+    has_positions: bool = True
+    """Whether the service has the indexes of the log. Some programs do not count their no-ops."""
+    _offered: int = 0
+    """The last index of the last snapshot that has arrived."""
     _highest_term: int = 0
     _led_term: int = 0
     _confirmed: Log = attrs.Factory(Log)
@@ -50,19 +56,27 @@ class ShownState:
         if event.kind is EventKind.RESTART:
             self.role = self.term = self.voted_for = self.log = None
             self.commit_index = self.last_applied = None
-            self.campaign_term = self._highest_term = 0
+            self.campaign_term = self._highest_term = self._offered = 0
+            self.served = []
         elif event.kind is EventKind.APPLY:
             self._apply(event)
-        elif event.kind in (EventKind.SNAPSHOT, EventKind.APPLY_SNAPSHOT):
-            self._compact(event.index)
+        elif event.kind is EventKind.SNAPSHOT:
+            self._compact(event.index, self._confirmed.term_at(event.index))
+        elif event.kind is EventKind.APPLY_SNAPSHOT:
+            self._apply_snapshot(event.index)
         elif event.kind is EventKind.DELIVER and event.message is not None:
             response = event.sends[0].message if event.sends else None
             self._receive(event.message.sender, event.message.message, response)
+            if event.index:
+                self._apply_snapshot(event.index, has_just_arrived=True)
         else:
             for sent in event.sends:
                 is_mistake = self.broken_rule and isinstance(sent.message, RequestVoteRequest)
                 if is_mistake or sent.message.term >= self._highest_term:
                     self._send(sent.message)
+        self._commit_snapshot()
+
+    def _commit_snapshot(self) -> None:
         if self.log is not None and (index := self.log.snapshot_index) in self.snapshot_terms:
             self.commit_index = max(self.commit_index or 0, index)
             self.last_applied = max(self.last_applied or 0, index)
@@ -70,6 +84,8 @@ class ShownState:
     def reveal(self, before: Log | None, lost: Sequence[Entry], probe: Iterable[Event]) -> None:
         """Show the log as the probe has found it. ``before`` is the log before the guilty event."""
         logs = [one for one in (self._confirmed, before) if one is not None]
+        if before and before.snapshot_index < (end := logs[0].snapshot_index) < before.last_index:
+            logs[1] = Log([one for one in before if one.index > end], end, logs[0].snapshot_term)
         requests = (sent.message for event in probe for sent in event.sends)
         if claim := next((one for one in requests if isinstance(one, RequestVoteRequest)), None):
             index, term = claim.last_log_index, claim.last_log_term
@@ -77,6 +93,7 @@ class ShownState:
             self._claim(index, term)
         elif lost and (first := min(one.index for one in lost)) > logs[0].snapshot_index:
             self.log = self._confirmed = logs[0].truncate_from(first)
+        self._commit_snapshot()
         if self.log is not None and self.log.last_index < (self.commit_index or 0):
             self.commit_index = self.last_applied = None
 
@@ -90,6 +107,7 @@ class ShownState:
         """Some programs write the term into a response before they adopt the term of the request."""
         if isinstance(message, InstallSnapshotRequest):
             self.snapshot_terms[message.last_included_index] = message.last_included_term
+            self._offered = message.last_included_index
         if isinstance(response, RequestVoteResponse) and response.vote_granted:
             is_new_term = message.term != self.term
             self._enter(max(message.term, response.term))
@@ -99,6 +117,8 @@ class ShownState:
             assert isinstance(message, AppendEntriesRequest)
             self._enter(max(message.term, response.term))
             self.role = "follower"
+            if message.prev_log_index == self._offered > self._confirmed.last_index:
+                self._compact(self._offered)
             if not self._store(message) and message.entries:
                 self.log = None
         elif response is not None and response.term >= max(message.term, 0):
@@ -150,23 +170,39 @@ class ShownState:
             log = Log((), index, term)
         self.log = self._confirmed = log
 
-    def _compact(self, index: int) -> None:
+    def _compact(self, index: int, term: int | None = None) -> None:
         """Let a snapshot replace the entries up to this index."""
         log = self._confirmed
-        if index <= log.snapshot_index:
+        if index <= log.snapshot_index or not self.has_positions:
             return
         own = log.term_at(index)
-        term = self.snapshot_terms.setdefault(index, own) if own else self.snapshot_terms.get(index)
+        term = term or self.snapshot_terms.get(index, own)
         if term is None:
             self.log = None
         else:
+            self.snapshot_terms.setdefault(index, term)
             self.log = self._confirmed = log.compact(index) if own == term else Log((), index, term)
 
+    def _apply_snapshot(self, index: int, *, has_just_arrived: bool = False) -> None:
+        """After an installation, no message shows yet whether the server has kept the later entries."""
+        is_open = has_just_arrived and self._last_served < index < self._confirmed.last_index
+        self.served.append(range(max(index, 0) + 1))
+        self._compact(index)
+        self.log = None if is_open else self.log
+
+    @property
+    def _last_served(self) -> int:
+        return self.served[-1][-1] if self.served else 0
+
     def _apply(self, event: Event) -> None:
-        entries = (one for one in self.log or () if event.index in (0, one.index))
-        index = next((one.index for one in entries if one.command == event.command), 0)
-        if index and self._commit(index):
-            self.last_applied = index
+        first = max(event.index - event.count + 1, 1)
+        has_gap = bool(self.served) and first > self._last_served + 1
+        self.served += [range(first, event.index + 1)] if event.index > 0 else []
+        indexes = [one.index for one in self.log or () if one.command == event.command] or [0]
+        index = event.index if event.index in indexes else indexes[0]
+        self.has_positions &= 0 in (index, event.index) or index == event.index
+        if index and self._commit(index) and not has_gap:
+            self.last_applied = max(self.last_applied or 0, index)
 
     def _commit(self, index: int) -> bool:
         """Raise the commit index to this lower bound, and return whether it is now at least so high.

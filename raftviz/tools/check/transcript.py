@@ -1,5 +1,6 @@
 """What happened in one run of a situation, with the messages in raftviz's own words."""
 
+from collections.abc import Iterable, Iterator, Sequence
 from enum import StrEnum
 
 import attrs
@@ -83,6 +84,14 @@ class Event:
     index: int = 0
     """The index of an entry or of the end of a snapshot, or 0 if it is unknown."""
     text: str = ""
+    count: int = 1
+    """The number of commands that the server received or applied in a row. ``command`` is the last one."""
+
+    @property
+    def is_unanswered(self) -> bool:
+        """Whether the server received a request here, and never responded."""
+        received = self.message.message if self.message and self.kind is EventKind.DELIVER else None
+        return isinstance(received, RaftRequest | InstallSnapshotRequest) and not self.sends
 
 
 @attrs.frozen
@@ -112,9 +121,32 @@ class Transcript:
         if self.guilty is not None and self.guilty < len(self.events):
             return self.guilty
         before = self.events[: self.probe]
-        own = (
+        own: Iterable[int] = (
             at
             for at, one in enumerate(before)
             if one.server == self.tested and one.kind is not EventKind.LOSE
         )
+        if self.has_copies:
+            own = _without_routine(before, own)
         return max(own, default=len(before) - 1)
+
+
+def _without_routine(events: Sequence[Event], positions: Iterable[int]) -> Iterator[int]:
+    """Copies keep running after a mistake. Skip their heartbeats, and the requests after a server has stopped."""
+    commit_index, is_silent = 0, False
+    for at in positions:
+        event = events[at]
+        messages = [one.message for one in (event.message, *event.sends) if one]
+        is_routine = bool(messages) and all(map(_is_routine, messages))
+        if event.message and isinstance(request := event.message.message, AppendEntriesRequest):
+            is_routine &= request.leader_commit <= commit_index
+            commit_index = max(commit_index, request.leader_commit)
+        if not (is_silent if event.is_unanswered else is_routine):
+            yield at
+        is_silent = event.is_unanswered if event.message else is_silent
+
+
+def _is_routine(message: AnyMessage) -> bool:
+    if isinstance(message, AppendEntriesRequest):
+        return not message.entries
+    return isinstance(message, AppendEntriesResponse) and message.success

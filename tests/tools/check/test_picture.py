@@ -13,8 +13,10 @@ from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
+    InstallSnapshotRequest,
     RequestVoteRequest,
 )
+from raftviz.tools.check.cluster.cluster_transcript import with_stopped_server
 from raftviz.tools.check.recording import recording_of
 from raftviz.tools.check.report_text import last_messages
 from raftviz.tools.check.transcript import Event, EventKind, OtherMessage, SentMessage, Transcript
@@ -47,7 +49,7 @@ def test_only_the_tested_server_has_a_note(qapp):
 
 def test_a_recording_that_is_saved_again_still_names_the_own_server():
     history = session_of(recording_of(finding_in("late-request"))).history
-    assert json.loads(next(recording_lines(history)))["own_server"] == "S3"
+    assert json.loads(next(recording_lines(history)))["x-own-server"] == "S3"
 
 
 def test_the_recording_begins_after_the_first_election():
@@ -121,6 +123,68 @@ def test_a_copy_has_its_snapshot_and_the_entries_after_it(count):
 
 def test_correct_copies_violate_no_property():
     assert not session_of(recording_of(among_copies(100))).checker.violations
+
+
+def finding_among_copies(*events, rule="apply"):
+    transcript = Transcript(3, 3, 0, events, has_copies=True)
+    return attrs.evolve(finding_in("vote-twice"), transcript=transcript, rule=rule)
+
+
+def replicated(count):
+    return [event for index in range(1, count + 1) for event in replication(3, index)]
+
+
+def applied(index):
+    return Event(EventKind.APPLY, 3, 0.0, command=Command(f"x={index}"), index=index)
+
+
+def installed(index):
+    request = InstallSnapshotRequest(1, 1, index, 1, 0, "", done=True)
+    yield from [*exchange(1, 3, request, OtherMessage("InstallSnapshot reply"))][:2]
+    yield Event(EventKind.APPLY_SNAPSHOT, 3, 0.0, index=index)
+
+
+def heartbeat():
+    return exchange(
+        1, 3, AppendEntriesRequest(1, 1, 2, 1, (), 1), AppendEntriesResponse(1, True, 2)
+    )
+
+
+@pytest.mark.parametrize(
+    ("last", "marked"),
+    [([applied(5)], [3, 4]), ([applied(2)], [2]), ([*installed(1)], [2])],
+    ids=["skipped", "repeated", "taken back"],
+)
+def test_a_mistake_on_apply_ch_marks_its_server_and_its_entries(qapp, last, marked):
+    finding = finding_among_copies(*replicated(5), applied(1), applied(2), *last)
+    assert [one.index for one in subject_of(last_moment(finding)).entries] == marked
+    assert [note.server for note in last_picture(finding).notes if note.server == 3] == [3]
+
+
+def test_entries_that_a_snapshot_has_deleted_are_shown_with_this_snapshot(qapp):
+    vote = SentMessage(3, 1, RequestVoteRequest(2, 3, 2, 1))
+    campaign = Event(EventKind.TIMEOUT, 3, 0.0, sends=(vote,))
+    finding = finding_among_copies(*replicated(4), *installed(2), campaign, rule="install")
+    moment, capsules = last_moment(finding), last_picture(finding).capsules
+    assert focus_of(moment, subject_of(moment)).deletion.first == 3
+    assert (1, 3) in [(one.way.look.source, one.way.look.target) for one in capsules]
+
+
+def test_heartbeats_after_a_mistake_are_not_guilty():
+    transcript = finding_among_copies(*replicated(2), applied(1), *heartbeat()).transcript
+    assert transcript.events[transcript.guilty_position].kind is EventKind.APPLY
+
+
+def test_a_lost_request_is_not_among_the_messages_of_its_receiver():
+    sent, *_ = replication(3, 1)
+    lost = Event(EventKind.LOSE, 3, 0.0, *sent.sends)
+    assert len(last_messages(finding_among_copies(sent, lost, applied(1)))) == 1
+
+
+def test_a_hang_belongs_to_the_server_that_does_not_respond():
+    sent, arrival, _ = replication(2, 1)
+    events = sent, attrs.evolve(arrival, sends=()), *replicated(1)
+    assert with_stopped_server(finding_among_copies(*events).transcript).tested == 2
 
 
 def test_a_long_probe_leaves_the_guilty_request_among_the_last_messages():

@@ -1,11 +1,16 @@
 """Translate the record of a cluster of copies into a transcript."""
 
-from collections.abc import Sequence
+import re
+from collections.abc import Container, Sequence
 from contextlib import suppress
 
 import attrs
 
-from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
+from raftviz.raft.messages import (
+    AppendEntriesRequest,
+    AppendEntriesResponse,
+    InstallSnapshotRequest,
+)
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.dialect.reading import read_message
 from raftviz.tools.check.go_lab.service import (
@@ -14,8 +19,17 @@ from raftviz.tools.check.go_lab.service import (
     SnapshotApplied,
     SnapshotTaken,
 )
+from raftviz.tools.check.message_text import is_about_snapshot
 from raftviz.tools.check.program import Envelope, ProgramError, command_of
-from raftviz.tools.check.transcript import Event, EventKind, OtherMessage, RaftMessage, SentMessage
+from raftviz.tools.check.transcript import (
+    AnyMessage,
+    Event,
+    EventKind,
+    OtherMessage,
+    RaftMessage,
+    SentMessage,
+    Transcript,
+)
 
 
 @attrs.frozen
@@ -52,13 +66,19 @@ def events_of(recorded: Sequence[Event | MessageEvent], dialect: Dialect) -> tup
     events: list[Event] = []
     messages: dict[int, SentMessage] = {}
     arrivals: dict[int | None, int] = {}
+    snapshots = {
+        one.index for one in recorded if isinstance(one, Event) and one.kind is EventKind.SNAPSHOT
+    }
     for one in recorded:
         if isinstance(one, Event):
-            events.append(one)
+            if events and one is not recorded[-1] and _continues(events[-1], one):
+                events[-1] = attrs.evolve(one, count=events[-1].count + 1)
+            else:
+                events.append(one)
             continue
         envelope = one.envelope
         sent = messages.get(id(envelope)) or SentMessage(
-            envelope.sender, envelope.receiver, message_in(dialect, envelope)
+            envelope.sender, envelope.receiver, _shown_message(dialect, envelope, snapshots)
         )
         if one.kind is not EventKind.TIMEOUT:
             arrivals[envelope.id] = len(events)
@@ -70,7 +90,46 @@ def events_of(recorded: Sequence[Event | MessageEvent], dialect: Dialect) -> tup
         else:
             events.append(Event(one.kind, envelope.sender, one.time_s, sends=(sent,)))
         messages[id(envelope)] = sent
-    return tuple(events)
+    # A request that arrives after its call has failed was only late.
+    arrived = {one.message for one in events if one.kind is EventKind.DELIVER}
+    return tuple(
+        one for one in events if one.kind is not EventKind.LOSE or one.message not in arrived
+    )
+
+
+def with_stopped_server(transcript: Transcript) -> Transcript:
+    """A crash or a hang names no server. Blame one that no longer responds, or else the last one that acted."""
+    events = [
+        (at, one) for at, one in enumerate(transcript.events) if one.kind is not EventKind.LOSE
+    ]
+    is_silent = {one.server: one.is_unanswered for _, one in events if one.message}
+    if is_silent.get(transcript.tested) or not events:
+        return transcript
+    if silent := [server for server in is_silent if is_silent[server]]:
+        return attrs.evolve(transcript, tested=silent[0])
+    at, last = events[-1]
+    return attrs.evolve(transcript, tested=last.server, guilty=at)
+
+
+def _continues(previous: Event, event: Event) -> bool:
+    is_next = event.kind is EventKind.APPLY and event.index == previous.index + 1
+    is_similar = previous.kind is event.kind and previous.server == event.server
+    return is_similar and (is_next or event.kind is EventKind.WRITE)
+
+
+def _shown_message(dialect: Dialect, envelope: Envelope, snapshots: Container[int]) -> AnyMessage:
+    """Read InstallSnapshot only if it has the names of Figure 13, and an index that a service gave."""
+    message = message_in(dialect, envelope)
+    if not (isinstance(message, OtherMessage) and is_about_snapshot(message)):
+        return message
+    numbers = {name: value for name, value in envelope.body.items() if type(value) is int}
+    term, index, last_term = (
+        next((value for name, value in numbers.items() if re.fullmatch(pattern, name.lower())), -1)
+        for pattern in ("term", "last_?include.*index", "last_?include.*term")
+    )
+    if envelope.reply_to is None and index in snapshots and min(term, last_term) >= 0:
+        return InstallSnapshotRequest(term, envelope.sender, index, last_term, 0, "", done=True)
+    return attrs.evolve(message, term=term)
 
 
 def _with_match_index(sent: SentMessage, asked: SentMessage | None) -> SentMessage:

@@ -6,7 +6,12 @@ from contextlib import closing
 from enum import Enum, auto
 
 from raftviz.tools.check.cluster.apply_watcher import ApplyError, ApplyWatcher, ServerMistakeError
-from raftviz.tools.check.cluster.cluster_transcript import MessageEvent, events_of, service_event
+from raftviz.tools.check.cluster.cluster_transcript import (
+    MessageEvent,
+    events_of,
+    service_event,
+    with_stopped_server,
+)
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.go_lab.group import LabGroup
 from raftviz.tools.check.go_lab.service import (
@@ -256,5 +261,7 @@ def run_script(
             return Outcome(Result.NOT_REACHED, nothing, f"The server {obstacle}.")
         except ProgramError as error:
             server = cluster.seen[-1].server if cluster.seen else 1
-            return Outcome(Result.TROUBLE, cluster.transcript(server), error=error)
+            return Outcome(
+                Result.TROUBLE, with_stopped_server(cluster.transcript(server)), error=error
+            )
     return Outcome(Result.PASSED, nothing)

@@ -1,8 +1,9 @@
 """What the stage shows of one server: its role, its term, its votes, and the notes beside it."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Literal, NamedTuple
 
+from raftviz.core.explain.subject import mistake_values
 from raftviz.core.explain.vote_states import Votes, VoteState, votes_for, votes_of
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.selection import PickedVote
@@ -17,6 +18,7 @@ from raftviz.raft.quorum import Configuration, majority
 from raftviz.raft.server import Follower, Leader, PreCandidate, Server
 from raftviz.system.immutable import Replaceable, frequent_value, replace
 from raftviz.system.plurals import counted
+from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.model.motion import Start
 
 DAMAGED_DISK = "disk: damaged"
@@ -24,6 +26,8 @@ READ_INDEX = "read index: #{}"
 AWAITS_READ_INDEX = "waits for a read index"
 AWAITS_MAJORITY = "waits for a majority"
 AWAITS_APPLY = "waits to apply #{}"
+
+_LONGEST_NOTE = 80
 
 _MOST_BADGES = 2
 
@@ -178,13 +182,18 @@ def _word(host: Host, role: ClusterRole) -> str:
     return "" if role in {"follower", "leader"} else role
 
 
+def _finding_notes(moment: Moment, server: int) -> Iterator[Words]:
+    if (recording := moment.history.recording) and recording.own_server == server:
+        yield _YOUR_SERVER
+    if note := mistake_values(moment, server).get("note"):
+        yield Words(for_display(str(note)[:_LONGEST_NOTE]), "broken")
+
+
 def _notes(
     moment: Moment, host: Host, members: Configuration, around: Surroundings
 ) -> tuple[Words, ...]:
     """Return the lines that always stand beside a server. Most servers have none."""
-    server, details, notes = host.server, around.details, []
-    if (recording := moment.history.recording) and recording.own_server == server.id:
-        notes.append(_YOUR_SERVER)
+    server, details, notes = host.server, around.details, [*_finding_notes(moment, host.id)]
     if broken := around.broken.get(server.id):
         notes.append(Words(broken, "broken"))
     if badges := around.badges[server.id]:

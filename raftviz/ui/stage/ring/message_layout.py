@@ -22,6 +22,7 @@ from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.units import NEVER
+from raftviz.raft.messages import InstallSnapshotRequest
 from raftviz.system.immutable import value
 from raftviz.ui.base.theme.message_symbols import shape_of
 from raftviz.ui.stage.model.state import StageState, is_shown
@@ -95,11 +96,12 @@ def standing(plan: Layout, state: StageState) -> Iterator[Way]:
 
 
 def _guilty_request(plan: Layout, state: StageState) -> Iterator[Way]:
-    """If a server has deleted entries by mistake, yield the request that it was handling."""
+    """If a server has deleted entries or handled a snapshot by mistake, yield the request that it was handling."""
     moment, number = state.moment, blamed_event(state.moment)
     if number is not None and isinstance(event := moment.branch[number].event, Delivered):
         milestone = milestone_at(moment.history, moment.branch, number)
-        if milestone and milestone.kind is Topic.OVERWRITE:
+        is_snapshot = isinstance(event.flight.message, InstallSnapshotRequest)
+        if is_snapshot or (milestone and milestone.kind is Topic.OVERWRITE):
             way = way_of(plan, state, event.flight)
             yield Way(-1, attrs.evolve(way.look, rank=0.0), number, way.since_us, _ARRIVED)
 
