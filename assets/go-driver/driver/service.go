@@ -16,7 +16,7 @@ import (
 
 // The habits of a service stay the same after a restart.
 type habits struct {
-	Delay         time.Duration // before each message is read
+	Delay         time.Duration // after each message, before the reader's calls
 	SnapshotEvery int
 	GetsState     bool  // whether the reader calls GetState after each entry
 	Writes        []int // the reader passes one of them to Start after each entry
@@ -92,40 +92,45 @@ func (s *server) habits() habits {
 
 // read receives from applyCh. Like the course's tests, it begins with the saved snapshot.
 func (s *server) read(applied reflect.Value, values []int) {
-	for {
-		s.group.guard.Lock()
-		s.values = values
-		s.group.guard.Unlock()
-		if delay := s.habits().Delay; delay > 0 {
-			s.group.guard.Lock()
-			if end := time.Now().Add(delay); end.After(s.group.nextRead) {
-				s.group.nextRead = end
-			}
-			s.group.guard.Unlock()
-			time.Sleep(delay)
-		}
-		message, ok := applied.Recv()
-		if !ok {
-			return
-		}
+	s.keep(values)
+	for message, ok := applied.Recv(); ok; message, ok = applied.Recv() {
 		message = reflect.Indirect(message)
 		isCommand, hasFlag := field[bool](message, "CommandValid")
 		isSnapshot, _ := field[bool](message, "SnapshotValid", "UseSnapshot")
 		index, _ := field[int](message, "CommandIndex", "Index")
 		value, _ := field[int](message, "Command")
-		switch {
-		case isSnapshot:
+		isCommand = !isSnapshot && (isCommand || !hasFlag)
+		isNext := !isSnapshot && index == len(values)+1 && (isCommand || value == 0) // or a no-op
+		if isSnapshot {
 			values = s.install(message, values)
-		case isCommand || !hasFlag:
+		} else if isCommand || isNext {
 			s.tell("entry", facts{"index": index, "value": value})
-			if index == len(values)+1 {
-				values = append(values, value)
-				s.react(values)
-			}
-		case index == len(values)+1 && value == 0: // a no-op
-			s.tell("entry", facts{"index": index, "value": 0})
-			values = append(values, 0)
 		}
+		if isNext {
+			values = append(values, value)
+		}
+		s.keep(values)
+		own := s.habits()
+		if s.pause(own.Delay); isNext && isCommand {
+			s.react(own, values)
+		}
+	}
+}
+
+func (s *server) keep(values []int) {
+	s.group.guard.Lock()
+	defer s.group.guard.Unlock()
+	s.values = values
+}
+
+func (s *server) pause(delay time.Duration) {
+	if delay > 0 {
+		s.group.guard.Lock()
+		if end := time.Now().Add(delay); end.After(s.group.nextRead) {
+			s.group.nextRead = end
+		}
+		s.group.guard.Unlock()
+		time.Sleep(delay)
 	}
 }
 
@@ -144,9 +149,8 @@ func (s *server) install(message reflect.Value, values []int) []int {
 }
 
 // react makes the reader's calls after an entry.
-func (s *server) react(values []int) {
-	own, index := s.habits(), len(values)
-	if own.SnapshotEvery > 0 && index%own.SnapshotEvery == 0 {
+func (s *server) react(own habits, values []int) {
+	if own.SnapshotEvery > 0 && len(values)%own.SnapshotEvery == 0 {
 		s.takeSnapshot(true, values)
 	}
 	if own.GetsState {

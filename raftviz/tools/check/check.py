@@ -10,6 +10,7 @@ import attrs
 
 from raftviz.tools.check.all_cases import all_cases, case_of
 from raftviz.tools.check.case import Case
+from raftviz.tools.check.cluster.service_checks import service_cases
 from raftviz.tools.check.conversations.campaign import CONVERSATIONS, converse
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.dialect.learning import DialectError, learn
@@ -22,11 +23,12 @@ from raftviz.tools.check.maelstrom.clients import client_cases
 from raftviz.tools.check.program import Ability, Program, ProgramError, Trouble
 from raftviz.tools.check.relevance import relevant
 from raftviz.tools.check.report import LabPart, Problem, Progress, Report, Verdict
-from raftviz.tools.check.situations.catalog import Situation, situation_named
+from raftviz.tools.check.situations.catalog import Situation, all_situations, situation_named
 from raftviz.tools.check.situations.outcome import Outcome, Result
 from raftviz.tools.check.situations.runner import run_situation
 from raftviz.tools.check.situations.steps import Need, Part
 from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.snapshots.cases import snapshot_cases
 from raftviz.tools.check.transcript import EventKind
 
 Outcomes = dict[Case, list[Outcome]]
@@ -108,8 +110,7 @@ def check_program(
             judgement = Judgement(program.abilities, frozenset())
             judgement.add_first_hang(error, LabPart.ELECTIONS)
             return judgement.report("")
-        refusal = _refusal(error, *program.remarks())
-        return _with_client_faults(refusal, program, on_progress, cancelled or threading.Event())
+        return _with_copies(error, program, on_progress, cancelled or threading.Event())
     return judge(program, dialect, on_progress, cancelled, longer_s=longer_s, run_last=run_last)
 
 
@@ -179,21 +180,28 @@ def _refusal(*errors: ProgramError) -> Report:
     return Report(Verdict.NOT_UNDERSTOOD, problems=tuple(problems.values()), mapping=mapping)
 
 
-def _with_client_faults(
-    refusal: Report,
+def _with_copies(
+    error: ProgramError,
     program: Program,
     on_progress: Callable[[Progress], None],
     cancelled: threading.Event,
 ) -> Report:
-    """Clients need no dialect, so they can find a fault in a program that raftviz does not understand."""
+    """Copies understand each other, so they can show a fault even if raftviz cannot write their messages."""
+    refusal = _refusal(error, *program.remarks())
+    dialect = (error.guess if isinstance(error, DialectError) else None) or Dialect({})
     cases = client_cases(program)
-    if not cases or refusal.problems[0].trouble is not Trouble.NOT_UNDERSTOOD:
+    if dialect.has_entries and Ability.EXACT_TIME in program.abilities:
+        cases = [*service_cases(program), *snapshot_cases(program)]
+    if not cases or error.trouble is not Trouble.NOT_UNDERSTOOD:
         return refusal
-    pace = _pace(*_USUAL_TIMEOUTS_S, is_exact=False)
+    timeouts_s = dialect.election_timeouts_s or _USUAL_TIMEOUTS_S
+    pace = _pace(min(timeouts_s), max(timeouts_s), is_exact=Ability.EXACT_TIME in program.abilities)
     judgement = Judgement(program.abilities, frozenset())
-    judgement.add_all(_run_all(cases, program, Dialect({}), pace, on_progress, cancelled))
+    judgement.add_all(_run_all(cases, program, dialect, pace, on_progress, cancelled))
     if not judgement.has_faults:
         return refusal
+    for situation in all_situations():
+        judgement.omit_after(case_of(situation), error)
     return attrs.evolve(judgement.report(refusal.mapping), problems=refusal.problems)
 
 

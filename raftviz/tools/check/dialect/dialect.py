@@ -128,6 +128,8 @@ class Dialect:
     """The trouble, such as a crash, that has kept the program from sending the missing parts."""
     term_offset: int = 0
     """What raftviz adds to its terms, so that they are higher than those of the program's first elections."""
+    is_guess: bool = False
+    """Whether raftviz has failed to confirm the layouts."""
 
     @property
     def has_heartbeats(self) -> bool:

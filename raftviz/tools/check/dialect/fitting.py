@@ -252,7 +252,8 @@ def _fit_index(meaning: Meaning, pairs: Sequence[tuple[Any, int]]) -> Fit:
     offsets = [value - truth if type(value) is int else None for value, truth in pairs if truth]
     offset = most_common((one for one in offsets if one in _OFFSETS), 0)
     share = _share(one == offset for one in offsets)
-    nothing = most_common(filter(is_nothing, empty), offset)
+    # A leader that repeats the previous entry seems to write the first index for an empty log.
+    nothing = offset if offset in empty else most_common(filter(is_nothing, empty), offset)
     if share < 0.5 and empty:
         offset = nothing or 0
     share *= 0.5 + _share((is_same(value, nothing) for value in empty), 1.0) / 2

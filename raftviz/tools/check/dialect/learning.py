@@ -24,9 +24,11 @@ _TERM_OFFSET = 100
 class DialectError(ProgramError):
     """raftviz does not understand a program. ``mapping`` is the TOML text that the user can correct."""
 
-    def __init__(self, cause: ProgramError, mapping: str) -> None:
+    def __init__(self, cause: ProgramError, mapping: str, guess: Dialect | None = None) -> None:
         super().__init__(cause.trouble, str(cause), cause.lines)
         self.mapping = mapping
+        self.guess = guess
+        """What raftviz has concluded. It tells the kinds of messages apart, but its indexes can be wrong."""
 
 
 def learn(program: Program, mapping: str = "") -> Dialect:
@@ -59,7 +61,10 @@ def learn(program: Program, mapping: str = "") -> Dialect:
     except ProgramError as error:
         # A crash explains missing messages, but not a mistake in the mapping.
         cause = seen.errors[0] if seen.errors and not stated else error
-        raise _explained(cause, mapping_text(draft.dialect)) from None
+        guess = attrs.evolve(
+            draft.dialect, election_timeouts_s=tuple(lone.timeouts_s(seen)), is_guess=True
+        )
+        raise _explained(cause, mapping_text(draft.dialect), guess) from None
     failure = None if dialect.has_entries else seen.failure
     is_hasty = Ability.EXACT_TIME not in program.abilities and min(timeouts_s, default=0) < _HASTY_S
     return attrs.evolve(
@@ -93,6 +98,6 @@ def _plausible(followers_s: list[float], candidates_s: list[float]) -> list[floa
     return [one for one in followers_s if one > min(candidates_s, default=0.0) / 4]
 
 
-def _explained(error: ProgramError, mapping: str) -> ProgramError:
+def _explained(error: ProgramError, mapping: str, guess: Dialect | None = None) -> ProgramError:
     is_about_dialect = error.trouble in (Trouble.NOT_UNDERSTOOD, Trouble.UNFINISHED)
-    return DialectError(error, mapping) if is_about_dialect else error
+    return DialectError(error, mapping, guess) if is_about_dialect else error

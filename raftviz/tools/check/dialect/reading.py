@@ -62,8 +62,13 @@ def _append_request(dialect: Dialect, body: "_Body", envelope: Envelope) -> Appe
     index, term = body.position(Meaning.PREV_INDEX, Meaning.PREV_TERM)
     entries = []
     if layout := dialect.layouts.get(MessagePart.ENTRY):
-        for at, raw in enumerate(raw_entries(body.layout, envelope), index + 1):
-            entry_term = _Body(layout, raw, f"An entry in {envelope.type}").number(Meaning.TERM)
+        raws = raw_entries(body.layout, envelope)
+        title = f"An entry in {envelope.type}"
+        # If entries have their own index, a leader can begin with the previous entry.
+        if raws and index > 0 and _Body(layout, raws[0], title).number(Meaning.INDEX) == index:
+            raws = raws[1:]
+        for at, raw in enumerate(raws, index + 1):
+            entry_term = _Body(layout, raw, title).number(Meaning.TERM)
             entries.append(Entry(at, entry_term, next(commands_in(raw), None)))
     # Some programs also send the placeholder with which their log begins.
     if index == -1 and entries and entries[0].command is None:

@@ -13,7 +13,7 @@ class Service:
     """How the goroutine that reads ``applyCh`` behaves. It makes its calls before it reads again."""
 
     delay_s: float = 0.0
-    """The time before each message is read."""
+    """The time that the reader needs for each message, before its calls."""
     snapshot_every: int = 0
     """The reader calls ``Snapshot`` at each multiple of this index."""
     gets_state: bool = False

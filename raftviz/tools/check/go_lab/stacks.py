@@ -62,7 +62,8 @@ class Deadlock:
         """Return the lines that wait for each other, in words."""
         own = {one.number: one for one in goroutines if one.place}
         holder, caller, parts = own.get(self.holder), own.get(self.caller), []
-        mutex = _mutex_name(self.lock, package)
+        # After sync.Cond's Wait, only the caller's line names the mutex.
+        mutex = _mutex_name(package, self.lock, caller.place if caller else "")
         if self.lock:
             then = f"keeps it while it waits {holder.wait}" if holder else "does not unlock it"
             parts.append(f"a goroutine locks {mutex} at {self.lock} and {then}")
@@ -82,12 +83,13 @@ class Deadlock:
         return ". Meanwhile, ".join(parts)
 
 
-def _mutex_name(place: str, package: Path) -> str:
-    file, _, line = place.partition(":")
-    with suppress(OSError, ValueError, IndexError):
-        text = (package / file).read_text("utf-8", "replace").split("\n")[int(line) - 1]
-        if found := _MUTEX.search(text):
-            return f"the mutex {found[1]}"
+def _mutex_name(package: Path, *places: str) -> str:
+    for place in places:
+        file, _, line = place.partition(":")
+        with suppress(OSError, ValueError, IndexError):
+            text = (package / file).read_text("utf-8", "replace").split("\n")[int(line) - 1]
+            if found := _MUTEX.search(text):
+                return f"the mutex {found[1]}"
     return "a mutex"
 
 

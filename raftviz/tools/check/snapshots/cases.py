@@ -66,7 +66,7 @@ _RELIES_ON = {
     "elect-with-snapshots": ("vote-for-shorter-log", "win-with-minority"),
     "snapshot-confirms-no-entries": ("commit-alone", "response-confirms-only-its-request"),
     "timer-after-snapshot": ("timer-after-heartbeat",),
-    "snapshot-with-old-index": ("order-on-apply-channel", "snapshot-from-reader"),
+    "snapshot-with-old-index": ("snapshot-from-reader",),
 }
 
 

@@ -1,7 +1,7 @@
 """Compare the indexes and terms in a server's requests with the results of ``Start``."""
 
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
-from raftviz.tools.check.cluster.apply_watcher import ApplyWatcher
+from raftviz.tools.check.cluster.apply_watcher import ApplyWatcher, value_text
 from raftviz.tools.check.program import value_of
 
 
@@ -45,8 +45,8 @@ class PositionWatcher:
             started = entry.command and self._applied.started.get(value_of(entry.command))
             if started and started.index != entry.index:
                 return (
-                    f"sent entry {started.index} in AppendEntries as entry {entry.index}, "
-                    f"after the previous index {request.prev_log_index}"
+                    f"sent {value_text(started.value)} in AppendEntries as entry {entry.index}, "
+                    f"but Start had returned the index {started.index} for it"
                 )
         index, term = request.prev_log_index, request.prev_log_term
         is_known = request.entries and index <= self._applied.last[server]

@@ -1,7 +1,7 @@
 """The situations for snapshots. Each begins when all servers have a snapshot of their whole log."""
 
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
-from raftviz.tools.check.cluster.lab_cluster import Fate
+from raftviz.tools.check.cluster.lab_cluster import PATIENCE_S, Fate
 from raftviz.tools.check.dialect.json_values import commands_in, leaves
 from raftviz.tools.check.go_lab.service import Service
 from raftviz.tools.check.program import Envelope, value_of
@@ -232,7 +232,7 @@ def delete_conflicting_entries(trial: SnapshotTrial) -> None:
     trial.step(f"After InstallSnapshot up to index {index}")
     trial.install(request)
     vote = trial.campaign_of(trial.follower)
-    has_installed = stale.is_leader and trial.installed(trial.follower)
+    has_installed = stale.is_leader and trial.has_positions and trial.installed(trial.follower)
     if vote and has_installed and vote.last_log_index > index and vote.last_log_term == stale.term:
         text = f"kept entries of term {stale.term}, although they conflict with the snapshot"
         trial.fail(trial.follower, text, severity=Severity.SAFETY)
@@ -421,35 +421,41 @@ def restart_after_install(trial: SnapshotTrial) -> None:
     trial.write()
 
 
-def _install_while_applying(trial: SnapshotTrial, context: str, snapshot_every: int) -> None:
-    """The follower's service is still reading earlier entries when the snapshot arrives."""
+def order_on_apply_channel(trial: SnapshotTrial) -> None:
+    """No entry overtakes the snapshot, and no earlier entry follows it."""
     cluster, follower = trial.cluster, trial.follower
-    trial.step("")
-    trial.has_slow_service = True
     delay_s = trial.pace.shortest_timeout_s
-    cluster.serve(Service(delay_s=delay_s), follower)
+    trial.slow_down(Service(delay_s))
     index = trial.start(8).index
     _await_applied(trial, trial.leader, index)
     _await_applied(trial, follower, index - 6)
     _leave_behind(trial, kept=1)
     request = trial.intercept()
-    cluster.serve(Service(delay_s=delay_s / 4, snapshot_every=snapshot_every), follower)
-    trial.step(context)
+    cluster.serve(Service(delay_s / 4), follower)
+    trial.step("When a snapshot arrived while entries waited for applyCh")
     trial.connect()
     trial.install(request)
     trial.write(2)
 
 
-def order_on_apply_channel(trial: SnapshotTrial) -> None:
-    """No entry overtakes the snapshot, and no earlier entry follows it."""
-    _install_while_applying(trial, "When a snapshot arrived while entries waited for applyCh", 0)
+def _busy_service(trial: SnapshotTrial, snapshot_every: int = 0) -> None:
+    """The follower's service needs a long time for one entry. No other entry waits."""
+    trial.slow_down(Service(trial.pace.longest_timeout_s + 1, snapshot_every))
+    trial.write()
+    trial.cluster.serve(Service(), trial.follower)
 
 
 def snapshot_with_old_index(trial: SnapshotTrial) -> None:
-    """The service takes a snapshot of an entry that an installed snapshot already covers."""
-    _install_while_applying(
-        trial, "After a call of Snapshot with an index in an installed snapshot", 1
-    )
+    """A snapshot arrives while the service prepares its own snapshot of fewer entries."""
+    _busy_service(trial, snapshot_every=1)
+    index = _leave_behind(trial)
+    request = trial.intercept()
+    trial.step("After a call of Snapshot with an index in an installed snapshot")
+    trial.install(request)
+    trial.check_saved()
+    trial.connect()
+    trial.cluster.run(PATIENCE_S / 2, lambda: trial.applied.last[trial.follower] >= index)
+    trial.write()
 
 
 def conflict_inside_snapshot(trial: SnapshotTrial) -> None:
@@ -506,12 +512,7 @@ def late_responses(trial: SnapshotTrial) -> None:
 
 def two_waiting_snapshots(trial: SnapshotTrial) -> None:
     """The second snapshot arrives before the service has read the first one."""
-    cluster, follower = trial.cluster, trial.follower
-    trial.step("")
-    trial.has_slow_service = True
-    cluster.serve(Service(delay_s=trial.pace.longest_timeout_s + 1), follower)
-    trial.write()
-    cluster.serve(Service(), follower)
+    _busy_service(trial)
     for _ in range(2):
         _leave_behind(trial)
         request = trial.intercept()

@@ -11,7 +11,7 @@ from raftviz.tools.check.cluster.apply_watcher import ServerMistakeError
 from raftviz.tools.check.cluster.cluster_transcript import message_in
 from raftviz.tools.check.cluster.lab_cluster import PATIENCE_S, Fate, LabCluster
 from raftviz.tools.check.dialect.json_values import leaves
-from raftviz.tools.check.go_lab.service import SnapshotApplied, SnapshotTaken, Started
+from raftviz.tools.check.go_lab.service import Service, SnapshotApplied, SnapshotTaken, Started
 from raftviz.tools.check.program import Envelope, ProgramError, Trouble
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.outcome import NotReachedError
@@ -47,14 +47,15 @@ class SnapshotTrial:
         self.cut: set[int] = set()
         """These servers send and receive only what ``fate`` allows."""
         self.fate: Callable[[Envelope], Fate | None] = lambda _: None
-        self.has_positions = True
+        self.has_positions = not cluster.dialect.is_guess
         """Whether the requests have the indexes of ``Start``. Some labs do not count their no-ops."""
         self.positions = PositionWatcher(cluster.applied)
         self.taken = dict.fromkeys(cluster.servers, 0)
         self._saved = dict.fromkeys(cluster.servers, 0)
+        self._checked_starts = 0
         self._requests: dict[int, Envelope] = {}
         self._waiting_s: dict[int, float] = {}
-        self.has_slow_service = False
+        self._has_slow_service = False
         self._failures_s = {one: list[float]() for one in cluster.servers}
         self._ids = itertools.count(_FIRST_ID)
         cluster.route = self._route
@@ -78,6 +79,7 @@ class SnapshotTrial:
 
     def _route(self, envelope: Envelope) -> Fate:
         message = self.read(envelope)
+        self._check_start()
         self._check_position(envelope.sender, message)
         now_s = self.cluster.group.time_s
         for server, since_s in self._waiting_s.items():
@@ -105,7 +107,7 @@ class SnapshotTrial:
                 len(times_s) > _MOST_FAILURES
                 and times_s[-1] - times_s[0] > self.pace.shortest_timeout_s
             ):
-                if self.has_slow_service:
+                if self._has_slow_service:
                     raise NotReachedError("repeated its requests without a pause")
                 self._fail_to_catch_up(server, self.cluster.sent[-_MOST_FAILURES:])
 
@@ -227,14 +229,21 @@ class SnapshotTrial:
         return [self._start_one() for _ in range(count)][-1]
 
     def _start_one(self) -> Started:
-        earlier = [one for one in self.applied.started.values() if one.is_leader]
         started = self.cluster.start(self.leader)
-        last = max((one.index for one in earlier if one.term == started.term), default=0)
-        last = max(last, self.taken[self.leader])
+        self._check_start()
+        return started
+
+    def _check_start(self) -> None:
+        """Check the latest result of ``Start`` once, before any request is compared with it."""
+        if len(self.applied.started) == self._checked_starts:
+            return
+        self._checked_starts = len(self.applied.started)
+        *earlier, started = self.applied.started.values()
+        indexes = (one.index for one in earlier if one.is_leader and one.term == started.term)
+        last = max([self.taken[started.server], *indexes])
         if started.is_leader and started.index <= last:
             text = f"returned the index {started.index} from Start, but its log had reached {last}"
-            self.fail(self.leader, text, "compact", severity=Severity.SAFETY)
-        return started
+            self.fail(started.server, text, "take-command", Severity.SAFETY)
 
     def write(self, count: int = 1, attempts: int = 3) -> int:
         """Commit commands on the connected servers, and return the last index."""
@@ -268,6 +277,12 @@ class SnapshotTrial:
             if not self.cluster.run(PATIENCE_S, results):
                 self.fail(server, "did not return from Snapshot", "compact")
         self.pause()
+
+    def slow_down(self, service: Service) -> None:
+        """Give the follower a slow service. A mistake is not about snapshots until the next step."""
+        self.step("")
+        self._has_slow_service = True
+        self.cluster.serve(service, self.follower)
 
     def restart(self, *servers: int) -> None:
         """Crash and restart servers."""
