@@ -87,7 +87,9 @@ def legend(report: Report) -> str:
     transcripts = [one.transcript for one in report.findings if one.transcript.events]
     if not transcripts:
         return ""
-    return _COUNTING if all(one.has_copies for one in transcripts) else f"{_ROLES} {_COUNTING}"
+    copies = [one.has_copies for one in transcripts]
+    condition = "Unless a finding says otherwise, " if any(copies) else ""
+    return _COUNTING if all(copies) else f"{condition}{_ROLES} {_COUNTING}"
 
 
 def roles_text(finding: Finding) -> str:
