@@ -9,6 +9,7 @@ from collections.abc import Container, Iterator, Sequence
 
 import attrs
 
+from raftviz.raft.messages import InstallSnapshotRequest
 from raftviz.tools.check.excerpt import news_in
 from raftviz.tools.check.message_text import is_about_snapshot
 from raftviz.tools.check.transcript import Event, EventKind, SentMessage, Transcript
@@ -124,7 +125,11 @@ def _install_of(event: Event, earlier: Sequence[TimedEvent]) -> TimedEvent | Non
     for timed in reversed(earlier) if event.kind is EventKind.APPLY_SNAPSHOT else ():
         one = timed.event
         if one.server == event.server and one.kind is not EventKind.LOSE:
-            is_install = one.message and one.sends and is_about_snapshot(one.message.message)
+            request = one.message.message if one.message and one.sends else None
+            if isinstance(request, InstallSnapshotRequest):
+                is_install = request.last_included_index == event.index
+            else:
+                is_install = request is not None and is_about_snapshot(request)
             return timed if is_install and not one.index else None
     return None
 
