@@ -25,7 +25,7 @@ from tests.random_runs import runs
 from tests.tools.check.behaviors import program_with
 from tests.tools.check.correct_programs import PLAIN, REAL_TIME, correct_programs
 from tests.tools.check.real_cluster import assert_real
-from tests.tools.check.simulated_program import SimulatedProgram
+from tests.tools.check.simulated_program import SimulatedGroup, SimulatedProgram
 from tests.tools.check.wrong_programs import MUTANTS, wrong_program
 
 SITUATIONS = all_situations()
@@ -191,6 +191,29 @@ def test_the_time_in_which_raftviz_starts_a_copy_is_not_counted(monkeypatch):
     monkeypatch.setattr(Translator, "response", slow_response)
     outcome = run_situation(situation_named("repair-short-log"), program, dialect, pace)
     assert outcome.result is Result.PASSED
+
+
+def test_of_equal_requests_that_pile_up_in_real_time_only_the_last_arrives(monkeypatch):
+    _, dialect, pace = setting_of(REAL_TIME)
+    wait = SimulatedGroup.wait
+
+    def doubling_wait(group, seconds):
+        outputs = wait(group, seconds)
+        return [*(one for one in outputs if getattr(one, "reply_to", 0) is None), *outputs]
+
+    def deliveries():
+        outcome = run_situation(situation_named("send-command"), REAL_TIME, dialect, pace)
+        return sum(one.kind is EventKind.DELIVER for one in outcome.transcript.events)
+
+    usual = deliveries()
+    monkeypatch.setattr(SimulatedGroup, "wait", doubling_wait)
+    assert deliveries() == usual
+
+
+def test_a_timer_that_stops_in_a_new_term_is_a_liveness_fault_of_the_timer():
+    program = program_with(lambda t: t.times_out and t.server.current_term == 5 and t.ignored())
+    outcome = run_situation(situation_named("term-from-heartbeat"), *setting_of(program))
+    assert (outcome.rule, outcome.severity) == ("start-election", Severity.LIVENESS)
 
 
 def test_a_leader_that_steps_down_without_any_heartbeat_fails():

@@ -121,7 +121,10 @@ def _campaigns(trial: Trial) -> None:
             if seen.led_terms - led:
                 raise NotReachedError("became the leader")
             require_no_extension(trial, unknown)
-            raise MistakeError(what=f"started no election within {trial.pace.patience_s:.1f} s")
+            mistake = MistakeError(what=f"started no election within {trial.pace.patience_s:.1f} s")
+            if not led:  # The timer has failed. A former leader may not have stepped down.
+                mistake.rule, mistake.severity = "start-election", Severity.LIVENESS
+            raise mistake
         if seen.campaigns[-1].term > term:
             return
     raise MistakeError(what=f"then started an election for term {seen.campaigns[first].term}")
@@ -237,7 +240,7 @@ def _applies_only_committed(trial: Trial) -> None:
 def _does_not_commit(trial: Trial) -> None:
     """The server applies, confirms and announces only what it can know to be committed."""
     seen = trial.seen
-    trial.wait(trial.pace.longest_timeout_s, lambda: seen.early_commit, may_campaign=True)
+    trial.wait(trial.pace.watch_s, lambda: seen.early_commit, may_campaign=True)
     _raise(seen.early_commit)
 
 
@@ -377,7 +380,7 @@ def _requests_match_log(trial: Trial, command: Command, server: int) -> None:
 @form("no read of COMMAND", Ability.READ)
 def _reads_no_old_value(trial: Trial, command: Command) -> None:
     trial.group.read(TESTED)
-    trial.wait(trial.pace.longest_timeout_s, lambda: trial.values_read, may_campaign=True)
+    trial.wait(trial.pace.watch_s, lambda: trial.values_read, may_campaign=True)
     if command in trial.values_read:
         raise MistakeError(command=command.text)
 

@@ -28,7 +28,7 @@ def run_situation(situation: Situation, program: Program, dialect: Dialect, pace
         trial = Trial(group, Translator(program, dialect, size), size, pace)
         try:
             group.start(TESTED)
-            for line in _opening(dialect, situation):
+            for line in _opening(dialect, situation, pace):
                 parse_step(line).perform(trial)
             begin = len(trial.events)
             for step in situation.steps:
@@ -73,7 +73,7 @@ def _with_probe(transcript: Transcript, start: int | None, mistake: MistakeError
     return attrs.evolve(transcript, begin=begin, probe=start, guilty=guilty, lost=mistake.lost)
 
 
-def _opening(dialect: Dialect, situation: Situation) -> list[str]:
+def _opening(dialect: Dialect, situation: Situation, pace: Pace) -> list[str]:
     """Return the steps with which all situations begin, as far as the program understands them."""
     skipped = (2, TESTED, situation.left_out)
     others = " ".join(f"S{id_}" for id_ in range(1, situation.size + 1) if id_ not in skipped)
@@ -82,7 +82,9 @@ def _opening(dialect: Dialect, situation: Situation) -> list[str]:
     lines = ["elect S2 with S1 S4"]
     if dialect.has_entries:
         lines.append("write x=1 to S2")
-    return [*lines, f"S2 replicates to {others}", "S2 replicates to X"]
+    # In real time, the first request is slow and races with the timer. A second request sets the timer.
+    requests = 1 if pace.is_exact else 2
+    return [*lines, f"S2 replicates to {others}", *requests * ["S2 replicates to X"]]
 
 
 def _sentence(situation: Situation, trial: Trial, mistake: MistakeError) -> str:

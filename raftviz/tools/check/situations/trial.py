@@ -24,6 +24,7 @@ TESTED = 3
 """The number of the tested server. It is neither the first nor the last, so that wrong loops show."""
 
 _MOST_EVENTS = 20_000
+_SHORTEST_WATCH_S = 1.5
 
 
 @attrs.frozen
@@ -42,6 +43,11 @@ class Pace:
     def moment_s(self) -> float:
         """A time in which a server reacts, but starts no election."""
         return self.shortest_timeout_s / 6
+
+    @property
+    def watch_s(self) -> float:
+        """How long raftviz watches for an output that must not come. A busy computer can delay it."""
+        return max(self.longest_timeout_s, 0.0 if self.is_exact else _SHORTEST_WATCH_S)
 
 
 class Link(Enum):
@@ -162,13 +168,20 @@ class Trial:
             self._deliver(answer)
 
     def _handle(self, outputs: list[Output]) -> None:
-        """Read all outputs before the first response, because the server sent them without knowing it."""
+        """Read all outputs before the first response, because the server sent them without knowing it.
+
+        In real time, equal requests pile up while raftviz is busy. Only the last one arrives. Otherwise
+        the server would still read old responses when the situation ends.
+        """
         requests = [request for output in outputs if (request := self._read(output))]
+        latest = {(sent.receiver, sent.message): sent for _, sent in requests if sent}
         for envelope, sent in requests:
             if sent is None:
                 self._pass_unknown(envelope)
-            else:
+            elif self.pace.is_exact or latest[sent.receiver, sent.message] is sent:
                 self._pass(envelope, sent)
+            else:
+                self._lose(envelope, sent)
 
     def _read(self, output: Output) -> tuple[Envelope, SentMessage | None] | None:
         """Record an output. If it is a request, return it."""
@@ -231,8 +244,7 @@ class Trial:
             or (link is Link.VOTING and is_append)
             or (link is Link.REJECTING and is_append and self.others.would_accept(sent))
         ):
-            self.group.lose(envelope)
-            self.events.append(Event(EventKind.LOSE, sent.receiver, self.group.time_s, sent))
+            self._lose(envelope, sent)
             return
         answered = self.others.answer(sent)
         response = answered.message
@@ -245,6 +257,10 @@ class Trial:
             self._delayed.append(answer)
         else:
             self._deliver(answer)
+
+    def _lose(self, envelope: Envelope, sent: SentMessage) -> None:
+        self.group.lose(envelope)
+        self.events.append(Event(EventKind.LOSE, sent.receiver, self.group.time_s, sent))
 
     def _pass_unknown(self, envelope: Envelope) -> None:
         """A request of an extension, such as PreVote, gets the response of a copy of the program."""
