@@ -179,8 +179,10 @@ func (g *group) execute(c command, fields map[string]any) {
 	}
 }
 
+// lose waits longer if many calls fail, because some labs start one more loop of retries with each heartbeat.
 func (c *call) lose() {
-	time.Sleep(lossDelay)
+	time.Sleep(lossDelay * time.Duration(max(1, c.caller.losing.Add(1)/4)))
+	c.caller.losing.Add(-1)
 	c.finish(false, nil)
 }
 

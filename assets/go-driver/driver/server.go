@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"6.5840/labrpc"
@@ -22,6 +23,7 @@ type server struct {
 	since     time.Time
 	persister reflect.Value
 	isReady   chan struct{}
+	losing    atomic.Int32 // the number of its calls that are about to fail
 
 	raft       reflect.Value
 	atOutput   savedData

@@ -4,6 +4,7 @@ from collections import deque
 from collections.abc import Callable, Collection
 from contextlib import closing
 from enum import Enum, auto
+from math import ceil
 
 from raftviz.tools.check.cluster.apply_watcher import ApplyError, ApplyWatcher, ServerMistakeError
 from raftviz.tools.check.cluster.cluster_transcript import (
@@ -38,6 +39,8 @@ PATIENCE_S = 10.0
 
 _SIZE = 3
 _LATENCY_S = 0.001
+_BATCH_S = 0.025
+"""The course's network delays a request by up to 27 ms."""
 _POLL_S = 0.1
 _MOST_EVENTS = 20_000
 
@@ -62,6 +65,8 @@ class LabCluster:
         """Decides about each request and each response between connected servers."""
         self.isolated: set[int] = set()
         """These servers reach only each other."""
+        self.is_congested = False
+        """Whether messages arrive later and in batches. Then an endless exchange costs less real time."""
         self.held: list[Envelope] = []
         self.sent: list[Envelope] = []
         self.seen: list[ServiceEvent] = []
@@ -93,7 +98,7 @@ class LabCluster:
     # Messages
 
     def deliver(self, envelope: Envelope) -> None:
-        """Deliver a message now. The course's network delivers no message twice."""
+        """Deliver a message now."""
         self.held = [one for one in self.held if one is not envelope]
         self.events.append(MessageEvent(EventKind.DELIVER, self.group.time_s, envelope))
         self.group.send(envelope)
@@ -138,7 +143,10 @@ class LabCluster:
         is_cut = (envelope.sender in self.isolated) != (envelope.receiver in self.isolated)
         fate = Fate.DROP if is_cut else self.route(envelope)
         if fate is Fate.DELIVER:
-            self._flying.append((self.group.time_s + _LATENCY_S, envelope))
+            arrival_s = self.group.time_s + _LATENCY_S
+            if self.is_congested:
+                arrival_s = ceil(arrival_s / _BATCH_S) * _BATCH_S
+            self._flying.append((arrival_s, envelope))
         elif fate is Fate.HOLD:
             self.held.append(envelope)
         else:

@@ -21,8 +21,10 @@ from raftviz.tools.check.snapshots.positions import PositionWatcher
 _NOT_BEGUN = "The program takes no snapshots yet."
 _FIRST_ID = 500_000_000
 """A duplicate has its own id, so that its response does not end the original call."""
-_MOST_FAILURES = 300
-"""No log in these situations needs so many rejections and snapshots in a row."""
+_MANY_FAILURES = 20
+_MOST_FAILURES = 60
+_LONGEST_REPAIR_S = 2.5
+"""No log in these situations needs so many rejections and snapshots in a row, and also so much time."""
 _REPETITIONS = 5
 """A leader that sends a request so often makes no progress."""
 
@@ -103,13 +105,11 @@ class SnapshotTrial:
             server = envelope.sender if is_response else envelope.receiver
             times_s = self._failures_s[server]
             times_s.append(self.cluster.group.time_s)
-            if (
-                len(times_s) > _MOST_FAILURES
-                and times_s[-1] - times_s[0] > self.pace.shortest_timeout_s
-            ):
+            if len(times_s) > _MOST_FAILURES and times_s[-1] - times_s[0] > _LONGEST_REPAIR_S:
                 if self._has_slow_service:
                     raise NotReachedError("repeated its requests without a pause")
-                self._fail_to_catch_up(server, self.cluster.sent[-_MOST_FAILURES:])
+                self._fail_to_catch_up(server, self.cluster.sent[-5 * _MOST_FAILURES :])
+        self.cluster.is_congested = max(map(len, self._failures_s.values())) > _MANY_FAILURES
 
     def _check_position(self, server: int, message: object) -> None:
         text, rule = "", "send-entries"
@@ -139,6 +139,7 @@ class SnapshotTrial:
         self.fate = lambda _: None
         for server in servers or self.cluster.servers:
             self.cut.discard(server)
+            self._failures_s[server].clear()
             self._waiting_s.pop(server, None)
 
     def pause(self) -> None:
