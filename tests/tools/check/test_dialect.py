@@ -18,8 +18,10 @@ from raftviz.raft.server import Follower, Server
 from raftviz.raft.transition import ELECTION
 from raftviz.tools.check.check import check_program
 from raftviz.tools.check.dialect.dialect import Meaning, MessagePart
+from raftviz.tools.check.dialect.fitting import Fitting, Sample
 from raftviz.tools.check.dialect.learning import DialectError, learn
 from raftviz.tools.check.dialect.mapping_file import mapping_text
+from raftviz.tools.check.dialect.reading import read_message
 from raftviz.tools.check.dialect.translator import Translator
 from raftviz.tools.check.program import Envelope, ProgramError, Trouble
 from raftviz.tools.check.report import Verdict
@@ -514,3 +516,22 @@ def test_missing_or_mistyped_field_is_not_understood(body):
     rest = {"last_log_index": 0, "last_log_term": 0}
     with pytest.raises(ProgramError, match="field term"):
         translator_of(PLAIN).read(Envelope(1, 2, "RequestVote", rest | body))
+
+
+def test_a_leader_that_repeats_the_first_entry_does_not_change_the_index_of_an_empty_log():
+    pairs = [(0, 0), (1, 0), (1, 0), (2, 2)]
+    samples = [
+        Sample({"before": value, "n": n}, {Meaning.PREV_INDEX: truth})
+        for n, (value, truth) in enumerate(pairs)
+    ]
+    assert Fitting(samples, str).fit("before", Meaning.PREV_INDEX)[1].nothing == 0
+
+
+@pytest.mark.slow
+def test_a_repeated_previous_entry_with_its_own_index_is_not_read_as_a_new_one():
+    dialect = learn(PLAIN)
+    body = dialect.layouts[MessagePart.APPEND_REQUEST].sample
+    entries = [{**body["entries"][0], "index": index, "term": index} for index in (1, 2)]
+    body = {**body, "prev_log_index": 1, "prev_log_term": 1, "entries": entries}
+    request = read_message(dialect, Envelope(1, 2, "AppendEntries", body))
+    assert [(one.index, one.term) for one in request.entries] == [(2, 2)]

@@ -150,3 +150,12 @@ def test_a_lab_with_encoded_commands_is_not_understood(program, monkeypatch):
     report = check.check_program(program)
     assert (report.verdict, report.findings) == (Verdict.NOT_UNDERSTOOD, ())
     assert [one.trouble for one in report.problems] == [Trouble.NOT_UNDERSTOOD]
+
+
+@pytest.mark.slow
+def test_copies_show_a_fault_of_a_lab_that_is_not_understood(program, monkeypatch):
+    monkeypatch.setenv(SWITCH, "apply-twice")
+    monkeypatch.setattr(check, "snapshot_cases", lambda _: [])  # This saves time.
+    report = check.check_program(program, '[append_request.fields]\nLeaderId = "unknown"')
+    assert [one.trouble for one in report.problems] == [Trouble.NOT_UNDERSTOOD]
+    assert (report.verdict, report.findings[0].rule) == (Verdict.FAULTS, "apply")

@@ -6,7 +6,7 @@ from contextlib import ExitStack, closing
 import attrs
 import pytest
 
-from raftviz.tools.check.go_lab import built_lab
+from raftviz.tools.check.go_lab import built_lab, seeded
 from raftviz.tools.check.go_lab.lab_program import run_cluster
 from raftviz.tools.check.program import Ability, Envelope, ProgramError, Trouble
 from tests.tools.check.go_labs import GO_RAFT, SWITCH, place_of, require_go
@@ -213,3 +213,16 @@ def test_a_value_of_the_wrong_type_is_not_understood(group_with):
     with pytest.raises(ProgramError, match="Term") as raised:
         group.wait(1)
     assert raised.value.trouble is Trouble.NOT_UNDERSTOOD
+
+
+@pytest.mark.slow
+def test_the_name_of_a_task_decides_the_random_timeouts(program):
+    def first_timeout_s(name):
+        with closing(seeded(program, name).open(3)) as group:
+            group.start(1)
+            group.wait(1)
+            return group.time_s
+
+    timeouts_s = [*map(first_timeout_s, "abcd")]
+    assert len(set(timeouts_s)) > 1
+    assert timeouts_s == [*map(first_timeout_s, "abcd")]

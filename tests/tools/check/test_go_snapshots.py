@@ -44,6 +44,7 @@ BUGS = {
     "snapshot-never-sent": ("catch-up", "send-chunks", LIVENESS),
     "snapshot-not-read": ("restart-with-snapshot", "persist-first", SAFETY),
     "snapshot-overtakes-entries": ("order-on-apply-channel", "apply", SAFETY),
+    "start-index-in-trimmed-log": ("trim-log", "take-command", SAFETY),
     "vote-without-snapshot": ("elect-with-snapshots", "up-to-date", SAFETY),
 }
 CRASHES = {

@@ -23,6 +23,8 @@ class Draft:
         self.stated = {part: stated.get(part, StatedPart()) for part in MessagePart}
         self.layouts: dict[MessagePart, Layout] = {}
         self.problems: list[str] = []
+        self.writing_problems: set[str] = set()
+        """The problems despite which raftviz can read the messages."""
         self.entries_path = ""
         self.term = seen.term_of(seen.elections[-1][0].request)
         """The term in which the second leader was elected."""

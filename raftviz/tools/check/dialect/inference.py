@@ -25,7 +25,7 @@ def infer(draft: Draft) -> None:
     requests = _Requests(draft)
     if draft.seen.heartbeat_type:
         requests.learn_append_request()
-        if not draft.problems:
+        if draft.writing_problems.issuperset(draft.problems):
             learn_append_response(draft)
     requests.learn_vote_request()
     learn_vote_response(draft)
@@ -253,6 +253,7 @@ class _Requests:
             self._draft.problems.append(
                 f"raftviz cannot tell what the field {path} of the message {layout.type} means."
             )
+            self._draft.writing_problems.add(self._draft.problems[-1])
         self._draft.require(layout, f"The message {layout.type} has", needed)
 
 

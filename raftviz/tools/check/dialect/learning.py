@@ -64,7 +64,8 @@ def learn(program: Program, mapping: str = "") -> Dialect:
         guess = attrs.evolve(
             draft.dialect, election_timeouts_s=tuple(lone.timeouts_s(seen)), is_guess=True
         )
-        raise _explained(cause, mapping_text(draft.dialect), guess) from None
+        is_readable = draft.writing_problems.issuperset(draft.problems)
+        raise _explained(cause, mapping_text(guess), guess if is_readable else None) from None
     failure = None if dialect.has_entries else seen.failure
     is_hasty = Ability.EXACT_TIME not in program.abilities and min(timeouts_s, default=0) < _HASTY_S
     return attrs.evolve(

@@ -146,12 +146,13 @@ def reported_error(
 
 
 def hang_error(cause: str, goroutines: Sequence[Goroutine], lines: Sequence[str]) -> ProgramError:
-    """Describe goroutines that wait for ever. The lines list where all of them wait."""
+    """Describe goroutines that wait for ever. The lines list where they wait, unless they sleep."""
     own = [one for one in goroutines if one.place]
     sentence = f"The program hangs: {cause}."
     waits = {
         f"{one.place}: a goroutine waits ({'mutex' if one.is_locking else one.state.removesuffix(' (durable)')})"
         for one in own
+        if not one.state.startswith("sleep")
     }
     return ProgramError(
         Trouble.HANG,

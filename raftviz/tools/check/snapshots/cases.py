@@ -1,4 +1,4 @@
-"""The list of the situations for snapshots."""
+"""The list of the situations for snapshots. Each begins when all servers have a snapshot of their whole log."""
 
 from collections.abc import Callable
 from functools import partial
@@ -15,44 +15,80 @@ from raftviz.tools.check.report import LabPart, Severity
 from raftviz.tools.check.situations.outcome import NotReachedError, Outcome, Result
 from raftviz.tools.check.situations.steps import Part
 from raftviz.tools.check.situations.trial import Pace
-from raftviz.tools.check.snapshots import scripts
+from raftviz.tools.check.snapshots import installation, trimmed_log
 from raftviz.tools.check.snapshots.trial import SnapshotTrial
 
 _Script = Callable[[SnapshotTrial], None]
 
 _SITUATIONS: tuple[tuple[_Script, str, str], ...] = (
-    (scripts.trim_log, "compact", "The service calls Snapshot, and the log continues after it"),
-    (scripts.save_snapshot, "persist-first", "Snapshot saves the snapshot"),
-    (scripts.snapshot_from_reader, "apply", "The reader of applyCh calls Snapshot"),
-    (scripts.elect_with_snapshots, "up-to-date", "An election while the log ends in the snapshot"),
-    (scripts.catch_up, "install", "A follower needs entries from the leader's snapshot"),
-    (scripts.restart_with_snapshot, "restart", "A restart with a snapshot"),
-    (scripts.send_restored_snapshot, "restart", "A leader sends its snapshot after a restart"),
-    (scripts.restart_after_install, "persist-first", "A restart directly after InstallSnapshot"),
-    (scripts.last_included_term, "snapshot", "The last entry of a snapshot has an earlier term"),
-    (scripts.newer_snapshot, "install", "The leader takes a snapshot during InstallSnapshot"),
-    (scripts.older_snapshot, "snapshot-known", "InstallSnapshot with an older snapshot"),
-    (scripts.repeated_snapshot, "snapshot-known", "A repeated InstallSnapshot request"),
-    (scripts.applied_snapshot, "snapshot-known", "InstallSnapshot with entries that are applied"),
-    (scripts.keep_later_entries, "install", "The follower has entries after the snapshot"),
+    (trimmed_log.trim_log, "compact", "The service calls Snapshot, and the log continues after it"),
+    (trimmed_log.save_snapshot, "persist-first", "Snapshot saves the snapshot"),
+    (trimmed_log.snapshot_from_reader, "apply", "The reader of applyCh calls Snapshot"),
     (
-        scripts.delete_conflicting_entries,
+        trimmed_log.elect_with_snapshots,
+        "up-to-date",
+        "An election while the log ends in the snapshot",
+    ),
+    (installation.catch_up, "install", "A follower needs entries from the leader's snapshot"),
+    (trimmed_log.restart_with_snapshot, "restart", "A restart with a snapshot"),
+    (trimmed_log.send_restored_snapshot, "restart", "A leader sends its snapshot after a restart"),
+    (
+        installation.restart_after_install,
+        "persist-first",
+        "A restart directly after InstallSnapshot",
+    ),
+    (
+        installation.last_included_term,
+        "snapshot",
+        "The last entry of a snapshot has an earlier term",
+    ),
+    (installation.newer_snapshot, "install", "The leader takes a snapshot during InstallSnapshot"),
+    (installation.older_snapshot, "snapshot-known", "InstallSnapshot with an older snapshot"),
+    (installation.repeated_snapshot, "snapshot-known", "A repeated InstallSnapshot request"),
+    (
+        installation.applied_snapshot,
+        "snapshot-known",
+        "InstallSnapshot with entries that are applied",
+    ),
+    (installation.keep_later_entries, "install", "The follower has entries after the snapshot"),
+    (
+        installation.delete_conflicting_entries,
         "install",
         "The follower's log conflicts with the snapshot",
     ),
-    (scripts.entries_below_snapshot, "entries-match", "AppendEntries begins inside the snapshot"),
-    (scripts.back_off_to_snapshot, "back-off", "A conflict directly after the snapshot"),
-    (scripts.conflict_inside_snapshot, "back-off", "A conflict inside the leader's snapshot"),
-    (scripts.short_log_after_snapshot, "back-off", "A short log with a later snapshot"),
-    (scripts.late_responses, "next-index", "Late responses about entries in the snapshot"),
-    (scripts.snapshot_confirms_no_entries, "count-copies", "A response confirms only the snapshot"),
-    (scripts.term_from_snapshot, "step-down", "InstallSnapshot with a higher term"),
-    (scripts.snapshot_of_old_leader, "refuse-old-leader", "InstallSnapshot with a stale term"),
-    (scripts.term_in_snapshot_response, "step-down", "A higher term in the response to a snapshot"),
-    (scripts.timer_after_snapshot, "hear-leader", "InstallSnapshot resets the election timer"),
-    (scripts.order_on_apply_channel, "apply", "A snapshot arrives while entries wait for applyCh"),
-    (scripts.two_waiting_snapshots, "apply", "Two snapshots wait for applyCh"),
-    (scripts.snapshot_with_old_index, "compact", "Snapshot with an index in an installed snapshot"),
+    (
+        trimmed_log.entries_below_snapshot,
+        "entries-match",
+        "AppendEntries begins inside the snapshot",
+    ),
+    (trimmed_log.back_off_to_snapshot, "back-off", "A conflict directly after the snapshot"),
+    (trimmed_log.conflict_inside_snapshot, "back-off", "A conflict inside the leader's snapshot"),
+    (trimmed_log.short_log_after_snapshot, "back-off", "A short log with a later snapshot"),
+    (trimmed_log.late_responses, "next-index", "Late responses about entries in the snapshot"),
+    (
+        installation.snapshot_confirms_no_entries,
+        "count-copies",
+        "A response confirms only the snapshot",
+    ),
+    (installation.term_from_snapshot, "step-down", "InstallSnapshot with a higher term"),
+    (installation.snapshot_of_old_leader, "refuse-old-leader", "InstallSnapshot with a stale term"),
+    (
+        installation.term_in_snapshot_response,
+        "step-down",
+        "A higher term in the response to a snapshot",
+    ),
+    (installation.timer_after_snapshot, "hear-leader", "InstallSnapshot resets the election timer"),
+    (
+        installation.order_on_apply_channel,
+        "apply",
+        "A snapshot arrives while entries wait for applyCh",
+    ),
+    (installation.two_waiting_snapshots, "apply", "Two snapshots wait for applyCh"),
+    (
+        installation.snapshot_with_old_index,
+        "compact",
+        "Snapshot with an index in an installed snapshot",
+    ),
 )
 
 _REMARK = (

@@ -134,6 +134,15 @@ class SnapshotTrial:
         self.cut.add(server)
         self._waiting_s.pop(server, None)
 
+    def mute(self, server: int) -> None:
+        """Let a server receive AppendEntries, but lose its responses."""
+        self.isolate(server)
+        self.fate = lambda one: (
+            Fate.DELIVER
+            if one.receiver == server and isinstance(self.read(one), AppendEntriesRequest)
+            else None
+        )
+
     def connect(self, *servers: int) -> None:
         """Connect these servers, or all, and forget ``fate``."""
         self.fate = lambda _: None
@@ -278,6 +287,18 @@ class SnapshotTrial:
             if not self.cluster.run(PATIENCE_S, results):
                 self.fail(server, "did not return from Snapshot", "compact")
         self.pause()
+
+    def leave_behind(self, count: int = 3, kept: int = 0) -> int:
+        """Let the follower miss entries, of which the others keep some. Return the index of their snapshot."""
+        self.hold_back(self.follower)
+        index = self.write(count) - kept
+        self.snapshot(index)
+        return index
+
+    def await_applied(self, server: int, index: int) -> None:
+        """Wait until a service has an entry."""
+        if not self.cluster.run(self.pace.patience_s, lambda: self.applied.last[server] >= index):
+            raise NotReachedError("did not apply the entries that the situation needs")
 
     def slow_down(self, service: Service) -> None:
         """Give the follower a slow service. A mistake is not about snapshots until the next step."""

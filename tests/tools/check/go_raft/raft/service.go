@@ -34,6 +34,8 @@ func (rf *Raft) startedIndex() int {
 	switch enabled {
 	case "start-index-too-high":
 		return rf.lastIndex() + 1
+	case "start-index-in-trimmed-log":
+		return len(rf.log) - 1
 	case "start-index-after-unlock":
 		rf.mu.Unlock()
 		rf.mu.Lock()

@@ -1,6 +1,6 @@
-"""The situations for snapshots. Each begins when all servers have a snapshot of their whole log."""
+"""The situations in which a follower receives InstallSnapshot."""
 
-from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
+from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest
 from raftviz.tools.check.cluster.lab_cluster import PATIENCE_S, Fate
 from raftviz.tools.check.dialect.json_values import commands_in, leaves
 from raftviz.tools.check.go_lab.service import Service
@@ -11,94 +11,10 @@ from raftviz.tools.check.snapshots.trial import SnapshotTrial, is_install
 
 _NOT_SENT = "sent no InstallSnapshot request at the moment that the situation needs"
 _INSTALLED = "After a follower received InstallSnapshot"
-_RESTARTED = "After a restart with a snapshot"
-
-
-def _leave_behind(trial: SnapshotTrial, count: int = 3, kept: int = 0) -> int:
-    """Let the follower miss entries, of which the others keep some. Return the index of their snapshot."""
-    trial.hold_back(trial.follower)
-    index = trial.write(count) - kept
-    trial.snapshot(index)
-    return index
-
-
-def _only_requests_to(trial: SnapshotTrial, server: int) -> None:
-    trial.isolate(server)
-    trial.fate = lambda one: (
-        Fate.DELIVER
-        if one.receiver == server and isinstance(trial.read(one), AppendEntriesRequest)
-        else None
-    )
 
 
 def _contains(envelope: Envelope, value: int) -> bool:
     return value in map(value_of, commands_in(envelope.body))
-
-
-def _await_applied(trial: SnapshotTrial, server: int, index: int) -> None:
-    if not trial.cluster.run(trial.pace.patience_s, lambda: trial.applied.last[server] >= index):
-        raise NotReachedError("did not apply the entries that the situation needs")
-
-
-def trim_log(trial: SnapshotTrial) -> None:
-    """The saved log shrinks, and keeps the entries after the snapshot. A lab may keep some more."""
-    index = trial.write(4) - 2
-    trial.step("After a call of Snapshot with an index before the end of the log")
-    trial.snapshot(index, trial.follower)
-    trial.campaign_of(trial.follower)
-    trial.connect()
-    trial.write()
-    trial.snapshot(index + 1)
-    trial.write()
-    trial.step("After its service called Snapshot")
-    for count in (3, 60):
-        index = trial.write(count)
-        before = trial.cluster.group.saved(trial.leader).state_size
-        trial.snapshot(index)
-        trial.write()
-        if trial.cluster.group.saved(trial.leader).state_size < before:
-            return
-    trial.fail(trial.leader, f"still saved the entries up to index {index} in its log")
-
-
-def save_snapshot(trial: SnapshotTrial) -> None:
-    """The leader saves a snapshot although nothing else changes."""
-    index = trial.write(3)
-    trial.snapshot(index)
-    trial.cluster.run(trial.pace.shortest_timeout_s)
-    if len(trial.cluster.group.saved(trial.leader).values) < index:
-        text = f"did not save the snapshot up to index {index}"
-        trial.fail(trial.leader, text, "persist-first", Severity.NOTE)
-
-
-def snapshot_from_reader(trial: SnapshotTrial) -> None:
-    """As in the course's tests, the reader of ``applyCh`` calls ``Snapshot`` before it reads again."""
-    trial.step("While the reader of applyCh called Snapshot")
-    trial.cluster.serve(Service(snapshot_every=3))
-    trial.write(7)
-    trial.write(4)
-
-
-def elect_with_snapshots(trial: SnapshotTrial) -> None:
-    """Servers whose logs are empty refuse a candidate that lacks entries, and elect another one."""
-    _leave_behind(trial, 2)
-    candidate, term = trial.follower, trial.cluster.state(trial.leader).term
-    trial.step("With a log that ends in its snapshot")
-    trial.isolate(candidate)
-    trial.fate = lambda one: (
-        Fate.DELIVER
-        if (one.sender == candidate and one.reply_to is None)
-        or (one.receiver == candidate and one.reply_to is not None)
-        else None
-    )
-    if trial.next_sent(lambda one: one.sender == candidate and one.reply_to is None, 3):
-        trial.pause()
-    state = trial.cluster.state(candidate)
-    if state.is_leader and state.term > term:
-        text = f"voted for S{candidate}, whose log lacks entries of this snapshot"
-        trial.fail(trial.third, text, severity=Severity.SAFETY)
-    trial.fate = lambda _: None
-    trial.write()
 
 
 def last_included_term(trial: SnapshotTrial) -> None:
@@ -122,7 +38,7 @@ def last_included_term(trial: SnapshotTrial) -> None:
 def catch_up(trial: SnapshotTrial) -> None:
     """The follower lacks only the snapshot's last entry, and then more."""
     for count, kept in ((1, 0), (3, 2), (6, 2)):
-        _leave_behind(trial, count, kept)
+        trial.leave_behind(count, kept)
         trial.step("When a follower needed entries from the leader's snapshot")
         trial.connect()
         trial.write(2)
@@ -133,7 +49,7 @@ def catch_up(trial: SnapshotTrial) -> None:
 
 def newer_snapshot(trial: SnapshotTrial) -> None:
     """The leader takes another snapshot before the response to InstallSnapshot arrives."""
-    _leave_behind(trial)
+    trial.leave_behind()
     request = trial.intercept()
     trial.snapshot(trial.write(3))
     trial.step("After the leader took a newer snapshot during InstallSnapshot")
@@ -143,7 +59,7 @@ def newer_snapshot(trial: SnapshotTrial) -> None:
 
 
 def _late_snapshot(trial: SnapshotTrial, *, is_older: bool) -> None:
-    _leave_behind(trial)
+    trial.leave_behind()
     request = trial.intercept()
     trial.cluster.drop(request)
     if is_older:
@@ -173,9 +89,9 @@ def repeated_snapshot(trial: SnapshotTrial) -> None:
 
 def applied_snapshot(trial: SnapshotTrial) -> None:
     """The follower's responses are lost, so it gets a snapshot of entries that it has applied."""
-    _only_requests_to(trial, trial.follower)
+    trial.mute(trial.follower)
     index = trial.write(5)
-    _await_applied(trial, trial.follower, index)
+    trial.await_applied(trial.follower, index)
     trial.hold_back(trial.follower)
     trial.snapshot(index - 2, trial.leader)
     _install_unasked(trial, "After InstallSnapshot with entries that the follower had applied")
@@ -197,7 +113,7 @@ def keep_later_entries(trial: SnapshotTrial) -> None:
     """The follower has confirmed entries after the snapshot, but does not know that any is committed."""
     follower = trial.follower
     trial.hold_back(trial.third)
-    _only_requests_to(trial, follower)
+    trial.mute(follower)
     started = trial.start(5)
     sent = trial.next_sent(
         lambda one: one.receiver == follower and _contains(one, started.value), 1
@@ -208,7 +124,7 @@ def keep_later_entries(trial: SnapshotTrial) -> None:
         raise NotReachedError("sent too few entries at a time for this situation")
     trial.connect(trial.third)
     trial.hold_back(follower)
-    _await_applied(trial, trial.leader, started.index)
+    trial.await_applied(trial.leader, started.index)
     trial.snapshot(started.index - 2, trial.leader)
     _install_unasked(trial, f"After InstallSnapshot up to index {started.index - 2}")
     vote = trial.campaign_of(follower)
@@ -240,40 +156,9 @@ def delete_conflicting_entries(trial: SnapshotTrial) -> None:
     trial.write()
 
 
-def entries_below_snapshot(trial: SnapshotTrial) -> None:
-    """The follower takes a snapshot of entries that the leader sends again."""
-    follower, count = trial.follower, len(trial.cluster.sent)
-    _only_requests_to(trial, follower)
-    trial.write(2)
-    index = trial.write(3)
-    _await_applied(trial, follower, index)
-    requests = [one for one in trial.cluster.sent[count:] if one.receiver == follower]
-    trial.step("After AppendEntries with a previous index inside the follower's snapshot")
-    trial.snapshot(index - 1, follower)
-    trial.connect()
-    trial.write()
-    for request in requests:
-        trial.cluster.deliver(request)
-    trial.campaign_of(follower)
-    trial.connect()
-    trial.write()
-
-
-def back_off_to_snapshot(trial: SnapshotTrial) -> None:
-    """All entries after the snapshot of a former leader conflict with the leader's log."""
-    trial.isolate(trial.leader)
-    trial.start(5)
-    trial.depose()
-    trial.write(3)
-    trial.elect_again()
-    trial.step("When a follower's log conflicted directly after its snapshot")
-    trial.connect()
-    trial.write()
-
-
 def snapshot_confirms_no_entries(trial: SnapshotTrial) -> None:
     """Only the leader has an entry. A late response of the third server makes it count the copies."""
-    _leave_behind(trial)
+    trial.leave_behind()
     cluster, leader, third = trial.cluster, trial.leader, trial.third
     trial.fate = lambda one: Fate.HOLD if one.sender == third and one.reply_to else None
     cluster.run(trial.pace.shortest_timeout_s, lambda: cluster.held)
@@ -309,7 +194,7 @@ def term_from_snapshot(trial: SnapshotTrial) -> None:
 
 def _stale_request(trial: SnapshotTrial) -> tuple[Envelope, int]:
     """Return a fresh request to a follower whose term is higher, and this term."""
-    _leave_behind(trial)
+    trial.leave_behind()
     follower = trial.follower
     trial.cluster.drop(trial.intercept())
     trial.campaign_of(follower)
@@ -347,7 +232,7 @@ def term_in_snapshot_response(trial: SnapshotTrial) -> None:
 
 def timer_after_snapshot(trial: SnapshotTrial) -> None:
     """The follower receives only snapshots, and each is newer than the previous one."""
-    _leave_behind(trial)
+    trial.leave_behind()
     cluster, pace, follower = trial.cluster, trial.pace, trial.follower
     requests, arrived_s, campaigns_s = [trial.intercept()], [cluster.group.time_s], list[float]()
 
@@ -383,29 +268,9 @@ def timer_after_snapshot(trial: SnapshotTrial) -> None:
         )
 
 
-def restart_with_snapshot(trial: SnapshotTrial) -> None:
-    """The log is empty at the first restart, and has entries at the second."""
-    for _ in range(2):
-        trial.step(_RESTARTED)
-        trial.restart(*trial.cluster.servers)
-        trial.write()
-        trial.step("After a restart and a call of Snapshot")
-        trial.snapshot(trial.write(3) - 2)
-
-
-def send_restored_snapshot(trial: SnapshotTrial) -> None:
-    """A leader sends the snapshot that it has read from its persister."""
-    _leave_behind(trial, kept=1)
-    trial.step(_RESTARTED)
-    trial.isolate(trial.follower)
-    trial.restart(trial.leader, trial.third)
-    trial.connect()
-    trial.write()
-
-
 def restart_after_install(trial: SnapshotTrial) -> None:
     """The follower crashes before any other request makes it save its state."""
-    index, follower = _leave_behind(trial), trial.follower
+    index, follower = trial.leave_behind(), trial.follower
     request = trial.intercept()
     trial.step(_INSTALLED)
     trial.install(request)
@@ -427,9 +292,9 @@ def order_on_apply_channel(trial: SnapshotTrial) -> None:
     delay_s = trial.pace.shortest_timeout_s
     trial.slow_down(Service(delay_s))
     index = trial.start(8).index
-    _await_applied(trial, trial.leader, index)
-    _await_applied(trial, follower, index - 6)
-    _leave_behind(trial, kept=1)
+    trial.await_applied(trial.leader, index)
+    trial.await_applied(follower, index - 6)
+    trial.leave_behind(kept=1)
     request = trial.intercept()
     cluster.serve(Service(delay_s / 4), follower)
     trial.step("When a snapshot arrived while entries waited for applyCh")
@@ -448,7 +313,7 @@ def _busy_service(trial: SnapshotTrial, snapshot_every: int = 0) -> None:
 def snapshot_with_old_index(trial: SnapshotTrial) -> None:
     """A snapshot arrives while the service prepares its own snapshot of fewer entries."""
     _busy_service(trial, snapshot_every=1)
-    index = _leave_behind(trial)
+    index = trial.leave_behind()
     request = trial.intercept()
     trial.step("After a call of Snapshot with an index in an installed snapshot")
     trial.install(request)
@@ -458,63 +323,11 @@ def snapshot_with_old_index(trial: SnapshotTrial) -> None:
     trial.write()
 
 
-def conflict_inside_snapshot(trial: SnapshotTrial) -> None:
-    """The leader backs up to a term of which its log has no entries left."""
-    trial.isolate(trial.leader)
-    trial.start(6)
-    trial.depose()
-    index = trial.write(4)
-    trial.elect_again()
-    trial.snapshot(index - 2)
-    trial.step("When a follower's log conflicted with entries in the leader's snapshot")
-    trial.connect()
-    trial.write()
-
-
-def short_log_after_snapshot(trial: SnapshotTrial) -> None:
-    """A new leader backs up to the end of a log that is trimmed further than its own."""
-    trial.snapshot(trial.write(8) - 1, trial.follower)
-    trial.isolate(trial.follower)
-    trial.write(3)
-    trial.elect_again()
-    trial.step("When a follower with a later snapshot lacked entries")
-    trial.connect()
-    trial.write()
-
-
-def late_responses(trial: SnapshotTrial) -> None:
-    """A confirmation, and then a rejection, arrive when the leader has discarded their entries."""
-    cluster = trial.cluster
-    for rejects in (False, True):
-        if rejects:
-            trial.isolate(trial.leader)
-            trial.start(4)
-            trial.depose()
-            trial.write(2)
-            trial.elect_again()
-        follower = trial.follower
-        trial.connect()
-        trial.fate = lambda one, sender=follower: (
-            Fate.HOLD if one.sender == sender and one.reply_to is not None else None
-        )
-        index = trial.start(2).index
-        cluster.run(trial.pace.shortest_timeout_s, lambda: cluster.held)
-        trial.hold_back(follower)
-        trial.fate = lambda _: None
-        trial.snapshot(max(index, trial.write(3)))
-        trial.step("After a late response about entries in the leader's snapshot")
-        for response in cluster.held:
-            cluster.deliver(response)
-        trial.pause()
-        trial.connect()
-        trial.write()
-
-
 def two_waiting_snapshots(trial: SnapshotTrial) -> None:
     """The second snapshot arrives before the service has read the first one."""
     _busy_service(trial)
     for _ in range(2):
-        _leave_behind(trial)
+        trial.leave_behind()
         request = trial.intercept()
         trial.step("When a snapshot arrived while an earlier one waited for applyCh")
         trial.install(request)
