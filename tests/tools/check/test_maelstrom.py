@@ -133,6 +133,15 @@ send('n1', got['src'], **got['body']) if got['dest'] == 'n0' else send(got['src'
 
 
 @pytest.mark.slow
+def test_a_request_that_a_server_forwards_to_itself_is_no_other_text():
+    code = "ready(); got = receive(); send('n0', got['src'], **got['body']); send('n1', type='a')"
+    with running(script(code)) as (program, group):
+        group.write(1, X1)
+        assert group.wait(HANGS_S) == [Envelope(1, 2, "a", {})]
+        assert not program.remarks()
+
+
+@pytest.mark.slow
 def test_waiting_for_another_group_does_not_count_as_time_of_a_group():
     with running(raft()) as (program, group), closing(program.open(3)) as other:
         real_s, before_s = time.monotonic(), group.time_s

@@ -109,10 +109,12 @@ class _Clients:
             raise fail(f"{begin} the value of k{other}, which belongs to another request.")
         is_missing = str(response.get("code")) == wire.KEY_DOES_NOT_EXIST
         if is_missing or (request.is_done and value is None):
+            # If a second server has received the write, it was safe to confirm, and the read is stale.
+            is_copied = any(number == request.number for _, number in self.cluster.carried)
             raise fail(
                 f"{begin} no value, although a client had already received write_ok for "
                 f"{command_text(request.number)}.",
-                rule=_RULE if self.cluster.cut else "read-index",
+                rule=_RULE if self.cluster.cut and not is_copied else "read-index",
             )
 
 

@@ -289,10 +289,12 @@ class MaelstromGroup:
             self._other_text.append(readable(line.text))
             self._fail(copy, Trouble.FLOOD, troubles.FLOOD)
             return
-        own = address_of(copy.server)
+        own, printed = address_of(copy.server), wire.messages_in(line.text)
         # A program that prints what it receives has not sent these messages.
-        messages = [m for m in wire.messages_in(line.text) if m.dest != own or m.src in (own, None)]
-        if not messages and (text := readable(line.text)):
+        messages = [m for m in printed if m.dest != own or m.src in (own, None)]
+        # A former leader can forward a client's request to itself. This request is lost.
+        is_forwarded = any(str(m.src) in self._requests for m in printed)
+        if not messages and not is_forwarded and (text := readable(line.text)):
             self._other_text.append(text)
             self._shared.other_text.append(text)
         for message in messages:

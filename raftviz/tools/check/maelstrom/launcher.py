@@ -48,7 +48,7 @@ class Launcher:
         self.uses_own_folders = True
         self._command, self._folder, self._scratch = command, folder, scratch
         self._cancelled = cancelled
-        self.turns = threading.Semaphore(2 * usable_cpus())
+        self.turns = threading.Semaphore(usable_cpus())
         """Limits the copies that start at the same time, because a start needs much processor time."""
         self._children: list[ChildProcess] = []
         self._is_closed = False
