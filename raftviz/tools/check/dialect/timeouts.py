@@ -32,12 +32,14 @@ class LoneServers:
             for server in range(1, SIZE + 1):
                 group.start(server)
                 self._starts_s[server] = group.time_s
-            campaigns = set()
+            # The campaigns during a slow start have wrong times, so they must not end the measurement.
+            campaigns, ready_s = set(), 0.0 if is_exact else group.time_s + _STEP_S
             while not self.stop.is_set() and group.time_s < _EXACT_S:
                 for output in group.wait(LONGEST_TIMEOUT_S if is_exact else _STEP_S):
                     if isinstance(output, Envelope):
                         self._requests.append((group.time_s, output))
-                        campaigns.add((output.sender, repr(output.body)))
+                        if group.time_s >= ready_s:
+                            campaigns.add((output.sender, repr(output.body)))
                         group.lose(output)
                 if len(campaigns) > _ENOUGH_CAMPAIGNS or len(self._requests) > _MOST_REQUESTS:
                     return
