@@ -147,8 +147,8 @@ def delete_conflicting_entries(trial: SnapshotTrial) -> None:
     request = trial.intercept()
     trial.step(f"After InstallSnapshot up to index {index}")
     trial.install(request)
-    vote = trial.campaign_of(trial.follower)
-    has_installed = stale.is_leader and trial.has_positions and trial.installed(trial.follower)
+    vote = None if trial.cluster.dialect.is_guess else trial.campaign_of(trial.follower)
+    has_installed = stale.is_leader and trial.installed(trial.follower)
     if vote and has_installed and vote.last_log_index > index and vote.last_log_term == stale.term:
         text = f"kept entries of term {stale.term}, although they conflict with the snapshot"
         trial.fail(trial.follower, text, severity=Severity.SAFETY)
