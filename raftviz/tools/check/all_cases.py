@@ -1,24 +1,68 @@
-"""The list of the fixed situations of all kinds."""
+"""The list of the situations of all kinds."""
 
 from functools import partial
 
+import attrs
+
 from raftviz.tools.check.case import Case
+from raftviz.tools.check.cluster.lab_cluster import run_script
+from raftviz.tools.check.cluster.random_faults import play_random_faults
 from raftviz.tools.check.cluster.service_checks import service_cases
+from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.maelstrom.clients import client_cases
-from raftviz.tools.check.program import Program
+from raftviz.tools.check.program import Ability, Program
+from raftviz.tools.check.report import LabPart, Severity
 from raftviz.tools.check.situations.catalog import Situation, all_situations
+from raftviz.tools.check.situations.outcome import Outcome
 from raftviz.tools.check.situations.runner import run_situation
-from raftviz.tools.check.snapshots.cases import snapshot_cases
+from raftviz.tools.check.situations.steps import Part
+from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.snapshots.cases import run_trial, snapshot_cases
+from raftviz.tools.check.snapshots.trial import SnapshotTrial
 
 
 def all_cases(program: Program) -> list[Case]:
     """Return the cases for this kind of program, in the order of the report."""
-    return [
-        *map(case_of, all_situations()),
-        *service_cases(program),
-        *client_cases(program),
-        *snapshot_cases(program),
-    ]
+    return [*map(case_of, all_situations()), *cases_with_copies(program)]
+
+
+def cases_with_copies(program: Program) -> list[Case]:
+    """Return the cases in which raftviz writes no messages."""
+    fixed = [*service_cases(program), *client_cases(program), *snapshot_cases(program)]
+    if Ability.SERVICE not in program.abilities:
+        return fixed
+    others = [one.id for one in all_situations() if one.severity is Severity.SAFETY]
+    others += [one.id for one in fixed]
+    plain = Case(
+        "random-faults",
+        "A random run with lost and late messages, and slow readers of applyCh",
+        "apply",
+        Severity.SAFETY,
+        LabPart.LOG,
+        _run_random_faults,
+        frozenset({*Part, Ability.EXACT_TIME}),
+        waits=10,
+        relies_on=others,
+    )
+    with_snapshots = attrs.evolve(
+        plain,
+        id="random-faults-with-snapshots",
+        title="A random run with snapshots, restarts, lost and late messages, and slow readers",
+        part=LabPart.SNAPSHOTS,
+        run=partial(run_trial, _play_with_snapshots),
+        relies_on=[*others, plain.id],
+    )
+    return [*fixed, plain, with_snapshots]
+
+
+def _run_random_faults(program: Program, dialect: Dialect, pace: Pace) -> Outcome:
+    script = partial(play_random_faults, pace=pace, takes_snapshots=False)
+    return run_script(script, program, dialect, pace)
+
+
+def _play_with_snapshots(trial: SnapshotTrial) -> None:
+    trial.step("In a random run with snapshots")
+    play_random_faults(trial.cluster, trial.pace, takes_snapshots=True)
 
 
 def case_of(situation: Situation) -> Case:

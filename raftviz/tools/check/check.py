@@ -8,9 +8,8 @@ from pathlib import Path
 
 import attrs
 
-from raftviz.tools.check.all_cases import all_cases, case_of
+from raftviz.tools.check.all_cases import all_cases, case_of, cases_with_copies
 from raftviz.tools.check.case import Case
-from raftviz.tools.check.cluster.service_checks import service_cases
 from raftviz.tools.check.conversations.campaign import CONVERSATIONS, converse
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.dialect.learning import DialectError, learn
@@ -28,7 +27,6 @@ from raftviz.tools.check.situations.outcome import Outcome, Result
 from raftviz.tools.check.situations.runner import run_situation
 from raftviz.tools.check.situations.steps import Need, Part
 from raftviz.tools.check.situations.trial import Pace
-from raftviz.tools.check.snapshots.cases import snapshot_cases
 from raftviz.tools.check.transcript import EventKind
 
 Outcomes = dict[Case, list[Outcome]]
@@ -191,7 +189,7 @@ def _with_copies(
     dialect = (error.guess if isinstance(error, DialectError) else None) or Dialect({})
     cases = client_cases(program)
     if dialect.has_entries and Ability.EXACT_TIME in program.abilities:
-        cases = [*service_cases(program), *snapshot_cases(program)]
+        cases = cases_with_copies(program)
     if not cases or error.trouble is not Trouble.NOT_UNDERSTOOD:
         return refusal
     timeouts_s = dialect.election_timeouts_s or _USUAL_TIMEOUTS_S

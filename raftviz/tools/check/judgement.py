@@ -25,6 +25,9 @@ _STOPS_A_VERDICT = (Trouble.CRASH, Trouble.HANG, Trouble.FLOOD, Trouble.NOT_UNDE
 
 _NOT_REPEATED = "The server made a mistake once, but not again."
 BLOCKED = "A finding can hide the result. Check again when it is fixed."
+_SAME_RULE = (
+    "These situations also fail, perhaps because of a finding. Check again when it is fixed."
+)
 _HIDDEN = "The program stops before the end of these situations, as a finding shows."
 _TOO_FEW = "The server got into too few situations for a verdict."
 
@@ -44,6 +47,7 @@ class Judgement:
     abilities: frozenset[Ability]
     traits: frozenset[Trait]
     _findings: dict[object, tuple[Finding, LabPart]] = attrs.field(factory=dict, init=False)
+    _ranks: dict[object, tuple[int, bool]] = attrs.field(factory=dict, init=False)
     _problems: dict[str, Problem] = attrs.field(factory=dict, init=False)
     _passed: list[str] = attrs.field(factory=list, init=False)
     _omitted: dict[str, list[str]] = attrs.field(factory=dict, init=False)
@@ -89,19 +93,22 @@ class Judgement:
             lines=error.lines,
             is_stop=True,
         )
-        self._findings[str(error)] = finding, part
+        self._findings[str(error)], self._ranks[str(error)] = (finding, part), (0, False)
 
     def add_all(self, outcomes: Mapping[Case, Sequence[Outcome]]) -> None:
         """Judge the cases by the outcomes of their runs."""
-        failed = {one.id for one, runs in outcomes.items() if sum(map(is_failure, runs)) > 1}
-        faults = {one.id for one in outcomes if one.severity is not Severity.NOTE} & failed
+        failures = {
+            case: next(filter(is_failure, runs))
+            for case, runs in outcomes.items()
+            if sum(map(is_failure, runs)) > 1
+        }
         for case, runs in outcomes.items():
             last = runs[-1]
-            if case.id in failed and failed.isdisjoint(case.relies_on):
-                self.add_mistake(case, next(filter(is_failure, runs)))
-            elif case.id in failed:
-                is_due_to_note = faults.isdisjoint(case.relies_on)
+            if case in failures and (causes := _possible_causes(case, failures)):
+                is_due_to_note = all(one.severity is Severity.NOTE for one in causes)
                 self.omit(case, BLOCKED, Evidence.UNJUDGED if is_due_to_note else Evidence.SUSPECT)
+            elif case in failures:
+                self.add_mistake(case, failures[case])
             elif last.error is not None:
                 self.add_problem(last.error)
                 self.omit_after(case, last.error)
@@ -123,8 +130,10 @@ class Judgement:
         finding = self._finding(case, outcome)
         is_note = finding.severity is Severity.NOTE
         key = str(outcome.error or "") or (finding.rule, is_note, case.part is LabPart.SNAPSHOTS)
-        if key not in self._findings or _rank(finding) < _rank(self._findings[key][0]):
-            self._findings[key] = finding, case.part
+        # The situation that was made for a rule shows its mistake best.
+        rank = _rank(finding), finding.rule != case.rule
+        if key not in self._findings or rank < self._ranks[key]:
+            self._findings[key], self._ranks[key] = (finding, case.part), rank
         if is_note:
             self._evidence[case.part][Evidence.PASSED] += 1
         else:
@@ -167,9 +176,10 @@ class Judgement:
         faulty = {
             part for one, part in self._findings.values() if one.severity is not Severity.NOTE
         }
+        shown = {one.situation for one in findings}
         for case in self._faulted:
-            if case.part not in faulty:  # A finding in another part stands for this failure.
-                self.omit(case, BLOCKED, Evidence.SUSPECT)
+            if case.id not in shown:
+                self.omit(case, _SAME_RULE, Evidence.SUSPECT)
         omissions = tuple(Omission(reason, tuple(ids)) for reason, ids in self._omitted.items())
         parts = {
             part: PartState.FAULTY if part in faulty else state_of(evidence)
@@ -178,6 +188,18 @@ class Judgement:
         return Report(
             verdict, findings, tuple(problems), tuple(self._passed), omissions, mapping, parts
         )
+
+
+def _possible_causes(case: Case, failures: Mapping[Case, Outcome]) -> list[Case]:
+    """Return the other failed cases whose mistakes can explain the failure of this one."""
+    own = failures[case]
+    return [
+        other
+        for other, outcome in failures.items()
+        if other.id in case.relies_on
+        and outcome.severity is not Severity.NOTE
+        and not (own.stands_alone and (outcome.rule or other.rule) != (own.rule or case.rule))
+    ]
 
 
 def _rank(finding: Finding) -> int:

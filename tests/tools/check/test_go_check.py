@@ -4,7 +4,7 @@ import threading
 
 import pytest
 
-from raftviz.tools.check import check
+from raftviz.tools.check import all_cases, check
 from raftviz.tools.check.dialect.learning import learn
 from raftviz.tools.check.go_lab import built_lab
 from raftviz.tools.check.judgement import is_failure
@@ -155,7 +155,7 @@ def test_a_lab_with_encoded_commands_is_not_understood(program, monkeypatch):
 @pytest.mark.slow
 def test_copies_show_a_fault_of_a_lab_that_is_not_understood(program, monkeypatch):
     monkeypatch.setenv(SWITCH, "apply-twice")
-    monkeypatch.setattr(check, "snapshot_cases", lambda _: [])  # This saves time.
+    monkeypatch.setattr(all_cases, "snapshot_cases", lambda _: [])  # This saves time.
     report = check.check_program(program, '[append_request.fields]\nLeaderId = "unknown"')
     assert [one.trouble for one in report.problems] == [Trouble.NOT_UNDERSTOOD]
     assert (report.verdict, report.findings[0].rule) == (Verdict.FAULTS, "apply")

@@ -6,6 +6,7 @@ import pytest
 
 from raftviz.core.reference.rulebook import RULES
 from raftviz.tools.check import check
+from raftviz.tools.check.all_cases import cases_with_copies
 from raftviz.tools.check.dialect.learning import learn
 from raftviz.tools.check.go_lab import built_lab
 from raftviz.tools.check.program import Trouble
@@ -16,30 +17,33 @@ from tests.tools.check.go_labs import GO_RAFT, SWITCH, require_go
 
 pytestmark = pytest.mark.slow
 
-SAFETY, LIVENESS = Severity.SAFETY, Severity.LIVENESS
+SAFETY, LIVENESS, NOTE = Severity
 
 BUGS = {
+    "commit-kept-conflicts": ("commit-after-conflict", "install", SAFETY),
     "compact-everything": ("trim-log", "snapshot", LIVENESS),
-    "compact-not-saved": ("save-snapshot", "persist-first", Severity.NOTE),
+    "compact-not-saved": ("save-snapshot", "persist-first", NOTE),
     "compact-nothing": ("trim-log", "compact", LIVENESS),
     "compact-with-current-term": ("last-included-term", "send-entries", LIVENESS),
     "install-applied-snapshot": ("applied-snapshot", "snapshot-known", SAFETY),
     "install-deletes-log": ("keep-later-entries", "install", SAFETY),
-    "install-from-old-leader": ("snapshot-of-old-leader", "refuse-old-leader", LIVENESS),
+    "install-from-old-leader": ("snapshot-of-old-leader", "refuse-old-leader", NOTE),
     "install-ignores-term": ("term-from-snapshot", "step-down", SAFETY),
-    "install-keeps-conflicts": ("delete-conflicting-entries", "install", SAFETY),
+    "install-keeps-conflicts": ("delete-conflicting-entries", "install", NOTE),
     "install-keeps-next-index": ("catch-up", "next-index", LIVENESS),
     "install-keeps-timer": ("timer-after-snapshot", "hear-leader", LIVENESS),
     "install-matches-log": ("snapshot-confirms-no-entries", "count-copies", SAFETY),
-    "install-not-saved": ("restart-after-install", "persist-first", SAFETY),
+    "install-not-saved": ("restart-after-install", "persist-first", NOTE),
+    "install-saves-old-snapshot": ("restart-after-install", "persist-first", SAFETY),
     "install-old-snapshot": ("older-snapshot", "snapshot-known", SAFETY),
-    "install-reply-ignores-term": ("term-in-snapshot-response", "step-down", LIVENESS),
+    "install-reply-ignores-term": ("term-in-snapshot-response", "step-down", NOTE),
     "last-index-without-snapshot": ("elect-with-snapshots", "snapshot", LIVENESS),
     "previous-term-without-snapshot": ("trim-log", "send-entries", LIVENESS),
     "save-erases-snapshot": ("trim-log", "persist-first", SAFETY),
     "second-snapshot-forgotten": ("two-waiting-snapshots", "apply", SAFETY),
     "send-current-term": ("last-included-term", "snapshot", LIVENESS),
     "skip-after-snapshot": ("catch-up", "install", SAFETY),
+    "skip-entry-40": ("random-faults-with-snapshots", "apply", SAFETY),
     "snapshot-index-not-restored": ("restart-with-snapshot", "snapshot", LIVENESS),
     "snapshot-never-sent": ("catch-up", "send-chunks", LIVENESS),
     "snapshot-not-read": ("restart-with-snapshot", "persist-first", SAFETY),
@@ -67,7 +71,7 @@ def lab():
 def run(lab, monkeypatch):
     def run_case(switch, id_):
         monkeypatch.setenv(SWITCH, switch)
-        [case] = [one for one in snapshot_cases(lab[0]) if one.id == id_]
+        [case] = [one for one in cases_with_copies(lab[0]) if one.id == id_]
         return case, case.run(*lab)
 
     return run_case
@@ -79,6 +83,7 @@ def test_a_bug_is_named_with_its_rule(run, switch):
     case, outcome = run(switch, id_)
     assert outcome.result is Result.FAILED
     assert (outcome.rule or case.rule, outcome.severity) == (rule, severity)
+    assert case.remark or severity is not NOTE
 
 
 @pytest.mark.parametrize(("switch", "id_"), CRASHES.items())

@@ -16,6 +16,8 @@ from raftviz.tools.check.situations.outcome import MistakeError
 class ServerMistakeError(MistakeError):
     """A mistake of one server in a cluster. Without a rule, it breaks the rule of the situation."""
 
+    stands_alone = False
+
     def __init__(self, server: int, sentence: str, rule: str = "") -> None:
         super().__init__(sentence)
         self.server, self.rule = server, rule
@@ -23,6 +25,10 @@ class ServerMistakeError(MistakeError):
 
 class ApplyError(ServerMistakeError):
     """The service has received something wrong, which violates safety in any situation."""
+
+
+class DivergenceError(ApplyError):
+    """Two services have received different commands. Nearly any violation of safety can cause this."""
 
 
 def value_text(value: int) -> str:
@@ -77,7 +83,7 @@ class ApplyWatcher:
         known = self.values.setdefault(index, entry.value)
         first = self._first.setdefault(index, server)
         if known != entry.value:
-            raise ApplyError(
+            raise DivergenceError(
                 server, f"{sent}, but S{first} had applied {value_text(known)} at this index."
             )
         self.last[server] = index

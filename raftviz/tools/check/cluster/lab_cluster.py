@@ -263,7 +263,12 @@ def run_script(
             severity = Severity.SAFETY if isinstance(mistake, ApplyError) else None
             transcript = cluster.transcript(mistake.server)
             return Outcome(
-                Result.FAILED, transcript, mistake.sentence, rule=mistake.rule, severity=severity
+                Result.FAILED,
+                transcript,
+                mistake.sentence,
+                rule=mistake.rule,
+                severity=severity,
+                stands_alone=mistake.stands_alone,
             )
         except NotReachedError as obstacle:
             return Outcome(Result.NOT_REACHED, nothing, f"The server {obstacle}.")

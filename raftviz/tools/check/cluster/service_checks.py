@@ -62,9 +62,13 @@ def _stable_leadership(cluster: LabCluster) -> _Leadership:
     raise NotReachedError("kept no leader among its copies")
 
 
-def _wrong_result(cluster: LabCluster, server: int, result: str, fact: str) -> ServerMistakeError:
+def _wrong_result(
+    cluster: LabCluster, server: int, result: str, fact: str, *, stands_alone: bool = True
+) -> ServerMistakeError:
     cluster.events.append(Event(EventKind.CALL, server, cluster.group.time_s, text=result))
-    return ServerMistakeError(server, f"S{server} {result}, but {fact}.")
+    mistake = ServerMistakeError(server, f"S{server} {result}, but {fact}.")
+    mistake.stands_alone = stands_alone
+    return mistake
 
 
 # The results of GetState and Start
@@ -85,7 +89,7 @@ def _check_roles(cluster: LabCluster, *, starts: bool) -> _Leadership:
                 method = "Start" if starts else "GetState"
                 result = f"returned term {one.term} and {str(one.is_leader).lower()} from {method}"
                 fact = f"it was {'the leader' if leads else 'a follower'} in term {current.term}"
-                raise _wrong_result(cluster, one.server, result, fact)
+                raise _wrong_result(cluster, one.server, result, fact, stands_alone=False)
         return current
     raise NotReachedError("kept no leader among its copies")
 
@@ -158,9 +162,9 @@ def _expect_everywhere(cluster: LabCluster, current: _Leadership, values: Sequen
 
 
 def _slow_reader(cluster: LabCluster) -> None:
-    """One follower has a quick reader, which shows what is committed."""
+    """New entries are committed while earlier ones wait. One follower has a quick reader, for comparison."""
     cluster.commit()
-    for delay_s, counts in ((0.15, (3, 2, 1)), (1.1, (2, 1))):
+    for delay_s, counts in ((0.15, (6, 3, 3)), (1.1, (4, 2))):
         current = _stable_leadership(cluster)
         cluster.begin()
         cluster.serve(Service(delay_s), current.leader, current.followers[0])
@@ -277,7 +281,7 @@ def service_cases(program: Program) -> list[Case]:
     """Return the cases, or none if raftviz cannot play the program's service."""
     if Ability.SERVICE not in program.abilities:
         return []
-    roles = ("win", "count-votes", "step-down", "follow-leader", "refuse-old-leader")
+    roles = ("step-down", "follow-leader", "refuse-old-leader")
     entries = ("follower-commits", "store-entries", "send-entries")
     conflicts = ("entries-match", "replace-entries", "up-to-date", "commit", "count-copies")
     get_state = _case(

@@ -68,5 +68,7 @@ class Outcome:
     """The rule that the server broke, if it is not the rule of the situation."""
     severity: Severity | None = None
     """The severity, if it is not that of the situation."""
+    stands_alone: bool = False
+    """Whether no mistake against another rule can be the cause."""
     lines: tuple[str, ...] = ()
     """More evidence, such as the lines of the program that wait for each other."""

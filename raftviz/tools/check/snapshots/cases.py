@@ -57,6 +57,11 @@ _SITUATIONS: tuple[tuple[_Script, str, str], ...] = (
         "The follower's log conflicts with the snapshot",
     ),
     (
+        installation.commit_after_conflict,
+        "install",
+        "The leader commits past a snapshot that conflicts with a log",
+    ),
+    (
         trimmed_log.entries_below_snapshot,
         "entries-match",
         "AppendEntries begins inside the snapshot",
@@ -91,18 +96,25 @@ _SITUATIONS: tuple[tuple[_Script, str, str], ...] = (
     ),
 )
 
-_REMARK = (
-    "The old data is still complete, but the service sees no smaller state until the next save."
-)
-"""Only a late save is a note."""
+_REMARKS = {
+    "save-snapshot": "The old data is still complete, but the service sees no smaller state until the next save.",
+    "restart-after-install": "The old data is still complete, so the leader can send its snapshot again.",
+    "delete-conflicting-entries": "The leader's next entries replace them. They do harm if an empty request commits them first.",
+    "snapshot-of-old-leader": "A snapshot contains only committed entries, whoever sends it.",
+    "term-in-snapshot-response": "The leader also learns the term from the next request of this server.",
+}
+"""Why the mistakes that a situation reports as notes are usually harmless."""
 
 _RELIES_ON = {
     "keep-later-entries": ("late-request", "late-heartbeat"),
     "entries-below-snapshot": ("late-request", "late-heartbeat"),
     "elect-with-snapshots": ("vote-for-shorter-log", "win-with-minority"),
+    "term-from-snapshot": ("get-state",),
+    "order-on-apply-channel": ("slow-reader",),
+    "two-waiting-snapshots": ("slow-reader",),
     "snapshot-confirms-no-entries": ("commit-alone", "response-confirms-only-its-request"),
     "timer-after-snapshot": ("timer-after-heartbeat",),
-    "snapshot-with-old-index": ("snapshot-from-reader",),
+    "snapshot-with-old-index": ("snapshot-from-reader", "slow-reader"),
 }
 
 
@@ -113,13 +125,16 @@ def snapshot_cases(program: Program) -> list[Case]:
     needs = frozenset({*Part, Ability.EXACT_TIME})
     cases = []
     for script, rule, title in _SITUATIONS:
-        id_, run = script.__name__.replace("_", "-"), partial(_run, script)
+        id_, run = script.__name__.replace("_", "-"), partial(run_trial, script)
         case = Case(id_, title, rule, Severity.LIVENESS, LabPart.SNAPSHOTS, run, needs, waits=5)
-        cases.append(attrs.evolve(case, relies_on=_RELIES_ON.get(id_, ()), remark=_REMARK))
+        cases.append(
+            attrs.evolve(case, relies_on=_RELIES_ON.get(id_, ()), remark=_REMARKS.get(id_, ""))
+        )
     return cases
 
 
-def _run(script: _Script, program: Program, dialect: Dialect, pace: Pace) -> Outcome:
+def run_trial(script: _Script, program: Program, dialect: Dialect, pace: Pace) -> Outcome:
+    """Run a script after the opening. Raises CheckCancelledError."""
     trials: list[SnapshotTrial] = []
 
     def play(cluster: LabCluster) -> None:

@@ -3,7 +3,7 @@
 from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest
 from raftviz.tools.check.cluster.lab_cluster import PATIENCE_S, Fate
 from raftviz.tools.check.dialect.json_values import commands_in, leaves
-from raftviz.tools.check.go_lab.service import Service
+from raftviz.tools.check.go_lab.service import Service, Started
 from raftviz.tools.check.program import Envelope, value_of
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.outcome import NotReachedError
@@ -137,22 +137,41 @@ def keep_later_entries(trial: SnapshotTrial) -> None:
     trial.write()
 
 
-def delete_conflicting_entries(trial: SnapshotTrial) -> None:
-    """A former leader has uncommitted entries that reach past the snapshot."""
+def _conflicting_snapshot(trial: SnapshotTrial) -> tuple[Started, int]:
+    """A former leader has uncommitted entries past the snapshot. Return the last one and the snapshot's index."""
     trial.isolate(trial.leader)
     stale = trial.start(8)
     trial.depose()
     index = trial.write(3)
     trial.snapshot(index)
-    request = trial.intercept()
+    return stale, index
+
+
+def delete_conflicting_entries(trial: SnapshotTrial) -> None:
+    """The follower's vote request shows whether it has kept its entries."""
+    stale, index = _conflicting_snapshot(trial)
+    follower, request = trial.follower, trial.intercept()
     trial.step(f"After InstallSnapshot up to index {index}")
     trial.install(request)
-    vote = None if trial.cluster.dialect.is_guess else trial.campaign_of(trial.follower)
-    has_installed = stale.is_leader and trial.installed(trial.follower)
+    vote = None if trial.cluster.dialect.is_guess else trial.campaign_of(follower)
+    has_installed = stale.is_leader and trial.installed(follower)
+    trial.connect()
+    trial.write()
     if vote and has_installed and vote.last_log_index > index and vote.last_log_term == stale.term:
         text = f"kept entries of term {stale.term}, although they conflict with the snapshot"
-        trial.fail(trial.follower, text, severity=Severity.SAFETY)
+        trial.fail(follower, text, severity=Severity.NOTE)
+
+
+def commit_after_conflict(trial: SnapshotTrial) -> None:
+    """The leader has committed other entries at the indexes of the follower's entries."""
+    _, index = _conflicting_snapshot(trial)
+    request = trial.intercept()
+    trial.write(3)
+    trial.step(
+        f"After InstallSnapshot up to index {index}, which conflicted with the follower's log"
+    )
     trial.connect()
+    trial.install(request)
     trial.write()
 
 
@@ -214,7 +233,8 @@ def snapshot_of_old_leader(trial: SnapshotTrial) -> None:
     if (now := trial.cluster.state(trial.follower).term) < term:
         trial.fail(trial.follower, f"went back from term {term} to {now}", severity=Severity.SAFETY)
     if trial.installed(trial.follower):
-        trial.fail(trial.follower, f"installed the snapshot, although it was in term {term}")
+        text = f"installed the snapshot, although it was in term {term}"
+        trial.fail(trial.follower, text, severity=Severity.NOTE)
 
 
 def term_in_snapshot_response(trial: SnapshotTrial) -> None:
@@ -226,8 +246,9 @@ def term_in_snapshot_response(trial: SnapshotTrial) -> None:
     trial.pause()
     if response and trial.cluster.state(trial.leader).term < term:
         if not any(type(one) is int and one >= term for one in leaves(response.body).values()):
-            trial.fail(trial.follower, f"responded without its term {term}")
-        trial.fail(trial.leader, f"ignored the higher term {term} in the response")
+            trial.fail(trial.follower, f"responded without its term {term}", severity=Severity.NOTE)
+        text = f"ignored the higher term {term} in the response"
+        trial.fail(trial.leader, text, severity=Severity.NOTE)
 
 
 def timer_after_snapshot(trial: SnapshotTrial) -> None:
@@ -274,16 +295,19 @@ def restart_after_install(trial: SnapshotTrial) -> None:
     request = trial.intercept()
     trial.step(_INSTALLED)
     trial.install(request)
-    if trial.installed(follower) >= index > len(trial.cluster.group.saved(follower).values):
-        trial.fail(
-            follower, f"did not save the snapshot up to index {index}", severity=Severity.SAFETY
-        )
+    saved = len(trial.cluster.group.saved(follower).values)
+    is_unsaved = trial.installed(follower) >= index > saved
     trial.step("After InstallSnapshot and a restart")
+    if is_unsaved:
+        trial.step(f"After S{follower} had installed a snapshot, not saved it, and restarted")
     trial.isolate(follower)
     trial.restart(follower)
     trial.campaign_of(follower)
     trial.connect()
     trial.write()
+    if is_unsaved:
+        trial.step(_INSTALLED)
+        trial.fail(follower, f"did not save the snapshot up to index {index}", "", Severity.NOTE)
 
 
 def order_on_apply_channel(trial: SnapshotTrial) -> None:
@@ -300,7 +324,10 @@ def order_on_apply_channel(trial: SnapshotTrial) -> None:
     trial.step("When a snapshot arrived while entries waited for applyCh")
     trial.connect()
     trial.install(request)
-    trial.write(2)
+    trial.start(2)
+    cluster.run(3 * delay_s)
+    cluster.serve(Service(), follower)
+    trial.write()
 
 
 def _busy_service(trial: SnapshotTrial, snapshot_every: int = 0) -> None:

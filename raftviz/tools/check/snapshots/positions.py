@@ -30,7 +30,7 @@ class PositionWatcher:
         )
         sent = f"sent RequestVote with the last index {index}"
         if index < last:
-            return f"{sent}, but it has the entries up to {last}, including its snapshot"
+            return f"{sent}, although its service already had entry {last}"
         if index == last and self.term_at(index) not in (None, term):
             return f"{sent} and the last term {term}, but this entry has the term {self.term_at(index)}"
         started = self._applied.started.values()

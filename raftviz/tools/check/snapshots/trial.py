@@ -115,6 +115,15 @@ class SnapshotTrial:
         text, rule = "", "send-entries"
         if isinstance(message, RequestVoteRequest):
             text, rule = self.positions.in_vote_request(server, message), "snapshot"
+            is_cut_back = message.last_log_index == self.installed(server) > 0
+            if (
+                text
+                and is_cut_back
+                and self.has_positions
+                and message.last_log_index < self.applied.last[server]
+            ):
+                text = f"had lost the entries after its snapshot: it {text}"
+                self.fail(server, text, "install", Severity.SAFETY)
         elif isinstance(message, AppendEntriesRequest):
             # A leader can send such a request as a heartbeat while it sends its snapshot.
             text = self.positions.in_append_request(server, message)
@@ -364,20 +373,52 @@ class SnapshotTrial:
         installs = [*filter(is_install, to_server)]
         if installs and not any("$gob" in path for path in leaves(installs[-1].body)):
             self.fail(leader, f"sent InstallSnapshot to S{server} without data", "send-chunks")
-        if last < base and not installs:
+        answers = self._answers(server)
+        confirmed = max(
+            (one.last_new_index for one, is_accepted in answers if is_accepted and one.entries),
+            default=0,
+        )
+        if max(last, confirmed) < base and not installs:
             text = f"sent no InstallSnapshot to S{server}, which needs entries from its snapshot"
             self.fail(leader, text, "send-chunks")
-        if last < base:
+        if max(last, confirmed) < base:
             self.fail(
                 server, "received InstallSnapshot, but sent no snapshot on applyCh", "install"
             )
-        responses = [self.read(one) for one in sent if one.sender == server][-_REPETITIONS:]
-        if any(isinstance(one, AppendEntriesResponse) and not one.success for one in responses):
-            text = f"rejected the AppendEntries requests of S{leader} again and again, and never caught up"
-            self.fail(server, text, "entries-match")
-        if len(installs) > _REPETITIONS:
+        if rejected := [
+            request for request, is_accepted in answers[-_REPETITIONS:] if not is_accepted
+        ]:
+            self._fail_to_agree(server, rejected[-1], confirmed)
+        if len(installs) > _REPETITIONS and confirmed <= base:
             text = (
                 f"sent its snapshot to S{server} again and again, instead of the entries after it"
             )
             self.fail(leader, text, "next-index")
         self.fail(server, f"never sent entry {last + 1} on applyCh")
+
+    def _answers(self, server: int) -> list[tuple[AppendEntriesRequest, bool]]:
+        """Return the requests of the latest term to which a server has responded, and whether it accepted."""
+        requests: dict[int | None, AppendEntriesRequest] = {}
+        answers = []
+        for one in self.cluster.sent:
+            message = self.read(one) if server in (one.sender, one.receiver) else None
+            if isinstance(message, AppendEntriesRequest) and one.receiver == server:
+                requests[one.id] = message
+            elif isinstance(message, AppendEntriesResponse) and one.reply_to in requests:
+                answers.append((requests[one.reply_to], message.success))
+        term = max((request.term for request, _ in answers), default=0)
+        return [one for one in answers if one[0].term == term]
+
+    def _fail_to_agree(
+        self, server: int, request: AppendEntriesRequest, confirmed: int
+    ) -> NoReturn:
+        """The follower must accept a previous entry that it has. Otherwise, the leader must back up."""
+        index = request.prev_log_index
+        rejected = f"AppendEntries with the previous index {index} again and again"
+        if index <= self.applied.last[server]:
+            self.fail(server, f"rejected {rejected}, and never caught up", "entries-match")
+        if index <= confirmed:
+            text = f"had confirmed the entries up to {confirmed}, but rejected {rejected}"
+            self.fail(server, text, "store-entries", Severity.SAFETY)
+        text = f"sent {rejected}, although S{server} rejected it, so S{server} never caught up"
+        self.fail(self.leader, text, "back-off")

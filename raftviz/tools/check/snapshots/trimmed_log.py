@@ -1,5 +1,6 @@
 """The situations in which servers work with logs that their own snapshots have trimmed."""
 
+from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.tools.check.cluster.lab_cluster import Fate
 from raftviz.tools.check.go_lab.service import Service
 from raftviz.tools.check.report import Severity
@@ -61,8 +62,9 @@ def elect_with_snapshots(trial: SnapshotTrial) -> None:
     )
     if trial.next_sent(lambda one: one.sender == candidate and one.reply_to is None, 3):
         trial.pause()
-    state = trial.cluster.state(candidate)
-    if state.is_leader and state.term > term:
+    trial.pause()
+    own = (trial.read(one) for one in trial.cluster.sent if one.sender == candidate)
+    if any(isinstance(one, AppendEntriesRequest) and one.term > term for one in own):
         text = f"voted for S{candidate}, whose log lacks entries of this snapshot"
         trial.fail(trial.third, text, severity=Severity.SAFETY)
     trial.fate = lambda _: None

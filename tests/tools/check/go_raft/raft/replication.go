@@ -58,7 +58,7 @@ func (rf *Raft) AppendEntries(args AppendEntriesArgs, reply *AppendEntriesReply)
 		rf.persist()
 	}
 	commit := args.PrevLogIndex + len(args.Entries)
-	if args.LeaderCommit < commit {
+	if args.LeaderCommit < commit || on("commit-kept-conflicts") {
 		commit = args.LeaderCommit
 	}
 	if commit > rf.commitIndex {

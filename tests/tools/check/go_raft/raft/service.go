@@ -19,6 +19,10 @@ func (rf *Raft) deliver(applyCh chan ApplyMsg, message ApplyMsg) {
 		case applyCh <- message:
 		case <-time.After(50 * time.Millisecond):
 		}
+	case "skip-entry-40":
+		if message.CommandIndex != 40 {
+			applyCh <- message
+		}
 	case "apply-twice":
 		applyCh <- message
 		applyCh <- message

@@ -98,12 +98,15 @@ func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapsho
 	}
 	log := []Entry{{Term: args.LastIncludedTerm}}
 	if rf.base <= index && index <= rf.lastIndex() && !on("install-deletes-log") &&
-		(rf.entry(index).Term == args.LastIncludedTerm || on("install-keeps-conflicts")) {
+		(rf.entry(index).Term == args.LastIncludedTerm || on("install-keeps-conflicts") || on("commit-kept-conflicts")) {
 		log = append(log, rf.log[index-rf.base+1:]...)
 	}
 	rf.log, rf.base, rf.commitIndex, rf.snapshot = log, index, index, args.Data
-	if !on("install-not-saved") {
+	if old := rf.persister.ReadSnapshot(); !on("install-not-saved") {
 		rf.persist()
+		if on("install-saves-old-snapshot") {
+			rf.persister.Save(rf.persister.ReadRaftState(), old)
+		}
 	}
 }
 
@@ -133,5 +136,8 @@ func (rf *Raft) sendSnapshot(peer int, args InstallSnapshotArgs) {
 	}
 	if rf.role == leader && args.Term == rf.term && match >= rf.matchIndex[peer] {
 		rf.matchIndex[peer], rf.nextIndex[peer] = match, match+1
+		if on("commit-kept-conflicts") {
+			go rf.sendEntries(peer, AppendEntriesArgs{rf.term, rf.me, match, args.LastIncludedTerm, rf.commitIndex, nil})
+		}
 	}
 }

@@ -1,0 +1,53 @@
+"""Run copies with seeded random faults, for the mistakes that no fixed situation expects.
+
+Only what the services receive is judged, so no expectation depends on the course of the run.
+"""
+
+from random import Random
+
+from raftviz.tools.check.cluster.apply_watcher import ApplyError, DivergenceError
+from raftviz.tools.check.cluster.lab_cluster import Fate, LabCluster
+from raftviz.tools.check.go_lab.service import Service
+from raftviz.tools.check.situations.trial import Pace
+
+_PHASES = 12
+_STEPS = 4
+
+
+def play_random_faults(cluster: LabCluster, pace: Pace, *, takes_snapshots: bool) -> None:
+    """Each phase has its own network and services. With snapshots, servers also restart."""
+    random = Random(0)
+    cluster.is_congested = True
+    try:
+        for _ in range(_PHASES):
+            for server in cluster.servers:
+                every = random.choice((0, 2, 3, 7)) if takes_snapshots else 0
+                cluster.serve(Service(random.choice((0, 0, 0.01, 0.06)), every), server)
+            cluster.isolated = set(random.sample(cluster.servers, random.choice((0, 1, 1))))
+            _play_phase(cluster, pace, Random(random.random()))
+            if random.random() < 0.3 and takes_snapshots:
+                server = random.choice(cluster.servers)
+                cluster.state(server)  # A server restarts with the data at its latest output.
+                cluster.restart(server)
+        cluster.heal()
+        cluster.serve(Service())
+        for envelope in cluster.held:
+            cluster.deliver(envelope)
+        cluster.run(2 * pace.longest_timeout_s)
+    except ApplyError as error:
+        error.rule = error.rule or "apply"
+        error.stands_alone = not isinstance(error, DivergenceError)
+        raise
+
+
+def _play_phase(cluster: LabCluster, pace: Pace, random: Random) -> None:
+    weights = (1, random.choice((0, 0.1, 0.3)), random.choice((0, 0.1, 0.3)))
+    network = Random(random.random())
+    cluster.route = lambda _: network.choices((Fate.DELIVER, Fate.DROP, Fate.HOLD), weights)[0]
+    for _ in range(_STEPS):
+        for _ in range(random.choice((0, 1, 2, 4))):
+            for server in cluster.servers:
+                cluster.write(server)
+        cluster.run(pace.longest_timeout_s / 3)
+        for envelope in network.sample(cluster.held, (len(cluster.held) + 1) // 2):
+            cluster.deliver(envelope)
