@@ -8,9 +8,10 @@ from random import Random
 from raftviz.tools.check.cluster.apply_watcher import ApplyError, DivergenceError
 from raftviz.tools.check.cluster.lab_cluster import Fate, LabCluster
 from raftviz.tools.check.go_lab.service import Service
+from raftviz.tools.check.program import Envelope
 from raftviz.tools.check.situations.trial import Pace
 
-_PHASES = 12
+_PHASES = 16
 _STEPS = 4
 
 
@@ -21,14 +22,9 @@ def play_random_faults(cluster: LabCluster, pace: Pace, *, takes_snapshots: bool
     try:
         for _ in range(_PHASES):
             for server in cluster.servers:
-                every = random.choice((0, 2, 3, 7)) if takes_snapshots else 0
-                cluster.serve(Service(random.choice((0, 0, 0.01, 0.06)), every), server)
-            cluster.isolated = set(random.sample(cluster.servers, random.choice((0, 1, 1))))
-            _play_phase(cluster, pace, Random(random.random()))
-            if random.random() < 0.3 and takes_snapshots:
-                server = random.choice(cluster.servers)
-                cluster.state(server)  # A server restarts with the data at its latest output.
-                cluster.restart(server)
+                every = random.choice((0, 0, 2, 3, 7)) if takes_snapshots else 0
+                cluster.serve(Service(random.choice((0, 0, 0.03, 0.15)), every), server)
+            _play_phase(cluster, pace, Random(random.random()), restarts=takes_snapshots)
         cluster.heal()
         cluster.serve(Service())
         for envelope in cluster.held:
@@ -40,14 +36,26 @@ def play_random_faults(cluster: LabCluster, pace: Pace, *, takes_snapshots: bool
         raise
 
 
-def _play_phase(cluster: LabCluster, pace: Pace, random: Random) -> None:
-    weights = (1, random.choice((0, 0.1, 0.3)), random.choice((0, 0.1, 0.3)))
-    network = Random(random.random())
-    cluster.route = lambda _: network.choices((Fate.DELIVER, Fate.DROP, Fate.HOLD), weights)[0]
+def _play_phase(cluster: LabCluster, pace: Pace, random: Random, *, restarts: bool) -> None:
+    """One server is cut off at first, or loses its responses. Then it needs to catch up."""
+    weights = (1, random.choice((0, 0, 0.2)), random.choice((0, 0.1, 0.3)))
+    network, victim = Random(random.random()), random.choice(cluster.servers)
+    is_muted, cut_steps = random.random() < 0.4, random.randrange(_STEPS)
+
+    def route(envelope: Envelope) -> Fate:
+        if cut_steps > 0 and victim in (envelope.sender, None if is_muted else envelope.receiver):
+            return Fate.DROP
+        return network.choices((Fate.DELIVER, Fate.DROP, Fate.HOLD), weights)[0]
+
+    cluster.route = route
     for _ in range(_STEPS):
         for _ in range(random.choice((0, 1, 2, 4))):
             for server in cluster.servers:
                 cluster.write(server)
-        cluster.run(pace.longest_timeout_s / 3)
-        for envelope in network.sample(cluster.held, (len(cluster.held) + 1) // 2):
+        cluster.run(pace.longest_timeout_s / 4)
+        cut_steps -= 1
+        for envelope in network.sample(cluster.held, (len(cluster.held) + 2) // 3):
             cluster.deliver(envelope)
+    if restarts and random.random() < 0.6:
+        cluster.state(victim)  # A server restarts with the data at its latest output.
+        cluster.restart(victim)
