@@ -222,8 +222,8 @@ def pace_of(program: Program, dialect: Dialect) -> Pace:
 
 
 def _pace(shortest_s: float, longest_s: float, *, is_exact: bool) -> Pace:
-    patience_s = 8 * longest_s if is_exact else 2 * longest_s + 2
-    return Pace(max(shortest_s, longest_s / 10), longest_s, patience_s, is_exact)
+    wait_limit_s = 8 * longest_s if is_exact else 2 * longest_s + 2
+    return Pace(max(shortest_s, longest_s / 10), longest_s, wait_limit_s, is_exact)
 
 
 def _follower_timeouts_s(program: Program, dialect: Dialect, pace: Pace) -> list[float]:
@@ -284,7 +284,7 @@ def run_until_sure(
         if not failures and not pace.is_exact and _is_repetition(outcomes):
             break
         if failures and not pace.is_exact:
-            pace = attrs.evolve(pace, patience_s=1.5 * pace.patience_s)
+            pace = attrs.evolve(pace, wait_limit_s=1.5 * pace.wait_limit_s)
     return outcomes
 
 

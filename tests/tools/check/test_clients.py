@@ -8,7 +8,7 @@ from raftviz.system.platforms.process_tree import ProcessorUse
 from raftviz.system.platforms.python_command import python_command
 from raftviz.tools.check.maelstrom import clients, maelstrom_program
 from raftviz.tools.check.maelstrom.clock import TimeLimit
-from raftviz.tools.check.maelstrom.group import Patience
+from raftviz.tools.check.maelstrom.group import WaitLimits
 from raftviz.tools.check.program import ProgramError
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.outcome import Result
@@ -17,9 +17,9 @@ from tests.tools.check import python_raft
 CONCURRENT, OLD_LEADER = 0, 1
 
 
-def opened(*switches, patience=None):
+def opened(*switches, wait_limits=None):
     command = python_command(python_raft.__file__, "--timeout", "0.2", *switches)
-    return maelstrom_program(command, None, threading.Event(), patience or Patience())
+    return maelstrom_program(command, None, threading.Event(), wait_limits or WaitLimits())
 
 
 def outcomes_of(case, *switches):
@@ -50,7 +50,7 @@ def test_the_clients_notice_a_bug(monkeypatch, bug, case, severity):
 
 
 def test_no_copy_starts_after_the_time_limit():
-    with pytest.raises(ProgramError), opened(patience=Patience(check_s=0)):
+    with pytest.raises(ProgramError), opened(wait_limits=WaitLimits(check_s=0)):
         pass
 
 

@@ -13,7 +13,7 @@ from raftviz.system.platforms.process_tree import ProcessorUse
 from raftviz.system.platforms.python_command import python_command
 from raftviz.tools.check.maelstrom import maelstrom_program, troubles, wire
 from raftviz.tools.check.maelstrom.clock import LOOK_S, FairClock
-from raftviz.tools.check.maelstrom.group import Patience
+from raftviz.tools.check.maelstrom.group import WaitLimits
 from raftviz.tools.check.maelstrom.launcher import MOST_PARALLEL, parallel_copies
 from raftviz.tools.check.program import (
     Applied,
@@ -26,7 +26,7 @@ from raftviz.tools.check.program import (
 
 RAFT = Path(__file__).with_name("python_raft.py")
 HANGS_S = 120
-PATIENT = Patience(HANGS_S, HANGS_S)
+PATIENT = WaitLimits(HANGS_S, HANGS_S)
 X1 = Command("x=1")
 
 SCRIPT = """
@@ -50,20 +50,20 @@ def script(code):
 
 
 @contextmanager
-def running(command, folder=None, patience=PATIENT):
+def running(command, folder=None, wait_limits=PATIENT):
     """Yield a program, and a group of three in which the first server runs."""
     with (
-        maelstrom_program(command, folder, threading.Event(), patience) as program,
+        maelstrom_program(command, folder, threading.Event(), wait_limits) as program,
         closing(program.open(3)) as group,
     ):
         group.start(1)
         yield program, group
 
 
-def error_of(command, folder=None, patience=PATIENT):
+def error_of(command, folder=None, wait_limits=PATIENT):
     """Return the error after some requests."""
     try:
-        with running(command, folder, patience) as (_, group):
+        with running(command, folder, wait_limits) as (_, group):
             for _ in range(100):
                 group.write(1, X1)
             group.wait(HANGS_S)
@@ -212,7 +212,7 @@ def test_bad_behavior_is_named(misbehavior, trouble):
 
 @pytest.mark.slow
 def test_a_program_that_stops_reading_hangs():
-    with running(raft("--misbehave", "hang"), patience=Patience(HANGS_S, 0.05)) as (_, group):
+    with running(raft("--misbehave", "hang"), wait_limits=WaitLimits(HANGS_S, 0.05)) as (_, group):
         for _ in range(3):
             group.send(Envelope(2, 1, "filler", {"text": "x" * 200_000}))
         with pytest.raises(ProgramError) as caught:
@@ -223,7 +223,7 @@ def test_a_program_that_stops_reading_hangs():
 @pytest.mark.slow
 def test_a_program_that_stops_reading_at_its_first_client_gets_a_hint():
     code = "import time; ready(); receive(); time.sleep(600)"
-    with running(script(code), patience=Patience(HANGS_S, 0.05)) as (_, group):
+    with running(script(code), wait_limits=WaitLimits(HANGS_S, 0.05)) as (_, group):
         group.write(1, X1)
         for _ in range(3):
             group.send(Envelope(2, 1, "filler", {"text": "x" * 200_000}))
@@ -234,7 +234,7 @@ def test_a_program_that_stops_reading_at_its_first_client_gets_a_hint():
 
 @pytest.mark.slow
 def test_a_program_that_does_not_flush_gets_a_hint():
-    error = error_of(script("receive()"), patience=Patience(0.05))
+    error = error_of(script("receive()"), wait_limits=WaitLimits(0.05))
     assert str(error) == troubles.NO_OUTPUT
 
 

@@ -185,7 +185,7 @@ def test_the_time_in_which_raftviz_starts_a_copy_is_not_counted(monkeypatch):
 
     def slow_response(translator, to, answer, responder):
         if not getattr(answer, "success", True):
-            program.groups[0].pause(2 * pace.patience_s)
+            program.groups[0].pause(2 * pace.wait_limit_s)
         return response(translator, to, answer, responder)
 
     monkeypatch.setattr(Translator, "response", slow_response)

@@ -34,7 +34,7 @@ from raftviz.tools.check.situations.outcome import NotReachedError, Outcome, Res
 from raftviz.tools.check.situations.trial import Pace
 from raftviz.tools.check.transcript import Event, EventKind, Transcript
 
-PATIENCE_S = 10.0
+WAIT_LIMIT_S = 10.0
 """The course's tests wait this long for an agreement."""
 
 _SIZE = 3
@@ -191,7 +191,7 @@ class LabCluster:
     def start(self, server: int) -> Started:
         """Call ``Start`` with a new value, and return the result."""
         value = self.write(server)
-        if not self.run(PATIENCE_S, lambda: value in self.applied.started):
+        if not self.run(WAIT_LIMIT_S, lambda: value in self.applied.started):
             raise NotReachedError("did not return from Start")
         return self.applied.started[value]
 
@@ -204,13 +204,13 @@ class LabCluster:
             return [one for one in states if one.server == server]
 
         self.group.get_state(server)
-        if not self.run(PATIENCE_S, results):
+        if not self.run(WAIT_LIMIT_S, results):
             raise NotReachedError("did not return from GetState")
         return results()[-1]
 
     def leader(self, among: Collection[int] = ()) -> int:
         """Wait until one of these servers, or of the connected ones, leads their highest term."""
-        end_s = self.group.time_s + PATIENCE_S
+        end_s = self.group.time_s + WAIT_LIMIT_S
         while self.group.time_s < end_s:
             states = [self.state(one) for one in among or self.connected]
             term = max(one.term for one in states)
@@ -225,7 +225,7 @@ class LabCluster:
         Like the course's tests, try again with new commands, because the leader can change.
         """
         servers, values = among or self.connected, list[int]()
-        end_s = self.group.time_s + PATIENCE_S
+        end_s = self.group.time_s + WAIT_LIMIT_S
 
         def is_applied() -> bool:
             return any(all(self.applied.has(one, value) for one in servers) for value in values)
@@ -233,7 +233,7 @@ class LabCluster:
         while self.group.time_s < end_s:
             leader = self.leader(servers)
             values.append([self.start(leader) for _ in range(count)][-1].value)
-            if self.run(PATIENCE_S / 5, is_applied):
+            if self.run(WAIT_LIMIT_S / 5, is_applied):
                 return True
         return False
 

@@ -9,7 +9,7 @@ from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
 from raftviz.tools.check.case import Case
 from raftviz.tools.check.cluster.apply_watcher import ApplyError, ServerMistakeError, value_text
 from raftviz.tools.check.cluster.cluster_transcript import message_in
-from raftviz.tools.check.cluster.lab_cluster import PATIENCE_S, Fate, LabCluster, run_script
+from raftviz.tools.check.cluster.lab_cluster import WAIT_LIMIT_S, Fate, LabCluster, run_script
 from raftviz.tools.check.go_lab.service import Service, Started, StateReturned
 from raftviz.tools.check.program import Ability, Program
 from raftviz.tools.check.report import LabPart, Severity
@@ -41,7 +41,7 @@ class _Leadership:
 
 def _stable_leadership(cluster: LabCluster) -> _Leadership:
     """Wait until only one server sends requests, to all connected servers. GetState is not trusted here."""
-    end_s = cluster.group.time_s + PATIENCE_S
+    end_s = cluster.group.time_s + WAIT_LIMIT_S
     while cluster.group.time_s < end_s:
         since = len(cluster.sent)
         cluster.run(_CALM_S)
@@ -97,7 +97,7 @@ def _check_roles(cluster: LabCluster, *, starts: bool) -> _Leadership:
 def _check_candidate(cluster: LabCluster, current: _Leadership, *, starts: bool) -> None:
     server, since = current.followers[0], len(cluster.sent)
     cluster.isolated = {server}
-    if not cluster.run(PATIENCE_S, lambda: _requests(cluster, server, since)):
+    if not cluster.run(WAIT_LIMIT_S, lambda: _requests(cluster, server, since)):
         raise NotReachedError("started no election without a leader")
     cluster.run(0.005)
     result = cluster.start(server) if starts else cluster.state(server)
@@ -134,7 +134,7 @@ def _start_without_majority(cluster: LabCluster) -> None:
     value = cluster.write(leader)
     if not cluster.run(_START_S, lambda: value in cluster.applied.started):
         count = len(cluster.events)
-        cluster.run(PATIENCE_S / 2)  # If a deadlock is the cause, the driver names it.
+        cluster.run(WAIT_LIMIT_S / 2)  # If a deadlock is the cause, the driver names it.
         del cluster.events[count:]
         text = f"reached no follower and did not return from Start within {_START_S} s"
         raise _wrong_result(cluster, leader, text, "Start must not wait for the commit")
@@ -150,13 +150,13 @@ def _expect_everywhere(cluster: LabCluster, current: _Leadership, values: Sequen
         pairs = ((server, value) for value in values for server in cluster.servers)
         return [pair for pair in pairs if not cluster.applied.has(*pair)]
 
-    if not cluster.run(PATIENCE_S, lambda: not missing()) and current.lasts(cluster):
+    if not cluster.run(WAIT_LIMIT_S, lambda: not missing()) and current.lasts(cluster):
         server, value = missing()[0]
         if other := next((one for one in cluster.servers if cluster.applied.has(one, value)), 0):
             raise ApplyError(
                 server,
                 f"S{server} did not send {value_text(value)} on applyCh, although S{other} had "
-                f"applied this command and the servers stayed connected for {PATIENCE_S:.0f} s.",
+                f"applied this command and the servers stayed connected for {WAIT_LIMIT_S:.0f} s.",
             )
     cluster.commit()
 
@@ -180,7 +180,7 @@ def _slow_reader(cluster: LabCluster) -> None:
 
 def _accepted(cluster: LabCluster, values: Sequence[int]) -> list[int]:
     started = cluster.applied.started
-    if not cluster.run(PATIENCE_S, lambda: all(one in started for one in values)):
+    if not cluster.run(WAIT_LIMIT_S, lambda: all(one in started for one in values)):
         raise NotReachedError("did not return from Start")
     return [one for one in values if started[one].is_leader]
 
@@ -213,7 +213,7 @@ def _calls_during_step_down(cluster: LabCluster) -> None:
         if (one.sender, one.reply_to) == (new.leader, None)
         else Fate.DROP
     )
-    if not cluster.run(PATIENCE_S, lambda: cluster.held):
+    if not cluster.run(WAIT_LIMIT_S, lambda: cluster.held):
         raise NotReachedError("kept no leader among its copies")
     count = len(cluster.seen)
     values = cluster.write_together(old.leader, 1)

@@ -10,12 +10,12 @@ from raftviz.system.platforms.installation import usable_cpus
 from raftviz.system.text_rules import for_display
 from raftviz.tools.check.maelstrom import troubles
 from raftviz.tools.check.maelstrom.clock import TimeLimit
-from raftviz.tools.check.maelstrom.group import MaelstromGroup, Patience, SharedState
+from raftviz.tools.check.maelstrom.group import MaelstromGroup, SharedState, WaitLimits
 from raftviz.tools.check.maelstrom.launcher import MOST_PARALLEL, Launcher, parallel_copies
 from raftviz.tools.check.maelstrom.wire import address_of
 from raftviz.tools.check.program import Ability, Program, ProgramError, Trouble
 
-_USUAL_PATIENCE = Patience()
+_USUAL_WAIT_LIMITS = WaitLimits()
 
 
 @contextmanager
@@ -23,7 +23,7 @@ def maelstrom_program(
     command: Sequence[str],
     folder: Path | None,
     cancelled: threading.Event,
-    patience: Patience = _USUAL_PATIENCE,
+    wait_limits: WaitLimits = _USUAL_WAIT_LIMITS,
     *,
     longer_s: float = 0,
 ) -> Iterator[Program]:
@@ -39,19 +39,19 @@ def maelstrom_program(
         raise ProgramError(
             Trouble.MISSING, f"The folder “{for_display(str(folder))}” was not found."
         )
-    limit = TimeLimit(patience.check_s + longer_s, usable_cpus())
+    limit = TimeLimit(wait_limits.check_s + longer_s, usable_cpus())
     with (
         tempfile.TemporaryDirectory(prefix="raftviz-check-", ignore_cleanup_errors=True) as scratch,
         closing(Launcher(command, folder, Path(scratch), cancelled)) as launcher,
     ):
-        program = CommandProgram(launcher, cancelled, patience, limit)
+        program = CommandProgram(launcher, cancelled, wait_limits, limit)
         try:
             program.try_start()
         except ProgramError as error:
             if error.trouble not in (Trouble.CRASH, Trouble.MISSING, Trouble.OTHER_TEXT):
                 raise
             launcher.uses_own_folders = False
-            program = CommandProgram(launcher, cancelled, patience, limit)
+            program = CommandProgram(launcher, cancelled, wait_limits, limit)
             program.try_start()
         yield program
 
@@ -60,11 +60,15 @@ class CommandProgram:
     """``parallel`` follows what the copies have used so far."""
 
     def __init__(
-        self, launcher: Launcher, cancelled: threading.Event, patience: Patience, limit: TimeLimit
+        self,
+        launcher: Launcher,
+        cancelled: threading.Event,
+        wait_limits: WaitLimits,
+        limit: TimeLimit,
     ) -> None:
         self.abilities = frozenset({Ability.READ, Ability.DUPLICATE})
         self.parallel = MOST_PARALLEL
-        self.shared = SharedState(launcher, cancelled, patience, limit, self._add_measurement)
+        self.shared = SharedState(launcher, cancelled, wait_limits, limit, self._add_measurement)
         self._lifetime_s, self._running_s, self._memory = 0.0, 0.0, 0
         self._lock = threading.Lock()
 

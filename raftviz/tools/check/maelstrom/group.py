@@ -41,7 +41,7 @@ _LINES_PER_INPUT = 10
 
 
 @attrs.frozen
-class Patience:
+class WaitLimits:
     """After how many seconds a program counts as hanging."""
 
     start_s: float = 15.0
@@ -67,7 +67,7 @@ class SharedState:
 
     launcher: Launcher
     cancelled: threading.Event
-    patience: Patience
+    wait_limits: WaitLimits
     limit: TimeLimit
     on_measured: Callable[[float, float, int], None]
     """Receives the lifetime of a copy, its processor time and its memory."""
@@ -132,7 +132,7 @@ class MaelstromGroup:
 
     def start_all(self, servers: Iterable[int]) -> None:
         """Start servers at the same time, and return when all have answered ``init``."""
-        launcher, patience_s = self._shared.launcher, self._shared.patience.start_s
+        launcher, wait_limit_s = self._shared.launcher, self._shared.wait_limits.start_s
         # If other copies of this thread run, their timers leave no time to wait for a turn.
         with self._waiting(), nullcontext() if self._shared.thread.copies else launcher.turns:
             self._check_limit()
@@ -142,14 +142,14 @@ class MaelstromGroup:
                 body = {"type": "init", "node_id": address_of(server), "node_ids": [*self._servers]}
                 self._deliver(copy, "c0", {**body, "msg_id": 1})
             self._clock.advance()
-            end_s = self._clock.time_s + patience_s
+            end_s = self._clock.time_s + wait_limit_s
             while starting := [one for one in self._copies.values() if not one.is_ready]:
                 copy = starting[0]
                 if self._error is not None:
                     raise self._error
                 late_s = self._clock.time_s - end_s
                 if late_s > 0 and late_s > min(
-                    copy.child.processor_use().running_s, 3 * patience_s
+                    copy.child.processor_use().running_s, 3 * wait_limit_s
                 ):
                     raise self._silence(copy)
                 self._receive(LOOK_S)
@@ -276,7 +276,7 @@ class MaelstromGroup:
         position = copy.child.stuck_at if copy.is_ready else None
         if position is None or position != copy.stuck[0]:
             copy.stuck = position, self._clock.time_s
-        elif self._clock.time_s - copy.stuck[1] > self._shared.patience.input_s:
+        elif self._clock.time_s - copy.stuck[1] > self._shared.wait_limits.input_s:
             self._fail_at_hang(copy)
 
     def _handle(self, line: OutputLine) -> None:

@@ -121,7 +121,9 @@ def _campaigns(trial: Trial) -> None:
             if seen.led_terms - led:
                 raise NotReachedError("became the leader")
             require_no_extension(trial, unknown)
-            mistake = MistakeError(what=f"started no election within {trial.pace.patience_s:.1f} s")
+            mistake = MistakeError(
+                what=f"started no election within {trial.pace.wait_limit_s:.1f} s"
+            )
             if not led:  # The timer has failed. A former leader may not have stepped down.
                 mistake.rule, mistake.severity = "start-election", Severity.LIVENESS
             raise mistake
@@ -133,7 +135,7 @@ def _campaigns(trial: Trial) -> None:
 @form("a leader", Part.HEARTBEATS)
 def _leads(trial: Trial) -> None:
     seen, pace = trial.seen, trial.pace
-    seconds = pace.longest_timeout_s + pace.patience_s
+    seconds = pace.longest_timeout_s + pace.wait_limit_s
     if trial.wait(seconds, lambda: seen.is_leader, may_campaign=True):
         return
     if not seen.campaigns:
@@ -163,7 +165,7 @@ def _does_not_lead_after_vote(trial: Trial) -> None:
 @form("a higher term for X")
 def _learns_term(trial: Trial) -> None:
     """A response has told the server the highest term."""
-    _within_patience(trial, lambda: trial.seen.term >= trial.others.highest_term)
+    _within_wait_limit(trial, lambda: trial.seen.term >= trial.others.highest_term)
 
 
 @form("no leader yet")
@@ -209,7 +211,7 @@ def _keeps_entries(trial: Trial) -> None:
 def _applies(trial: Trial, commands: Sequence[Command]) -> None:
     """The server has applied exactly these commands, in this order."""
     applied = trial.seen.applied
-    trial.wait(trial.pace.patience_s, lambda: len(applied) >= len(commands), may_campaign=True)
+    trial.wait(trial.pace.wait_limit_s, lambda: len(applied) >= len(commands), may_campaign=True)
     trial.wait(
         trial.pace.longest_timeout_s, lambda: len(applied) > len(commands), may_campaign=True
     )
@@ -227,7 +229,7 @@ def _applies(trial: Trial, commands: Sequence[Command]) -> None:
 
 @form("COMMAND to be applied at last", Ability.APPLY)
 def _applies_at_last(trial: Trial, command: Command) -> None:
-    _within_patience(trial, lambda: command in trial.seen.applied, command=command.text)
+    _within_wait_limit(trial, lambda: command in trial.seen.applied, command=command.text)
 
 
 @form("no uncommitted command to be applied", Part.ENTRIES, Ability.APPLY)
@@ -252,9 +254,9 @@ def _has_not_committed(trial: Trial) -> None:
 # Leaders
 
 
-def _within_patience(trial: Trial, condition: Callable[[], object], **values: object) -> None:
-    if not trial.wait(trial.pace.patience_s, condition):
-        raise MistakeError("", 0, seconds=f"{trial.pace.patience_s:.1f}", **values)
+def _within_wait_limit(trial: Trial, condition: Callable[[], object], **values: object) -> None:
+    if not trial.wait(trial.pace.wait_limit_s, condition):
+        raise MistakeError("", 0, seconds=f"{trial.pace.wait_limit_s:.1f}", **values)
 
 
 def _without_request(trial: Trial, servers: Sequence[int], seconds: float) -> list[str]:
@@ -279,7 +281,7 @@ def _without_request(trial: Trial, servers: Sequence[int], seconds: float) -> li
 def _sends_heartbeats(trial: Trial, servers: Sequence[int]) -> None:
     for _ in range(_HEARTBEATS):
         began_s = trial.group.time_s
-        if lacking := _without_request(trial, servers, trial.pace.patience_s):
+        if lacking := _without_request(trial, servers, trial.pace.wait_limit_s):
             raise MistakeError(follower=lacking[0], seconds=f"{trial.group.time_s - began_s:.1f}")
 
 
@@ -315,7 +317,7 @@ def _wait_for_copy(trial: Trial, command: Command, server: int) -> None:
         count = len(ranges)
         if any(previous < 0 for previous, _ in ranges):
             raise NotReachedError("sent a request that begins before the first entry")
-        _within_patience(
+        _within_wait_limit(
             trial,
             lambda: has_command() or count < len(ranges) < _MOST_RANGES,  # noqa: B023 - called at once
             follower=f"S{server}",
@@ -355,7 +357,7 @@ def _backs_up_quickly(trial: Trial, command: Command, server: int) -> None:
 @form("COMMAND to be committed")
 def _commits(trial: Trial, command: Command) -> None:
     seen = trial.seen
-    _within_patience(
+    _within_wait_limit(
         trial,
         lambda: command in seen.applied or 0 < seen.index_of(command) <= seen.announced,
         command=command.text,
@@ -366,7 +368,7 @@ def _commits(trial: Trial, command: Command) -> None:
 def _announces(trial: Trial, command: Command) -> None:
     seen = trial.seen
     index = seen.index_of(command)
-    _within_patience(trial, lambda: index <= seen.announced, command=command.text, index=index)
+    _within_wait_limit(trial, lambda: index <= seen.announced, command=command.text, index=index)
 
 
 @form("correct requests until COMMAND is on SERVER")

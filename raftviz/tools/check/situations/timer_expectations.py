@@ -53,17 +53,17 @@ def _stays_follower(trial: Trial, steps: Sequence[Step]) -> None:
 @form("an election while STEPS")
 def _times_out(trial: Trial, steps: Sequence[Step]) -> None:
     first, unknown = len(trial.questions), trial.unknown_requests
-    if not _repeat(trial, steps, trial.pace.patience_s):
+    if not _repeat(trial, steps, trial.pace.wait_limit_s):
         require_no_extension(trial, unknown)
         if any(is_positive(question.response) for question in trial.questions[first:]):
             raise NotReachedError("accepted a request that it had to reject")
-        raise MistakeError(seconds=f"{trial.pace.patience_s:.1f}")
+        raise MistakeError(seconds=f"{trial.pace.wait_limit_s:.1f}")
 
 
 def _timeouts_ms(trial: Trial, server: int) -> set[int]:
     """Return the times between the elections of a copy that receives no messages."""
     group, started_s = trial.group, dict[int, float]()
-    end_s = group.time_s + _TIMEOUTS * trial.pace.patience_s
+    end_s = group.time_s + _TIMEOUTS * trial.pace.wait_limit_s
     while len(started_s) <= _TIMEOUTS:
         if group.time_s + 1e-6 >= end_s:
             raise NotReachedError("started too few elections")

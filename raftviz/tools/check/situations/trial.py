@@ -33,7 +33,7 @@ class Pace:
 
     shortest_timeout_s: float
     longest_timeout_s: float
-    patience_s: float
+    wait_limit_s: float
     """The time after which something that a correct server must do counts as missing."""
     is_exact: bool
     protects_leader: bool = False
@@ -141,7 +141,7 @@ class Trial:
         """Return whether the server starts another election before ``until`` is true."""
         campaigns, count = self.seen.campaigns, len(self.seen.campaigns)
         self.wait(
-            self.pace.patience_s, lambda: len(campaigns) > count or until(), may_campaign=True
+            self.pace.wait_limit_s, lambda: len(campaigns) > count or until(), may_campaign=True
         )
         return len(campaigns) > count
 

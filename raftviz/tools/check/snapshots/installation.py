@@ -1,7 +1,7 @@
 """The situations in which a follower receives InstallSnapshot."""
 
 from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest
-from raftviz.tools.check.cluster.lab_cluster import PATIENCE_S, Fate
+from raftviz.tools.check.cluster.lab_cluster import WAIT_LIMIT_S, Fate
 from raftviz.tools.check.dialect.json_values import commands_in, leaves
 from raftviz.tools.check.go_lab.service import Service, Started
 from raftviz.tools.check.program import Envelope, value_of
@@ -346,7 +346,7 @@ def snapshot_with_old_index(trial: SnapshotTrial) -> None:
     trial.install(request)
     trial.check_saved()
     trial.connect()
-    trial.cluster.run(PATIENCE_S / 2, lambda: trial.applied.last[trial.follower] >= index)
+    trial.cluster.run(WAIT_LIMIT_S / 2, lambda: trial.applied.last[trial.follower] >= index)
     trial.write()
 
 

@@ -9,7 +9,7 @@ import attrs
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
 from raftviz.tools.check.cluster.apply_watcher import ServerMistakeError
 from raftviz.tools.check.cluster.cluster_transcript import message_in
-from raftviz.tools.check.cluster.lab_cluster import PATIENCE_S, Fate, LabCluster
+from raftviz.tools.check.cluster.lab_cluster import WAIT_LIMIT_S, Fate, LabCluster
 from raftviz.tools.check.dialect.json_values import leaves
 from raftviz.tools.check.go_lab.service import Service, SnapshotApplied, SnapshotTaken, Started
 from raftviz.tools.check.program import Envelope, ProgramError, Trouble
@@ -269,7 +269,7 @@ class SnapshotTrial:
         self.elect()
         started, since = self.start(count), len(self.cluster.sent)
         for _ in range(5):
-            if self.cluster.run(PATIENCE_S / 5, lambda: not self._lacking(started)):
+            if self.cluster.run(WAIT_LIMIT_S / 5, lambda: not self._lacking(started)):
                 self.check_saved()
                 return started.index
             state = self.cluster.state(self.leader)
@@ -293,7 +293,7 @@ class SnapshotTrial:
             def results(since: int = count) -> list[SnapshotTaken]:
                 return [one for one in self.cluster.seen[since:] if isinstance(one, SnapshotTaken)]
 
-            if not self.cluster.run(PATIENCE_S, results):
+            if not self.cluster.run(WAIT_LIMIT_S, results):
                 self.fail(server, "did not return from Snapshot", "compact")
         self.pause()
 
@@ -306,7 +306,7 @@ class SnapshotTrial:
 
     def await_applied(self, server: int, index: int) -> None:
         """Wait until a service has an entry."""
-        if not self.cluster.run(self.pace.patience_s, lambda: self.applied.last[server] >= index):
+        if not self.cluster.run(self.pace.wait_limit_s, lambda: self.applied.last[server] >= index):
             raise NotReachedError("did not apply the entries that the situation needs")
 
     def slow_down(self, service: Service) -> None:
