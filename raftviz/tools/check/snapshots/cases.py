@@ -101,6 +101,8 @@ _REMARKS = {
     "restart-after-install": "The old data is still complete, so the leader can send its snapshot again.",
     "delete-conflicting-entries": "The leader's next entries replace them. They do harm if an empty request commits them first.",
     "snapshot-of-old-leader": "A snapshot contains only committed entries, whoever sends it.",
+    "term-from-snapshot": "The server has ignored the request, and the next heartbeat tells it the term.",
+    "timer-after-snapshot": "Your leader also sends heartbeats to such a follower, and they reset the timer.",
     "term-in-snapshot-response": "The leader also learns the term from the next request of this server.",
 }
 """Why the mistakes that a situation reports as notes are usually harmless."""
@@ -148,11 +150,12 @@ def run_trial(script: _Script, program: Program, dialect: Dialect, pace: Pace) -
                 raise NotReachedError(
                     "made a mistake before a snapshot could cause it"
                 ) from mistake
-            mistake.sentence = f"{trial.context}, {mistake.sentence}"
             mistake.rule = mistake.rule or trial.rule
             last = cluster.seen[-1]
             if isinstance(last, SnapshotApplied) and last.index < cluster.applied.last[last.server]:
                 mistake.rule = "snapshot-known"  # This mistake shows in many situations.
+                trial.step("After InstallSnapshot with entries that the follower had applied")
+            mistake.sentence = f"{trial.context}, {mistake.sentence}"
             raise
 
     outcome = run_script(play, program, dialect, pace)

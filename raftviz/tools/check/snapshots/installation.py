@@ -1,6 +1,6 @@
 """The situations in which a follower receives InstallSnapshot."""
 
-from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest
+from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
 from raftviz.tools.check.cluster.lab_cluster import WAIT_LIMIT_S, Fate
 from raftviz.tools.check.dialect.json_values import commands_in, leaves
 from raftviz.tools.check.go_lab.service import Service, Started
@@ -203,12 +203,15 @@ def term_from_snapshot(trial: SnapshotTrial) -> None:
     trial.depose()
     trial.snapshot(trial.write(3))
     request, term = trial.intercept(), trial.cluster.state(trial.leader).term
+    if trial.cluster.state(trial.follower).term >= term:
+        raise NotReachedError(_NOT_SENT)
     trial.step(f"After InstallSnapshot of term {term}")
     trial.install(request)
     state = trial.cluster.state(trial.follower)
     if state.is_leader or state.term < term:
         role = "the leader of" if state.is_leader else "in"
-        trial.fail(trial.follower, f"was still {role} term {state.term}", severity=Severity.SAFETY)
+        severity = Severity.SAFETY if trial.installed(trial.follower) else Severity.NOTE
+        trial.fail(trial.follower, f"was still {role} term {state.term}", severity=severity)
 
 
 def _stale_request(trial: SnapshotTrial) -> tuple[Envelope, int]:
@@ -274,6 +277,7 @@ def timer_after_snapshot(trial: SnapshotTrial) -> None:
     trial.isolate(follower)
     trial.fate = fate
     trial.step("While the leader sent one snapshot after the other")
+    since = len(cluster.sent)
     cluster.deliver(requests[0])
     cluster.serve(Service(snapshot_every=1), trial.leader)
     while not campaigns_s and cluster.group.time_s < arrived_s[0] + 2 * pace.longest_timeout_s:
@@ -284,9 +288,10 @@ def timer_after_snapshot(trial: SnapshotTrial) -> None:
         campaigns_s
         and 0.002 < (after_s := campaigns_s[0] - arrived_s[-1]) < pace.shortest_timeout_s / 3
     ):
-        trial.fail(
-            follower, f"started an election only {after_s * 1000:.0f} ms after InstallSnapshot"
-        )
+        sent = (trial.read(one) for one in cluster.sent[since:] if one.receiver == follower)
+        has_heartbeats = any(isinstance(one, AppendEntriesRequest) for one in sent)
+        text = f"started an election only {after_s * 1000:.0f} ms after InstallSnapshot"
+        trial.fail(follower, text, severity=Severity.NOTE if has_heartbeats else Severity.LIVENESS)
 
 
 def restart_after_install(trial: SnapshotTrial) -> None:
@@ -342,7 +347,7 @@ def snapshot_with_old_index(trial: SnapshotTrial) -> None:
     _busy_service(trial, snapshot_every=1)
     index = trial.leave_behind()
     request = trial.intercept()
-    trial.step("After a call of Snapshot with an index in an installed snapshot")
+    trial.step("When a snapshot arrived while the service prepared its own", "apply")
     trial.install(request)
     trial.check_saved()
     trial.connect()

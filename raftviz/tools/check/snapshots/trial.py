@@ -127,7 +127,7 @@ class SnapshotTrial:
         elif isinstance(message, AppendEntriesRequest):
             # A leader can send such a request as a heartbeat while it sends its snapshot.
             text = self.positions.in_append_request(server, message)
-            text = text if message.prev_log_index >= self.taken[server] else ""
+            text = text if text and message.prev_log_index >= self._base(server) else ""
         if text and not any(self.taken.values()):
             self.has_positions = False
         elif text and self.has_positions:
@@ -355,6 +355,12 @@ class SnapshotTrial:
         self.check_saved()
         self.cluster.begin()
 
+    def _base(self, server: int) -> int:
+        """Return the index of a server's latest snapshot, whoever has caused it."""
+        own = (one for one in self.cluster.seen if one.server == server)
+        indexes = (one.index for one in own if isinstance(one, SnapshotTaken | SnapshotApplied))
+        return max([self.taken[server], *indexes])
+
     def _connected(self) -> list[int]:
         return [one for one in self.cluster.servers if one not in self.cut]
 
@@ -386,9 +392,11 @@ class SnapshotTrial:
                 server, "received InstallSnapshot, but sent no snapshot on applyCh", "install"
             )
         if rejected := [
-            request for request, is_accepted in answers[-_REPETITIONS:] if not is_accepted
+            request for request, is_accepted in answers[-2 * _REPETITIONS :] if not is_accepted
         ]:
-            self._fail_to_agree(server, rejected[-1], confirmed)
+            # A heartbeat can name the end of the log while the leader backs up.
+            lowest = min(one.prev_log_index for one in rejected)
+            self._fail_to_agree(server, lowest, confirmed)
         if len(installs) > _REPETITIONS and confirmed <= base:
             text = (
                 f"sent its snapshot to S{server} again and again, instead of the entries after it"
@@ -409,11 +417,8 @@ class SnapshotTrial:
         term = max((request.term for request, _ in answers), default=0)
         return [one for one in answers if one[0].term == term]
 
-    def _fail_to_agree(
-        self, server: int, request: AppendEntriesRequest, confirmed: int
-    ) -> NoReturn:
+    def _fail_to_agree(self, server: int, index: int, confirmed: int) -> NoReturn:
         """The follower must accept a previous entry that it has. Otherwise, the leader must back up."""
-        index = request.prev_log_index
         rejected = f"AppendEntries with the previous index {index} again and again"
         if index <= self.applied.last[server]:
             self.fail(server, f"rejected {rejected}, and never caught up", "entries-match")

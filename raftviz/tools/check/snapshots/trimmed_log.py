@@ -148,27 +148,27 @@ def short_log_after_snapshot(trial: SnapshotTrial) -> None:
 
 def late_responses(trial: SnapshotTrial) -> None:
     """A confirmation, and then a rejection, arrive when the leader has discarded their entries."""
-    cluster = trial.cluster
-    for rejects in (False, True):
-        if rejects:
-            trial.isolate(trial.leader)
-            trial.start(4)
-            trial.depose()
-            trial.write(2)
-            trial.elect_again()
-        follower = trial.follower
-        trial.connect()
-        trial.fate = lambda one, sender=follower: (
-            Fate.HOLD if one.sender == sender and one.reply_to is not None else None
-        )
-        index = trial.start(2).index
-        cluster.run(trial.pace.shortest_timeout_s, lambda: cluster.held)
-        trial.hold_back(follower)
-        trial.fate = lambda _: None
-        trial.snapshot(max(index, trial.write(3)))
-        trial.step("After a late response about entries in the leader's snapshot")
-        for response in cluster.held:
-            cluster.deliver(response)
-        trial.pause()
-        trial.connect()
-        trial.write()
+    _delay_responses(trial)
+    trial.isolate(trial.leader)
+    trial.start(4)
+    trial.depose()
+    trial.write(2)
+    trial.elect_again()
+    _delay_responses(trial)
+
+
+def _delay_responses(trial: SnapshotTrial) -> None:
+    cluster, follower = trial.cluster, trial.follower
+    trial.connect()
+    trial.fate = lambda one: Fate.HOLD if one.sender == follower and one.reply_to else None
+    trial.start(2)
+    cluster.run(trial.pace.shortest_timeout_s, lambda: cluster.held)
+    trial.hold_back(follower)
+    trial.fate = lambda _: None
+    trial.snapshot(trial.write(3))
+    trial.step("After a late response about entries in the leader's snapshot")
+    for response in cluster.held:
+        cluster.deliver(response)
+    trial.pause()
+    trial.connect()
+    trial.write()
