@@ -249,7 +249,7 @@ def _print_text(report: "Report", saved: Mapping[str, Path], *, show_mapping: bo
         if finding.variant:
             yield from _consequence(finding.variant)
         if topic := practice_topic(finding):
-            yield f"To practice the rule, open raftviz: Home › Practice › {TOPICS[topic].title}"
+            yield f"To practice the rule, open “Practice” in raftviz, and choose “{TOPICS[topic].title}”."
 
     parts = [report_text(report, hints)]
     if any(map(_can_be_watched, report.findings)) and not saved:

@@ -73,7 +73,7 @@ class Judgement:
         evidence = Evidence.SUSPECT if error.trouble in _STOPS_A_VERDICT else Evidence.UNJUDGED
         if error.trouble is Trouble.UNFINISHED:
             evidence = Evidence.UNFINISHED
-        self.omit(case, _HIDDEN if str(error) in self._findings else str(error), evidence)
+        self.omit(case, _HIDDEN if _stop_key(error) in self._findings else str(error), evidence)
 
     def add_problem(self, error: ProgramError) -> None:
         """Note a trouble, once."""
@@ -93,7 +93,8 @@ class Judgement:
             lines=error.lines,
             is_stop=True,
         )
-        self._findings[str(error)], self._ranks[str(error)] = (finding, part), (0, False)
+        key = _stop_key(error)
+        self._findings[key], self._ranks[key] = (finding, part), (0, False)
 
     def add_all(self, outcomes: Mapping[Case, Sequence[Outcome]]) -> None:
         """Judge the cases by the outcomes of their runs."""
@@ -129,7 +130,11 @@ class Judgement:
         """
         finding = self._finding(case, outcome)
         is_note = finding.severity is Severity.NOTE
-        key = str(outcome.error or "") or (finding.rule, is_note, case.part is LabPart.SNAPSHOTS)
+        key = _stop_key(outcome.error or "") or (
+            finding.rule,
+            is_note,
+            case.part is LabPart.SNAPSHOTS,
+        )
         # The situation that was made for a rule shows its mistake best.
         rank = _rank(finding), finding.rule != case.rule
         if key not in self._findings or rank < self._ranks[key]:
@@ -200,6 +205,11 @@ def _possible_causes(case: Case, failures: Mapping[Case, Outcome]) -> list[Case]
         and outcome.severity is not Severity.NOTE
         and not (own.stands_alone and (outcome.rule or other.rule) != (own.rule or case.rule))
     ]
+
+
+def _stop_key(error: object) -> str:
+    """Two panics at one line are the same, also if Go prints other indexes in its brackets."""
+    return str(error).partition(" [")[0]
 
 
 def _rank(finding: Finding) -> int:

@@ -185,6 +185,10 @@ def _without_placeholder(body):
 
 
 PLACEHOLDER = bodies(_with_placeholder, _without_placeholder, ["AppendEntries"])
+_MARKER = [{"index": -1, "term": -1, "command": None}]
+HEARTBEAT_MARKER = converted(
+    "entries", lambda one: one or _MARKER, lambda one: [] if one[0] == _MARKER[0] else one
+)
 PRE_VOTE_FLAG = Words(_flag_pre_votes, _unflag_pre_votes)
 HEARTBEAT_TYPE = Words(
     _as_heartbeat,

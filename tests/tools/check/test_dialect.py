@@ -103,6 +103,7 @@ DIALECTS = {
     ),
     "PreVote flag": foreign(words.PRE_VOTE_FLAG, program=PRE_VOTES),
     "sends its placeholder": foreign(words.PLACEHOLDER),
+    "heartbeat marker": foreign(words.HEARTBEAT_MARKER),
     "heartbeat type": foreign(words.HEARTBEAT_TYPE),
 }
 

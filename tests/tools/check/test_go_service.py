@@ -77,6 +77,7 @@ def run_case():
         ("start-index-too-high", "concurrent-starts"),
         ("start-index-after-unlock", "concurrent-starts"),
         ("start-in-two-steps", "calls-during-step-down"),
+        ("start-merges-commands", "start-without-majority"),
         ("start-waits-for-commit", "start-without-majority"),
     ],
 )

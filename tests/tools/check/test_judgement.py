@@ -70,6 +70,25 @@ def test_a_rule_has_only_its_worst_fault():
     assert [finding.situation for finding in report.findings] == ["vote-for-shorter-log"]
 
 
+def test_a_failure_that_a_finding_stands_for_is_named():
+    ids = ["vote-for-shorter-log", "vote-for-older-log"]
+    assert omitted(report_with(dict.fromkeys(ids, (FAILED, FAILED)))) == {"vote-for-older-log"}
+
+
+def test_a_failure_that_stands_alone_is_not_hidden_by_another_rule():
+    alone = attrs.evolve(FAILED, stands_alone=True)
+    report = report_with({"vote-twice": [FAILED, FAILED], "vote-survives": [alone, alone]})
+    assert len(report.findings) == 2
+
+
+def test_panics_at_one_line_are_one_finding():
+    def panic(index):
+        error = ProgramError(Trouble.CRASH, f"It panics at raft.go:7: out of range [{index}].")
+        return 2 * [attrs.evolve(PASSED, result=Result.TROUBLE, error=error)]
+
+    assert len(report_with({"gap": panic(-1), "vote-twice": panic(-2)}).findings) == 1
+
+
 def test_a_failure_with_a_failed_cause_is_omitted():
     report = report_with(dict.fromkeys(["vote-twice", "vote-survives"], (FAILED, FAILED)))
     assert [finding.situation for finding in report.findings] == ["vote-twice"]

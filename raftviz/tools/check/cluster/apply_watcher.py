@@ -26,9 +26,13 @@ class ServerMistakeError(MistakeError):
 class ApplyError(ServerMistakeError):
     """The service has received something wrong, which violates safety in any situation."""
 
+    stands_alone = True
+
 
 class DivergenceError(ApplyError):
-    """Two services have received different commands. Nearly any violation of safety can cause this."""
+    """Two services have received different commands. Many mistakes in the log can cause this."""
+
+    stands_alone = False
 
 
 def value_text(value: int) -> str:

@@ -170,9 +170,9 @@ class LabCluster:
         self._value += 1
         return self._value
 
-    def write(self, server: int) -> int:
-        """Call ``Start`` with a new value, and return the value. No time passes."""
-        value = self.new_value()
+    def write(self, server: int, value: int = 0) -> int:
+        """Call ``Start`` with this value or a new one, and return the value. No time passes."""
+        value = value or self.new_value()
         command = command_of(value)
         assert command is not None
         self.events.append(Event(EventKind.WRITE, server, self.group.time_s, command=command))
@@ -188,9 +188,9 @@ class LabCluster:
         self.group.write_together(server, values)
         return values
 
-    def start(self, server: int) -> Started:
-        """Call ``Start`` with a new value, and return the result."""
-        value = self.write(server)
+    def start(self, server: int, value: int = 0) -> Started:
+        """Like ``write``, but wait for the result."""
+        value = self.write(server, value)
         if not self.run(WAIT_LIMIT_S, lambda: value in self.applied.started):
             raise NotReachedError("did not return from Start")
         return self.applied.started[value]

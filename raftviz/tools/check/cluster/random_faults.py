@@ -5,7 +5,7 @@ Only what the services receive is judged, so no expectation depends on the cours
 
 from random import Random
 
-from raftviz.tools.check.cluster.apply_watcher import ApplyError, DivergenceError
+from raftviz.tools.check.cluster.apply_watcher import ApplyError
 from raftviz.tools.check.cluster.lab_cluster import Fate, LabCluster
 from raftviz.tools.check.go_lab.service import Service
 from raftviz.tools.check.program import Envelope
@@ -32,7 +32,6 @@ def play_random_faults(cluster: LabCluster, pace: Pace, *, takes_snapshots: bool
         cluster.run(2 * pace.longest_timeout_s)
     except ApplyError as error:
         error.rule = error.rule or "apply"
-        error.stands_alone = not isinstance(error, DivergenceError)
         raise
 
 

@@ -7,7 +7,12 @@ import attrs
 
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
 from raftviz.tools.check.case import Case
-from raftviz.tools.check.cluster.apply_watcher import ApplyError, ServerMistakeError, value_text
+from raftviz.tools.check.cluster.apply_watcher import (
+    ApplyError,
+    DivergenceError,
+    ServerMistakeError,
+    value_text,
+)
 from raftviz.tools.check.cluster.cluster_transcript import message_in
 from raftviz.tools.check.cluster.lab_cluster import WAIT_LIMIT_S, Fate, LabCluster, run_script
 from raftviz.tools.check.go_lab.service import Service, Started, StateReturned
@@ -138,6 +143,11 @@ def _start_without_majority(cluster: LabCluster) -> None:
         del cluster.events[count:]
         text = f"reached no follower and did not return from Start within {_START_S} s"
         raise _wrong_result(cluster, leader, text, "Start must not wait for the commit")
+    first = cluster.applied.started.pop(value)
+    again = cluster.start(leader, value)
+    if again.is_leader and again == first:
+        text = f"returned the index {again.index} from Start for {value_text(value)} twice"
+        raise _wrong_result(cluster, leader, text, "each call needs its own entry")
 
 
 # The entries on applyCh
@@ -153,7 +163,7 @@ def _expect_everywhere(cluster: LabCluster, current: _Leadership, values: Sequen
     if not cluster.run(WAIT_LIMIT_S, lambda: not missing()) and current.lasts(cluster):
         server, value = missing()[0]
         if other := next((one for one in cluster.servers if cluster.applied.has(one, value)), 0):
-            raise ApplyError(
+            raise DivergenceError(
                 server,
                 f"S{server} did not send {value_text(value)} on applyCh, although S{other} had "
                 f"applied this command and the servers stayed connected for {WAIT_LIMIT_S:.0f} s.",

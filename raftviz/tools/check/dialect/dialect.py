@@ -102,6 +102,8 @@ class Layout:
     """A body from which the constants are copied. For a response, it is a positive one."""
     refusal: Any = None
     """The body of a negative response."""
+    marker: Any = None
+    """The list of entries in a heartbeat, if it is not empty, but has an entry that stands for none."""
     has_reply_id: bool = False
     """Whether the message has the id of a request."""
 

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Sequence
+from itertools import dropwhile
 from typing import Any
 
 import attrs
@@ -38,6 +39,7 @@ class _Requests:
         self._draft, self._seen = draft, draft.seen
         self._log: list[Any] = []
         """The entries of the second leader, without a placeholder at the beginning."""
+        self._marker: Any = None
         self._terms: dict[str, int] = {}
         """The term in which the leader first sent each entry, in the order of the log."""
 
@@ -85,7 +87,10 @@ class _Requests:
         fitting.explain(*needed[:3], *IDS, Meaning.COUNTER)
         sample = carriers[-1].body if carriers else bodies[-1]
         self._finish(
-            MessagePart.APPEND_REQUEST, attrs.evolve(layout, sample=sample), fitting, needed
+            MessagePart.APPEND_REQUEST,
+            attrs.evolve(layout, sample=sample, marker=self._marker),
+            fitting,
+            needed,
         )
         if self._log:
             self._learn_entry_fields()
@@ -132,6 +137,7 @@ class _Requests:
             )
             return
         self._draft.entries_path = path
+        self._marker = _marker_in([value_at(one.request.body, path) for one in sent])
         for one in sent:
             term = one.term or self._draft.term
             for entry in self._entries_in(one.request):
@@ -148,7 +154,7 @@ class _Requests:
         entries = (
             value_at(request.body, self._draft.entries_path) if self._draft.entries_path else None
         )
-        return entries if isinstance(entries, list) else []
+        return entries if isinstance(entries, list) and entries != self._marker else []
 
     def _append_sample(self, request: Envelope, term: int, *, is_last: bool) -> Sample:
         entries = self._entries_in(request)
@@ -255,6 +261,13 @@ class _Requests:
             )
             self._draft.writing_problems.add(self._draft.problems[-1])
         self._draft.require(layout, f"The message {layout.type} has", needed)
+
+
+def _marker_in(lists: Sequence[Any]) -> Any:
+    """Return the entries of a leader's heartbeats if it sends no empty list, even after its commands."""
+    later = dropwhile(lambda one: not any(commands_in(one)), lists)
+    usual = most_common(one for one in later if not any(commands_in(one)))
+    return usual if all(lists) and usual == lists[-1] else None
 
 
 def _identity(entry: Any) -> str:

@@ -45,7 +45,7 @@ def raw_entries(layout: Layout, envelope: Envelope) -> list[Any]:
     entries = value_at(envelope.body, path) if path else None
     if entries is not None and not isinstance(entries, list):
         raise _wrong_value(f"The message {envelope.type}", path, entries, "a list")
-    return entries or []
+    return entries if entries and entries != layout.marker else []
 
 
 def _part_of(dialect: Dialect, envelope: Envelope) -> MessagePart | None:

@@ -57,7 +57,7 @@ class Translator:
             layout = self._layouts[MessagePart.VOTE_REQUEST]
         else:
             layout = self._layouts[MessagePart.APPEND_REQUEST]
-            values[Meaning.ENTRIES] = [*map(self._entry, request.entries)]
+            values[Meaning.ENTRIES] = [*map(self._entry, request.entries)] or layout.marker or []
         body = self._fill(layout, layout.sample, values)
         return Envelope(sender, receiver, _type_of(layout, values), body)
 

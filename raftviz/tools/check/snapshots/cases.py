@@ -152,7 +152,10 @@ def run_trial(script: _Script, program: Program, dialect: Dialect, pace: Pace) -
                 ) from mistake
             mistake.rule = mistake.rule or trial.rule
             last = cluster.seen[-1]
-            if isinstance(last, SnapshotApplied) and last.index < cluster.applied.last[last.server]:
+            if (
+                isinstance(last, SnapshotApplied)
+                and 0 < len(last.values) == last.index < cluster.applied.last[last.server]
+            ):
                 mistake.rule = "snapshot-known"  # This mistake shows in many situations.
                 trial.step("After InstallSnapshot with entries that the follower had applied")
             mistake.sentence = f"{trial.context}, {mistake.sentence}"

@@ -1,8 +1,9 @@
 """The situations in which servers work with logs that their own snapshots have trimmed."""
 
-from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.messages import RequestVoteResponse
 from raftviz.tools.check.cluster.lab_cluster import Fate
 from raftviz.tools.check.go_lab.service import Service
+from raftviz.tools.check.program import Envelope
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.snapshots.trial import SnapshotTrial
 
@@ -51,22 +52,21 @@ def snapshot_from_reader(trial: SnapshotTrial) -> None:
 def elect_with_snapshots(trial: SnapshotTrial) -> None:
     """Servers whose logs are empty refuse a candidate that lacks entries, and elect another one."""
     trial.leave_behind(2)
-    candidate, term = trial.follower, trial.cluster.state(trial.leader).term
+    candidate = trial.follower
+
+    def fate(one: Envelope) -> Fate | None:
+        message, is_request = trial.read(one), one.reply_to is None
+        is_vote = isinstance(message, RequestVoteResponse) and message.vote_granted
+        if is_vote and one.receiver == candidate and not trial.cluster.dialect.is_guess:
+            text = f"voted for S{candidate}, whose log lacks entries of this snapshot"
+            trial.fail(one.sender, text, severity=Severity.SAFETY)
+        return Fate.DELIVER if candidate == (one.sender if is_request else one.receiver) else None
+
     trial.step("With a log that ends in its snapshot")
     trial.isolate(candidate)
-    trial.fate = lambda one: (
-        Fate.DELIVER
-        if (one.sender == candidate and one.reply_to is None)
-        or (one.receiver == candidate and one.reply_to is not None)
-        else None
-    )
+    trial.fate = fate
     if trial.next_sent(lambda one: one.sender == candidate and one.reply_to is None, 3):
         trial.pause()
-    trial.pause()
-    own = (trial.read(one) for one in trial.cluster.sent if one.sender == candidate)
-    if any(isinstance(one, AppendEntriesRequest) and one.term > term for one in own):
-        text = f"voted for S{candidate}, whose log lacks entries of this snapshot"
-        trial.fail(trial.third, text, severity=Severity.SAFETY)
     trial.fate = lambda _: None
     trial.write()
 

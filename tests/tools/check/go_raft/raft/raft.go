@@ -104,7 +104,9 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 	if on("encoded-commands") {
 		command = []byte(fmt.Sprint(command))
 	}
-	rf.log = append(rf.log, Entry{rf.term, command})
+	if !on("start-merges-commands") || rf.entry(rf.lastIndex()).Command != command {
+		rf.log = append(rf.log, Entry{rf.term, command})
+	}
 	rf.persist()
 	return rf.startedIndex(), rf.term, true
 }
