@@ -23,10 +23,10 @@ from raftviz.tools.check.transcript import Transcript
 
 _STOPS_A_VERDICT = (Trouble.CRASH, Trouble.HANG, Trouble.FLOOD, Trouble.NOT_UNDERSTOOD)
 
-_NOT_REPEATED = "The server made a mistake once, but not again."
-BLOCKED = "A finding can hide the result. Check again when it is fixed."
+_NOT_REPEATED = "The server made a mistake in only one of several runs, so this is no finding."
+BLOCKED = "A finding of this report can affect these situations. Fix it, and check again."
 _SAME_RULE = (
-    "These situations also fail, perhaps because of a finding. Check again when it is fixed."
+    "These situations also fail, perhaps for the same reason as a finding. Fix it, and check again."
 )
 _HIDDEN = "The program stops before the end of these situations, as a finding shows."
 _TOO_FEW = "The server got into too few situations for a verdict."

@@ -68,12 +68,16 @@ _SITUATIONS: tuple[tuple[_Script, str, str], ...] = (
     ),
     (trimmed_log.back_off_to_snapshot, "back-off", "A conflict directly after the snapshot"),
     (trimmed_log.conflict_inside_snapshot, "back-off", "A conflict inside the leader's snapshot"),
-    (trimmed_log.short_log_after_snapshot, "back-off", "A short log with a later snapshot"),
+    (
+        trimmed_log.short_log_after_snapshot,
+        "back-off",
+        "A follower has a shorter log than the leader, but a newer snapshot",
+    ),
     (trimmed_log.late_responses, "next-index", "Late responses about entries in the snapshot"),
     (
         installation.snapshot_confirms_no_entries,
         "count-copies",
-        "A response confirms only the snapshot",
+        "A follower installs a snapshot, but lacks the leader's last entry",
     ),
     (installation.term_from_snapshot, "step-down", "InstallSnapshot with a higher term"),
     (installation.snapshot_of_old_leader, "refuse-old-leader", "InstallSnapshot with a stale term"),
@@ -99,7 +103,7 @@ _SITUATIONS: tuple[tuple[_Script, str, str], ...] = (
 _REMARKS = {
     "save-snapshot": "The old data is still complete, but the service sees no smaller state until the next save.",
     "restart-after-install": "The old data is still complete, so the leader can send its snapshot again.",
-    "delete-conflicting-entries": "The leader's next entries replace them. They do harm if an empty request commits them first.",
+    "delete-conflicting-entries": "The leader's next entries replace them. They do harm only if a heartbeat commits them before that.",
     "snapshot-of-old-leader": "A snapshot contains only committed entries, whoever sends it.",
     "term-from-snapshot": "The server has ignored the request, and the next heartbeat tells it the term.",
     "timer-after-snapshot": "Your leader also sends heartbeats to such a follower, and they reset the timer.",
@@ -148,7 +152,7 @@ def run_trial(script: _Script, program: Program, dialect: Dialect, pace: Pace) -
         except ServerMistakeError as mistake:
             if not trial.context:
                 raise NotReachedError(
-                    "made a mistake before a snapshot could cause it"
+                    "made a mistake with a slow service, before any snapshot arrived"
                 ) from mistake
             mistake.rule = mistake.rule or trial.rule
             last = cluster.seen[-1]

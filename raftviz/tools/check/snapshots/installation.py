@@ -225,7 +225,7 @@ def _stale_request(trial: SnapshotTrial) -> tuple[Envelope, int]:
     term = trial.cluster.state(follower).term
     if not request or term <= trial.cluster.state(trial.leader).term or trial.installed(follower):
         raise NotReachedError(_NOT_SENT)
-    trial.step("After InstallSnapshot with a stale term")
+    trial.step(f"After the leader sent InstallSnapshot to a server in the higher term {term}")
     return request, term
 
 

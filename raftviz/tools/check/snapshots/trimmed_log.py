@@ -141,7 +141,7 @@ def short_log_after_snapshot(trial: SnapshotTrial) -> None:
     trial.isolate(trial.follower)
     trial.write(3)
     trial.elect_again()
-    trial.step("When a follower with a later snapshot lacked entries")
+    trial.step("When a follower had a shorter log than the leader, but a newer snapshot")
     trial.connect()
     trial.write()
 
