@@ -34,6 +34,9 @@ Outcomes = dict[Case, list[Outcome]]
 _RUNS = 3
 """The highest number of runs of a situation."""
 
+_MANY_EVENTS = 10_000
+"""A run with more events is too slow to repeat, unless it shows a mistake."""
+
 _USUAL_TIMEOUTS_S = (0.15, 3.0)
 
 _MEASUREMENTS = 5
@@ -277,6 +280,9 @@ def run_until_sure(
         failures = sum(map(is_failure, outcomes))
         error = outcome.error
         is_hopeless = error and error.trouble is not Trouble.CRASH and not error.is_diagnosed
+        is_hopeless = is_hopeless or (
+            not failures and len(outcome.transcript.events) > _MANY_EVENTS
+        )
         if failures > 1 or is_hopeless or (outcome.result is Result.PASSED and not failures):
             break
         if outcome.result is Result.PASSED and not pace.is_exact:

@@ -1,5 +1,6 @@
 """Run random conversations until one fails twice, and shrink that one."""
 
+import os
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
@@ -29,7 +30,10 @@ from raftviz.tools.check.transcript import Event, EventKind, Transcript
 _OPENING = ("elect S2 with S1 S4", "write x=1 to S2", "S2 replicates to S1 S4 S5 X")
 
 SEEDS = 24
-"""The number of conversations in virtual time. It is fixed, so that a slow computer finds the same."""
+"""The number of conversations in virtual time. It is fixed, so that a busy computer finds the same."""
+
+_MOST_PROCESSOR_S = 4.0
+"""A lab that needs more processor time gets fewer conversations."""
 
 _SHRINKING_RUNS = 100
 _SLOW_SHRINKING_RUNS = 8
@@ -105,8 +109,11 @@ def _runs(
         return run_conversation(seeded(program, str(seed)), dialect, pace, moves_of(seed), end_s)
 
     fixed, seed, end_s = SEEDS if pace.is_exact else 0, 0, float("inf")
+    before_s = _processor_s()
     with ThreadPoolExecutor(program.parallel) as pool:
         while True:
+            if _processor_s() - before_s > _MOST_PROCESSOR_S:
+                fixed = min(fixed, seed)
             if seed >= fixed:
                 end_s = min(end_s, monotonic() + longer_s)
             if (left_s := end_s - monotonic()) <= 0:
@@ -115,6 +122,12 @@ def _runs(
             on_progress(Progress("Trying random conversations", *done))
             yield from pool.map(partial(play, end_s), range(seed, seed + program.parallel))
             seed += program.parallel
+
+
+def _processor_s() -> float:
+    """Return the processor time of the programs that have ended. Windows reports 0."""
+    times = os.times()
+    return times.children_user + times.children_system
 
 
 def _repetition(play: Player, run: Run) -> Run | None:

@@ -22,9 +22,8 @@ _NOT_BEGUN = "The program takes no snapshots yet."
 _FIRST_ID = 500_000_000
 """A duplicate has its own id, so that its response does not end the original call."""
 _MANY_FAILURES = 20
-_MOST_FAILURES = 60
-_LONGEST_REPAIR_S = 2.5
-"""No log in these situations needs so many rejections and snapshots in a row, and also so much time."""
+_MOST_FAILURES = {60: 2.5, 300: 1.0}
+"""No log in these situations needs so many rejections and snapshots in a row, and also so many seconds."""
 _REPETITIONS = 5
 """A leader that sends a request so often makes no progress."""
 
@@ -105,10 +104,13 @@ class SnapshotTrial:
             server = envelope.sender if is_response else envelope.receiver
             times_s = self._failures_s[server]
             times_s.append(self.cluster.group.time_s)
-            if len(times_s) > _MOST_FAILURES and times_s[-1] - times_s[0] > _LONGEST_REPAIR_S:
+            span_s = times_s[-1] - times_s[0]
+            if any(
+                len(times_s) > most and span_s > most_s for most, most_s in _MOST_FAILURES.items()
+            ):
                 if self._has_slow_service:
                     raise NotReachedError("repeated its requests without a pause")
-                self._fail_to_catch_up(server, self.cluster.sent[-5 * _MOST_FAILURES :])
+                self._fail_to_catch_up(server, self.cluster.sent[-max(_MOST_FAILURES) :])
         self.cluster.is_congested = max(map(len, self._failures_s.values())) > _MANY_FAILURES
 
     def _check_position(self, server: int, message: object) -> None:
