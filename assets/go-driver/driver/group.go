@@ -65,6 +65,9 @@ func Run(t *testing.T, makeRaft, raft any) {
 	g.size, _ = strconv.Atoi(os.Getenv("RAFTVIZ_SERVERS"))
 	g.isVirtual = os.Getenv("RAFTVIZ_TIME") == "virtual"
 	begin := applySeed()
+	if os.Getenv("RAFTVIZ_HAS_HUNG") != "" {
+		labSync.NameAllHolders()
+	}
 	// Waiting for a channel from outside the bubble stops the virtual time.
 	batches := make(chan []command, 1)
 	go readCommands(batches)
@@ -163,7 +166,6 @@ func (g *group) execute(c command, fields map[string]any) {
 		}
 		go target.getState(false)
 	case "serve":
-		labSync.NameMoreHolders()
 		g.setHabits(c.Server, c.Habits)
 	case "snapshot":
 		g.guard.Lock()

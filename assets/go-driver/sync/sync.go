@@ -8,6 +8,7 @@ package sync
 
 import (
 	"fmt"
+	"math"
 	"path"
 	"runtime"
 	"strings"
@@ -39,7 +40,7 @@ var (
 	contended  = map[*RWMutex]bool{}
 	generation = 1
 	locksAt    = map[[3]uintptr]int{}
-	namedLocks = 100 // for each line, because finding the number of a goroutine is slow
+	namedLocks = 10 // for each line, because finding the number of a goroutine is slow
 	pauses     struct {
 		enabled      bool
 		millisecond  int64
@@ -179,11 +180,11 @@ func PauseBusyLoops() {
 	pauses.enabled, pauses.limit = true, locksOfBusyLoop
 }
 
-// NameMoreHolders lets a long run know which goroutine has locked a mutex.
-func NameMoreHolders() {
+// NameAllHolders lets a run know which goroutine has locked a mutex, however long it is.
+func NameAllHolders() {
 	guard.Lock()
 	defer guard.Unlock()
-	namedLocks = 2000
+	namedLocks = math.MaxInt
 }
 
 // IgnoreExistingMutexes hides them from OldestLock, because a killed server can keep its mutex for ever.

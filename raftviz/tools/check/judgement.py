@@ -99,7 +99,9 @@ class Judgement:
     def add_all(self, outcomes: Mapping[Case, Sequence[Outcome]]) -> None:
         """Judge the cases by the outcomes of their runs."""
         failures = {
-            case: next(filter(is_failure, runs))
+            case: next(
+                filter(is_failure, reversed(runs))
+            )  # A later run knows more about a deadlock.
             for case, runs in outcomes.items()
             if sum(map(is_failure, runs)) > 1
         }

@@ -95,9 +95,9 @@ def test_a_wrong_entry_violates_safety(run_case, monkeypatch, bug):
 
 
 @pytest.mark.slow
-def test_a_deadlock_names_the_mutex_and_the_lines(run_case, monkeypatch):
+def test_a_repeated_deadlock_names_the_mutex_and_the_lines(run_case, monkeypatch):
     monkeypatch.setenv(SWITCH, "apply-with-mutex")
-    error = run_case("calls-from-reader").error
+    _, error = (run_case("calls-from-reader").error for _ in range(2))
     assert error.is_diagnosed
     for words in ("rf.mu", *map(place_of, ("applier-locks", "applier-sends", "reader-waits"))):
         assert words in str(error)

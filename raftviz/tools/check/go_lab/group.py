@@ -60,6 +60,8 @@ class LabExecutable:
     is_virtual: bool = True
     endless_loops: dict[str, stacks.Goroutine] = attrs.field(factory=dict)
     """The first goroutine that was found in each loop, by its entry. Later errors name the same line."""
+    has_hung: threading.Event = attrs.field(factory=threading.Event)
+    """Only after a first deadlock, the driver takes the time to note who holds each mutex."""
 
 
 @attrs.define
@@ -97,6 +99,7 @@ class LabGroup:
                 "GOMAXPROCS": "1" if lab.is_virtual else "2",
                 "GORACE": "log_path=race",  # A build with -race writes its reports to the group's folder.
                 "GOTRACEBACK": "single",
+                "RAFTVIZ_HAS_HUNG": "yes" if lab.has_hung.is_set() else "",
                 "RAFTVIZ_SEED": str(seed),
                 "RAFTVIZ_SERVERS": str(size),
                 "RAFTVIZ_TIME": "virtual" if lab.is_virtual else "real",
@@ -234,6 +237,7 @@ class LabGroup:
                     return report
                 goroutines = stacks.goroutines_in(report["stacks"].splitlines(), self._lab.package)
                 if "deadlock" in report:
+                    self._lab.has_hung.set()
                     deadlock = stacks.Deadlock(**report["deadlock"])
                     report["text"] = deadlock.cause(goroutines, self._lab.package)
                 if "trouble" in report:
