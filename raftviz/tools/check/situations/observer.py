@@ -198,7 +198,10 @@ class Observer:
     def _read_commit_index(self, receiver: int, request: AppendEntriesRequest) -> None:
         index = request.leader_commit
         self.announced = max(self.announced, index)
-        if index > max(self._may_commit, len(self._others.committed)):
+        if index > (allowed := max(self._may_commit, len(self._others.committed))):
+            index = min(
+                index, max(self.log.last_index, allowed + 1)
+            )  # If possible, name a known entry.
             command = self.log[index].command if index <= self.log.last_index else None
             self._commits_early(index, command)
         elif index > request.last_new_index:

@@ -104,7 +104,7 @@ _REMARKS = {
     "save-snapshot": "The old data is still complete, but the service sees no smaller state until the next save.",
     "restart-after-install": "The old data is still complete, so the leader can send its snapshot again.",
     "delete-conflicting-entries": "The leader's next entries replace them. They do harm only if a heartbeat commits them before that.",
-    "snapshot-of-old-leader": "A snapshot contains only committed entries, whoever sends it.",
+    "snapshot-of-old-leader": "Even the snapshot of an old leader contains only committed entries.",
     "term-from-snapshot": "The server has ignored the request, and the next heartbeat tells it the term.",
     "timer-after-snapshot": "Your leader also sends heartbeats to such a follower, and they reset the timer.",
     "term-in-snapshot-response": "The leader also learns the term from the next request of this server.",

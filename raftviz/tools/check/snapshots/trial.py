@@ -358,7 +358,7 @@ class SnapshotTrial:
         self.cluster.begin()
 
     def _base(self, server: int) -> int:
-        """Return the index of a server's latest snapshot, whoever has caused it."""
+        """Return the index of the latest snapshot that a server has taken or installed."""
         own = (one for one in self.cluster.seen if one.server == server)
         indexes = (one.index for one in own if isinstance(one, SnapshotTaken | SnapshotApplied))
         return max([self.taken[server], *indexes])
