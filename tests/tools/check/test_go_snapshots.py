@@ -13,6 +13,7 @@ from raftviz.tools.check.program import Trouble
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.outcome import Result
 from raftviz.tools.check.snapshots.cases import snapshot_cases
+from raftviz.tools.check.snapshots.stall_diagnosis import diagnose_rejections
 from tests.tools.check.go_labs import GO_RAFT, SWITCH, require_go
 
 pytestmark = pytest.mark.slow
@@ -105,3 +106,16 @@ def test_a_lab_without_snapshots_has_not_begun_them(run, switch):
 
 def test_each_situation_has_a_rule_of_the_rule_book(lab):
     assert {case.rule for case in snapshot_cases(lab[0])} <= RULES.keys()
+
+
+@pytest.mark.parametrize(
+    ("index", "server", "rule", "severity"),
+    [
+        (6, 2, "entries-match", LIVENESS),
+        (9, 2, "store-entries", SAFETY),
+        (10, 1, "back-off", LIVENESS),
+    ],
+)
+def test_endless_rejections_blame_the_server_that_can_end_them(index, server, rule, severity):
+    found = diagnose_rejections(2, 1, index, applied=6, confirmed=9)
+    assert (found.server, found.rule, found.severity) == (server, rule, severity)

@@ -50,6 +50,13 @@ def message_in(dialect: Dialect, envelope: Envelope) -> RaftMessage | OtherMessa
     return OtherMessage(envelope.type.removeprefix("Raft.").replace(".", " "), ", ".join(numbers))
 
 
+def is_install(envelope: Envelope) -> bool:
+    """Return whether a message is an InstallSnapshot request."""
+    name = envelope.type.lower()
+    is_response = envelope.reply_to is not None or "reply" in name or "resp" in name
+    return not is_response and is_about_snapshot(OtherMessage(name))
+
+
 def service_event(seen: ServiceEvent, time_s: float) -> Event | None:
     """Return the event for what a service has seen, if a transcript shows it."""
     if isinstance(seen, EntryApplied):

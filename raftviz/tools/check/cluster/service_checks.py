@@ -28,6 +28,10 @@ _START_S = 0.4
 """A call of ``Start`` that takes longer waits for the other servers."""
 _ATTEMPTS = 8
 
+_RULES_OF_ROLES = ("step-down", "follow-leader", "refuse-old-leader")
+_RULES_OF_ENTRIES = ("follower-commits", "store-entries", "send-entries")
+_RULES_OF_CONFLICTS = ("entries-match", "replace-entries", "up-to-date", "commit", "count-copies")
+
 
 @attrs.frozen
 class _Leadership:
@@ -289,39 +293,31 @@ def _case(
 
 def service_cases(program: Program) -> list[Case]:
     """Return the cases, or none if raftviz cannot play the program's service."""
-    if Ability.SERVICE not in program.abilities:
-        return []
-    roles = ("step-down", "follow-leader", "refuse-old-leader")
-    entries = ("follower-commits", "store-entries", "send-entries")
-    conflicts = ("entries-match", "replace-entries", "up-to-date", "commit", "count-copies")
+    return [*_call_cases(), *_reader_cases()] if Ability.SERVICE in program.abilities else []
+
+
+def _call_cases() -> list[Case]:
     get_state = _case(
         "get-state",
         "GetState is called in each role",
         "current-term",
         partial(_results, starts=False),
-        *roles,
+        *_RULES_OF_ROLES,
     )
     start = _case(
         "start-results",
         "Start is called in each role",
         "take-command",
         partial(_results, starts=True),
-        *roles,
-        *entries,
-        *conflicts,
+        *_RULES_OF_ROLES,
+        *_RULES_OF_ENTRIES,
+        *_RULES_OF_CONFLICTS,
     )
     alone = _case(
         "start-without-majority",
         "Start is called on a leader without followers",
         "take-command",
         _start_without_majority,
-    )
-    restart = _case(
-        "apply-after-restart",
-        "The service restarts with its server",
-        "apply",
-        _restart,
-        "persist-first",
     )
     return [
         attrs.evolve(get_state, part=LabPart.ELECTIONS, needs=get_state.needs - {Part.ENTRIES}),
@@ -332,24 +328,42 @@ def service_cases(program: Program) -> list[Case]:
             "Several goroutines call Start at once",
             "take-command",
             _concurrent_starts,
-            *entries,
+            *_RULES_OF_ENTRIES,
         ),
         _case(
             "calls-during-step-down",
             "Start and GetState are called while the leader steps down",
             "take-command",
             _calls_during_step_down,
-            *roles,
-            *entries,
-            *conflicts,
+            *_RULES_OF_ROLES,
+            *_RULES_OF_ENTRIES,
+            *_RULES_OF_CONFLICTS,
         ),
-        _case("slow-reader", "The service reads applyCh slowly", "apply", _slow_reader, *entries),
+    ]
+
+
+def _reader_cases() -> list[Case]:
+    restart = _case(
+        "apply-after-restart",
+        "The service restarts with its server",
+        "apply",
+        _restart,
+        "persist-first",
+    )
+    return [
+        _case(
+            "slow-reader",
+            "The service reads applyCh slowly",
+            "apply",
+            _slow_reader,
+            *_RULES_OF_ENTRIES,
+        ),
         _case(
             "calls-from-reader",
             "The reader of applyCh calls GetState and Start",
             "apply",
             _calls_from_reader,
-            *entries,
+            *_RULES_OF_ENTRIES,
         ),
         attrs.evolve(restart, part=LabPart.PERSISTENCE),
     ]

@@ -1,13 +1,14 @@
 """The situations in which a follower receives InstallSnapshot."""
 
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
+from raftviz.tools.check.cluster.cluster_transcript import is_install
 from raftviz.tools.check.cluster.lab_cluster import WAIT_LIMIT_S, Fate
 from raftviz.tools.check.dialect.json_values import commands_in, leaves
 from raftviz.tools.check.go_lab.service import Service, Started
 from raftviz.tools.check.program import Envelope, value_of
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.outcome import NotReachedError
-from raftviz.tools.check.snapshots.trial import SnapshotTrial, is_install
+from raftviz.tools.check.snapshots.trial import SnapshotTrial
 
 _NOT_SENT = "sent no InstallSnapshot request at the moment that the situation needs"
 _INSTALLED = "After a follower received InstallSnapshot"
@@ -139,9 +140,7 @@ def keep_later_entries(trial: SnapshotTrial) -> None:
 
 def _conflicting_snapshot(trial: SnapshotTrial) -> tuple[Started, int]:
     """A former leader has uncommitted entries past the snapshot. Return the last one and the snapshot's index."""
-    trial.isolate(trial.leader)
-    stale = trial.start(8)
-    trial.depose()
+    stale = trial.depose_with_entries(8)
     index = trial.write(3)
     trial.snapshot(index)
     return stale, index

@@ -8,15 +8,15 @@ import attrs
 
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
 from raftviz.tools.check.cluster.apply_watcher import ServerMistakeError
-from raftviz.tools.check.cluster.cluster_transcript import message_in
+from raftviz.tools.check.cluster.cluster_transcript import is_install, message_in
 from raftviz.tools.check.cluster.lab_cluster import WAIT_LIMIT_S, Fate, LabCluster
-from raftviz.tools.check.dialect.json_values import leaves
 from raftviz.tools.check.go_lab.service import Service, SnapshotApplied, SnapshotTaken, Started
 from raftviz.tools.check.program import Envelope, ProgramError, Trouble
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.outcome import NotReachedError
 from raftviz.tools.check.situations.trial import Pace
 from raftviz.tools.check.snapshots.positions import PositionWatcher
+from raftviz.tools.check.snapshots.stall_diagnosis import diagnose
 
 _NOT_BEGUN = "The program takes no snapshots yet."
 _FIRST_ID = 500_000_000
@@ -24,15 +24,6 @@ _FIRST_ID = 500_000_000
 _MANY_FAILURES = 20
 _MOST_FAILURES = {60: 2.5, 300: 1.0}
 """No log in these situations needs so many rejections and snapshots in a row, and also so many seconds."""
-_REPETITIONS = 5
-"""A leader that sends a request so often makes no progress."""
-
-
-def is_install(envelope: Envelope) -> bool:
-    """Return whether a message is an InstallSnapshot request."""
-    name = envelope.type.lower()
-    is_response = envelope.reply_to is not None or "reply" in name or "resp" in name
-    return not is_response and ("snap" in name or "install" in name)
 
 
 class SnapshotTrial:
@@ -238,6 +229,13 @@ class SnapshotTrial:
         self.isolate(self.follower)
         self.elect()
 
+    def depose_with_entries(self, count: int) -> Started:
+        """Depose the leader after it has appended entries that no other server gets. Return the last one."""
+        self.isolate(self.leader)
+        started = self.start(count)
+        self.depose()
+        return started
+
     def elect_again(self) -> None:
         """Let the two connected servers begin a term."""
         self.campaign_of(self.third)
@@ -374,58 +372,4 @@ class SnapshotTrial:
         self._fail_to_catch_up(next(followers, self.leader), sent)
 
     def _fail_to_catch_up(self, server: int, sent: list[Envelope]) -> NoReturn:
-        """Find out from the last messages why a server does not get the entries."""
-        leader = self.leader
-        last, base = self.applied.last[server], self.taken[leader]
-        to_server = [one for one in sent if (one.sender, one.receiver) == (leader, server)]
-        installs = [*filter(is_install, to_server)]
-        if installs and not any("$gob" in path for path in leaves(installs[-1].body)):
-            self.fail(leader, f"sent InstallSnapshot to S{server} without data", "send-chunks")
-        answers = self._answers(server)
-        confirmed = max(
-            (one.last_new_index for one, is_accepted in answers if is_accepted and one.entries),
-            default=0,
-        )
-        if max(last, confirmed) < base and not installs:
-            text = f"sent no InstallSnapshot to S{server}, which needs entries from its snapshot"
-            self.fail(leader, text, "send-chunks")
-        if max(last, confirmed) < base:
-            self.fail(
-                server, "received InstallSnapshot, but sent no snapshot on applyCh", "install"
-            )
-        if rejected := [
-            request for request, is_accepted in answers[-2 * _REPETITIONS :] if not is_accepted
-        ]:
-            # A heartbeat can name the end of the log while the leader backs up.
-            lowest = min(one.prev_log_index for one in rejected)
-            self._fail_to_agree(server, lowest, confirmed)
-        if len(installs) > _REPETITIONS and confirmed <= base:
-            text = (
-                f"sent its snapshot to S{server} again and again, instead of the entries after it"
-            )
-            self.fail(leader, text, "next-index")
-        self.fail(server, f"never sent entry {last + 1} on applyCh")
-
-    def _answers(self, server: int) -> list[tuple[AppendEntriesRequest, bool]]:
-        """Return the requests of the latest term to which a server has responded, and whether it accepted."""
-        requests: dict[int | None, AppendEntriesRequest] = {}
-        answers = []
-        for one in self.cluster.sent:
-            message = self.read(one) if server in (one.sender, one.receiver) else None
-            if isinstance(message, AppendEntriesRequest) and one.receiver == server:
-                requests[one.id] = message
-            elif isinstance(message, AppendEntriesResponse) and one.reply_to in requests:
-                answers.append((requests[one.reply_to], message.success))
-        term = max((request.term for request, _ in answers), default=0)
-        return [one for one in answers if one[0].term == term]
-
-    def _fail_to_agree(self, server: int, index: int, confirmed: int) -> NoReturn:
-        """The follower must accept a previous entry that it has. Otherwise, the leader must back up."""
-        rejected = f"AppendEntries with the previous index {index} again and again"
-        if index <= self.applied.last[server]:
-            self.fail(server, f"rejected {rejected}, and never caught up", "entries-match")
-        if index <= confirmed:
-            text = f"had confirmed the entries up to {confirmed}, but rejected {rejected}"
-            self.fail(server, text, "store-entries", Severity.SAFETY)
-        text = f"sent {rejected}, although S{server} rejected it, so S{server} never caught up"
-        self.fail(self.leader, text, "back-off")
+        self.fail(*diagnose(self.cluster, server, self.leader, self.taken[self.leader], sent))

@@ -112,9 +112,7 @@ def entries_below_snapshot(trial: SnapshotTrial) -> None:
 
 def back_off_to_snapshot(trial: SnapshotTrial) -> None:
     """All entries after the snapshot of a former leader conflict with the leader's log."""
-    trial.isolate(trial.leader)
-    trial.start(5)
-    trial.depose()
+    trial.depose_with_entries(5)
     trial.write(3)
     trial.elect_again()
     trial.step("When a follower's log conflicted directly after its snapshot")
@@ -124,9 +122,7 @@ def back_off_to_snapshot(trial: SnapshotTrial) -> None:
 
 def conflict_inside_snapshot(trial: SnapshotTrial) -> None:
     """The leader backs up to a term of which its log has no entries left."""
-    trial.isolate(trial.leader)
-    trial.start(6)
-    trial.depose()
+    trial.depose_with_entries(6)
     index = trial.write(4)
     trial.elect_again()
     trial.snapshot(index - 2)
@@ -149,9 +145,7 @@ def short_log_after_snapshot(trial: SnapshotTrial) -> None:
 def late_responses(trial: SnapshotTrial) -> None:
     """A confirmation, and then a rejection, arrive when the leader has discarded their entries."""
     _delay_responses(trial)
-    trial.isolate(trial.leader)
-    trial.start(4)
-    trial.depose()
+    trial.depose_with_entries(4)
     trial.write(2)
     trial.elect_again()
     _delay_responses(trial)
