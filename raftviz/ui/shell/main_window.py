@@ -322,12 +322,12 @@ class MainWindow(WindowParts):
     @guarded
     def closeEvent(self, event: QtGui.QCloseEvent) -> None:
         """Ask the user about unsaved changes. Then stop all timers and save the layout."""
-        if not self.filing.may_close():
+        self.lessons.active.save_place()
+        if not (self.lessons.progress.unsaved.may_close() and self.filing.may_close()):
             event.ignore()
             return
         self.controller.comparing.stop()
         self.controller.rest()
-        self.lessons.active.save_place()
         self.lab.let_go()
         self.live.stop()
         for panel in self.panels.values():

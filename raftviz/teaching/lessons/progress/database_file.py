@@ -9,7 +9,7 @@ Only a change creates the file or converts its tables. Until then, queries read 
 import errno
 import os
 import weakref
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing, contextmanager, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -58,6 +58,24 @@ class DatabaseFile:
         self._copied: object = None
         """The time and the size of the file with older tables, if the database in memory is its copy."""
         self._unsaved: list[Statement] = []
+        self._is_unread = False
+        self.on_postponed: Callable[[], object] = lambda: None
+        """Called when a change must wait for the file."""
+
+    @property
+    def has_postponed(self) -> bool:
+        """Whether changes wait until the file can be used again."""
+        return bool(self._unsaved) and not self._is_lost
+
+    @property
+    def lacks_stored_rows(self) -> bool:
+        """Whether the last query has missed the rows in the file, because the file could not be read."""
+        return self._is_unread and not self._is_lost
+
+    def write_postponed(self) -> None:
+        """Try to write the changes that wait for the file."""
+        if self.has_postponed:
+            self.execute("SELECT 1")  # Each statement first writes the waiting ones.
 
     def execute(self, statement: str, *values: object) -> list[tuple[Any, ...]]:
         """Run one SQL statement, and return the rows of its result."""
@@ -81,6 +99,8 @@ class DatabaseFile:
                 self._fail(error)
         if not is_query:
             self._unsaved = changes
+            if self.has_postponed:
+                self.on_postponed()
         if self._memory is None:
             self._keep_in_memory(self._copy())
         assert self._memory is not None
@@ -143,6 +163,7 @@ class DatabaseFile:
     def _recover(self) -> None:
         """Delete the copy of the database in memory, because the file can be used again."""
         self.problem, self._unsaved, self._copied = "", [], None
+        self._is_unread = False
         if self._memory is not None:
             self._close_memory()
             self._memory = None
@@ -169,8 +190,11 @@ class DatabaseFile:
 
         with suppress(sqlite3.Error, *_PROBLEMS):
             if not self._is_lost and self.path.exists():
+                self._is_unread = True
                 with self._connected() as base:
-                    return _converted_copy(base)
+                    memory = _converted_copy(base)
+                self._is_unread = False
+                return memory
         memory = _connect_to_memory()
         prepare(memory)
         return memory

@@ -101,6 +101,11 @@ class ProgressStore:
         self._file = DatabaseFile(path)
 
     @property
+    def file(self) -> DatabaseFile:
+        """The database with the progress of all students."""
+        return self._file
+
+    @property
     def evidence(self) -> EvidenceStore:
         """The evidence of the current student's work, from which homework is graded."""
         return EvidenceStore(self._file.execute, self.student)
@@ -397,7 +402,8 @@ class ProgressStore:
         """
         if not name:
             EvidenceStore(self._file.execute, name).forget(None)
-        for table in (one for one in STUDENT_TABLES if name or one != "reset"):
+        kept = () if name else ("reset", "assigned")
+        for table in (table for table in STUDENT_TABLES if table not in kept):
             self._file.execute(f"DELETE FROM {table} WHERE student = ?", name)
         self._file.execute("DELETE FROM student WHERE name = ?", name)
 

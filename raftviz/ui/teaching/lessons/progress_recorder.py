@@ -13,6 +13,7 @@ from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.series import UNSTORED
+from raftviz.ui.teaching.lessons.unsaved_progress import UnsavedProgress
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.model import Lesson, LessonHead
@@ -30,6 +31,7 @@ class ProgressRecorder:
     def __init__(self, store: ProgressStore, context: AppContext) -> None:
         self.store = store
         """The stored progress of all students."""
+        self.unsaved = UnsavedProgress(store.file, context)
         self._context = context
         self._controller = context.session
         self._opener = context.get(SessionOpener)
