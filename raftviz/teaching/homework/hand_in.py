@@ -13,7 +13,8 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_rules import normal_id
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, ItemKind
-from raftviz.teaching.homework.scoring import score_item
+from raftviz.teaching.homework.gradebook import Score
+from raftviz.teaching.homework.scoring import codes_of, score, score_item, with_checked_code
 from raftviz.teaching.homework.submission import SeenResult, Submission, submission_bytes
 from raftviz.teaching.homework.translation import version_of
 from raftviz.teaching.lessons.model import Lesson
@@ -72,6 +73,12 @@ def submission_with(
         unclear,
         version=version_of(assignment).text,
     )
+
+
+def expected_score(assignment: Assignment, submission: Submission) -> Score:
+    """Grade a submission as the teacher will. The progress contains only code that has passed the tests."""
+    passes = dict.fromkeys(codes_of(assignment, submission), True)
+    return with_checked_code(score(assignment, submission), passes)
 
 
 def write_submission(submission: Submission, path: Path) -> None:

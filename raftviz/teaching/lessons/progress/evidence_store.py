@@ -1,7 +1,8 @@
 """Store the evidence of one student's work: the moves to each first answer and finished task, and code.
 
 Each question and each task has at most one row in the table ``attempt``, and the first row stays. A row with a
-forfeit says that the student saw the solution first. So a later try earns nothing.
+forfeit says that the student saw the solution first. So a later try earns nothing. ``assigned_work.py`` deletes
+the failed tries that are older than the homework.
 """
 
 import json
@@ -81,10 +82,12 @@ class EvidenceStore:
         return {id_ for (id_,) in rows}
 
     def copy_resets(self, old: "WorkKeys", new: "WorkKeys", ids: Mapping[str, str]) -> None:
-        """Let ``left_out`` find the reset tries in a corrected lesson. ``ids`` has their ids in this lesson."""
-        for (id_,) in self._execute(f"SELECT id FROM reset WHERE {_OF_LESSON}", *self._of(old)):
-            row = self._student, new[0], ids.get(id_, id_)
-            self._execute("INSERT OR IGNORE INTO reset VALUES (?, ?, ?)", *row)
+        """Copy to a corrected lesson what was reset and what is homework. ``ids`` has the ids in this lesson."""
+        for table in ("reset", "assigned"):
+            query = f"SELECT DISTINCT id FROM {table} WHERE {_OF_LESSON}"
+            for (id_,) in self._execute(query, *self._of(old)):
+                row = self._student, new[0], ids.get(id_, id_)
+                self._execute(f"INSERT OR IGNORE INTO {table} VALUES (?, ?, ?)", *row)
 
     def _of(self, keys: "WorkKeys") -> tuple[str, str]:
         return self._student, json.dumps(keys)

@@ -5,6 +5,7 @@ changed when a teacher edited the lesson. Version 3 stores them by id. Version 4
 Version 5 adds the ids of students, and the evidence for homework. Version 6 stores this evidence for each edition of
 a lesson, with the first answer or the forfeit. Version 7 adds the place at which a student has left a lesson.
 Version 8 adds the reviews, from which the schedule of practice follows. Version 9 adds the versions of opened assignments.
+Version 10 adds the questions and tasks that have become homework.
 """
 
 import json
@@ -19,7 +20,7 @@ from raftviz.teaching.lessons.progress.evidence import Forfeit
 if TYPE_CHECKING:
     import sqlite3
 
-VERSION = 9
+VERSION = 10
 """The current version of the tables. Files with a later version are never changed."""
 
 _FIRST_TRY = (
@@ -46,6 +47,8 @@ _TABLES = {
     "review": "student TEXT NOT NULL, topic TEXT NOT NULL, right INTEGER NOT NULL, "
     "time_s INTEGER NOT NULL, lesson TEXT NOT NULL",
     "assignment": "id TEXT NOT NULL PRIMARY KEY, version TEXT NOT NULL",
+    "assigned": "student TEXT NOT NULL, lesson TEXT NOT NULL, id TEXT NOT NULL, "
+    "PRIMARY KEY (student, lesson, id)",
 }
 """The columns of each table."""
 
@@ -57,6 +60,7 @@ _SINCE = {
     "place": 7,
     "review": 8,
     "assignment": 9,
+    "assigned": 10,
 }
 """The version that added a table."""
 
@@ -82,6 +86,12 @@ _FIRST_TRIES_OF_VERSION_5 = (
 _MISTAKES_OF_VERSION_7 = (
     "INSERT INTO review SELECT DISTINCT student, '', 0, 0, lesson FROM answer WHERE NOT right"
 )
+
+_OPENED_IN_VERSION_9 = (
+    "INSERT OR IGNORE INTO assigned SELECT student, '', assignment.id "
+    "FROM assignment, (SELECT student FROM attempt UNION SELECT student FROM reset)"
+)
+"""See ``AssignedWork.keep_all_tries``."""
 
 _FROM_VERSION_2 = {
     "step": "step SELECT COALESCE(student, ''), lesson, '#' || number",
@@ -142,11 +152,19 @@ def prepare(base: "sqlite3.Connection") -> None:
         for name, since in _SINCE.items():
             if 3 <= version < since:
                 base.execute(f"CREATE TABLE IF NOT EXISTS {name} ({_TABLES[name]})")
-        for statement in _FIRST_TRIES_OF_VERSION_5 if version < 6 else ():
+        for statement in _derived_rows(version):
             base.execute(statement)
-        if version < 8:
-            base.execute(_MISTAKES_OF_VERSION_7)
         base.execute(f"PRAGMA user_version = {VERSION}")
+
+
+def _derived_rows(version: int) -> Iterator[str]:
+    """Yield the statements that fill newer tables from those of this version."""
+    if version < 6:
+        yield from _FIRST_TRIES_OF_VERSION_5
+    if version < 8:
+        yield _MISTAKES_OF_VERSION_7
+    if version == 9:
+        yield _OPENED_IN_VERSION_9
 
 
 def check_tables(base: "sqlite3.Connection") -> None:

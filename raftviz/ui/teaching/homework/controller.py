@@ -51,6 +51,9 @@ class HomeworkController(QObject):
         self._lessons, self._filing = context.get(LessonController), context.get(DocumentController)
         self.assignment: Assignment | None = None
         self.bar: HomeworkBar | None = None
+        self._student = self._lessons.progress.store.student
+        self._path_at_start = self._preferences.homework
+        self._lessons.changed.connect(self._follow_student)
         self._lessons.homework_steps = lambda: self._counted_steps(self._own_lesson)
         self._lessons.is_open_homework = lambda lesson: bool(self._steps_at_stake(lesson))
         self._lessons.steps.confirm_loss = self._confirm_loss
@@ -84,7 +87,6 @@ class HomeworkController(QObject):
     def _read(self, path: Path) -> bool:
         """Make this file the open assignment. If it has an error, say so and return False."""
         from raftviz.teaching.homework.assignment import read_assignment
-        from raftviz.teaching.homework.translation import carry_over
         from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
 
         was_at_stake = self._lessons.hides_solutions
@@ -106,12 +108,41 @@ class HomeworkController(QObject):
             )
             return False
         self._preferences.homework = str(path)
-        carry_over(self._lessons.progress.store, self.assignment)
+        self._assign(self.assignment)
         if was_at_stake and not self._lessons.hides_solutions:
             self._lessons.close()  # It belongs to the previous assignment. See ``close``.
         self._show_bar(self.assignment.title)
         self._lessons.changed.emit()
         return True
+
+    def _assign(self, assignment: "Assignment") -> None:
+        """From now on, the current student's first tries count for this assignment."""
+        from raftviz.teaching.homework.opening import open_assignment
+
+        store = self._lessons.progress.store
+        was_open, self._path_at_start = self._preferences.homework == self._path_at_start, ""
+        if reopened := open_assignment(store, assignment, was_open=was_open):
+            self._lessons.active.discard(reopened)  # The run would store its failed tries again.
+
+    def _follow_student(self) -> None:
+        """If another student was chosen, give the open assignment to this student."""
+        student = self._lessons.progress.store.student
+        if student != self._student:
+            self._student = student
+            if assignment := self._open_assignment():
+                self._assign(assignment)
+
+    def _open_assignment(self) -> "Assignment | None":
+        """Return the open assignment. After a restart, read its file."""
+        if self.assignment is None and self._preferences.homework:
+            from raftviz.teaching.homework.assignment import read_assignment
+            from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
+
+            try:
+                self.assignment = read_assignment(read_plan_bytes(Path(self._preferences.homework)))
+            except (OSError, ScriptError):
+                return None  # The list of the homework reports the error.
+        return self.assignment
 
     def _show_bar(self, title: str) -> None:
         from raftviz.ui.teaching.homework.bar import HomeworkBar
@@ -235,18 +266,11 @@ class HomeworkController(QObject):
 
     def _counted_steps(self, lesson: "Lesson | None") -> set[int]:
         """Return the indexes of the steps of a lesson that give points."""
-        path = self._preferences.homework
-        if not path or lesson is None:
+        if lesson is None or (assignment := self._open_assignment()) is None:
             return set()
-        from raftviz.teaching.homework.assignment import read_assignment
-        from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
         from raftviz.ui.teaching.homework.model import counted_steps
 
-        try:  # After a restart, no command has read the file yet.
-            self.assignment = self.assignment or read_assignment(read_plan_bytes(Path(path)))
-        except (OSError, ScriptError):
-            return set()  # The list of the homework reports the error.
-        return counted_steps(self.assignment, lesson, self._lessons.progress.store.student_id())
+        return counted_steps(assignment, lesson, self._lessons.progress.store.student_id())
 
     def _steps_at_stake(self, lesson: "Lesson | None") -> set[int]:
         from raftviz.ui.teaching.lessons.homework_step import open_steps
@@ -284,7 +308,7 @@ class HomeworkController(QObject):
         from raftviz.ui.teaching.homework.identity_dialog import ask_to_hand_in
 
         if self._read(Path(self._preferences.homework)):
-            self._compute(partial(ask_to_hand_in, self._context))
+            self._compute(partial(ask_to_hand_in, self._context, self.show_list))
 
     def grade(self, files: Sequence[str] = ()) -> None:
         """Ask which assignment and which files to grade. ``files`` is a suggestion."""

@@ -1,14 +1,16 @@
 """Asks for a student's name and id, before a test and before the student hands in the homework."""
 
 from collections.abc import Callable, Sequence
+from functools import partial
 from pathlib import Path
 
 from PySide6.QtWidgets import QFormLayout, QLineEdit
 
+from raftviz.system.plurals import counted
 from raftviz.system.text_rules import LONGEST_NAME
 from raftviz.teaching.homework.assignment import Assignment
-from raftviz.teaching.homework.hand_in import submission_of, write_submission
-from raftviz.teaching.homework.submission import SUFFIX, SubmissionError
+from raftviz.teaching.homework.hand_in import expected_score, submission_of, write_submission
+from raftviz.teaching.homework.submission import SUFFIX, Submission, SubmissionError
 from raftviz.teaching.lessons.progress.student_progress import StudentNameError
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
@@ -16,7 +18,7 @@ from raftviz.ui.base.widgets.buttons import CheckBox, push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.plain_text import as_sentence
-from raftviz.ui.teaching.homework.model import ItemState, summary
+from raftviz.ui.teaching.homework.model import ItemState, differences, summary
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.students import Students
 
@@ -30,6 +32,10 @@ _OWN_WORK = (
 _OTHER_WORK = (
     "Also count the other answers on this computer",
     "These answers were given before a name was entered. Turn this on only if they are yours.",
+)
+_OTHER_ID = (
+    "The id “{new}” gives other questions in tests and rounds than “{old}”. If “{new}” is your id, go back "
+    "and answer these questions. If “{old}” is your id, hand in with it again: your answers are still saved."
 )
 
 
@@ -91,23 +97,47 @@ def ask_before_test(context: AppContext, then: Callable[[], object]) -> None:
 
 
 def ask_to_hand_in(
-    context: AppContext, assignment: Assignment, states: Sequence[ItemState]
+    context: AppContext,
+    show_list: Callable[[], None],
+    assignment: Assignment,
+    states: Sequence[ItemState],
 ) -> None:
-    """Ask for the name, the id and a file. Then write the student's work to this file."""
-    about = summary(states)
-    if any(one.item.source is None and one.score.answers for one in states):
-        about += (
-            " Your answers in the test count only with the student id that you had in the test."
-        )
-    dialog = IdentityDialog(
-        context, "Hand in", about, "Save file…", lambda: _ask_for_file(context, assignment)
-    )
-    context.open_dialog(dialog)
+    """Ask for the name, the id and a file. Then write the student's work to this file.
 
-
-def _ask_for_file(context: AppContext, assignment: Assignment) -> None:
+    If the file gives other points than the dialog has shown, ask first.
+    """
     store, ask = context.get(LessonController).progress.store, context.get(DocumentController).ask
-    submission = submission_of(store, assignment, store.student, store.student_id())
+    about, old_id = summary(states), store.student_id()
+    begun = [state.item for state in states if state.item.is_personal_test and state.score.answers]
+    if begun:
+        about += f" Your answers in tests and rounds count only with the student id “{old_id}”."
+
+    def check() -> None:
+        new_id = store.student_id()
+        submission = submission_of(store, assignment, store.student, new_id)
+        graded = expected_score(assignment, submission)
+        notes = differences(states, graded)
+        if any(item.test_number(old_id) != item.test_number(new_id) for item in begun):
+            notes.append(_OTHER_ID.format(old=old_id, new=new_id))
+        if store.file.lacks_stored_rows:
+            notes.append(f"Your earlier work cannot be read, so the file lacks it. {store.problem}")
+        save = partial(_ask_for_file, context, submission)
+        if not notes:
+            save()
+            return
+        ask(
+            f"Hand in with {graded.total:g} of {counted(assignment.points, 'point')}?",
+            "\n\n".join(notes),
+            ("list", "Back to homework", show_list),
+            ("save", "Save file…", save),
+            ("cancel", "Cancel", nothing),
+        )
+
+    context.open_dialog(IdentityDialog(context, "Hand in", about, "Save file…", check))
+
+
+def _ask_for_file(context: AppContext, submission: Submission) -> None:
+    ask = context.get(DocumentController).ask
 
     def save(path: Path) -> None:
         try:
@@ -116,7 +146,7 @@ def _ask_for_file(context: AppContext, assignment: Assignment) -> None:
             ask(
                 f"“{path.name}” could not be saved.",
                 as_sentence(str(getattr(error, "strerror", None) or error)),
-                ("save-elsewhere", "Save as…", lambda: _ask_for_file(context, assignment)),
+                ("save-elsewhere", "Save as…", lambda: _ask_for_file(context, submission)),
                 ("close", "Close", nothing),
             )
             return

@@ -76,6 +76,18 @@ def summary(states: Sequence[ItemState]) -> str:
     return f"You have {score.total:g} of {counted(int(score.possible), 'point')}. {rest}"
 
 
+def differences(states: Sequence[ItemState], graded: Score) -> list[str]:
+    """Return a sentence for each item for which the teacher gets other points than ``states`` have."""
+    sentences = []
+    for state, result in zip(states, graded.items, strict=True):
+        title = state.item.title
+        if not result.is_checked:
+            sentences.append(f"“{title}”: your teacher must set the points.")
+        elif result.points != state.score.points:
+            sentences.append(f"“{title}”: {result.points:g} instead of {state.score.points:g}.")
+    return sentences
+
+
 def text_of(store: ProgressStore, item: AssignmentItem) -> LessonText:
     """Return an item's lesson. If it hides a bug, keep the bug on which the student has begun to work."""
     student_id = store.student_id()

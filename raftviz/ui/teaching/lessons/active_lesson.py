@@ -142,6 +142,13 @@ class ActiveLesson(QObject):
             if self._controller.session is run.session:
                 self._controller.suggest_speed(None)
 
+    def discard(self, lessons: Container[str]) -> None:
+        """Close the lesson without storing its place if it has one of these names. End an interruption."""
+        self._interruption.forget()
+        if self.run is not None and not self.run.is_slide and self.run.lesson.name in lessons:
+            with self._progress.paused():
+                self.close()
+
     def _session_changed(self) -> None:
         session = self._controller.session
         if self.run is not None and session is not self.run.session:

@@ -185,6 +185,8 @@ def test_work_without_a_name_is_taken_over_only_on_request(
     shown(person, ItemList).hand_in.click()
     shown(person, IdentityDialog).takes_over.setChecked(is_mine)
     identify(person, "Ada", "7")
+    if is_mine == bool(student):  # The choice changes the points that the dialog has shown.
+        person.answer("save")
     shown(person, QFileDialog).reject()
     person.window.homework.bar.list.click()
     assert points(person)[0] == (2 if is_mine else 0)

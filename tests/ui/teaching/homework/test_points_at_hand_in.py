@@ -1,0 +1,68 @@
+"""The points that a student sees when handing in are those that the teacher gets."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.homework.scoring import score
+from raftviz.teaching.homework.submission import read_submission
+from raftviz.ui.teaching.homework.item_list import ItemList
+from tests.ui.teaching.homework.test_homework import identify, open_item, save_in, shown
+from tests.ui.user import Person, open_window
+
+pytestmark = pytest.mark.slow
+
+ROUNDS = "---\ntitle: Week\n---\n\n- 4 points: [Quiz](test:practice?topics=elections&questions=1)\n"
+
+
+@pytest.fixture
+def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
+    """A student who has answered a round correctly with the id “ab12”, and is handing in."""
+    (tmp_path / "week.plan.md").write_text(ROUNDS, encoding="utf-8")
+    with open_window(qtbot, Session.of_settings(Settings())) as student:
+        lessons = student.window.lessons
+        student.drop(tmp_path / "week.plan.md")
+        open_item(student, 0)
+        identify(student, "Ada", "ab12")
+        qtbot.waitUntil(lambda: lessons.run is not None, timeout=60_000)
+        lessons.steps.answer(
+            lessons.run.questions.correct_answer(lessons.run.current.question).value
+        )
+        student.window.homework.hand_in()
+        yield student
+
+
+def graded(person: Person, folder: Path) -> float:
+    submission = read_submission(save_in(person, folder).read_bytes())
+    person.answer("close")
+    return score(person.window.homework.assignment, submission).total
+
+
+def test_another_id_names_the_affected_item_before_saving(person: Person) -> None:
+    identify(person, "Ada", "ab21")
+    assert all(word in person.question().details for word in ("Quiz", "ab12", "ab21"))
+    person.answer("cancel")
+
+
+def test_the_rounds_of_a_corrected_id_are_open(person: Person) -> None:
+    identify(person, "Ada", "ab21")
+    person.answer("list")
+    assert shown(person, ItemList).states[0].left
+
+
+def test_the_first_id_brings_its_rounds_back(person: Person, tmp_path: Path) -> None:
+    identify(person, "Ada", "ab21")
+    person.answer("cancel")
+    person.window.homework.hand_in()
+    identify(person, "Ada", "ab12")
+    person.answer("save")
+    assert graded(person, tmp_path) == 4
+
+
+def test_another_name_and_case_keep_the_rounds(person: Person, tmp_path: Path) -> None:
+    identify(person, "Ada Lovelace", "AB12")
+    assert graded(person, tmp_path) == 4
