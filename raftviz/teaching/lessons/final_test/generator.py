@@ -505,6 +505,21 @@ _KINDS_OF_TOPICS: dict[str, tuple[_Kind, ...]] = {
 }  # fmt: skip
 """The questions that a test takes in turn for each chosen topic."""
 
+_KINDS_OF_EDITIONS: dict[int, dict[str, tuple[_Kind, ...]]] = {
+    1: _KINDS_OF_TOPICS,
+    2: {
+        **_KINDS_OF_TOPICS,
+        "elections": ("one-vote", "majority"),
+        "replication": (
+            *_KINDS_OF_TOPICS["replication"],
+            next_leader,
+            "up-to-date",
+            partition,
+            votes,
+        ),
+    },
+}
+
 _LESSONS = {
     "terms": "terms-and-heartbeats",
     "step-down": "terms-and-heartbeats",
@@ -571,7 +586,7 @@ def _kind(number: int, place: int) -> tuple[_Kind, int]:
     if chosen == Selection():
         return (_ROUNDS if number in WITH_ROUNDS else {}).get(place, _KINDS[place]), number
     turn, topic = divmod(place, len(chosen.topics))
-    kinds = _KINDS_OF_TOPICS[chosen.topics[topic]]
+    kinds = _KINDS_OF_EDITIONS[chosen.edition][chosen.topics[topic]]
     kinds = tuple(one for one in kinds if isinstance(one, str) or not chosen.is_practice)
     return kinds[turn % len(kinds)], 100 * number + place
 

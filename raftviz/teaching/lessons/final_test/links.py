@@ -1,6 +1,7 @@
 """Read and write the links with which an assignment names a personal test, or rounds of *Practice*."""
 
 from raftviz.teaching.lessons.final_test.numbers import (
+    EDITIONS,
     MOST_QUESTIONS,
     QUESTIONS,
     TOPIC_NAMES,
@@ -20,7 +21,8 @@ def link_of(chosen: Selection) -> str:
     if chosen == Selection():
         return PERSONAL_TEST
     kind = PRACTICE if chosen.is_practice else PERSONAL_TEST
-    return f"{kind}?topics={','.join(chosen.topics)}&questions={chosen.questions}"
+    edition = f"&edition={chosen.edition}" if chosen.edition > 1 else ""
+    return f"{kind}?topics={','.join(chosen.topics)}&questions={chosen.questions}{edition}"
 
 
 def read_selection(link: str) -> Selection:
@@ -29,7 +31,7 @@ def read_selection(link: str) -> Selection:
     pairs = [part.partition("=")[::2] for part in query.split("&") if part]
     settings = dict(pairs)
     is_known = link == _FIRST_TEST or kind in (PERSONAL_TEST, PRACTICE)
-    if not is_known or len(settings.keys() & {"topics", "questions"}) < len(pairs):
+    if not is_known or len(settings.keys() & {"topics", "questions", "edition"}) < len(pairs):
         example = link_of(Selection(("elections", "commit"), 5))
         raise ValueError(f"write the link to a test as “{PERSONAL_TEST}” or “{example}”")
     names = settings.get("topics", ",".join(TOPIC_NAMES)).split(",")
@@ -39,9 +41,11 @@ def read_selection(link: str) -> Selection:
     count = settings.get("questions", str(QUESTIONS))
     if count not in map(str, range(1, MOST_QUESTIONS + 1)):
         raise ValueError(f"“questions” must be a number from 1 to {MOST_QUESTIONS}")
-    return Selection(
-        tuple(one for one in TOPIC_NAMES if one in names), int(count), kind == PRACTICE
-    )
+    edition = settings.get("edition", "1")
+    if edition not in map(str, EDITIONS):
+        raise ValueError(f"“edition” must be a number from 1 to {EDITIONS[-1]}")
+    topics = tuple(name for name in TOPIC_NAMES if name in names)
+    return Selection(topics, int(count), kind == PRACTICE, int(edition))
 
 
 def numbers_of_link(link: str) -> range:

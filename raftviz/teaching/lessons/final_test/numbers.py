@@ -1,6 +1,6 @@
 """The numbers of tests, and the names and ids under which students' progress is stored.
 
-A number above ``MAX_NUMBER`` contains the topics and the length that a teacher has chosen. So the number alone
+A number above ``MAX_NUMBER`` contains the topics and the length that a teacher has chosen, and an edition. So it
 determines the questions of every test. Homework depends on this, so the meaning of a number must never change.
 
 The list of lessons imports this module. To open the list quickly, do not import the generator of the
@@ -32,7 +32,11 @@ TOPIC_NAMES = ("elections", "terms", "replication", "commit", "persistence")
 MINUTES = 20
 """The time in minutes that students need for a final test."""
 
+EDITIONS = (1, 2)
+"""In edition 2, the questions on elections that need lessons about the log belong to the topic “replication”."""
+
 _DRAWS, _SETS_OF_TOPICS = MAX_NUMBER + 1, 32
+_NUMBERS_OF_EDITION = 64 * _SETS_OF_TOPICS * _DRAWS
 
 
 @value
@@ -45,6 +49,7 @@ class Selection:
     topics: tuple[str, ...] = TOPIC_NAMES
     questions: int = QUESTIONS
     is_practice: bool = False
+    edition: int = 1
 
     @property
     def numbers(self) -> range:
@@ -53,22 +58,31 @@ class Selection:
             return WITH_ROUNDS
         topics = sum(1 << TOPIC_NAMES.index(name) for name in self.topics)
         first = ((2 * self.questions + self.is_practice) * _SETS_OF_TOPICS + topics) * _DRAWS
+        first += (self.edition - 1) * _NUMBERS_OF_EDITION
         return range(first, first + _DRAWS)
+
+
+def new_selection(topics: tuple[str, ...], questions: int, *, is_practice: bool) -> Selection:
+    """Return the selection for new homework. If edition 1 is fair, too, use it: earlier releases can open it."""
+    differs = topics != TOPIC_NAMES and not {"elections", "replication"}.isdisjoint(topics)
+    return Selection(topics, questions, is_practice, 2 if differs else 1)
 
 
 def selection_of(number: int) -> Selection:
     """Return the selection that the number of a test contains."""
     if number < _DRAWS:
         return Selection()
-    rest, topics = divmod(number // _DRAWS, _SETS_OF_TOPICS)
+    earlier_editions, in_edition = divmod(number, _NUMBERS_OF_EDITION)
+    rest, topics = divmod(in_edition // _DRAWS, _SETS_OF_TOPICS)
     names = tuple(name for at, name in enumerate(TOPIC_NAMES) if topics >> at & 1)
-    return Selection(names, rest // 2, bool(rest % 2))
+    return Selection(names, rest // 2, bool(rest % 2), earlier_editions + 1)
 
 
 def _is_test_number(number: int) -> bool:
     """Return whether a test has this number."""
     chosen = selection_of(number)
     is_possible = bool(chosen.topics) and 0 < chosen.questions <= MOST_QUESTIONS
+    is_possible = is_possible and chosen.edition in EDITIONS
     return number in WITHOUT_ROUNDS or (is_possible and number in chosen.numbers)
 
 

@@ -10,9 +10,15 @@ from PySide6.QtWidgets import QWidget
 from raftviz.teaching.lessons.answers import SolvedLesson, solving_lesson
 from raftviz.teaching.lessons.final_test.generator import prepare_questions
 from raftviz.teaching.lessons.final_test.links import link_of, numbers_of_link, read_selection
-from raftviz.teaching.lessons.final_test.numbers import MOST_QUESTIONS, TOPIC_NAMES, Selection
+from raftviz.teaching.lessons.final_test.numbers import (
+    MOST_QUESTIONS,
+    TOPIC_NAMES,
+    Selection,
+    new_selection,
+)
 from raftviz.teaching.lessons.model import Lesson, LessonStep, Prose
 from raftviz.teaching.lessons.parsing.markdown import without_markup
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.source import LessonText, final_test_source
 from raftviz.teaching.rounds.topics import SUBJECTS
@@ -86,7 +92,10 @@ class QuizDialog(Dialog):
     @property
     def _chosen(self) -> Selection:
         topics = tuple(name for name, box in self.topics.items() if box.isChecked())
-        return attrs.evolve(self._old, topics=topics, questions=self.count.value())
+        old, questions = self._old, self.count.value()
+        if (topics, questions) == (old.topics, old.questions):
+            return old  # Students may have answered the questions of this edition.
+        return new_selection(topics, questions, is_practice=old.is_practice)
 
     def _result(self) -> Slide:
         """Return the changed slide. It keeps a title and points that the teacher has set."""
@@ -117,11 +126,18 @@ class QuizDialog(Dialog):
         yield from prepare_questions(number)
         lesson = LessonText.read(final_test_source(number)).parse()
         solved = yield from solving_lesson(lesson, len(lesson.steps))
-        parts: list[str] = []
+        parts = [f"<p>{escape(_needed_lessons(lesson))}</p>"]
         for step in lesson.steps:
             parts += _question_html(lesson, step, solved, self.devicePixelRatioF())
             yield
         self.preview.setHtml("".join(parts))
+
+
+def _needed_lessons(test: Lesson) -> str:
+    """Return a sentence that names the lessons which explain the questions of a test."""
+    names = {question.lesson for step in test.steps for question in step.predictions}
+    titles = (f"“{lesson.title}”" for lesson in shipped_summaries() if lesson.name in names)
+    return f"Lessons that students need: {', '.join(titles)}."
 
 
 def _question_html(

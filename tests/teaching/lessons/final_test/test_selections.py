@@ -11,10 +11,13 @@ from raftviz.teaching.lessons.final_test.numbers import (
     TOPIC_NAMES,
     Selection,
     name_of_test,
+    new_selection,
     number_of_test,
     selection_of,
 )
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.evidence import Evidence
+from raftviz.teaching.lessons.source import LessonText, final_test_source
 from raftviz.teaching.rounds.topics import SUBJECTS
 from tests.teaching.homework.graded_class import HEAD, assignment, submission, work
 
@@ -31,6 +34,7 @@ def test_tests_and_exams_have_the_same_topics():
         Selection(),
         Selection(("elections",), 1),
         Selection(TOPIC_NAMES, MOST_QUESTIONS, is_practice=True),
+        Selection(TOPIC_NAMES, MOST_QUESTIONS, is_practice=True, edition=2),
     ],
 )
 def test_a_selection_survives_its_link_and_the_name_of_a_test(chosen):
@@ -52,6 +56,7 @@ def test_a_number_without_a_selection_is_no_test(number):
         "test:practice?topics=comit",
         "test:practice?topic=commit",
         "test:practice?questions=0",
+        "test:practice?edition=0",
         "test:practice?questions=21",
         "test:practice?questions=2&questions=3",
     ],
@@ -70,6 +75,7 @@ def test_a_wrong_link_is_refused(link):
         ("test:personal-2?topics=elections&questions=6", 7, "a999d5df6f211fa8"),
         ("test:personal-2?topics=commit&questions=5", 7, "a31f793be1832895"),
         ("test:personal-2?topics=terms,replication,persistence&questions=12", 7, "0f6c38a33333e9e7"),
+        ("test:personal-2?topics=elections,replication&questions=16&edition=2", 7, "a29210cee54b9913"),
     ],
 )  # fmt: skip
 def test_the_questions_of_a_link_never_change(link, place, edition):
@@ -87,3 +93,17 @@ def test_rounds_are_graded_by_their_first_answers(skill, points):
 def test_an_untouched_test_has_the_chosen_number_of_questions():
     made = submission(evidence=Evidence(), text=PRACTICE)
     assert score(assignment(PRACTICE), made).items[0].parts == 3
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_practice", [True, False])
+@pytest.mark.parametrize(
+    ("topic", "chapters"),
+    [("elections", 1), ("terms", 1), ("replication", 2), ("commit", 3), ("persistence", 3)],
+)
+def test_a_topic_needs_no_lesson_of_a_later_chapter(topic, chapters, is_practice):
+    chapter_of = {lesson.name: lesson.part for lesson in shipped_summaries()}
+    number = new_selection((topic,), 8, is_practice=is_practice).numbers[0]
+    test = LessonText.read(final_test_source(number, ())).parse()
+    needed = {chapter_of[step.predictions[0].lesson] for step in test.steps}
+    assert needed <= {*("Elections", "The log", "Safety")[:chapters]}

@@ -8,10 +8,11 @@ from PySide6.QtWidgets import QSpinBox
 
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.own_question import WrittenQuestion
+from raftviz.teaching.lessons.final_test.numbers import Selection
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
 from raftviz.ui.teaching.classes.own_question_dialog import OwnQuestionDialog
-from raftviz.ui.teaching.classes.quiz_dialog import QuizDialog
+from raftviz.ui.teaching.classes.quiz_dialog import QuizDialog, quiz_slide
 from tests.ui.teaching.classes.test_class import person
 from tests.ui.user import Person
 
@@ -211,3 +212,14 @@ def test_the_error_of_a_question_is_in_sight_on_a_low_screen(dialog, qtbot) -> N
     asking.setFixedHeight(14 * asking.fontMetrics().lineSpacing())
     asking.submit()
     qtbot.waitUntil(lambda: not asking.fault.visibleRegion().isEmpty())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("questions", "end"), [(2, "questions=2"), (3, "questions=3&edition=2")])
+def test_only_changed_rounds_get_the_current_edition(dialog, questions, end) -> None:
+    saved = []
+    stored = quiz_slide(Selection(("elections",), 2, is_practice=True))
+    quiz = QuizDialog(dialog, stored, saved.append)
+    quiz.count.setValue(questions)
+    quiz.accept()
+    assert saved[0].activity.endswith(end)
