@@ -17,6 +17,7 @@ from raftviz.tools.log_files.reading.source_search import SourceSearch
 CUT_FILE = "The end of {} is missing. The report uses only the lines before it."
 SKIPPED_FILE = "A file was skipped: {}."
 QUIET_FILES = "Skipped, because no line about Raft was recognized: {}."
+UNEXPLAINED_LINE = "raftviz does not explain {}, {}"
 OWN_FILE = "{} is a document of raftviz or a web page, not a log"
 OTHER_FORM = "{} has another form than the other logs"
 OTHER_PROGRAMS = "{} is a log of {}, but {} is a log of {}. Open only the logs of one cluster"
@@ -103,7 +104,12 @@ class LogChoice:
             notes.append(f"In all, {len(reasons):,} files were skipped for such reasons.")
         if self._quiet:
             notes.append(QUIET_FILES.format(some_names([one.name for one in self._quiet])))
-        return notes + self._causes[:_MOST_REASONS]
+        quotes = [
+            UNEXPLAINED_LINE.format(name, quote)
+            for name, program in self._programs.items()
+            for quote in program.quotes
+        ]
+        return notes + quotes[:_MOST_REASONS] + self._causes[:_MOST_REASONS]
 
     def _cut(self) -> list[str]:
         return [*self._search.cut, *(one.name for one in self._search.places if one.is_cut)]
@@ -122,7 +128,7 @@ class LogChoice:
             return damaged[0]
         if cut := self._cut():
             return ScriptError(DAMAGED_FILE.format(cut[0], "it ends before any line about Raft"))
-        for pattern, sentences in self._programs.values():
+        for pattern, sentences, _ in self._programs.values():
             names = [name for name, one in self._programs.items() if one.pattern is pattern]
             start = NO_ELECTIONS.format(pattern.title, some_names(names))
             return ScriptError(". ".join([start, *sentences, *self._causes[:1]]))

@@ -45,7 +45,7 @@ CLOCKS_BY_TERMS = (
     "have been won later. Then the clocks can be right, and the corrected times wrong."
 )
 
-_NUMBERS = ("term", "message_term", "index", "log_term", "commit")
+_NUMBERS = ("term", "message_term", "index", "log_term", "commit", "led_term")
 
 
 def clusters_in(files: Sequence[LogFile]) -> Generator[None, None, list["ClusterLog"]]:

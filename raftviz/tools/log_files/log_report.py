@@ -14,10 +14,18 @@ from raftviz.tools.log_files.conclusions.proofs import Finding
 from raftviz.tools.log_files.reading.source_names import some_names
 from raftviz.tools.log_files.report_json import JsonWriter, lines_json
 from raftviz.tools.log_files.sentences.advice import advice
+from raftviz.tools.log_files.sentences.circumstance_sentences import circumstances
 from raftviz.tools.log_files.sentences.event_sentences import history, problems
 from raftviz.tools.log_files.sentences.leader_sentences import UNKNOWN_STATE, LeaderSentences
 from raftviz.tools.log_files.sentences.line_sentences import LineSentences
 from raftviz.tools.log_files.sentences.proof_sentences import DRAFT, WRITE_A_PATTERN, ProofSentences
+from raftviz.tools.log_files.sentences.quotations import (
+    MOST_SHOWN,
+    UNEXPLAINED,
+    Quotation,
+    omission_notes,
+    quotations,
+)
 from raftviz.tools.log_files.sentences.wording import (
     Wording,
     lines_text,
@@ -124,7 +132,7 @@ class LogReport:
         """Return what can have caused the outages, the most serious problem first."""
         topics = islice(self._lines.topics(), self._leading_topics, None)
         strays = islice(self._lines.strays(), self._leading_strays, None)
-        kinds = problems(self._words), strays, topics
+        kinds = problems(self._words), circumstances(self._words), strays, topics
         return [one for kind in kinds for one in islice(kind, _MOST_PROBLEMS)]
 
     def sentences(self) -> list[Statement]:
@@ -133,12 +141,25 @@ class LogReport:
         termless = [one for one in self.story.leaderships if not one.term]
         found += map(self._leaders.victory, termless[-_MOST_SENTENCES:])
         found += self._leaders.step_downs(termless[-_MOST_SENTENCES:])
+        found += self._leaders.resignations()
         found += self._leaders.lost_roles()
         found += self._leaders.group_victories()
         found += history(self._words)
         found = sorted(found, key=lambda one: one.time_us)[-_MOST_SENTENCES:]
         found += map(self._proofs.violation, self.story.violations)
         return sorted(found, key=lambda one: one.time_us)
+
+    def unexplained(self) -> list[Quotation]:
+        """Return the lines about Raft that the report does not explain, for all clusters."""
+        is_explained = bool(
+            self.earlier
+            or self.story.leaderships
+            or any(self._lines.topics())
+            or any(self._lines.strays())
+            or self.problems()
+            or self.sentences()
+        )
+        return quotations(self.story.log.files, is_explained=is_explained)
 
     def summary(self) -> Sequence[str]:
         """Return sentences about the logs themselves."""
@@ -234,23 +255,25 @@ class LogReport:
 
     def as_text(self) -> Iterator[str]:
         """Yield the lines of the report for a terminal. The last cluster comes first, and the caveats last."""
-        yield from self.own_text()
+        yield from self.own_text(self.unexplained())
         for other in reversed(self.earlier):
             yield from ("", f"Another cluster or test ({other.story.log.title}):", "")
             yield from other.own_text()
         yield from ("", f"{ALL_CLUSTERS}:") if self.earlier else ()
         yield from (f"  {line}" for line in self.caveats())
 
-    def own_text(self) -> Iterator[str]:
+    def own_text(self, unexplained: Sequence[Quotation] = ()) -> Iterator[str]:
         """Yield the lines about this cluster, without the caveats."""
         yield from self._with_zone([*map(_with_lines, self.headlines())]) or [UNKNOWN_STATE]
         timed = [f"{self.time_of(one)}  {_with_lines(one)}".lstrip() for one in self.sentences()]
         if len(timed) > _MOST_PRINTED:
             timed = [SHORTENED, *timed[-_MOST_PRINTED:]]
+        quoted = [f"{quote.similar.quoted}  [{quote.place}]" for quote in unexplained[:MOST_SHOWN]]
         for title, lines in (
             (SUSPICIONS, [*self._suspicious_text()]),
             ("Problems", self._with_zone([*map(_with_lines, self.problems())])),
             ("History (times in UTC)" if self._words.is_utc else "History", timed),
+            (UNEXPLAINED, [*quoted, *omission_notes(unexplained)]),
             ("What to fetch next", self.advice()),
             ("A pattern for your log", self._draft_text()),
             ("About the logs", self.summary()),
@@ -276,16 +299,22 @@ class LogReport:
 
     def as_json(self) -> dict[str, Any]:
         """Return the report as JSON data. The key ``clusters`` also lists the other clusters."""
-        own = self._own_json()
+        own = self.own_json()
+        unexplained = [
+            {"file": file, "line": similar.line, "text": similar.text, "count": similar.count}
+            for file, similar in self.unexplained()
+        ]
+        whole = own | {"unexplained": unexplained}
         if not self.earlier:
-            return own
-        clusters = [*(other.as_json() for other in self.earlier), own]
+            return whole
+        clusters = [*(other.own_json() for other in self.earlier), own]
         violations = [one for cluster in clusters for one in cluster["violations"]]
         # Each test has its own terms. A guess about the last test is no result for the whole file.
         elections = [one for one in own["elections"] if one["basis"] != "guess"]
-        return own | {"elections": elections, "violations": violations, "clusters": clusters}
+        return whole | {"elections": elections, "violations": violations, "clusters": clusters}
 
-    def _own_json(self) -> dict[str, Any]:
+    def own_json(self) -> dict[str, Any]:
+        """Return the data about this cluster."""
         writer = JsonWriter(self.story)
         statements = [*self.headlines(), *self.problems(), *self.sentences()]
         return writer.story() | {

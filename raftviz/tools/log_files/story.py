@@ -11,6 +11,7 @@ import attrs
 from raftviz.core.sim.units import US_PER_S
 from raftviz.tools.log_files.attribution.log_parts import STEP
 from raftviz.tools.log_files.cluster_log import ClusterLog
+from raftviz.tools.log_files.conclusions.circumstances import Circumstances
 from raftviz.tools.log_files.conclusions.elections import Election, ElectionFinder
 from raftviz.tools.log_files.conclusions.end_state import EndState, end_state
 from raftviz.tools.log_files.conclusions.evidence import Evidence, line_at
@@ -71,6 +72,7 @@ class Story:
         """If groups are mixed, the lines in which a server wins, each with the term."""
         self.members: Sequence[int] = ()
         """The voting members at the end, if a line lists them."""
+        self.circumstances = Circumstances()
         self.silences = Silences()
         self.causes = LikelyCauses(log.precision_us)
         self.newer_terms: list[tuple[Evidence, int]] = []
@@ -99,6 +101,7 @@ class Story:
             line = self.last_lines[sight.server] = self.evidence(sight)
             leaders.note(line, sight.facts, elections.note(line, sight.facts))
             events.note(line, sight.facts)
+            self.circumstances.note(line, sight.facts)
             self.silences.note(line, sight.facts)
             self.causes.note(line, sight.facts)
             if newer := sight.facts.get("newer"):

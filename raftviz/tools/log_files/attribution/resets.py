@@ -6,18 +6,22 @@ returns with an old term and catches up, and the log of a server with a wrong cl
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Callable, Generator, Iterator, Sequence
 from heapq import merge
 from itertools import chain, groupby, pairwise
 from typing import Literal, NamedTuple
 
 import attrs
 
+from raftviz.core.sim.units import US_PER_S
 from raftviz.tools.log_files.attribution.clusters import FIRST_ELECTION, has_dates
 from raftviz.tools.log_files.attribution.log_parts import STEP, LogPart
 from raftviz.tools.log_files.attribution.server_names import ServerNames
 from raftviz.tools.log_files.times.clocks import ALL_ZONES_US, SET_CLOCK_US
 from raftviz.tools.log_files.times.log_times import HOUR_US
+
+_SHORT_PAUSE_US = 60 * US_PER_S
+"""Running servers without a leader begin elections more often than this."""
 
 
 class _TermUse(NamedTuple):
@@ -42,7 +46,7 @@ class _TermUse(NamedTuple):
 
 @attrs.define
 class _Period:
-    """Lines with terms, without a pause of an hour."""
+    """Lines with terms, without a long pause."""
 
     start_us: int
     end_us: int
@@ -95,6 +99,18 @@ class _Terms:
             for use in period.uses
         )
 
+    def are_tried_again(self, period: _Period, _pause_us: int) -> bool:
+        """Return whether servers that found no leader all begin again with the first terms."""
+        firsts = {use.server: use.reached for use in reversed(period.uses)}
+        if self._leaders or max(firsts.values()) > FIRST_ELECTION:
+            return False
+        have_lost_terms = all(
+            firsts.get(server, term) < term for server, term in self._reached.items()
+        )
+        return have_lost_terms and any(
+            use.kind == "victory" and use.term <= self._highest for use in period.uses
+        )
+
     def _goes_on(self, use: _TermUse) -> bool:
         """Return whether the first line of a known server continues the terms."""
         least = self._highest + (use.kind in ("victory", "candidate", "vote"))
@@ -130,13 +146,29 @@ def by_resets(
     parts: Sequence[LogPart], names: ServerNames
 ) -> Generator[None, None, list[list[LogPart]]]:
     """Return the lines of each life of a cluster, in the order of time. Work in small steps."""
+    lives = yield from _divided(parts, names, HOUR_US, _Terms.are_reset)
+    if parts[0].log.pattern.is_own:
+        return lives  # in the user's own program, a lost term can be the bug
+    attempts: list[list[LogPart]] = []
+    for life in lives:
+        attempts += yield from _divided(life, names, _SHORT_PAUSE_US, _Terms.are_tried_again)
+    return attempts
+
+
+def _divided(
+    parts: Sequence[LogPart],
+    names: ServerNames,
+    pause_us: int,
+    is_new: Callable[[_Terms, _Period, int], bool],
+) -> Generator[None, None, list[list[LogPart]]]:
+    """Divide lines at those pauses of at least ``pause_us`` after which the cluster is new."""
     span_us = max(part.end_us for part in parts) - min(part.start_us for part in parts)
-    if span_us < HOUR_US or not all(map(has_dates, parts)):
+    if span_us < pause_us or not all(map(has_dates, parts)):
         return [list(parts)]
     periods: list[_Period] = []
     lines = merge(*(_uses(part, names) for part in parts), key=lambda pair: pair[0])
     for number, (time_us, use) in enumerate(lines):
-        if not periods or time_us - periods[-1].end_us >= HOUR_US:
+        if not periods or time_us - periods[-1].end_us >= pause_us:
             periods.append(_Period(time_us, time_us))
         periods[-1].end_us, periods[-1].uses[use] = time_us, None
         if number % STEP == 0:
@@ -145,8 +177,8 @@ def by_resets(
     terms = _Terms()
     for before, period in pairwise(periods):
         terms.add(before)
-        if terms.are_reset(period, period.start_us - before.end_us):
-            cuts.append(_beginning(parts, period.start_us))
+        if is_new(terms, period, period.start_us - before.end_us):
+            cuts.append(_beginning(parts, period.start_us, pause_us))
             terms = _Terms()
         yield
     lives: dict[int, list[LogPart]] = defaultdict(list)
@@ -191,9 +223,9 @@ def _uses(part: LogPart, names: ServerNames) -> Iterator[tuple[int, _TermUse]]:
         yield time_us, use._replace(leader=part.server) if use.kind == "victory" else use
 
 
-def _beginning(parts: Sequence[LogPart], first_term_us: int) -> int:
+def _beginning(parts: Sequence[LogPart], first_term_us: int, pause_us: int) -> int:
     """Return when a new cluster began: with the first start before its first term, or after the longest pause."""
-    since_us = first_term_us - HOUR_US
+    since_us = first_term_us - pause_us
     starts = [part.start_us for part in parts if part.has_start]
     if starts := [one for one in starts if since_us < one <= first_term_us]:
         return min(starts)

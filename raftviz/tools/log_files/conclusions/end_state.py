@@ -14,7 +14,7 @@ from raftviz.tools.log_files.conclusions.elections import Election
 from raftviz.tools.log_files.conclusions.evidence import Evidence
 from raftviz.tools.log_files.conclusions.outages import Outage
 from raftviz.tools.log_files.conclusions.periods import LeaderlessView, Leadership
-from raftviz.tools.log_files.conclusions.server_events import ServerEvent
+from raftviz.tools.log_files.conclusions.server_events import ServerEvent, is_long_before
 
 Doubt = Election | Outage | Evidence | ServerEvent
 
@@ -95,7 +95,11 @@ def _is_rival(one: Leadership, last: Leadership) -> bool:
 
 def _is_later(election: Election, last: Leadership) -> bool:
     if last.term:
-        return election.term > last.term
+        # A majority has voted for the leader, so it had not heard of a much earlier candidate.
+        lines = [election.first, *election.vote_lines]
+        lines += (candidacy.line for candidacy in election.candidates.values())
+        is_outdated = last.is_victory and all(is_long_before(line, last.first) for line in lines)
+        return election.term > last.term and not is_outdated
     return last.is_stalled or election.first.time_us > last.first.time_us
 
 

@@ -72,6 +72,8 @@ class LeaderFinder:
         """Whether each server is still a voting member according to its own log."""
         self._closings: dict[int, Evidence] = {}
         """For each server, the first of the latest lines about its closed connections."""
+        self._stops: dict[int, Evidence] = {}
+        """For each server, the line in which its current process was told to stop."""
         self._roles: dict[int, str] = {}
         self._terms: dict[int, int] = {}
         """For each server, the term in the last line that shows its role."""
@@ -92,6 +94,7 @@ class LeaderFinder:
             self._note_gap(line, role, term)
         elif facts.get("why") == "leader" and self._roles.get(server) not in _CANDIDATES:
             self.note_omission(server)  # it has found a leader, and the line about this is missing
+        self._note_former_role(line, facts)
         leader = server if role == "leader" else 0 if is_without else _leader_in(facts)
         if leader == server or self._shows_leader(server, event):
             self._note_own(line, facts, term)
@@ -157,6 +160,31 @@ class LeaderFinder:
             self._current[server] = self._latest[server] = one
         if one.end is None:
             one.last = line
+
+    def _note_former_role(self, line: Evidence, facts: Mapping[str, Any]) -> None:
+        """Note the leadership that a line ends. The lines about its beginning can be missing."""
+        server, term = line.server, facts.get("led_term")
+        if facts.get("event") == "stop":
+            self._stops[server] = line
+        elif facts.get("event") == "start":
+            self._stops.pop(server, None)
+        if not term:
+            return
+        has_resigned = term == facts.get("term")
+        if (term, server) not in self._known:
+            led = self._latest.get(server)
+            if led and not led.term and _is_just_before(led.end, line):
+                self._termless.remove(led)
+                led.term = term
+            else:
+                led = Leadership(server, term, line, line, is_own=True, is_announced=True)
+                led.is_stalled = not has_resigned
+                if _is_just_before(self._stops.get(server), line):
+                    led.stop, led.why = self._stops[server], "stop"
+                self._current[server] = self._latest[server] = led
+            self._known[term, server] = led
+        if has_resigned:
+            self._known[term, server].resignation = line
 
     def _note_followed(self, line: Evidence, facts: Mapping[str, Any], leader: int) -> None:
         is_announced = leader in (facts.get("leader"), facts.get("elected"))
@@ -366,6 +394,10 @@ class LeaderFinder:
             return True  # without different times, the newest line can be the first one
         # The level hides the end of the view, and later lines without a name can be those of this server.
         return not self._roles.get(server) and log.shares_file(server)
+
+
+def _is_just_before(earlier: Evidence | None, line: Evidence) -> bool:
+    return earlier is not None and line.time_us - earlier.time_us <= _TIMEOUTS_US
 
 
 def _denies_role(one: Leadership, line: Evidence, event: str | None) -> bool:

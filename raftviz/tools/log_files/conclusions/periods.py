@@ -31,13 +31,15 @@ class Leadership:
     """The line in which the leader was told to stop."""
     hand_over: Evidence | None = None
     """The last line in which the leader began to transfer its role."""
+    resignation: Evidence | None = None
+    """The line in which the leader says that it gives up its role within its term."""
     successor: int = 0
     has_lost_majority: bool = False
     """Whether it gave up without a majority, also after it was told to stop."""
     removal: Evidence | None = None
     """The first line of this leadership at which the leader knew that it was no member."""
     is_stalled: bool = False
-    """Whether ``first`` is about a late heartbeat. The leader can have been replaced long before."""
+    """Whether ``first`` is about a late heartbeat or a newer term. The leader can have been replaced long before."""
     common_closings: set[Evidence] = attrs.Factory(set)
     """The lines about a closed connection to the leader that a second server confirms at once."""
 

@@ -24,7 +24,7 @@ from raftviz.tools.log_files.conclusions.evidence import Basis, Evidence, basis_
 from raftviz.tools.log_files.times.log_times import read_duration
 
 EventKind = Literal[
-    "started", "stopped", "crashed", "ended", "paused", "added", "removed",
+    "started", "stopped", "crashed", "ended", "paused", "added", "leaving", "removed",
     "unreachable", "slow_disk", "late_heartbeat", "lost_data", "panic", "refused",
 ]  # fmt: skip
 """A server “ended” if it crashed or was shut down. “refused” is about a candidate that was refused a vote."""
@@ -50,6 +50,9 @@ _APPLYING_US = 2 * US_PER_S
 
 _EXCERPT_LINES = 200
 """A single file with fewer lines can consist of pieces that a person has chosen."""
+
+_RETRY_US = 3 * US_PER_S
+"""Within this time, several connections to one server can each make their first attempt."""
 
 _MOST_DETAILS = 6
 
@@ -115,6 +118,8 @@ class _Process:
     """Whether it knows only one member, as it does when it begins to apply the earlier changes."""
     is_ready: bool = False
     """Whether it has applied the earlier changes of the members."""
+    has_joined: bool = False
+    """Whether it has known a leader."""
     has_omission: bool = False
     """Whether lines are left out, which can include those of a shutdown."""
 
@@ -173,6 +178,8 @@ class EventFinder:
         ):
             self._additions[server].count = 0  # the log begins in the middle of a start
         process.is_ready |= process.is_leader or event == "ready"
+        if event == "leave":
+            self._add("leaving", server, line)
         if event == "stop" and not process.is_stopped:
             process.is_stopped = True
             process.stop = self._add("stopped", server, line)
@@ -196,6 +203,7 @@ class EventFinder:
         self._writers[line.file].add(server)
         self._note_term(process, line, facts)
         self._note_members(process, line, facts)
+        self._note_recovery(process, line, facts)
         self._note_contacts(process, line, facts)
         self._note_others(line, facts)
 
@@ -303,6 +311,18 @@ class EventFinder:
             if is_new and not is_replay:
                 self._events.append(event)
             self._changes[added] = "added"
+
+    def _note_recovery(self, process: _Process, line: Evidence, facts: Mapping[str, Any]) -> None:
+        """Note that a starting server has joined the cluster, or that attempts are counted from 1 again."""
+        if process.start and not process.has_joined and (process.is_leader or facts.get("leader")):
+            process.has_joined = True
+            for failure in self._episodes[line.server].values():
+                if failure.kind == "unreachable" and "refused" in failure.details:
+                    failure.is_interrupted = True
+        if facts.get("attempt") == "1" and (other := facts.get("unreachable")):
+            event = self._episodes[other].get(("unreachable", line.server))
+            if event and line.time_us - event.last.time_us > _RETRY_US:
+                event.is_interrupted = True
 
     def _note_contacts(self, process: _Process, line: Evidence, facts: Mapping[str, Any]) -> None:
         """Note a refused connection, or a sign of a server: its vote, its victory, or a response."""
@@ -412,6 +432,13 @@ class EventFinder:
             if is_silent and last.time_us <= closing.time_us:
                 found.append(ServerEvent("ended", server, closing, last, "guess"))
         return found
+
+
+def is_long_before(line: Evidence, later: Evidence) -> bool:
+    """Return whether the times and the order of one file put two lines in different episodes."""
+    is_in_order = line.file == later.file and line.line < later.line
+    are_timed = line.is_timed and later.is_timed
+    return is_in_order and are_timed and later.time_us - line.time_us > EPISODE_US
 
 
 def _count(details: Counter[str], detail: str) -> None:

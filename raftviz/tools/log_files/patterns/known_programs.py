@@ -9,8 +9,11 @@ from raftviz.system.text_rules import for_display
 from raftviz.tools.log_files.patterns.log_pattern import LogPattern
 from raftviz.tools.log_files.reading.line_matching import LONGEST_MATCH, plain_text
 from raftviz.tools.log_files.reading.log_lines import RawLine
+from raftviz.tools.log_files.reading.unknown_lines import UnknownLines
 
 _MOST_PARTS = 4
+
+_MOST_QUOTES = 4
 
 _LONGEST_QUOTE = 160
 
@@ -31,6 +34,8 @@ class KnownProgram(NamedTuple):
 
     pattern: LogPattern
     sentences: Sequence[str]
+    quotes: Sequence[str] = ()
+    """Lines about Raft, each with its number."""
 
 
 def known_program(lines: Sequence[RawLine], patterns: Sequence[LogPattern]) -> KnownProgram | None:
@@ -49,13 +54,23 @@ def known_program(lines: Sequence[RawLine], patterns: Sequence[LogPattern]) -> K
     sentences = []
     if names := [name for name, _ in parts.most_common(_MOST_PARTS) if name]:
         sentences.append(f"The lines are from these parts of the program: {', '.join(names)}")
-    if message := _gravest_message(own):
+    quotes, message = _quotes(lines, pattern), _gravest_message(own)
+    if message:
         sentences.append(f"One of the lines says “{message}”")
+    if others := [quote for quote in quotes if not message or message.rstrip("…") not in quote]:
+        sentences.append(f"raftviz does not explain {'; '.join(others)}")
     if pattern.scope:
         sentences.append(f"raftviz reads {pattern.scope}")
     if pattern.fetch:
         sentences.append(pattern.fetch.removesuffix("."))
-    return KnownProgram(pattern, sentences)
+    return KnownProgram(pattern, sentences, quotes)
+
+
+def _quotes(lines: Sequence[RawLine], pattern: LogPattern) -> list[str]:
+    unknown = UnknownLines()
+    for line in lines:
+        unknown.add(line.number, plain_text(line), pattern)
+    return [f"line {similar.line}: {similar.quoted}" for similar in unknown.kinds()[:_MOST_QUOTES]]
 
 
 def _is_of(text: str, pattern: LogPattern) -> bool:

@@ -9,6 +9,7 @@ EVENTS: Mapping[str, str] = {
     "start": "the process starts; several lines of one start can say so",
     "ready": "the start is complete; the server has applied all earlier changes of the members",
     "stop": "the process was told to end; it can still write lines and hand over its role",
+    "leave": "the server begins to leave the cluster; its Raft still runs",
     "panic": "the process ends because of the `error`",
     "lost-data": "the server lacks data that the cluster expects it to have",
     "removed-self": "the server has learned that it is no longer a member",
@@ -24,6 +25,7 @@ EVENTS: Mapping[str, str] = {
     "not-leader": "the server has lost the role of the leader; it can know the next leader",
     "lost-leader": "the server no longer regards `last_leader` as the leader, which can still be running",
     "no-leader": "the server knows no leader at this moment; other servers can know one",
+    "no-voters": "the server knows no voting members",
     "slow-disk": "a write to the disk took `duration`, and has just ended",
     "late-heartbeat": "the leader sent a heartbeat too late by `duration`",
     "boundary": "another test or cluster begins with this line",
@@ -41,6 +43,7 @@ FACTS: Mapping[str, str] = {
     "event": f"what happens to the server: {', '.join(EVENTS)}",
     "role": "the role of the server: follower, pre-candidate, candidate or leader, or only the first letters",
     "term": "the current term of the server",
+    "led_term": "the term that this server has led until this line",
     "voted_for": "the server for which this server votes in its current term; -1 or “none” is no server",
     "leader": "the server that this server regards as the leader now; it leads `term` if the line has one",
     "last_leader": "the server that this server regarded as the leader until now; its term can be an earlier one",
@@ -69,6 +72,7 @@ FACTS: Mapping[str, str] = {
     "newer": "another server whose response has a newer term than the request of this leader",
     "gone": "another server that closed its connection; this does not prove that it crashed",
     "unreachable": "another server that this server could not reach",
+    "attempt": "the number of the failed attempt; it is 1 again after the connection has worked",
     "how": "how the attempt failed: refused, timeout, tls, closed, route (none to the host), or name (not found)",
     "error": "the text of an error; raftviz concludes `how` from it",
     "added": "a server that becomes a member, or a voting member",
@@ -92,8 +96,12 @@ CONSTANTS = ("event", "role", "message", "why", "how")
 
 NUMBERS = (
     "term", "message_term", "index", "log_term", "commit", "candidate_index", "candidate_log_term",
+    "led_term",
 )  # fmt: skip
 """The facts that are terms or indexes."""
+
+TOPIC_VALUES = ("value", "other_value")
+"""The groups of a topic with numbers whose change the report describes."""
 
 
 def role_in(text: str) -> str:

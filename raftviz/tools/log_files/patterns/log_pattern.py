@@ -30,7 +30,14 @@ from raftviz.tools.log_files.patterns.fact_values import (
     plain_number,
     short_error,
 )
-from raftviz.tools.log_files.patterns.log_facts import CONSTANTS, FACTS, IDENTITY, NUMBERS, SERVERS
+from raftviz.tools.log_files.patterns.log_facts import (
+    CONSTANTS,
+    FACTS,
+    IDENTITY,
+    NUMBERS,
+    SERVERS,
+    TOPIC_VALUES,
+)
 from raftviz.tools.log_files.times.log_times import Stamp, read_time
 
 _LISTS = ("members", "other_name")
@@ -121,7 +128,7 @@ class Topic:
     """Lines that the report describes, although nothing about leaders follows from them."""
 
     says: str
-    """Sentences with the placeholders {server}, {subject}, {delay} and {when}."""
+    """Sentences with the placeholders {server}, {subject}, {delay}, {value}, {other_value} and {when}."""
     fetch: str = ""
     """A sentence that says which lines tell more."""
     is_frequent: bool = False
@@ -179,6 +186,25 @@ class LogPattern:
     """Fits any line of the program. The group “subject” is the part of the program that wrote the line."""
     fetch: str = ""
     """A sentence that says which lines of the program show its elections."""
+    about_raft: regex.Pattern[str] | None = None
+    """Fits the lines that the report quotes if they are not recognized."""
+    raft_texts: tuple[bytes, ...] = ()
+    """In a large log, all lines with such a text are compared with ``about_raft``, and a sample of the others."""
+    routine: regex.Pattern[str] | None = None
+    """Fits the lines that healthy servers write, and that the report does not quote."""
+
+    def is_worth_quoting(self, text: str, number: int) -> bool:
+        """Return whether a line is about Raft, and is no routine. Raises SlowPatternError with its number."""
+
+        def fits(expression: regex.Pattern[str] | None) -> bool:
+            if expression is None:
+                return False
+            try:
+                return bool(expression.search(text, timeout=self.limit_s))
+            except TimeoutError:
+                raise SlowPatternError(expression.pattern, number) from None
+
+        return fits(self.about_raft) and not fits(self.routine)
 
     def knows(self, event: str) -> bool:
         """Return whether some lines of this kind of log state an event."""
@@ -237,7 +263,17 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
     reader.known(
         told,
         (
-            *("title", "time", "unit", "line", "cluster", "trust"),
+            *(
+                "title",
+                "time",
+                "unit",
+                "line",
+                "cluster",
+                "trust",
+                "about_raft",
+                "routine",
+                "raft_texts",
+            ),
             *("hiding_level", "scope", "outside_scope", "topic", "signs", "fetch", *_RULES),
         ),
     )
@@ -253,6 +289,7 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
     if time and "time" not in reader.expression(time, ("time",)).groupindex:
         raise reader.error("the expression needs a group “(?P<time>…)”", time)
     topics, signs = reader.tables(told, "topic"), reader.text(told, "signs", "")
+    about_raft, routine = reader.text(told, "about_raft", ""), reader.text(told, "routine", "")
     read = [*map(reader.line, lines), *(reader.topic_line(*pair) for pair in enumerate(topics))]
     texts = [reader.text(one, "contains", "").encode() for one in (*lines, *topics)]
     return LogPattern(
@@ -273,6 +310,9 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
         topics=tuple(map(reader.topic, topics)),
         signs=reader.expression(signs, ("subject",)) if signs else None,
         fetch=reader.text(told, "fetch", ""),
+        about_raft=reader.expression(about_raft, ()) if about_raft else None,
+        raft_texts=tuple(text.encode() for text in reader.texts(told, "raft_texts")),
+        routine=reader.expression(routine, ()) if routine else None,
         **{rule: reader.switch(told, rule) for rule in _RULES},
     )
 
@@ -309,6 +349,12 @@ class _Reader:
         if not isinstance(value, str):
             raise self.error(f"“{key}” must be a text in quotation marks", key)
         return value
+
+    def texts(self, told: Mapping[str, Any], key: str) -> list[str]:
+        texts = told.get(key, [])
+        if not isinstance(texts, list) or not all(isinstance(text, str) for text in texts):
+            raise self.error(f"“{key}” must be a list of texts in quotation marks", key)
+        return texts
 
     def choice(self, told: Mapping[str, Any], key: str, choices: tuple[str, ...]) -> str:
         """Return one of some texts. The first one is the default."""
@@ -373,12 +419,16 @@ class _Reader:
         if not (text or self.text(told, "contains", "")):
             raise self.error("a “[[topic]]” needs an “expression”", "[[topic]]")
         return LinePattern(
-            self.expression(text, ("id", "subject", "delay")),
+            self.expression(text, ("id", "subject", "delay", *TOPIC_VALUES)),
             {"topic": str(number)},
             is_repeated=False,
             limit_s=self.limit_s,
             fields=(),
-            forms={"subject": short_error, "delay": plain_duration},
+            forms={
+                "subject": short_error,
+                "delay": plain_duration,
+                **dict.fromkeys(TOPIC_VALUES, plain_number),
+            },
             also=(),
         )
 

@@ -21,10 +21,11 @@ from raftviz.tools.log_files.patterns.log_pattern import (
 from raftviz.tools.log_files.patterns.required_texts import texts_of
 from raftviz.tools.log_files.reading.line_matching import ReadLine, facts_of, plain_text, read_lines
 from raftviz.tools.log_files.reading.log_blocks import blocks_of
-from raftviz.tools.log_files.reading.log_levels import more_detailed_than
+from raftviz.tools.log_files.reading.log_levels import has_level, more_detailed_than
 from raftviz.tools.log_files.reading.log_lines import LogLines, RawLine
 from raftviz.tools.log_files.reading.log_source import LogSource
 from raftviz.tools.log_files.reading.shiviz_log import is_shiviz
+from raftviz.tools.log_files.reading.unknown_lines import UnknownLines
 from raftviz.tools.log_files.times.line_order import CLOCK_WENT_BACK, LineOrder
 from raftviz.tools.log_files.times.line_times import TIMED, LineTimes, in_year
 from raftviz.tools.log_files.times.log_times import DAY_US, HOUR_US, Stamp, TimeKind, day_of
@@ -137,6 +138,8 @@ class LogFile:
     """Sentences about what could not be read, or had to be corrected."""
     quotes: dict[int, bytes] = attrs.Factory(dict)
     """The first recognized lines, by their numbers."""
+    unknown: UnknownLines = attrs.Factory(UnknownLines)
+    """The lines about Raft that are not recognized. In a large file, these can be only a sample."""
     line_count: int = 0
     recognized: int = 0
     size: int = 0
@@ -289,7 +292,7 @@ def _lines_for(log: IO[bytes], pattern: LogPattern) -> LogLines:
     # Expressions of users can be slow. So match only a few lines before the window can respond again.
     at_a_time = 500 if pattern.limit_s is None else 10
     tests = _TEST_STARTS[:1] if pattern.limit_s is None else _TEST_STARTS
-    texts = texts_of(pattern) | {*tests}
+    texts = texts_of(pattern) | {*tests, *pattern.raft_texts}
     return LogLines(log, texts, at_a_time=at_a_time, uses_headings=pattern.trust == "exact")
 
 
@@ -311,8 +314,9 @@ class _LineReader:
         for number, writer, own_time, outer_time, text, told in lines:
             own = self._in_zone(own_time, is_own=True)
             outer = self._in_zone(outer_time, is_own=False)
-            if self._detailed and not file.is_detailed and number <= _LINES_WITH_LEVEL:
-                file.is_detailed = bool(self._detailed.search(text))
+            self._note_level(number, text)
+            if not told and (own or outer or has_level(text)):
+                file.unknown.add(number, text, file.pattern)
             if told and not self._is_echo(writer, text, told[-1]):
                 row = rows.add(number, writer, own, outer, told[0])
                 file.recognized += 1
@@ -332,6 +336,10 @@ class _LineReader:
                 file.omissions.append(number)
             elif not (own or outer) and not writer.host and _PROSE.match(text):
                 file.prose.append(number)
+
+    def _note_level(self, number: int, text: bytes) -> None:
+        if self._detailed and not self._file.is_detailed and number <= _LINES_WITH_LEVEL:
+            self._file.is_detailed = bool(self._detailed.search(text))
 
     def _is_echo(self, writer: Writer, text: bytes, facts: Mapping[str, str]) -> bool:
         """Return whether Go only repeats the error of a logged panic, as it does before the stack."""

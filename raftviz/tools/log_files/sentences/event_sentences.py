@@ -51,6 +51,7 @@ _MOST_PERIODS = 3
 _CHANGES = {
     "started": "started",
     "stopped": "began to shut down",
+    "leaving": "began to leave the cluster",
     "added": "was added to the cluster, or got the right to vote",
     "removed": "was removed from the cluster",
 }
@@ -178,7 +179,7 @@ def when_repeated(words: Wording, first: Evidence, last: Evidence, count: int) -
     if count > 1:
         # One failure can have several lines, and some lines can be missing or unknown.
         if words.when("at", last) != when:
-            when = _between(words, first, last) or when
+            when = words.between(first, last) or when
         when += f", as at least {count:,} lines show"
     return when
 
@@ -218,12 +219,6 @@ def _silence(words: Wording, events: Sequence[ServerEvent]) -> tuple[str, list[E
     return text, [one.line]
 
 
-def _between(words: Wording, first: Evidence, last: Evidence) -> str:
-    if first.is_timed and last.is_timed:
-        return words.when("between", first) + words.when("and", last)
-    return ""
-
-
 def _among(what: str, details: Counter[str]) -> str:
     """Return a sentence with the most frequent details."""
     parts = (f"{one} ({counted(lines, 'line')})" for one, lines in details.most_common(_MOST_NAMED))
@@ -235,7 +230,7 @@ def _attempts(words: Wording, views: Sequence[LeaderlessView]) -> Statement:
     what = "pre-votes" if view.has_pre_votes else "votes"
     if not view.has_pre_votes and words.story.log.files[0].pattern.candidate_may_pre_vote:
         what = "votes or pre-votes"
-    span = _between(words, view.first, last)
+    span = words.between(view.first, last)
     times = f"at least {counted(sum(one.attempts for one in views), 'time')}"
     text = f"{words.name(view.server)} asked for {what} {times}{span}."
     text += " In between, it can have had a leader." * (len(views) > 1)

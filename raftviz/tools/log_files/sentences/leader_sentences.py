@@ -10,7 +10,11 @@ from raftviz.tools.log_files.conclusions.elections import Election
 from raftviz.tools.log_files.conclusions.evidence import Evidence, Interval, Statement, time_between
 from raftviz.tools.log_files.conclusions.outages import Outage
 from raftviz.tools.log_files.conclusions.periods import LeaderlessView, Leadership
-from raftviz.tools.log_files.conclusions.server_events import EPISODE_US, ServerEvent
+from raftviz.tools.log_files.conclusions.server_events import (
+    EPISODE_US,
+    ServerEvent,
+    is_long_before,
+)
 from raftviz.tools.log_files.sentences.cause_sentences import UNKNOWN_CAUSE, Cause, CauseSentences
 from raftviz.tools.log_files.sentences.wording import Wording, interval_text
 
@@ -26,6 +30,11 @@ MIXED_GROUPS = (
     "The lines of {} do not fit one group of Raft. They can be from several groups with the same id, or from "
     "several runs. raftviz cannot tell these apart, so it does not know which of them have a leader."
 )
+
+RESIGNATIONS = {
+    "stop": ", because it was shut down",
+    "no-majority": ", because it could not reach a majority",
+}
 
 _USUAL_SIZE = 3
 
@@ -277,11 +286,7 @@ class LeaderSentences:
             yield Statement(text, "seen", one.lines, server)
             return
         if one.candidates:
-            why, lines = self._causes.election(one)
-            text = f"{names(one.candidates)} started the election of term {one.term}. {why}"
-            text = text.removesuffix(f" {UNKNOWN_CAUSE}")  # see ``unknowns``
-            firsts = [candidacy.line for candidacy in one.candidates.values()]
-            yield Statement(text, "concluded", [one.first, *lines, *firsts], server)
+            yield from self._candidacies(one)
         if one.victory:
             yield self._victory(one, one.victory)
         elif one.failure:
@@ -290,6 +295,20 @@ class LeaderSentences:
         else:
             text = f"raftviz found no line that shows whether a server won term {one.term}.{self._votes(one)}"
             yield Statement(text, one.basis, [one.first, *one.vote_lines], server)
+
+    def _candidacies(self, election: Election) -> Iterator[Statement]:
+        """Say who started an election. A server that reaches the term much later has its own statement."""
+        firsts = [candidacy.line for candidacy in election.candidates.values()]
+        late = [line for line in firsts if is_long_before(election.first, line)]
+        firsts = [line for line in firsts if line not in late]
+        why, lines = self._causes.election(election)
+        names = self._words.names(line.server for line in firsts)
+        text = f"{names} started the election of term {election.term}. {why}"
+        text = text.removesuffix(f" {UNKNOWN_CAUSE}")  # see ``unknowns``
+        yield Statement(text, "concluded", [election.first, *lines, *firsts], election.first.server)
+        for line in late:
+            text = f"{self._name(line.server)} asked for votes in term {election.term}, too."
+            yield Statement(text, "seen", [line], line.server)
 
     def _victory(self, one: Election, victory: Leadership) -> Statement:
         name = self._name(one.leader)
@@ -315,6 +334,15 @@ class LeaderSentences:
             if one.is_own and one.end and one.why == "follower":
                 text = f"{self._name(one.leader)} was no longer the leader."
                 yield Statement(text, "seen", [one.end], one.leader)
+
+    def resignations(self) -> Iterator[Statement]:
+        """Say which leaders resigned, and why."""
+        for led in self._story.leaderships:
+            if led.resignation:
+                why = RESIGNATIONS.get(led.why, "")
+                text = f"{self._name(led.leader)} resigned as the leader of term {led.term}{why}."
+                lines = [led.resignation, led.stop or led.end]
+                yield Statement(text, "concluded", lines, led.leader)
 
     def lost_roles(self) -> Iterator[Statement]:
         """Say that a server lost the role of the leader, if no line shows it in this role."""

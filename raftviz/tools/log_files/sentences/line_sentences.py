@@ -10,6 +10,7 @@ import attrs
 from raftviz.tools.log_files.conclusions.evidence import Evidence, Statement
 from raftviz.tools.log_files.conclusions.server_events import EPISODE_US
 from raftviz.tools.log_files.observations import Sight
+from raftviz.tools.log_files.patterns.log_facts import TOPIC_VALUES
 from raftviz.tools.log_files.patterns.log_pattern import Topic
 from raftviz.tools.log_files.sentences.event_sentences import when_repeated
 from raftviz.tools.log_files.sentences.wording import Wording, span_text
@@ -27,6 +28,7 @@ _EVENTS = {
     "no-majority": Topic("A leader stepped down{when}, because it could not reach a majority."),
     "not-leader": Topic("A server lost the role of the leader{when}."),
     "removed-self": Topic("A server learned{when} that it is no longer a member."),
+    "leave": Topic("A server began to leave the cluster{when}."),
     "stop": Topic("A server began its shutdown{when}."),
 }
 _VICTORY = Topic("A server won the election of term {subject}{when}.")
@@ -40,7 +42,21 @@ _STRAY = (*_EVENTS.values(), _VICTORY, _NO_LEADER, _FAILURE, _REFUSAL)
 _MOST_ALIKE = 3
 """The number of statements about one topic."""
 
-_PLACEHOLDER = re.compile(r"\{(server|subject|delay|when)\}")
+_PLACEHOLDER = re.compile(r"\{(server|subject|delay|value|other_value|when)\}")
+
+
+@attrs.define
+class _Trend:
+    """How a number changes in the lines of an episode."""
+
+    first: int
+    last: int
+    has_changed: bool = False
+
+    def text(self, line_count: int) -> str:
+        if not self.has_changed:
+            return f"{'stayed at' if line_count > 1 else 'was'} {self.first}"
+        return f"{'grew' if self.last > self.first else 'went'} from {self.first} to {self.last}"
 
 
 @attrs.define
@@ -53,6 +69,7 @@ class _Episode:
     longest: Evidence
     longest_us: int = 0
     count: int = 0
+    trends: dict[str, _Trend] = attrs.Factory(dict)
 
 
 class LineSentences:
@@ -100,6 +117,11 @@ class LineSentences:
             one = self._current[key] = _Episode(subject, line, line, line)
             self._episodes[topic].append(one)
         one.last, one.count = line, one.count + 1
+        for name in sight.facts.keys() & TOPIC_VALUES:
+            value = int(sight.facts[name])
+            trend = one.trends.setdefault(name, _Trend(value, value))
+            trend.last = value
+            trend.has_changed |= value != trend.first
         delay_us = read_duration(sight.facts.get("delay") or sight.facts.get("duration", "")) or 0
         if delay_us > one.longest_us:
             one.longest, one.longest_us = line, delay_us
@@ -137,6 +159,8 @@ class LineSentences:
             "server": self._words.name(server) if server else "a server",
             "subject": one.subject,
             "delay": span_text(one.longest_us) if one.longest_us else "",
+            **dict.fromkeys(TOPIC_VALUES, ""),
+            **{name: trend.text(one.count) for name, trend in one.trends.items()},
             "when": when_repeated(self._words, one.first, one.last, one.count),
         }
         first, *later = re.split(r"(?<=\.) ", topic.says)

@@ -153,3 +153,9 @@ class Wording:
     def when(self, word: str, line: Evidence) -> str:
         """Return words such as “ since 10:00:01.000”. If the time of the line is unknown, return ""."""
         return f" {word} {self.time_of(line)}" if line.is_timed else ""
+
+    def between(self, first: Evidence, last: Evidence) -> str:
+        """Return words such as “ between 10:00:01 and 10:00:05”. If a time is unknown, return ""."""
+        if first.is_timed and last.is_timed:
+            return self.when("between", first) + self.when("and", last)
+        return ""

@@ -9,6 +9,7 @@ from raftviz.files.log_files import MAX_SHOWN
 from raftviz.tools.log_files.conclusions.evidence import Evidence, Statement
 from raftviz.tools.log_files.log_recording import quote_start
 from raftviz.tools.log_files.log_report import SUSPICIONS, LogReport, marked
+from raftviz.tools.log_files.sentences.quotations import MOST_SHOWN, UNEXPLAINED, omission_notes
 
 TOO_LONG = (
     f"These logs contain more than {MAX_SHOWN:,} lines about Raft, so the window shows only this report. To see "
@@ -57,6 +58,7 @@ class ReportRows:
             (SUSPICIONS, [self._row(one) for one in report.suspicions()]),
             ("Problems", [self._row(one) for one in report.problems()]),
             ("History", [self._row(one, is_history=True) for one in report.sentences()]),
+            (UNEXPLAINED, [*self._unexplained()]),
             ("What to fetch next", [*map(ReportRow, report.advice())]),
         ):
             if rows:
@@ -68,6 +70,12 @@ class ReportRows:
                 yield ReportRow(marked(one), sentence=one)
         yield "About the logs"
         yield from map(ReportRow, about)
+
+    def _unexplained(self) -> Iterator[ReportRow]:
+        quotations = self._report.unexplained()
+        for quotation in quotations[:MOST_SHOWN]:
+            yield ReportRow(quotation.similar.quoted, quotation.place, is_quote=True)
+        yield from map(ReportRow, omission_notes(quotations))
 
     def _row(
         self, one: Statement, *, is_strong: bool = False, is_history: bool = False

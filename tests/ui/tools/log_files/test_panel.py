@@ -232,3 +232,11 @@ def test_a_paste_without_known_writers_shows_its_panic(person: Person, tmp_path:
     assert person.drop(tmp_path / "paste.log")
     click(person, row_with(person, "bad page"))
     assert TOO_LONG not in texts(person)
+
+
+@pytest.mark.slow
+def test_the_panel_quotes_a_line_that_is_not_explained(person: Person, tmp_path: Path) -> None:
+    path = tmp_path / "n1.log"
+    path.write_text(etcd_lines("n1", lines=[(1.0, "n1", "found an <b>odd</b> entry")]))
+    assert person.drop(path)
+    assert any("an <b>odd</b> entry" in text for text in texts(person))
