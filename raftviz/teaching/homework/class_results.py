@@ -1,7 +1,7 @@
-"""Collect graded files, choose one file for each student, and count the mistakes of the class."""
+"""Collect graded files, and build the gradebook of the class."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import PurePosixPath
 
 import attrs
@@ -23,49 +23,21 @@ from raftviz.teaching.homework.gradebook import (
     Score,
     WrongAnswer,
 )
+from raftviz.teaching.homework.graded_file import GradedFile, item_points, rank
 from raftviz.teaching.homework.identical_work import identical_groups
 from raftviz.teaching.homework.item_versions import is_same_text
-from raftviz.teaching.homework.roster import Roster, RosterStudent, id_key
+from raftviz.teaching.homework.roster import Roster, id_key
 from raftviz.teaching.homework.roster_matching import RosterIndex, upload_of, with_leading_zeros
 from raftviz.teaching.homework.scoring import with_checked_code
-from raftviz.teaching.homework.submission import Submission
+from raftviz.teaching.homework.student_record import (
+    StudentRecord,
+    choose_file,
+    is_late,
+    student_facts,
+)
 from raftviz.teaching.homework.submission_files import problem
 from raftviz.teaching.write_raft.exercises import NOT_CHECKED, SURVIVED
 from raftviz.teaching.write_raft.rule_search import RuleResult
-
-
-@attrs.frozen
-class GradedFile:
-    """The points in one file, without those for the exercises in ``codes``."""
-
-    file: str
-    student_id: str
-    name: str
-    score: Score
-    codes: Mapping[str, RuleCode]
-    notes: tuple[FileProblem, ...]
-    submission: Submission | None = attrs.field(default=None, repr=False)
-    handed_in_s: int = 0
-    """The time on the student's computer, in seconds since 1970. It is 0 if the file lacks it."""
-
-
-@attrs.define
-class _Student:
-    """What is known about a student while a gradebook is built. The first of the ``files`` counts."""
-
-    id: str
-    name: str
-    listed: RosterStudent | None = None
-    files: list[GradedFile] = attrs.Factory(list)
-    changes: dict[str, PointChange] = attrs.Factory(dict)
-
-    @property
-    def label(self) -> str:
-        return f"{self.name} ({self.id})"
-
-    def fact(self, cause: Cause, sentence: str) -> FileProblem:
-        one = problem(self.files[0].file if self.files else "", cause, sentence, is_graded=True)
-        return attrs.evolve(one, student_id=self.id)
 
 
 class ClassResults:
@@ -116,8 +88,8 @@ class ClassResults:
         index = RosterIndex(roster) if roster else None
         students = self._students(roster, index)
         for student in students:
-            problems += _choose_file(student, choice)
-            problems += _student_facts(student, index)
+            problems += choose_file(student, choice)
+            problems += student_facts(student, index)
         students.sort(key=lambda one: (alphabetical(one.name), alphabetical(one.id)))
         problems += self._assign_changes(students, index, changes)
         problems += [*self._outdated_items(students), *self._identical_work(students)]
@@ -140,25 +112,28 @@ class ClassResults:
         # Files from different folders can have the same name.
         return max(
             files,
-            key=lambda one: (one.student_id == row.student_id, _points(one) == row.computed),
+            key=lambda one: (one.student_id == row.student_id, item_points(one) == row.computed),
             default=None,
         )
 
-    def _students(self, roster: Roster | None, index: RosterIndex | None) -> list[_Student]:
+    def _students(self, roster: Roster | None, index: RosterIndex | None) -> list[StudentRecord]:
         listed = roster.students if roster else ()
-        students = {id_key(one.id): _Student(one.id, one.name, one) for one in listed}
-        for file in sorted(map(self._with_checks, self._files), key=_rank):
+        students = {id_key(one.id): StudentRecord(one.id, one.name, one) for one in listed}
+        for file in sorted(map(self._with_checks, self._files), key=rank):
             owner = index and (
                 index.uploader(upload_of(file.file))
                 or index.with_id(file.student_id)
                 or index.with_name(file.name)
             )
             key = id_key(owner.id if owner else file.student_id)
-            students.setdefault(key, _Student(file.student_id, file.name)).files.append(file)
+            students.setdefault(key, StudentRecord(file.student_id, file.name)).files.append(file)
         return [*students.values()]
 
     def _assign_changes(
-        self, students: list[_Student], index: RosterIndex | None, changes: Sequence[PointChange]
+        self,
+        students: list[StudentRecord],
+        index: RosterIndex | None,
+        changes: Sequence[PointChange],
     ) -> list[FileProblem]:
         # A change that was made without the roster has the id that the student has typed.
         by_id = {id_key(file.student_id): one for one in students for file in one.files}
@@ -197,7 +172,7 @@ class ClassResults:
         found = [one for one in items if is_same_text(one.id, change.item_id)]
         return found[0] if len(found) == 1 else None
 
-    def _outdated_items(self, students: list[_Student]) -> Iterator[FileProblem]:
+    def _outdated_items(self, students: list[StudentRecord]) -> Iterator[FileProblem]:
         for at, item in enumerate(self._assignment.items):
             if names := [
                 one.label
@@ -214,7 +189,7 @@ class ClassResults:
                     "", Cause.CHANGED_ITEM, without_control_characters(words), is_graded=True
                 )
 
-    def _identical_work(self, students: list[_Student]) -> Iterator[FileProblem]:
+    def _identical_work(self, students: list[StudentRecord]) -> Iterator[FileProblem]:
         by_id = {one.id: one for one in students}
         works = {
             one.id: (file.submission, file.score)
@@ -274,32 +249,12 @@ class ClassResults:
                 )
 
 
-def _rank(file: GradedFile) -> tuple[float, int, str, str]:
-    """Sort by the points that a file can have. Otherwise, code that was not checked would count as 0."""
-    return -_most_points(file), _points(file).count(None), file.file, file.name
-
-
-def _most_points(file: GradedFile) -> float:
-    return file.score.total + sum(
-        item.possible for item in file.score.items if item.is_unchecked_code
-    )
-
-
-def _points_text(file: GradedFile) -> str:
-    most = _most_points(file)
-    return f"{most:g}" if most == file.score.total else f"up to {most:g}"
-
-
-def _points(file: GradedFile) -> tuple[float | None, ...]:
-    return tuple(item.points if item.is_checked else None for item in file.score.items)
-
-
-def _row(student: _Student, columns: Sequence[GradeColumn], *, has_roster: bool) -> GradeRow:
+def _row(student: StudentRecord, columns: Sequence[GradeColumn], *, has_roster: bool) -> GradeRow:
     changes = tuple(student.changes.get(one.item_id) for one in columns)
     blank = Score(tuple(ItemScore(one.item_id, one.possible, 1, 0) for one in columns))
     file = student.files[0] if student.files else GradedFile("", "", "", blank, {}, ())
     # A student without a file has no grade, until the teacher gives points for an item.
-    computed = _points(file) if student.files or any(changes) else (None,) * len(columns)
+    computed = item_points(file) if student.files or any(changes) else (None,) * len(columns)
     points = tuple(
         change.points_of(column.possible) if change else own
         for column, change, own in zip(columns, changes, computed, strict=True)
@@ -319,18 +274,9 @@ def _row(student: _Student, columns: Sequence[GradeColumn], *, has_roster: bool)
             item.is_unchecked_code and item.item_id not in student.changes
             for item in file.score.items
         ),
-        is_late=_is_late(student),
+        is_late=is_late(student),
         is_unknown=has_roster and student.listed is None,
     )
-
-
-def _is_late(student: _Student) -> bool:
-    if not student.files:
-        return False
-    upload, listed = upload_of(student.files[0].file), student.listed
-    # In Moodle, the worksheet of another assignment has other numbers.
-    is_marked = listed is not None and listed.is_late and upload.upload_id in ("", listed.upload_id)
-    return upload.is_late or is_marked
 
 
 def _is_about(one: FileProblem, roster: Roster | None) -> bool:
@@ -342,69 +288,3 @@ def _is_about(one: FileProblem, roster: Roster | None) -> bool:
 def _ignored_rows(roster: Roster) -> str:
     rows = "; ".join(roster.ignored)
     return rows and f"these rows of {roster.name} lack a name or an id, and are ignored: {rows}"
-
-
-def _student_facts(student: _Student, index: RosterIndex | None) -> Iterator[FileProblem]:
-    if not student.files:
-        yield student.fact(Cause.MISSING, f"no file of {student.label} was graded")
-        return
-    file = student.files[0]
-    yield from (attrs.evolve(note, student_id=student.id) for note in file.notes)
-    if _is_late(student):
-        yield student.fact(Cause.LATE, f"the platform marks the work of {student.label} as late")
-    if index is None:
-        return
-    if student.listed is None:
-        words = (
-            f"the roster has no student {student.label}. Tables for Moodle and Canvas omit this row"
-        )
-        yield student.fact(Cause.UNKNOWN_ID, words)
-    elif (typed := index.with_id(file.student_id)) is not student.listed:
-        is_uploader = index.uploader(upload_of(file.file)) is not None
-        reason = "who has uploaded it" if is_uploader else "who has the same name"
-        owner = f"belongs to {typed.name}" if typed else "is not in the roster"
-        words = f"the id {file.student_id} in this file {owner}. The file counts for {student.label}, {reason}"
-        # Some rosters have only email addresses. Then no typed id can be compared.
-        if typed or student.listed.number:
-            yield student.fact(Cause.OTHER_ID if typed else Cause.UNKNOWN_ID, words)
-
-
-def _choose_file(student: _Student, choice: FileChoice) -> list[FileProblem]:
-    """Move the file that counts to the front, and return the facts about the choice."""
-    if len(student.files) < 2:
-        return []
-    reason = "no other has more points"
-    if choice is not FileChoice.BEST:
-        if ordered := _in_order(student.files, is_reversed=choice is FileChoice.LAST):
-            student.files, source = ordered
-            reason = f"it is the {choice} {source}"
-        else:
-            reason += f". The files do not show which of them is the {choice}"
-    best, *others = student.files
-    if student.listed is None:
-        student.id, student.name = best.student_id, best.name
-    words = (
-        f"{len(others) + 1} files belong to the student id {student.id}. This file of {best.name} counts, "
-        f"because {reason}"
-    )
-    facts = [student.fact(Cause.DUPLICATE, words)]
-    for one in others:
-        words = (
-            f"this file of {one.name} belongs to the same student id {student.id} as {best.file}, which "
-            f"counts instead. Points: {_points_text(one)} here, and {_points_text(best)} there"
-        )
-        facts.append(attrs.evolve(problem(one.file, Cause.DUPLICATE, words), student_id=student.id))
-    return facts
-
-
-def _in_order(files: list[GradedFile], *, is_reversed: bool) -> tuple[list[GradedFile], str] | None:
-    """Sort files by time, and say what shows the time. Copying a file can change the date on the disk."""
-    sources = {
-        "that was uploaded": [upload_of(one.file).order for one in files],
-        "by the clock of the student's computer": [one.handed_in_s for one in files],
-    }
-    for source, times in sources.items():
-        if all(times) and len(set(times)) > 1:
-            places = sorted(range(len(files)), key=times.__getitem__, reverse=is_reversed)
-            return [files[at] for at in places], source
-    return None

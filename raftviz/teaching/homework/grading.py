@@ -20,7 +20,7 @@ from raftviz.system.platforms.installation import usable_cpus
 from raftviz.system.text_rules import words_in
 from raftviz.system.worker_pools import InlinePool, ProcessPool, TaskDispatcher, WorkerPoolError
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
-from raftviz.teaching.homework.class_results import ClassResults, GradedFile
+from raftviz.teaching.homework.class_results import ClassResults
 from raftviz.teaching.homework.code_checks import RuleCode, checking_code
 from raftviz.teaching.homework.gradebook import (
     Cause,
@@ -29,6 +29,7 @@ from raftviz.teaching.homework.gradebook import (
     GradingProgress,
     ItemScore,
 )
+from raftviz.teaching.homework.graded_file import GradedFile
 from raftviz.teaching.homework.scoring import codes_of, score
 from raftviz.teaching.homework.submission import (
     MAX_SIZE,

@@ -8,7 +8,7 @@ import attrs
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, ItemKind
-from raftviz.teaching.homework.class_results import GradedFile
+from raftviz.teaching.homework.graded_file import GradedFile
 from raftviz.teaching.homework.item_versions import ItemChange
 from raftviz.teaching.homework.translation import FormerWork, former_work
 from raftviz.teaching.lessons.answers import SolvedLesson, answer_words, solving_lesson

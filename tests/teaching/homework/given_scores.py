@@ -1,7 +1,8 @@
 """Graded files and gradebooks from given scores, without a replay."""
 
-from raftviz.teaching.homework.class_results import ClassResults, GradedFile
+from raftviz.teaching.homework.class_results import ClassResults
 from raftviz.teaching.homework.gradebook import ItemScore, Score
+from raftviz.teaching.homework.graded_file import GradedFile
 from tests.teaching.homework.graded_class import assignment
 
 ITEM = assignment().items[0].id

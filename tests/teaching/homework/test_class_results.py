@@ -3,7 +3,7 @@
 import attrs
 import pytest
 
-from raftviz.teaching.homework.class_results import ClassResults, GradedFile
+from raftviz.teaching.homework.class_results import ClassResults
 from raftviz.teaching.homework.code_checks import RuleCode
 from raftviz.teaching.homework.gradebook import (
     AnswerResult,
@@ -15,6 +15,7 @@ from raftviz.teaching.homework.gradebook import (
     Score,
     WrongAnswer,
 )
+from raftviz.teaching.homework.graded_file import GradedFile
 from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, Move, TimedAction
 from raftviz.teaching.write_raft.exercises import NOT_CHECKED, SURVIVED, VIOLATES
 from raftviz.teaching.write_raft.rule_search import RuleResult

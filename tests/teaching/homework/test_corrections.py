@@ -4,8 +4,8 @@ import attrs
 import pytest
 
 from raftviz.teaching.homework import grading, scoring
-from raftviz.teaching.homework.class_results import GradedFile
 from raftviz.teaching.homework.corrections import correction_of
+from raftviz.teaching.homework.graded_file import GradedFile
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.item_versions import is_same_text
 from raftviz.teaching.homework.scoring import score

@@ -1,0 +1,114 @@
+"""The files of one student: which of them counts, and what the teacher should know."""
+
+from collections.abc import Iterator
+
+import attrs
+
+from raftviz.teaching.homework.gradebook import (
+    Cause,
+    FileChoice,
+    FileProblem,
+    PointChange,
+)
+from raftviz.teaching.homework.graded_file import GradedFile, points_text
+from raftviz.teaching.homework.roster import RosterStudent
+from raftviz.teaching.homework.roster_matching import RosterIndex, upload_of
+from raftviz.teaching.homework.submission_files import problem
+
+
+@attrs.define
+class StudentRecord:
+    """What is known about a student while a gradebook is built. The first of the ``files`` counts."""
+
+    id: str
+    name: str
+    listed: RosterStudent | None = None
+    files: list[GradedFile] = attrs.Factory(list)
+    changes: dict[str, PointChange] = attrs.Factory(dict)
+
+    @property
+    def label(self) -> str:
+        """The name and the id, for messages."""
+        return f"{self.name} ({self.id})"
+
+    def fact(self, cause: Cause, sentence: str) -> FileProblem:
+        """Return a fact about the student and the file that counts."""
+        one = problem(self.files[0].file if self.files else "", cause, sentence, is_graded=True)
+        return attrs.evolve(one, student_id=self.id)
+
+
+def is_late(student: StudentRecord) -> bool:
+    """Return whether the platform marks the file that counts as late."""
+    if not student.files:
+        return False
+    upload, listed = upload_of(student.files[0].file), student.listed
+    # In Moodle, the worksheet of another assignment has other numbers.
+    is_marked = listed is not None and listed.is_late and upload.upload_id in ("", listed.upload_id)
+    return upload.is_late or is_marked
+
+
+def student_facts(student: StudentRecord, index: RosterIndex | None) -> Iterator[FileProblem]:
+    """Yield what the teacher should know about a student."""
+    if not student.files:
+        yield student.fact(Cause.MISSING, f"no file of {student.label} was graded")
+        return
+    file = student.files[0]
+    yield from (attrs.evolve(note, student_id=student.id) for note in file.notes)
+    if is_late(student):
+        yield student.fact(Cause.LATE, f"the platform marks the work of {student.label} as late")
+    if index is None:
+        return
+    if student.listed is None:
+        words = (
+            f"the roster has no student {student.label}. Tables for Moodle and Canvas omit this row"
+        )
+        yield student.fact(Cause.UNKNOWN_ID, words)
+    elif (typed := index.with_id(file.student_id)) is not student.listed:
+        is_uploader = index.uploader(upload_of(file.file)) is not None
+        reason = "who has uploaded it" if is_uploader else "who has the same name"
+        owner = f"belongs to {typed.name}" if typed else "is not in the roster"
+        words = f"the id {file.student_id} in this file {owner}. The file counts for {student.label}, {reason}"
+        # Some rosters have only email addresses. Then no typed id can be compared.
+        if typed or student.listed.number:
+            yield student.fact(Cause.OTHER_ID if typed else Cause.UNKNOWN_ID, words)
+
+
+def choose_file(student: StudentRecord, choice: FileChoice) -> list[FileProblem]:
+    """Move the file that counts to the front, and return the facts about the choice."""
+    if len(student.files) < 2:
+        return []
+    reason = "no other has more points"
+    if choice is not FileChoice.BEST:
+        if ordered := _in_order(student.files, is_reversed=choice is FileChoice.LAST):
+            student.files, source = ordered
+            reason = f"it is the {choice} {source}"
+        else:
+            reason += f". The files do not show which of them is the {choice}"
+    best, *others = student.files
+    if student.listed is None:
+        student.id, student.name = best.student_id, best.name
+    words = (
+        f"{len(others) + 1} files belong to the student id {student.id}. This file of {best.name} counts, "
+        f"because {reason}"
+    )
+    facts = [student.fact(Cause.DUPLICATE, words)]
+    for one in others:
+        words = (
+            f"this file of {one.name} belongs to the same student id {student.id} as {best.file}, which "
+            f"counts instead. Points: {points_text(one)} here, and {points_text(best)} there"
+        )
+        facts.append(attrs.evolve(problem(one.file, Cause.DUPLICATE, words), student_id=student.id))
+    return facts
+
+
+def _in_order(files: list[GradedFile], *, is_reversed: bool) -> tuple[list[GradedFile], str] | None:
+    """Sort files by time, and say what shows the time. Copying a file can change the date on the disk."""
+    sources = {
+        "that was uploaded": [upload_of(one.file).order for one in files],
+        "by the clock of the student's computer": [one.handed_in_s for one in files],
+    }
+    for source, times in sources.items():
+        if all(times) and len(set(times)) > 1:
+            places = sorted(range(len(files)), key=times.__getitem__, reverse=is_reversed)
+            return [files[at] for at in places], source
+    return None
