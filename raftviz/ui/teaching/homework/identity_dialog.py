@@ -130,7 +130,7 @@ def ask_to_hand_in(
             "\n\n".join(notes),
             ("list", "Back to homework", show_list),
             ("save", "Save file…", save),
-            ("cancel", "Cancel", nothing),
+            ("close", "Close", nothing),
         )
 
     context.open_dialog(IdentityDialog(context, "Hand in", about, "Save file…", check))

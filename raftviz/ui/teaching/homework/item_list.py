@@ -16,8 +16,7 @@ from raftviz.ui.teaching.lessons.controller import LessonController
 
 _RULES = (
     "Click an item to work on it. Your first answer to each question counts. "
-    "If you click “Show me” or skip a step, its open questions and tasks give no points. "
-    "Mistakes and solutions from before you first opened this homework cost nothing."
+    "If you click “Show me” or skip a step, its open questions and tasks give no points."
 )
 
 

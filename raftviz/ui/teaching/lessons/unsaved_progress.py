@@ -19,7 +19,11 @@ class UnsavedProgress(QObject):
         self._is_discarded = self._is_asking = False
         self._timer = QTimer(self, interval=RETRY_MS)
         self._timer.timeout.connect(self._retry)
-        file.on_postponed = self._timer.start
+        file.on_postponed = self._postponed
+
+    def _postponed(self) -> None:
+        self._is_discarded = False  # Another question can have kept the window open.
+        self._timer.start()
 
     def _retry(self) -> None:
         self._file.write_postponed()

@@ -45,7 +45,7 @@ def graded(person: Person, folder: Path) -> float:
 def test_another_id_names_the_affected_item_before_saving(person: Person) -> None:
     identify(person, "Ada", "ab21")
     assert all(word in person.question().details for word in ("Quiz", "ab12", "ab21"))
-    person.answer("cancel")
+    person.answer("close")
 
 
 def test_the_rounds_of_a_corrected_id_are_open(person: Person) -> None:
@@ -56,7 +56,7 @@ def test_the_rounds_of_a_corrected_id_are_open(person: Person) -> None:
 
 def test_the_first_id_brings_its_rounds_back(person: Person, tmp_path: Path) -> None:
     identify(person, "Ada", "ab21")
-    person.answer("cancel")
+    person.answer("close")
     person.window.homework.hand_in()
     identify(person, "Ada", "ab12")
     person.answer("save")
