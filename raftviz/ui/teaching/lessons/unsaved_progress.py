@@ -3,9 +3,8 @@
 from PySide6.QtCore import QObject, QTimer
 
 from raftviz.teaching.lessons.progress.database_file import DatabaseFile
-from raftviz.ui.base.files.controller import nothing
+from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.widgets.dialog import ConfirmDialog
 
 RETRY_MS = 1000
 
@@ -17,6 +16,8 @@ class UnsavedProgress(QObject):
         super().__init__(context.window)
         self._file, self._context = file, context
         self._is_discarded = self._is_asking = False
+        self._filing = context.get(DocumentController)
+        self._filing.question_closed.connect(self._answered)
         self._timer = QTimer(self, interval=RETRY_MS)
         self._timer.timeout.connect(self._retry)
         file.on_postponed = self._postponed
@@ -41,19 +42,14 @@ class UnsavedProgress(QObject):
         return False
 
     def _ask(self) -> None:
-        asking = ConfirmDialog(
+        self._is_asking = True
+        self._filing.ask(
             "Close without your latest progress?",
             f"{self._file.problem} While this window is open, raftviz keeps trying to save it.",
-            (
-                ("retry", "Try again", self._close),
-                ("discard", "Close without saving", self._discard),
-                ("cancel", "Cancel", nothing),
-            ),
-            self._context.window,
+            ("retry", "Try again", self._close),
+            ("discard", "Close without saving", self._discard),
+            ("cancel", "Cancel", nothing),
         )
-        self._is_asking = True
-        asking.finished.connect(self._answered)
-        asking.open()
 
     def _answered(self) -> None:
         self._is_asking = False
