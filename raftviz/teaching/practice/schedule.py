@@ -2,11 +2,14 @@
 
 Only the answers are stored. The library ``fsrs`` calculates the schedule from them each time, so the
 stored progress does not depend on its version, and a wrong system clock cannot overwrite anything.
+``fsrs`` counts only whole periods of 24 hours, so it gets the local calendar day of each answer.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime, timedelta
 from enum import Enum
+from itertools import groupby
+from time import localtime
 
 from fsrs import Card, Rating, Scheduler
 
@@ -18,8 +21,8 @@ from raftviz.teaching.practice.rule_map import RULE_PLACES
 
 DAY_S = 24 * 60 * 60
 
-_LONGEST_GAP_S = 365 * DAY_S
-"""If the time between two answers is longer, or negative, assume a wrong clock, and count no time."""
+_LONGEST_GAP_DAYS = 365
+"""If the time between two answers is longer, assume a wrong clock, and count no time."""
 
 _MASTERED_DAYS, _MASTERED_ANSWERS = 7, 3
 """A mastered rule needs no practice for this many days, and this many of its latest answers are correct."""
@@ -66,15 +69,16 @@ def standings(store: ProgressStore, now_s: float) -> dict[str, RuleStanding]:
 def topics_to_practice(rules: Sequence[RuleStanding]) -> list[str]:
     """Return the rules of a sitting: first those that went wrong, then the others as they become due.
 
-    These are the rules of finished lessons and of mistakes in lessons. Without a finished lesson, return all rules.
+    These are the rules of finished lessons and of mistakes in lessons, and all rules that are due.
+    Without a finished lesson, return all rules.
     """
     if any(rule.has_finished_lesson for rule in rules):
-        rules = [r for r in rules if r.has_finished_lesson or _has_lesson_mistake(r.reviews)]
+        rules = [rule for rule in rules if _is_taught(rule) or rule.mastery is Mastery.DUE]
     return [rule.topic for rule in sorted(rules, key=lambda r: (not r.went_wrong, r.wait_s))]
 
 
-def _has_lesson_mistake(reviews: Sequence[Review]) -> bool:
-    return any(review.lesson for review in reviews)
+def _is_taught(rule: RuleStanding) -> bool:
+    return rule.has_finished_lesson or any(review.lesson for review in rule.reviews)
 
 
 def _standing(
@@ -83,10 +87,9 @@ def _standing(
     wait_s, interval = 0.0, _interval(reviews)
     # If the latest answer lies in the future, a clock is wrong. Waiting for that day could take years.
     if reviews and reviews[-1].is_right and reviews[-1].time_s < now_s + DAY_S:
-        wait_s = reviews[-1].time_s + interval.total_seconds() - now_s
-    is_taught = has_finished_lesson or _has_lesson_mistake(reviews)
+        wait_s = (_day_of(reviews[-1]) + interval.days) * DAY_S - _local_s(now_s)
     is_steady = sum(one.is_right for one in reviews[-_MASTERED_ANSWERS:]) == _MASTERED_ANSWERS
-    if is_taught and wait_s <= 0:
+    if (has_finished_lesson or reviews) and wait_s <= 0:
         mastery = Mastery.DUE
     elif is_steady and interval.days >= _MASTERED_DAYS:
         mastery = Mastery.MASTERED
@@ -96,17 +99,42 @@ def _standing(
 
 
 def _interval(reviews: Sequence[Review]) -> timedelta:
-    """Return the time from the latest answer until the rule is due."""
+    """Return the time from the day of the latest answer until the rule is due."""
     # A sitting repeats mistakes itself, so the scheduler needs no steps of minutes.
     scheduler = Scheduler(
         learning_steps=(), relearning_steps=(), maximum_interval=180, enable_fuzzing=False
     )
     time = datetime.fromtimestamp(0, UTC)
     card = Card(card_id=0, due=time)
-    for before, review in zip((*reviews[:1], *reviews), reviews, strict=False):
-        if 0 < (gap_s := review.time_s - before.time_s) <= _LONGEST_GAP_S:
-            time += timedelta(seconds=gap_s)
-        card, _ = scheduler.review_card(
-            card, Rating.Good if review.is_right else Rating.Again, time
-        )
+    by_day = [(day, [*answers]) for day, answers in groupby(reviews, _day_of)]
+    gaps = _gaps([day for day, _ in by_day])
+    for gap_days, (_, answers) in zip(gaps, by_day, strict=True):
+        time += timedelta(days=gap_days)
+        for review in answers:
+            rating = Rating.Good if review.is_right else Rating.Again
+            card, _ = scheduler.review_card(card, rating, time)
     return card.due - time
+
+
+def _gaps(days: Sequence[int]) -> Iterator[int]:
+    """Yield the number of days without practice before each of these days, even if the clock has jumped.
+
+    A gap begins at the nearest day with an earlier answer, so a clock that was behind adds no days.
+    If a later answer falls into the gap, the clock was ahead, and the gap does not count.
+    """
+    for position, day in enumerate(days):
+        start = max((earlier for earlier in days[:position] if earlier <= day), default=day)
+        was_ahead = any(start <= later < day for later in days[position + 1 :])
+        yield 0 if was_ahead or day - start > _LONGEST_GAP_DAYS else day - start
+
+
+def _day_of(review: Review) -> int:
+    return int(_local_s(review.time_s) // DAY_S)
+
+
+def _local_s(time_s: float) -> float:
+    """Shift a Unix time, so that each local day begins at a multiple of ``DAY_S``."""
+    try:
+        return time_s + localtime(time_s).tm_gmtoff
+    except (OverflowError, OSError, ValueError):  # The system's calendar does not reach this time.
+        return time_s

@@ -3,11 +3,13 @@
 import sqlite3
 from contextlib import closing
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.practice import schedule
 from raftviz.teaching.practice.rule_map import RULE_PLACES
 from raftviz.teaching.practice.schedule import DAY_S, Mastery, standings, topics_to_practice
 from raftviz.teaching.rounds.topics import TOPICS
@@ -83,6 +85,38 @@ def test_an_answer_with_a_wrong_clock_changes_no_schedule(
     answer(store, 3)
     answer(store, 0, 0, 3, 3, 3, topic="step-down")
     assert on_day(store, 3).wait_s == on_day(store, 3, "step-down").wait_s
+
+
+def test_daily_practice_at_the_same_hour_masters_a_rule(store: ProgressStore) -> None:
+    for day in range(10):
+        answer(store, day, day + 0.002)
+    assert on_day(store, 9.1).mastery is Mastery.MASTERED
+
+
+@pytest.mark.parametrize(("zone_hours", "hour"), [(0, 8), (-10, 22), (9, 17)])
+def test_a_rule_becomes_due_at_local_midnight(store, monkeypatch, zone_hours, hour) -> None:
+    zone = SimpleNamespace(tm_gmtoff=zone_hours * 3600)
+    monkeypatch.setattr(schedule, "localtime", lambda _: zone, raising=False)
+    answer(store, 0)
+    assert on_day(store, 0).wait_s % DAY_S == (24 - hour) * 3600
+
+
+@pytest.mark.parametrize("wrong_day", [-200, -2, 200])
+def test_a_clock_that_jumps_and_returns_adds_no_days(store: ProgressStore, wrong_day: int) -> None:
+    answer(store, 0, wrong_day, 0, 1)
+    answer(store, 0, 0, 0, 1, topic="step-down")
+    assert on_day(store, 1).wait_s == on_day(store, 1, "step-down").wait_s
+
+
+def test_days_count_again_after_the_clock_was_set_back(store: ProgressStore) -> None:
+    answer(store, 200, 0, 3, 9)
+    assert on_day(store, 9).mastery is Mastery.MASTERED
+
+
+def test_a_practiced_rule_becomes_due_without_its_lesson(store: ProgressStore) -> None:
+    answer(store, -60, topic="saving")
+    assert on_day(store, 0, "saving").mastery is Mastery.DUE
+    assert "saving" in sitting_topics(store)
 
 
 def test_version_7_keeps_its_progress_and_its_mistakes_return(tmp_path: Path) -> None:

@@ -116,7 +116,7 @@ def _invitation(rules: Sequence[RuleStanding]) -> tuple[str, str]:
     if not any(rule.has_finished_lesson for rule in rules):
         about = "You have not finished a lesson about these rules yet. You can still try all rules."
     else:
-        about = f"You practice {counted(len(topics_to_practice(rules)), 'rule')} from your lessons."
+        about = f"You practice {counted(len(topics_to_practice(rules)), 'rule')}."
         about += f" {due} {'is' if due == 1 else 'are'} due." if due else " No rule is due."
     return "Five minutes of rounds", about
 
