@@ -114,6 +114,9 @@ class Cluster:
 
     ``lost_data`` contains the servers whose disks an administrator has wiped or replaced by a backup. If
     one of them rejects entries that it has confirmed before, the leader sends these entries again.
+
+    ``rechecks`` is true if a user may have kept a server from acting on a majority. Then the server checks
+    its majority again, even without a new copy or vote. Otherwise, such a check could find nothing.
     """
 
     configuration: Configuration
@@ -124,6 +127,7 @@ class Cluster:
     snapshot_is_due: Callable[[int, Server], bool] = snapshot_is_due
     applies_later: bool = False
     lost_data: frozenset[int] = frozenset()
+    rechecks: bool = False
 
     @classmethod
     def of_size(cls, size: int, options: Options | None = None, rules: Rules = RULES) -> "Cluster":

@@ -9,6 +9,15 @@ from raftviz.raft.server import Server
 from raftviz.raft.transition import Transition
 
 
+def has_missed_commit(cluster: Cluster, server: Server) -> bool:
+    """Return whether the copies that a leader has already counted let it commit more (Figure 2)."""
+    if not cluster.rechecks:
+        return False
+    rules, known = cluster.rules, server.commit_index
+    replicated = rules.replicated_index(server.as_leader, cluster.configuration_of(server))
+    return rules.leader_commit_index(server.log, replicated, server.current_term, known) > known
+
+
 def advance_commit_index(
     cluster: Cluster, server: Server, because: Because, messages: Outgoing = ()
 ) -> Transition:

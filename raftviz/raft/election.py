@@ -123,11 +123,15 @@ def count_vote(
     role = server.role
     if not isinstance(role, Candidate):
         return without_messages(server, why.IGNORE_LATE_VOTE)
+    configuration = cluster.configuration_of(server)
     if not response.vote_granted:
+        if cluster.rechecks and cluster.rules.quorum(role.granted, configuration):
+            term = server.current_term
+            won = explain(why.WIN_ELECTION, server.id, term=term, granted=role.granted)
+            return become_leader(cluster, server, won)
         server = server.with_role(attrs.evolve(role, refused=role.refused | {voter}))
         because = explain(why.NOTE_REFUSAL, server.id, other=voter, term=server.current_term)
         return Transition(server, because, _vote_requests(cluster, server))
-    configuration = cluster.configuration_of(server)
     granted = cluster.rules.add_vote(role.granted, voter, configuration)
     server = server.with_role(attrs.evolve(role, granted=granted))
     if cluster.rules.quorum(granted, configuration):

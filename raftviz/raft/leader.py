@@ -9,6 +9,7 @@ import attrs
 from raftviz.raft import narration
 from raftviz.raft.apply import apply_committed
 from raftviz.raft.cluster import Cluster
+from raftviz.raft.commit import advance_commit_index, has_missed_commit
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import Outgoing
 from raftviz.raft.reasons import Because
@@ -55,4 +56,8 @@ def send_heartbeats(cluster: Cluster, server: Server) -> Transition:
     to = cluster.rules.heartbeat_to(role, cluster.others(server))
     server, messages = send_to(cluster, server, to, heartbeat=True)
     because = narration.heartbeats_sent(server.id, server.current_term)
+    # The next response makes up for a missed commit. But if no follower responds, it may never come.
+    if has_missed_commit(cluster, server) and all(flow.in_flight for flow in role.flow.values()):
+        committed = advance_commit_index(cluster, server, because, answers + messages)
+        return attrs.evolve(committed, timer=HEARTBEAT)
     return Transition(server, because, answers + messages, HEARTBEAT)

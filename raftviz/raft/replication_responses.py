@@ -3,7 +3,7 @@
 from raftviz.raft import narration
 from raftviz.raft import reasons as why
 from raftviz.raft.cluster import Cluster
-from raftviz.raft.commit import advance_commit_index
+from raftviz.raft.commit import advance_commit_index, has_missed_commit
 from raftviz.raft.extensions.reasons import IGNORE_REMOVED, RESEND_LOST_ENTRIES
 from raftviz.raft.log import Log
 from raftviz.raft.messages import AppendEntriesResponse
@@ -47,7 +47,8 @@ def count_copy(
     known, flow = role.match_index[follower], role.flow[follower]
     following = cluster.rules.next_index_after_success(role.next_index[follower], match)
     nothing_answered = not flow.in_flight or answered < flow.in_flight[0]
-    if match == known and following == role.next_index[follower] and nothing_answered:
+    is_known = match == known and following == role.next_index[follower] and nothing_answered
+    if is_known and not has_missed_commit(cluster, server):
         return Transition(server, narration.nothing_learned(server.id, follower))
     flow = _without_answered(flow, match, answered)
     requests, following, flow = next_requests(

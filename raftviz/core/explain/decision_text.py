@@ -2,6 +2,7 @@
 
 They contain only what the server knows. For each kind of decision, they always name the same values, so
 that the choice of facts gives no answer away. Only if both logs are empty, they omit the logs.
+If the harm of an answer depends on the term in which the server acts, the answer names this term.
 """
 
 from itertools import groupby
@@ -27,10 +28,10 @@ _QUESTIONS = {
 }
 
 _NO_AND_YES = {
-    d.VOTE: ("No, I refuse", "Yes, I vote for {sender}"),
-    d.ACCEPT: ("No, I reject it", "Yes, I accept it"),
+    d.VOTE: ("No, I refuse", "Yes, I vote for {sender} in term {term}"),
+    d.ACCEPT: ("No, I reject it", "Yes, I accept it in term {term}"),
     d.LEAD: ("No, I stay a candidate", "Yes, I lead"),
-    d.STEP_DOWN: ("No, I stay the leader", "Yes, I become a follower"),
+    d.STEP_DOWN: ("No, I lead term {term}", "Yes, I become a follower"),
     d.SAVE: ("No, I respond at once", "Yes, I write first"),
 }
 
@@ -38,18 +39,32 @@ _MOST_NAMED = 3
 """The most entries of a request that are named one by one."""
 
 
-def question_text(decision: OpenDecision) -> str:
-    """Return the question, such as “Do you vote for S5?”."""
-    return _QUESTIONS[decision.name].format(sender=name(decision.flight.source))
+def question_text(decision: OpenDecision, own_question: str = "") -> str:
+    """Return the question, such as “Do you vote for S5?”. A lesson can have its ``own_question``."""
+    question = own_question or _QUESTIONS[decision.name].format(sender=name(decision.flight.source))
+    if decision.name == d.STEP_DOWN:
+        return f"{question} If you stay, you lead term {decision.term}."
+    return question
 
 
 def answer_text(decision: OpenDecision, answer: int) -> str:
-    """Return the text of an answer, such as “Yes, I vote for S5”."""
+    """Return the text of an answer, such as “Yes, I vote for S5 in term 2”."""
     if decision.name == d.DELETE:
         return f"From entry {answer}" if answer else "I delete nothing"
     if decision.name == d.COMMIT:
         return f"Up to entry {answer}" if answer > decision.server.commit_index else "Nothing new"
-    return _NO_AND_YES[decision.name][answer].format(sender=name(decision.flight.source))
+    return _NO_AND_YES[decision.name][answer].format(
+        sender=name(decision.flight.source), term=decision.term
+    )
+
+
+def verdict_title(decision: OpenDecision, answer: int) -> str:
+    """Return what kind of answer this is, such as “Unsafe”."""
+    if decision.is_right(answer):
+        return "Correct"
+    if decision.why_harmless(answer):
+        return "Safe here, but not Raft's rule"
+    return "Unsafe" if decision.is_unsafe(answer) else "Too careful: also a mistake"
 
 
 def verdict_text(decision: OpenDecision) -> str:

@@ -102,6 +102,7 @@ _SETTINGS = convert.table_of(
     members=None,
     start=None,
     retries_in_turn=None,
+    rechecks=None,
     seed=convert.plain(lambda value: integer(value, 0, 1 << 63)),
     options=convert.plain(_decode_options, _encode_options),
     **{

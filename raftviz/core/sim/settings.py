@@ -50,6 +50,9 @@ class Settings:
     - ``retries_in_turn``: Whether a client without a response tries all servers in turn. With “off”, it
       tries the server after the one that it asked last, so it may never find the leader. In a saved
       session without this setting, the value is “off”.
+    - ``rechecks``: Whether a server that a wrong decision kept from committing or leading checks its
+      majority again at the next response. With “off”, it waits for a new copy or vote. In a saved
+      session without this setting, the value is “off”.
     - ``batch_us``: The longest time for which a leader collects commands before it sends them together.
     - ``drift``: The maximum clock error. With 5%, a clock can be up to 5 % too fast or too slow.
     """
@@ -67,6 +70,7 @@ class Settings:
     requests_us: int = 0
     client_timeout_us: int = ms(300)
     retries_in_turn: bool = True
+    rechecks: bool = True
     batch_us: int = ms(5)
     drift: float = 0.0
     options: Options = attrs.field(factory=Options)

@@ -165,7 +165,8 @@ class World(ClientSimulator):
         if lost_data := servers_with_lost_data(self.hosts.values()):
             whole = attrs.evolve(whole, lost_data=lost_data)
         if network.is_overruled:
-            whole = attrs.evolve(whole, rules=without_extra_check(whole.rules))
+            rules = without_extra_check(whole.rules)
+            whole = attrs.evolve(whole, rules=rules, rechecks=self.settings.rechecks)
         self._odd_clusters = {
             server: with_rules(
                 with_settings(whole, self.settings, network, server),

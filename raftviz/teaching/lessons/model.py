@@ -242,7 +242,7 @@ class DecisionQuestion(Question):
 
     def posed(self, decision: OpenDecision, servers: int) -> "DecisionQuestion":
         """Return the question about this decision, in a cluster with this number of servers."""
-        text = self.question if self.has_own_text else decision_text.question_text(decision)
+        text = decision_text.question_text(decision, self.question if self.has_own_text else "")
         because = f"{decision_text.verdict_text(decision)} {self.because}".strip()
         return attrs.evolve(
             self, question=text, because=because, decision=decision, servers=servers

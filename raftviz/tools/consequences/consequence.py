@@ -79,6 +79,9 @@ def find_consequence(
     """
     teller = _Teller(Future.at(checker, start), decision)
     decided, by_raft = teller.after(answer), teller.after(decision.right)
+    if why_harmless := decision.why_harmless(answer):
+        ending = f"{why_harmless} Raft still waits, because this keeps its rule simple."
+        return teller.of_no_effect(decided, by_raft, ending)
     is_unsafe = decision.is_unsafe(answer)
     harmed = (yield from find_harm(decided, decision, most)) if is_unsafe else None
     if harmed is not None and (found := teller.of_harm(harmed, by_raft)):
@@ -87,10 +90,7 @@ def find_consequence(
     can_delay = not is_unsafe or decision.name == DELETE
     if can_delay and (delay := (yield from find_delay(decided, by_raft, decision))):
         return teller.of_delay(delay, f" {NO_HARM_FOUND}" * is_unsafe)
-    decided.settle()
-    by_raft.settle()
-    yours = teller.told(decided.scenes, NO_HARM_FOUND if is_unsafe else NO_DELAY_FOUND)
-    return Consequence("none", yours, teller.told(by_raft.scenes, "This is what Raft does."))
+    return teller.of_no_effect(decided, by_raft, NO_HARM_FOUND if is_unsafe else NO_DELAY_FOUND)
 
 
 def _play(world: World, scene: Scene) -> None:
@@ -136,6 +136,12 @@ class _Teller:
         me, start = self._decision.server.id, self._start.world
         results = result_text.of_harm(me, harmed.harm, start, harmed.world, rafts.world)
         return self._consequence("harm", results, harmed, rafts)
+
+    def of_no_effect(self, decided: Future, by_raft: Future, ending: str) -> Consequence:
+        decided.settle()
+        by_raft.settle()
+        yours = self.told(decided.scenes, ending)
+        return Consequence("none", yours, self.told(by_raft.scenes, "This is what Raft does."))
 
     def of_delay(self, delay: Delay, remark: str) -> Consequence:
         results = result_text.of_delay(self._decision, delay, self._start.world)

@@ -64,12 +64,21 @@ CASES = {one.id: one for one in [*vars().values()] if isinstance(one, Case)}
 
 
 @value
+class SafeCommit:
+    """A server knows that no leader can replace the entries up to ``index``. ``sentence`` says why."""
+
+    index: int
+    sentence: str
+
+
+@value
 class OpenDecision:
     """A decision of ``server`` about the message ``flight``, which has not arrived yet.
 
     - ``right`` is Raft's answer. The answers in ``equal`` have the same effect, so they are right, too.
     - ``clause`` is Raft's reason in the past tense. It contains the fields ``{you}`` and ``{your}``.
     - ``is_trivial`` is true for routine, such as a heartbeat of the known leader that changes nothing.
+    - ``safe_commit`` says how far the server could commit without a risk, even if Raft commits less.
     """
 
     name: str
@@ -81,6 +90,13 @@ class OpenDecision:
     clause: str
     is_trivial: bool = False
     equal: tuple[int, ...] = ()
+    safe_commit: SafeCommit | None = None
+
+    @property
+    def term(self) -> int:
+        """The term in which the server acts if it votes, accepts the request or stays the leader."""
+        term: int = self.flight.message.term  # type: ignore[union-attr]
+        return max(term, self.server.current_term) if self.name == STEP_DOWN else term
 
     @property
     def viewpoint(self) -> Viewpoint:
@@ -91,9 +107,14 @@ class OpenDecision:
         """Return whether an answer has the effect of Raft's answer."""
         return answer == self.right or answer in self.equal
 
+    def why_harmless(self, answer: int) -> str:
+        """If an answer commits more than Raft does, and is known to be safe, return a sentence that says why."""
+        safe = self.safe_commit
+        return safe.sentence if safe and self.right < answer <= safe.index else ""
+
     def is_unsafe(self, answer: int) -> bool:
-        """Return whether an answer can break a guarantee. Other wrong answers are only too careful."""
-        if self.is_right(answer):
+        """Return whether an answer can break a guarantee. Other wrong answers are harmless or too careful."""
+        if self.is_right(answer) or self.why_harmless(answer):
             return False
         if self.name in (STEP_DOWN, SAVE):
             return answer == NO
@@ -119,7 +140,12 @@ class OpenDecision:
             STEP_DOWN: ("stay the leader", "step down"),
             SAVE: ("respond at once", "wait for the disk before responding"),
         }
-        return deeds[self.name][answer]
+        deed = deeds[self.name][answer]
+        if self.case is HIGHER_TERM and answer == NO:
+            return f"change to term {self.term} and {deed}"
+        if self.case in (STALE_CANDIDATE, STALE_LEADER) and answer == YES:
+            return f"{deed} and respond with the old term {self.term}"
+        return deed
 
 
 def has_no_entries(message: Message, receiver: Server) -> bool:

@@ -10,6 +10,7 @@ import attrs
 
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import NO, YES, Case, OpenDecision
+from raftviz.core.sim.decisions.safe_commits import safe_for_follower, safe_for_leader
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import VARIANT_ERRORS, World
@@ -197,8 +198,13 @@ class _Arrival:
         known, after = self._me.commit_index, self._raft.server
         answers = (*range(known + 1, after.log.last_index + 1), known)
         right, is_trivial = after.commit_index, is_trivial or len(answers) == 1
+        flight = self._flight
+        if isinstance(flight.message, AppendEntriesRequest):
+            safe = safe_for_follower(after, flight.message)
+        else:
+            safe = safe_for_leader(self._cluster, after)
         return OpenDecision(
-            d.COMMIT, self._flight, self._me, answers, right, case, clause, is_trivial
+            d.COMMIT, flight, self._me, answers, right, case, clause, is_trivial, safe_commit=safe
         )
 
     def _follower_commit(self, request: AppendEntriesRequest) -> OpenDecision:

@@ -113,7 +113,7 @@ def _overruled(cluster: Cluster, decision: OpenDecision, answer: int) -> Transit
 
 def _prepared(decision: OpenDecision, answer: int) -> Server:
     """Return the server after the part of an answer that no rule decides."""
-    server, message = decision.server, decision.flight.message
+    server = decision.server
     if decision.name == d.DELETE and answer != d.NO_ENTRY:
         return server.with_log(server.log.truncate_from(answer))
     if decision.name != d.STEP_DOWN:
@@ -121,7 +121,7 @@ def _prepared(decision: OpenDecision, answer: int) -> Server:
     if answer == d.YES:
         return server.with_role(Follower())
     # Every server moves to a higher term. This one keeps its role there.
-    return replace(server, current_term=message.term, voted_for=server.id)  # type: ignore[union-attr]
+    return replace(server, current_term=decision.term, voted_for=server.id)
 
 
 def _rules(decision: OpenDecision, answer: int) -> dict[str, Any]:

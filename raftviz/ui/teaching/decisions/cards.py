@@ -132,7 +132,7 @@ def picture_question(decision: OpenDecision, on_answer: Callable[[int], object])
 
 
 class VerdictCard(QWidget):
-    """Says whether an answer is right, unsafe or too careful, and gives Raft's reason.
+    """Says whether an answer is right, unsafe, harmless or too careful, and gives Raft's reason.
 
     After a right answer, it also quotes the rule, unless ``has_rule`` is false. A ``ConsequenceView`` can take
     over ``reason``, to show it later.
@@ -141,10 +141,7 @@ class VerdictCard(QWidget):
     def __init__(self, decision: OpenDecision, answer: int, *, has_rule: bool = True) -> None:
         super().__init__()
         is_right, given = decision.is_right(answer), words.answer_text(decision, answer)
-        if is_right:
-            title = "✓ Correct"
-        else:
-            title = "✗ Unsafe" if decision.is_unsafe(answer) else "✗ Too careful: also a mistake"
+        title = f"{'✓' if is_right else '✗'} {words.verdict_title(decision, answer)}"
         self.title = text_label(title, tone="good" if is_right else "broken", scale=1.12)
         same = " Your answer has the same effect." * (is_right and answer != decision.right)
         yours = text_label(f"You answered “{given}”.", scale=READING_SCALE)

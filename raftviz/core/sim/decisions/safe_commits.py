@@ -1,0 +1,45 @@
+"""Find entries that a server could safely commit, although Raft's simpler rules wait (§5.4.2).
+
+Only what the server itself knows counts.
+"""
+
+from raftviz.core.sim.decisions.decision import SafeCommit
+from raftviz.raft.cluster import Cluster
+from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.rules import replicated_index
+from raftviz.raft.server import Server
+
+
+def safe_for_leader(cluster: Cluster, leader: Server) -> SafeCommit:
+    """Return the last entry that every later leader has, according to the confirmed copies."""
+    role, term = leader.as_leader, leader.current_term
+    # Until a change of the members is committed, the former members can elect a leader, too.
+    configurations = [cluster.configuration]
+    for index, configuration in leader.log.configurations:
+        if index <= leader.commit_index:
+            configurations.clear()
+        configurations.append(configuration)
+    members = {member for configuration in configurations for member in configuration.members}
+    on_all = min(role.match_index.get(member, 0) for member in members)
+    on_majority = min(replicated_index(role, configuration) for configuration in configurations)
+    if on_majority > on_all and leader.log.term_at(on_majority) == term - 1:
+        return SafeCommit(
+            on_majority,
+            f"A majority has confirmed entry {on_majority}, and no term lies between its term "
+            f"{term - 1} and your term {term}. So no server without this entry can win an election.",
+        )
+    return SafeCommit(
+        on_all, f"Every server has confirmed entry {on_all}, so every later leader has it (§5.4.2)."
+    )
+
+
+def safe_for_follower(follower: Server, request: AppendEntriesRequest) -> SafeCommit | None:
+    """If the last entry is from the leader's term, return how far the leader has committed this log."""
+    if follower.log.last_term != request.term:
+        return None
+    index = min(request.leader_commit, follower.log.last_index)
+    return SafeCommit(
+        index,
+        f"Your last entry is from the leader's term {request.term}, so the leader has all your "
+        f"entries (§5.3). It has committed entry {index}.",
+    )
