@@ -46,7 +46,8 @@ def test_a_leader_makes_up_for_a_commit_at_the_next_response() -> None:
 
 
 def test_a_leader_without_responses_makes_up_for_a_commit_at_its_heartbeat() -> None:
-    session = played(f"{STORED}{NO_COMMIT}crash S3\nrequest z=8 to S1\nrun 400ms")
+    unanswered = "hold AppendEntriesResponse S3 -> S1\ncrash S3\nrequest z=8 to S1\nrun 50ms\n"
+    session = played(f"{STORED}{unanswered}{NO_COMMIT}run 400ms")
     assert first_server(session).commit_index == 1
 
 
