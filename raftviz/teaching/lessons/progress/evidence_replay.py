@@ -11,6 +11,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor, free_name
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.actions.decisions import Decide
 from raftviz.core.sim.world import World
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.answers import answer_words
@@ -70,17 +71,36 @@ def replay(
     """
     result, player = ReplayResult(), MovePlayer(extends=runs is not None)
     for attempt in evidence.attempts:
-        run = _new_run(lesson_of(attempt.draw), attempt)
-        try:
-            player.play(run, attempt.moves)
-        except REPLAY_ERRORS as error:
-            result.problem = result.problem or f"the work cannot be replayed: {error}"
+        lesson = lesson_of(attempt.draw)
+        run, problem = _played(player, lesson, attempt)
+        if problem and _has_decision(attempt):
+            # Moves do not say whether they are from a release without the setting ``recheck``.
+            former = attrs.evolve(lesson, settings=attrs.evolve(lesson.settings, rechecks=False))
+            former_run, former_problem = _played(player, former, attempt)
+            if not former_problem:
+                run, problem = former_run, ""
+        result.problem = result.problem or problem
         _add_results(result, run, attempt)
         if runs is not None:
             runs.append(run)
     if evidence.chosen:
         _add_chosen(result, lesson_of(0), dict(evidence.chosen))
     return result
+
+
+def _played(player: "MovePlayer", lesson: Lesson, attempt: Attempt) -> tuple[LessonRun, str]:
+    """Return the run after the valid moves of an attempt, and the problem of the first invalid move."""
+    run = _new_run(lesson, attempt)
+    try:
+        player.play(run, attempt.moves)
+    except REPLAY_ERRORS as error:
+        return run, f"the work cannot be replayed: {error}"
+    return run, ""
+
+
+def _has_decision(attempt: Attempt) -> bool:
+    actions = (action for move in attempt.moves for action in move.actions)
+    return any(action.text.startswith(Decide.word) for action in actions)
 
 
 def _new_run(lesson: Lesson, attempt: Attempt) -> LessonRun:

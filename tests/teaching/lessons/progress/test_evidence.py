@@ -6,6 +6,7 @@ from pathlib import Path
 import attrs
 import pytest
 
+from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.sim.actions.types import Crash
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
@@ -252,3 +253,20 @@ class TestReplay:
         found = replay(Evidence((Attempt((CRASH_TASK,), (move,)),)), lambda _: TWO_STEPS)
         assert found.problem
         assert found.tasks == set()
+
+
+@pytest.mark.parametrize("recheck", ["on", "off"])
+def test_a_task_after_a_refused_commit_counts_with_and_without_recheck(recheck: str) -> None:
+    head = "---\ntitle: A test\nservers: 2\ncluster: latency=10ms disk=0ms no_op=off {}\nstart: leader S1 in term 2\n---\n"
+    student = Student(lesson(CRASH, head.format(f"recheck={recheck}")))
+    session = student.run.session
+    student.wait(25_000)
+    session.dispatch(act_from_text("request x=1 to S1", 2))
+    student.wait(25_000)
+    session.dispatch(act_from_text("decide AppendEntriesResponse S2 -> S1 with commit 0", 2))
+    assert session.moment.network.is_overruled
+    student.wait(600_000)
+    student.crash(1)
+    attempts = student.store.evidence.attempts(work_keys(student.run.lesson))
+    result = replay(Evidence((*attempts,)), lambda _: lesson(CRASH, head.format("")))
+    assert (result.tasks, result.problem) == ({CRASH_TASK}, "")
