@@ -9,6 +9,7 @@ import attrs
 from raftviz.system.text_rules import alphabetical, for_display, without_control_characters
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
 from raftviz.teaching.homework.code_checks import RuleCode
+from raftviz.teaching.homework.file_owners import students_with_files
 from raftviz.teaching.homework.gradebook import (
     AnswerResult,
     Cause,
@@ -27,7 +28,7 @@ from raftviz.teaching.homework.graded_file import GradedFile, item_points, rank
 from raftviz.teaching.homework.identical_work import identical_groups
 from raftviz.teaching.homework.item_versions import is_same_text
 from raftviz.teaching.homework.roster import Roster, id_key
-from raftviz.teaching.homework.roster_matching import RosterIndex, upload_of, with_leading_zeros
+from raftviz.teaching.homework.roster_matching import RosterIndex, with_leading_zeros
 from raftviz.teaching.homework.scoring import with_checked_code
 from raftviz.teaching.homework.student_record import (
     StudentRecord,
@@ -85,11 +86,12 @@ class ClassResults:
             roster, zeros = with_leading_zeros(roster, [one.student_id for one in self._files])
             sentences = filter(None, (zeros, _ignored_rows(roster)))
             problems += (problem("", Cause.ROSTER, one, is_graded=True) for one in sentences)
-        index = RosterIndex(roster) if roster else None
-        students = self._students(roster, index)
+        files = sorted(map(self._with_checks, self._files), key=rank)
+        index = RosterIndex(roster, [file.file for file in files])
+        students, problems = students_with_files(roster, index, files, problems)
         for student in students:
             problems += choose_file(student, choice)
-            problems += student_facts(student, index)
+            problems += student_facts(student, has_roster=roster is not None)
         students.sort(key=lambda one: (alphabetical(one.name), alphabetical(one.id)))
         problems += self._assign_changes(students, index, changes)
         problems += [*self._outdated_items(students), *self._identical_work(students)]
@@ -116,23 +118,10 @@ class ClassResults:
             default=None,
         )
 
-    def _students(self, roster: Roster | None, index: RosterIndex | None) -> list[StudentRecord]:
-        listed = roster.students if roster else ()
-        students = {id_key(one.id): StudentRecord(one.id, one.name, one) for one in listed}
-        for file in sorted(map(self._with_checks, self._files), key=rank):
-            owner = index and (
-                index.uploader(upload_of(file.file))
-                or index.with_id(file.student_id)
-                or index.with_name(file.name)
-            )
-            key = id_key(owner.id if owner else file.student_id)
-            students.setdefault(key, StudentRecord(file.student_id, file.name)).files.append(file)
-        return [*students.values()]
-
     def _assign_changes(
         self,
         students: list[StudentRecord],
-        index: RosterIndex | None,
+        index: RosterIndex,
         changes: Sequence[PointChange],
     ) -> list[FileProblem]:
         # A change that was made without the roster has the id that the student has typed.
@@ -140,7 +129,7 @@ class ClassResults:
         by_id |= {id_key(one.id): one for one in students}
         facts = []
         for change in changes:
-            listed = index and index.with_id(change.student_id)
+            listed = index.with_id(change.student_id)
             student = by_id.get(id_key(listed.id if listed else change.student_id))
             item = self._item_of(change)
             if item and student:
@@ -276,6 +265,7 @@ def _row(student: StudentRecord, columns: Sequence[GradeColumn], *, has_roster: 
         ),
         is_late=is_late(student),
         is_unknown=has_roster and student.listed is None,
+        has_refused_upload=student.has_refused_upload,
     )
 
 

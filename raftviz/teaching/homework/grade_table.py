@@ -34,6 +34,11 @@ def import_hint(book: Gradebook, form: TableForm) -> str:
     """Return what the teacher must know to import the table. For a spreadsheet, it is empty."""
     if form is TableForm.SPREADSHEET:
         return ""
+    if form is TableForm.MOODLE and _lacks_moodle_ids(book):
+        return (
+            "Moodle cannot import this table, because the roster has no ID numbers, email addresses or "
+            "usernames. Use Moodle's export of the grades as the roster, or save the table for a spreadsheet."
+        )
     if book.roster is None:
         hint = (
             "The ids are as the students typed them. Add a roster to check them before the import."
@@ -44,6 +49,8 @@ def import_hint(book: Gradebook, form: TableForm) -> str:
         hint = f"Canvas puts the points into the assignment “{book.title}”, or asks which assignment you mean."
     if form is TableForm.CANVAS:
         hint += f" Canvas does not scale points, so set the assignment's possible points to {book.possible:g}."
+    else:
+        hint += f" Moodle does not scale points, so set the assignment's maximum grade to {book.possible:g}."
     if any(change and change.remark for row in book.rows for change in row.changes):
         hint += " Your remarks are not in this table. The table for a spreadsheet has them."
     return hint
@@ -96,6 +103,12 @@ def _moodle_column(book: Gradebook) -> tuple[str, str]:
     columns = ("ID number", "number"), ("Email address", "email"), ("Username", "login")
     return max(
         columns, key=lambda column: len({getattr(one, column[1]) for one in students} - {""})
+    )
+
+
+def _lacks_moodle_ids(book: Gradebook) -> bool:
+    return book.roster is not None and not any(
+        student.number or student.email or student.login for student in book.roster.students
     )
 
 

@@ -143,6 +143,8 @@ class GradeRow:
     is_late: bool = False
     is_unknown: bool = False
     """Whether there is a roster, and it lacks the student."""
+    has_refused_upload: bool = False
+    """Whether the student has uploaded a file that was not graded."""
 
     @property
     def total(self) -> float:
@@ -204,6 +206,7 @@ class Cause(StrEnum):
     UNCHECKED_CODE = "unchecked code"
     UNKNOWN_ID = "unknown id"
     OTHER_ID = "other id"
+    OTHER_NAME = "other name"
     MISSING = "missing"
     LATE = "late"
     IDENTICAL = "identical"

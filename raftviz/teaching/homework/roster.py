@@ -17,6 +17,7 @@ import attrs
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import MAX_SIZE, decode_text, encoding_of, read_start
 from raftviz.system.text_rules import for_display, normal_id, words_in
+from raftviz.teaching.homework.moodle_words import COLUMNS, LANGUAGES, PARTICIPANTS
 
 
 class TableForm(StrEnum):
@@ -58,33 +59,44 @@ class Roster:
     """The name or the id in each row that lacks the other."""
 
 
-_TITLES = {
-    "number": "id number, sis user id, student id, student number, matriculation number, id nummer, "
-    "matrikelnummer, numéro d identification, número de id, número de identificação, codice identificativo",
-    "login": "sis login id, username, login, anmeldename, nom d utilisateur, nombre de usuario, gebruikersnaam",
-    "email": "email address, email, e mail, e mail adresse, adresse de courriel, dirección de correo, "
-    "endereço de email, indirizzo email, e mailadres",
-    "id": "id, identifier, identifiant, identificador, identificativo",
-    "name": "full name, student, name, student name, vollständiger name, nom complet, nombre completo, "
-    "nome completo, volledige naam",
-    "first": "first name, given name, vorname, prénom, nombre, nome, voornaam",
-    "last": "last name, surname, family name, nachname, nom, nom de famille, apellido s, apellidos, "
-    "sobrenome, cognome, achternaam",
-    "section": "section",
-    "status": "status, statut, estado, stato",
-}
-"""The titles of the columns in the most common languages of Moodle."""
+def _title_key(title: str) -> str:
+    return "".join(words_in(normal_id(title))).casefold()
 
-_FIELDS = {
-    title.replace(" ", ""): field
-    for field, titles in _TITLES.items()
+
+_OTHER_TITLES = {
+    "number": "sis user id, student id, student number, matriculation number, matrikelnummer, "
+    "número de identificação",
+    "login": "sis login id, login",
+    "email": "endereço de email",
+    "name": "student, name, student name, 姓名, 氏名",
+    "first": "given name",
+    "last": "surname, family name, nom, sobrenome",
+    "section": "section",
+}
+"""The titles in Canvas, in other versions of Moodle, and in the tables of teachers."""
+
+_MOODLE_FIELDS = [
+    dict(zip(map(_title_key, words.titles.split("|")), COLUMNS, strict=True))
+    for words in LANGUAGES.values()
+]
+
+_FIELDS = {title: field for fields in _MOODLE_FIELDS for title, field in fields.items()} | {
+    _title_key(title): field
+    for field, titles in _OTHER_TITLES.items()
     for title in titles.split(", ")
 }
 
-_LATE = re.compile(r"\b(?:late|später|verspätet|retard|tarde?|atrasado|ritardo|laat)\b")
-"""A word in a status of Moodle's worksheet, such as “Submitted for grading - 2 days late”."""
+_OTHER_LATE = r"\b(?:late|später|verspätet|retard|tarde?|atrasado|ritardo|laat)\b"
+"""The words in other versions of Moodle, and in the tables of teachers."""
 
-_PARTICIPANT = re.compile(r"(?:Participante? ?|Teilnehmer/in ?|Partecipante ?|Deelnemer ?)(\d+)")
+_MOODLE_LATE = [
+    re.escape(words.late).replace(r"\{\}", r"\d.{1,40}") for words in LANGUAGES.values()
+]
+
+_LATE = re.compile("|".join([_OTHER_LATE, *_MOODLE_LATE]))
+"""A part of a status, such as “Submitted for grading - 2 days late”."""
+
+_PARTICIPANT = re.compile(rf"(?:{'|'.join(PARTICIPANTS)}) ?(\d+)")
 
 _ROUNDED = re.compile(r"\d(?:[.,]\d+)?E\+\d+", re.IGNORECASE)
 
@@ -188,8 +200,11 @@ def _rows(text: str, separator: str) -> Iterator[tuple[int, list[str]]]:
 
 def _columns(row: Sequence[str]) -> dict[str, int]:
     columns: dict[str, int] = {}
-    for at, title in enumerate(row):
-        if field := _FIELDS.get("".join(words_in(normal_id(title))).casefold()):
+    titles = [*map(_title_key, row)]
+    # “Nom” is the first name in Catalan, but the last name in French.
+    language = max(_MOODLE_FIELDS, key=lambda fields: len(fields.keys() & titles))
+    for at, title in enumerate(titles):
+        if field := language.get(title) or _FIELDS.get(title):
             columns.setdefault(field, at)
     return columns
 

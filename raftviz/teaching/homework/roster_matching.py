@@ -1,8 +1,4 @@
-"""Find the student to whom a file belongs.
-
-The platform knows who has uploaded a file, and a typed id can be wrong. So the uploader comes first, then the
-id in the file, and last the name in the file. Each match needs exactly one student.
-"""
+"""Look up uploaders, ids and names in a roster."""
 
 import re
 from collections.abc import Callable, Iterable, Sequence
@@ -12,10 +8,14 @@ from typing import NamedTuple
 import attrs
 
 from raftviz.system.text_rules import alphabetical, words_in
+from raftviz.teaching.homework.moodle_words import PARTICIPANTS
 from raftviz.teaching.homework.roster import Roster, RosterStudent, TableForm, id_key
 
-_MOODLE = re.compile(r"(?:^|/)([^/]*?)_(\d+)_assignsubmission_file")
-"""Moodle's folders and files begin like ``Ada Lovelace_123_assignsubmission_file``."""
+_MOODLE = re.compile(r"(?:^|/)([^/]*?)(?:_(\d+))?_assignsubmission_file")
+"""Moodle's folders and files begin like ``Ada Lovelace_123_assignsubmission_file``.
+
+The upload of a group has the name and the number of the group. The default group has no number.
+"""
 
 _CANVAS = re.compile(r"(?:^|/)([^/_A-Z \-.]*)_(LATE_|late_)?(\d+)_(\d+)_[^/]+$")
 """Canvas names a file like ``lovelaceada_LATE_123_4567_original``, with the ids of the user and the file."""
@@ -30,12 +30,26 @@ class Upload(NamedTuple):
     is_late: bool = False
     order: int = 0
     """Later uploads have higher numbers. It is 0 if the name does not show the order."""
+    source: str = ""
+    """The folder or archive that contains an upload from Moodle."""
+
+    def resembles(self, name: str) -> bool:
+        """Return whether the uploader's name has a word of this name. Canvas joins the words."""
+        if self.platform is TableForm.CANVAS:
+            return any(word in _joined(self.name) for word in _name_words(name))
+        return share_a_word(self.name, name)
 
 
 def upload_of(file: str) -> Upload:
     """Return what the name of a file, with its folders, says about the upload."""
     if found := _MOODLE.search(file):
-        return Upload(TableForm.MOODLE, found[1], found[2])
+        is_anonymous = found[1].strip() in PARTICIPANTS
+        return Upload(
+            TableForm.MOODLE,
+            "" if is_anonymous else found[1],
+            found[2] or "",
+            source=file[: found.start()],
+        )
     if found := _CANVAS.search(file):
         return Upload(TableForm.CANVAS, found[1], found[3], bool(found[2]), int(found[4]))
     return Upload()
@@ -44,22 +58,52 @@ def upload_of(file: str) -> Upload:
 class RosterIndex:
     """Looks up the students of a roster. Each method returns None unless exactly one student matches."""
 
-    def __init__(self, roster: Roster) -> None:
-        self._platform = roster.platform
-        students = roster.students
+    def __init__(self, roster: Roster | None, files: Iterable[str]) -> None:
+        self._platform = roster.platform if roster else TableForm.SPREADSHEET
+        students = roster.students if roster else ()
         self._uploads = _index(students, lambda one: [one.upload_id])
         self._names = _index(students, lambda one: [_name_key(one.name)])
         self._joined_names = _index(students, lambda one: [_joined(one.name)])
+        self._rows = {id_key(student.id) for student in students}
+        if (
+            self._platform is TableForm.MOODLE
+        ):  # Students do not know their numbers as participants.
+            students = tuple(
+                student for student in students if student.number or student.login or student.email
+            )
         self._ids = _index(students, lambda one: [id_key(one.id)])
         self._aliases = _index(
             students,
             lambda one: map(_loose_id, (one.id, one.login, one.email, one.email.partition("@")[0])),
         )
+        # Moodle numbers the participants of each assignment differently.
+        self._numbered_sources = {
+            upload.source for upload in map(upload_of, files) if self.with_number(upload)
+        }
+
+    def has_row(self, student_id: str) -> bool:
+        """Return whether a student of the roster has this id in the table of grades."""
+        return id_key(student_id) in self._rows
+
+    def with_number(self, upload: Upload) -> RosterStudent | None:
+        """Return the student with the number of an upload. In Moodle, a group can have the same number."""
+        student = self._uploads.get(upload.upload_id) if upload.platform is self._platform else None
+        if student and upload.platform is TableForm.MOODLE and upload.name:
+            return student if is_same_name(student.name, upload.name) else None
+        return student
+
+    def is_outsider(self, upload: Upload) -> bool:
+        """Return whether the number of an upload shows that the roster lacks the uploader."""
+        if upload.platform is not self._platform or not self._uploads or self.with_number(upload):
+            return False
+        if upload.platform is TableForm.CANVAS:
+            return True
+        return upload.source in self._numbered_sources and _name_key(upload.name) in self._names
 
     def uploader(self, upload: Upload) -> RosterStudent | None:
         """Return the student who has uploaded a file. Only some rosters have the numbers of uploads."""
-        if upload.platform is self._platform and upload.upload_id in self._uploads:
-            return self._uploads[upload.upload_id]
+        if (student := self.with_number(upload)) or self.is_outsider(upload):
+            return student
         return self.with_name(upload.name) or self._joined_names.get(_joined(upload.name))
 
     def with_id(self, student_id: str) -> RosterStudent | None:
@@ -69,6 +113,17 @@ class RosterIndex:
     def with_name(self, name: str) -> RosterStudent | None:
         """Return the student with this name. Case, accents and the order of the words can differ."""
         return self._names.get(_name_key(name))
+
+
+def is_same_name(first: str, second: str) -> bool:
+    """Return whether one name has all words of the other name."""
+    shorter, longer = sorted(map(_name_words, (first, second)), key=len)
+    return bool(shorter) and (shorter <= longer or _joined(first) == _joined(second))
+
+
+def share_a_word(first: str, second: str) -> bool:
+    """Return whether two names are at least partly the same."""
+    return is_same_name(first, second) or bool(_name_words(first) & _name_words(second))
 
 
 def with_leading_zeros(roster: Roster, typed_ids: Sequence[str]) -> tuple[Roster, str]:
@@ -117,6 +172,10 @@ def _loose_id(student_id: str) -> str:
 
 def _name_key(name: str) -> str:
     return " ".join(sorted(alphabetical(word)[0] for word in words_in(name)))
+
+
+def _name_words(name: str) -> set[str]:
+    return set(_name_key(name).split())
 
 
 def _joined(name: str) -> str:

@@ -12,7 +12,7 @@ from raftviz.teaching.homework.gradebook import (
 )
 from raftviz.teaching.homework.graded_file import GradedFile, points_text
 from raftviz.teaching.homework.roster import RosterStudent
-from raftviz.teaching.homework.roster_matching import RosterIndex, upload_of
+from raftviz.teaching.homework.roster_matching import upload_of
 from raftviz.teaching.homework.submission_files import problem
 
 
@@ -25,6 +25,7 @@ class StudentRecord:
     listed: RosterStudent | None = None
     files: list[GradedFile] = attrs.Factory(list)
     changes: dict[str, PointChange] = attrs.Factory(dict)
+    has_refused_upload: bool = False
 
     @property
     def label(self) -> str:
@@ -47,30 +48,21 @@ def is_late(student: StudentRecord) -> bool:
     return upload.is_late or is_marked
 
 
-def student_facts(student: StudentRecord, index: RosterIndex | None) -> Iterator[FileProblem]:
+def student_facts(student: StudentRecord, *, has_roster: bool) -> Iterator[FileProblem]:
     """Yield what the teacher should know about a student."""
     if not student.files:
-        yield student.fact(Cause.MISSING, f"no file of {student.label} was graded")
+        if not student.has_refused_upload:
+            yield student.fact(Cause.MISSING, f"no file of {student.label} was graded")
         return
     file = student.files[0]
     yield from (attrs.evolve(note, student_id=student.id) for note in file.notes)
     if is_late(student):
         yield student.fact(Cause.LATE, f"the platform marks the work of {student.label} as late")
-    if index is None:
-        return
-    if student.listed is None:
+    if has_roster and student.listed is None:
         words = (
             f"the roster has no student {student.label}. Tables for Moodle and Canvas omit this row"
         )
         yield student.fact(Cause.UNKNOWN_ID, words)
-    elif (typed := index.with_id(file.student_id)) is not student.listed:
-        is_uploader = index.uploader(upload_of(file.file)) is not None
-        reason = "who has uploaded it" if is_uploader else "who has the same name"
-        owner = f"belongs to {typed.name}" if typed else "is not in the roster"
-        words = f"the id {file.student_id} in this file {owner}. The file counts for {student.label}, {reason}"
-        # Some rosters have only email addresses. Then no typed id can be compared.
-        if typed or student.listed.number:
-            yield student.fact(Cause.OTHER_ID if typed else Cause.UNKNOWN_ID, words)
 
 
 def choose_file(student: StudentRecord, choice: FileChoice) -> list[FileProblem]:

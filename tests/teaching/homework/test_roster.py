@@ -3,8 +3,8 @@
 import pytest
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.homework.grade_table import as_csv, left_out
-from raftviz.teaching.homework.gradebook import Cause, FileChoice
+from raftviz.teaching.homework.grade_table import as_csv, import_hint, left_out
+from raftviz.teaching.homework.gradebook import Cause, FileChoice, FileProblem
 from raftviz.teaching.homework.roster import TableForm, is_roster, read_roster
 from tests.teaching.homework.given_scores import gradebook_of, graded
 
@@ -98,13 +98,13 @@ def test_a_student_without_a_file_has_a_row_without_a_grade(roster):
 @pytest.mark.parametrize(
     ("text", "file"),
     [
-        (WORKSHEET, "all.zip/J B_52_assignsubmission_file/work"),
+        (WORKSHEET, "all.zip/Participant_52_assignsubmission_file/work"),
         (WORKSHEET, "all.zip/Jörg Bär_99_assignsubmission_file/work"),
         (PARTICIPANTS, "all/Bär Jörg_52_assignsubmission_file_work"),
         (CANVAS, "all.zip/jb_52_900_work"),
     ],
 )
-def test_the_uploader_counts_before_the_typed_id(roster, text, file):
+def test_a_file_with_the_id_of_another_student_is_listed_with_its_uploader(roster, text, file):
     book = gradebook_of(graded("Ada", student_id="007", file=file), roster=roster(text))
     assert causes(book) == [("007", Cause.MISSING), ("120", Cause.OTHER_ID)]
 
@@ -176,3 +176,76 @@ def test_the_chosen_file_counts_or_the_best_if_the_order_is_unknown(choice, time
         for parts, time, file in zip((1, 3, 2), times, files, strict=True)
     ]
     assert gradebook_of(*files, choice=choice).rows[0].total == points
+
+
+WITHOUT_IDS = "Identifier,Full name\nParticipant 51,Ada Lovelace\nParticipant 52,Jörg Bär\n"
+
+
+def uploaded(uploader, name="Ada Lovelace", student_id="007", parts=3):
+    file = f"all.zip/{uploader}_assignsubmission_file/work"
+    return graded(name, student_id=student_id, correct_parts=parts, file=file)
+
+
+def totals(book):
+    return {row.student_id: row.final_total for row in book.rows}
+
+
+@pytest.mark.parametrize("name", ["Ada Lovelace", "Ada", "Eve"])
+def test_the_file_of_another_person_gives_its_uploader_no_points(roster, name):
+    files = uploaded("Ada Lovelace_51"), uploaded("Jörg Bär_52", name)
+    book = gradebook_of(*files, roster=roster(WITHOUT_IDS))
+    assert (totals(book), causes(book)) == ({"51": 6, "52": None}, [("52", Cause.OTHER_ID)])
+
+
+@pytest.mark.parametrize("text", [WITHOUT_IDS, None])
+def test_an_id_that_two_uploaders_have_typed_gives_no_points(roster, text):
+    files = uploaded("Ada Lovelace_51"), uploaded("Jörg Bär_52", "Jörg Bär")
+    assert not any(totals(gradebook_of(*files, roster=text and roster(text))).values())
+
+
+def test_the_number_of_a_group_is_not_that_of_a_student(roster):
+    book = gradebook_of(uploaded("Blue_52"), roster=roster(WORKSHEET))
+    assert totals(book) == {"007": 6, "120": None}
+
+
+@pytest.mark.parametrize(
+    ("text", "pattern"),
+    [
+        (CANVAS, "lovelaceada_{}_900_work"),
+        (WORKSHEET, "Ada Lovelace_{}_assignsubmission_file/work"),
+        (PARTICIPANTS, "Ada Lovelace_{}_assignsubmission_file/work"),
+        (PARTICIPANTS, "work{}"),
+    ],
+)
+def test_a_namesake_does_not_replace_the_file_of_a_student(roster, text, pattern):
+    own = graded("Ada Lovelace", student_id="007", correct_parts=1, file=pattern.format(51))
+    other = graded("Ada Lovelace", student_id="888", correct_parts=3, file=pattern.format(70))
+    assert totals(gradebook_of(own, other, roster=roster(text)))["007"] == 2
+
+
+def test_a_wrong_upload_is_listed_with_its_uploader(roster):
+    essay = FileProblem("barjorg_52_900_essay.pdf", Cause.OTHER_FILE, "no homework")
+    book = gradebook_of(essay, roster=roster(CANVAS))
+    assert causes(book) == [("007", Cause.MISSING), ("120", Cause.OTHER_FILE)]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Identificador,Nombre completo,Estado\nParticipante5,Ada,Enviado - 3 horas después",
+        "ID,Vollständiger Name,Status\nTeilnehmer/in5,Ada,Abgegeben - 1 Tag zu spät",
+        "标识符,全名,状态\n参与人5,Ada,已提交 - 迟2 天",
+    ],
+)
+def test_a_worksheet_in_another_language_shows_late_work(roster, text):
+    [student] = roster(text).students
+    assert (student.upload_id, student.is_late) == ("5", True)
+
+
+@pytest.mark.parametrize("titles", ["Nom,Cognoms,Número ID", "Prénom,Nom,Numéro d'identification"])
+def test_the_language_decides_what_a_title_means(roster, titles):
+    assert roster(f"{titles}\nAda,Lovelace,7").students[0].name == "Ada Lovelace"
+
+
+def test_the_hint_for_moodle_names_the_possible_points():
+    assert "6" in import_hint(gradebook_of(), TableForm.MOODLE)

@@ -215,7 +215,9 @@ def _heading(title: str, possible: float) -> str:
 
 def _student_row(row: GradeRow, earlier: dict[str, float | None]) -> tuple[Cell, ...]:
     points, before = row.final_total, earlier.get(row.student_id)
-    text = ("" if row.file else "no file") if points is None else f"{points:g}"
+    text = "" if points is None else f"{points:g}"
+    if not (text or row.file):
+        text = "not graded" if row.has_refused_upload else "no file"
     notes = ["late"] * row.is_late + ([] if before in (None, points) else [f"was {before:g}"])
     text += f" ({', '.join(notes)})" if notes else ""
     total = _Item(text.strip(), -1 if points is None else points)

@@ -1,0 +1,155 @@
+"""Decide for which student each file counts.
+
+The uploader, the typed name and the typed id can each identify a student. If they identify different students,
+the file does not count. If only a part of them fits, the file counts unless another file competes with it.
+"""
+
+from collections import defaultdict
+from collections.abc import Sequence
+
+import attrs
+
+from raftviz.teaching.homework.gradebook import Cause, FileProblem
+from raftviz.teaching.homework.graded_file import GradedFile, points_text
+from raftviz.teaching.homework.roster import Roster, RosterStudent, id_key
+from raftviz.teaching.homework.roster_matching import (
+    RosterIndex,
+    Upload,
+    is_same_name,
+    share_a_word,
+    upload_of,
+)
+from raftviz.teaching.homework.student_record import StudentRecord
+from raftviz.teaching.homework.submission_files import problem
+
+
+@attrs.define
+class Claim:
+    """A file, and the student of the roster to whom it seems to belong."""
+
+    file: GradedFile
+    upload: Upload
+    owner: RosterStudent | None = None
+    is_certain: bool = True
+    doubt: str = ""
+    """What the teacher should know if the file counts."""
+    cause: Cause = Cause.OTHER_NAME
+    conflict: str = ""
+    """Why the file does not count."""
+
+    @property
+    def key(self) -> str:
+        """Identifies the row that would get the points."""
+        return id_key(self.owner.id if self.owner else self.file.student_id)
+
+
+def students_with_files(
+    roster: Roster | None,
+    index: RosterIndex,
+    files: Sequence[GradedFile],
+    problems: Sequence[FileProblem],
+) -> tuple[list[StudentRecord], list[FileProblem]]:
+    """Give the files to their students. Also return ``problems`` and refused files, with their uploaders."""
+    listed = roster.students if roster else ()
+    students = {
+        id_key(student.id): StudentRecord(student.id, student.name, student) for student in listed
+    }
+    facts = [*problems]
+    for claim in _claims(files, index):
+        file = claim.file
+        if claim.conflict:
+            facts.append(_refusal(claim))
+            continue
+        student = students.setdefault(claim.key, StudentRecord(file.student_id, file.name))
+        if claim.doubt:
+            words = f"{claim.doubt}. The file counts only for {student.label}"
+            note = problem(file.file, claim.cause, words, is_graded=True)
+            file = attrs.evolve(file, notes=(*file.notes, note))
+        student.files.append(file)
+    facts = [_with_uploader(fact, index) for fact in facts]
+    for fact in facts:
+        if fact.student_id:
+            students[id_key(fact.student_id)].has_refused_upload = True
+    return [*students.values()], facts
+
+
+def _refusal(claim: Claim) -> FileProblem:
+    file = claim.file
+    words = (
+        f"this file names {file.name} ({file.student_id}), but {claim.conflict}. Its points "
+        f"({points_text(file)}) do not count. Ask for a corrected file, or set the points yourself"
+    )
+    return problem(file.file, Cause.OTHER_ID, words)
+
+
+def _with_uploader(fact: FileProblem, index: RosterIndex) -> FileProblem:
+    upload = upload_of(fact.file)
+    uploader = index.uploader(upload)
+    if not (name := uploader.name if uploader else upload.name):
+        return fact
+    remark = ", who is not in the roster" if index.is_outsider(upload) else ""
+    sentence = f"uploaded by {name}{remark}: {fact.sentence}"
+    return attrs.evolve(fact, sentence=sentence, student_id=uploader.id if uploader else "")
+
+
+def _claims(files: Sequence[GradedFile], index: RosterIndex) -> list[Claim]:
+    claims = [_claim(file, index) for file in files]
+    _refuse_rivals([claim for claim in claims if not claim.conflict])
+    _refuse_shared_ids([claim for claim in claims if not claim.conflict])
+    return claims
+
+
+def _claim(file: GradedFile, index: RosterIndex) -> Claim:
+    upload = upload_of(file.file)
+    uploader = index.uploader(upload)
+    by_id, by_name = index.with_id(file.student_id), index.with_name(file.name)
+    owner = None if index.is_outsider(upload) else uploader or by_id or by_name
+    claim = Claim(file, upload, owner)
+    if by_id and by_id is not owner:
+        claim.conflict = f"this id belongs to {by_id.name}"
+    elif owner is None and index.has_row(file.student_id):
+        claim.conflict = "Moodle uses this number for another participant"
+    elif owner and by_name and by_name is not owner:
+        claim.conflict = f"this name belongs to the student {by_name.id}, not to {owner.name}"
+    elif owner and not by_id and not share_a_word(owner.name, file.name):
+        claim.conflict = "the roster has neither this name nor this id for the uploader"
+    elif owner:
+        _compare_with_owner(claim, owner, has_id=by_id is not None)
+        claim.is_certain |= index.with_number(upload) is owner
+    if upload.name and not uploader and not upload.resembles(file.name):
+        claim.is_certain, claim.cause = False, Cause.OTHER_NAME
+        claim.doubt = f"“{upload.name}”, a group or another person, has uploaded this file"
+    return claim
+
+
+def _compare_with_owner(claim: Claim, owner: RosterStudent, *, has_id: bool) -> None:
+    has_name = is_same_name(owner.name, claim.file.name)
+    claim.is_certain = has_id and has_name
+    # Some rosters have only email addresses. Then no typed id can be compared.
+    if owner.number and not has_id:
+        claim.doubt = f"the id {claim.file.student_id} in this file is not in the roster"
+        claim.cause = Cause.UNKNOWN_ID
+    elif not has_name:
+        claim.doubt = f"the name in this file is {claim.file.name}"
+
+
+def _refuse_rivals(claims: Sequence[Claim]) -> None:
+    """Keep an uncertain file from replacing a file that another person may have written."""
+    authors = defaultdict(set)
+    for claim in claims:
+        name = claim.upload.name or claim.file.name
+        authors[claim.key].add((name.casefold(), id_key(claim.file.student_id)))
+    for claim in claims:
+        if not claim.is_certain and len(authors[claim.key]) > 1:
+            claim.conflict = "a file with another uploader, name or id claims the same student"
+
+
+def _refuse_shared_ids(claims: Sequence[Claim]) -> None:
+    """Refuse an id that several students have typed. They would share one personal test, or one row."""
+    students = defaultdict(set)
+    for claim in claims:
+        if student := claim.owner or claim.upload.name:
+            students[id_key(claim.file.student_id)].add(student)
+    for claim in claims:
+        if len(students[id_key(claim.file.student_id)]) > 1:
+            claim.conflict = "another student has used this id, and no roster shows whose id it is"
