@@ -165,8 +165,11 @@ def judge(
         judgement.omit(CONVERSATIONS, _NO_TIME)
     for case in (*cases, CONVERSATIONS):
         missing = [need for need in lacking if need in case.needs]
-        if abilities := [need for need in missing if isinstance(need, Ability)]:
-            judgement.omit(case, _MISSING[abilities[0]])
+        abilities = [need for need in missing if isinstance(need, Ability)]
+        if abilities == [Ability.EXACT_TIME] and Ability.SERVICE in program.abilities:
+            judgement.omit(case, _MISSING[Ability.EXACT_TIME])  # A lab in Go can have virtual time.
+        elif abilities:
+            judgement.exclude(case, _MISSING[abilities[0]])
         elif missing and failure:
             judgement.omit_after(case, failure)
     judgement.add_all(run_last())

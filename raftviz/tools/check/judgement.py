@@ -50,7 +50,8 @@ class Judgement:
     _ranks: dict[object, tuple[int, bool]] = attrs.field(factory=dict, init=False)
     _problems: dict[str, Problem] = attrs.field(factory=dict, init=False)
     _passed: list[str] = attrs.field(factory=list, init=False)
-    _omitted: dict[str, list[str]] = attrs.field(factory=dict, init=False)
+    _omitted: dict[str, list[Case]] = attrs.field(factory=dict, init=False)
+    _exclusion_reasons: set[str] = attrs.field(factory=set, init=False)
     _faulted: list[Case] = attrs.field(factory=list, init=False)
     _unjudged: int = attrs.field(default=0, init=False)
     _evidence: dict[LabPart, Counter[Evidence]] = attrs.field(
@@ -64,9 +65,14 @@ class Judgement:
 
     def omit(self, case: Case, reason: str, evidence: Evidence | None = None) -> None:
         """Note that a case was not judged. Without ``evidence``, that says nothing about its part."""
-        self._omitted.setdefault(reason, []).append(case.id)
+        self._omitted.setdefault(reason, []).append(case)
         if evidence is not None:
             self._evidence[case.part][evidence] += 1
+
+    def exclude(self, case: Case, reason: str) -> None:
+        """Note that a case is only for another kind of program."""
+        self.omit(case, reason)
+        self._exclusion_reasons.add(reason)
 
     def omit_after(self, case: Case, error: ProgramError) -> None:
         """Note that a trouble kept a case from being judged."""
@@ -187,7 +193,15 @@ class Judgement:
         for case in self._faulted:
             if case.id not in shown:
                 self.omit(case, _SAME_RULE, Evidence.SUSPECT)
-        omissions = tuple(Omission(reason, tuple(ids)) for reason, ids in self._omitted.items())
+        omissions = tuple(
+            Omission(
+                reason,
+                tuple(case.id for case in cases),
+                tuple(case.title for case in cases),
+                can_apply=reason not in self._exclusion_reasons,
+            )
+            for reason, cases in self._omitted.items()
+        )
         parts = {
             part: PartState.FAULTY if part in faulty else state_of(evidence)
             for part, evidence in self._evidence.items()

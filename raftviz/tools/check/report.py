@@ -88,6 +88,10 @@ class Omission:
 
     reason: str
     situations: tuple[str, ...]
+    """The ids of the situations."""
+    titles: tuple[str, ...]
+    can_apply: bool = True
+    """False if the situations are only for another kind of program."""
 
 
 @attrs.frozen

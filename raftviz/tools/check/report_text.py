@@ -1,7 +1,6 @@
 """The report of a check as plain text and as JSON. It names the broken rules, but never the fix."""
 
 import re
-import textwrap
 from collections.abc import Callable, Container, Iterable, Iterator
 from typing import Any
 
@@ -35,7 +34,6 @@ LIMITS = "A result without faults is no proof, so also run the tests of your cou
 
 _MOST_MESSAGES = 8
 
-_WIDTH = 100
 
 PRACTICE_TOPICS = {
     rule: topic
@@ -105,6 +103,11 @@ def was_judged(report: Report) -> bool:
 def state_text(state: PartState) -> str:
     """Return the verdict for a part of the lab, such as “not begun”."""
     return state.replace("_", " ")
+
+
+def shown_omissions(report: Report) -> list[Omission]:
+    """Return the omissions, without the situations that cannot apply to this kind of program."""
+    return [omission for omission in report.omissions if omission.can_apply]
 
 
 def shown_problems(report: Report) -> list[Problem]:
@@ -185,9 +188,8 @@ def _rows(event: Event, lost: Container[SentMessage | None]) -> Iterator[_Row]:
 
 
 def _omission_text(omission: Omission) -> str:
-    """Return why situations were not judged, and their ids below."""
-    names = textwrap.wrap(", ".join(omission.situations), _WIDTH, break_on_hyphens=False)
-    return "\n".join(_block(plain(omission.reason), names))
+    """Return why situations were not judged, and their titles below."""
+    return "\n".join(_block(plain(omission.reason), [*omission.titles]))
 
 
 def finding_text(finding: Finding) -> str:
@@ -223,8 +225,8 @@ def report_text(report: Report, hints: Callable[[Finding], Iterable[str]] = lamb
     parts = [*filter(None, [legend(report)])]
     parts += ("\n  ".join([finding_text(one), *hints(one)]) for one in report.findings)
     parts += map(problem_text, shown_problems(report))
-    if report.omissions:
-        parts.append("\n".join(["Not judged:", *map(_omission_text, report.omissions)]))
+    if omissions := shown_omissions(report):
+        parts.append("\n".join(["Not judged:", *map(_omission_text, omissions)]))
     end = [summary(report)]
     if was_judged(report):
         end += (f"  {part.title():<13}{state_text(one)}" for part, one in report.parts.items())

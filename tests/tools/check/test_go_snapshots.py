@@ -7,13 +7,14 @@ import pytest
 from raftviz.core.reference.rulebook import RULES
 from raftviz.tools.check import check
 from raftviz.tools.check.all_cases import cases_with_copies
+from raftviz.tools.check.dialect.dialect import Field, Layout, Meaning
 from raftviz.tools.check.dialect.learning import learn
 from raftviz.tools.check.go_lab import built_lab
 from raftviz.tools.check.program import Trouble
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.outcome import Result
 from raftviz.tools.check.snapshots.cases import snapshot_cases
-from raftviz.tools.check.snapshots.stall_diagnosis import diagnose_rejections
+from raftviz.tools.check.snapshots.stall_diagnosis import diagnose_rejections, hint_text
 from tests.tools.check.go_labs import GO_RAFT, SWITCH, require_go
 
 pytestmark = pytest.mark.slow
@@ -119,3 +120,11 @@ def test_each_situation_has_a_rule_of_the_rule_book(lab):
 def test_endless_rejections_blame_the_server_that_can_end_them(index, server, rule, severity):
     found = diagnose_rejections(2, 1, index, applied=6, confirmed=9)
     assert (found.server, found.rule, found.severity) == (server, rule, severity)
+
+
+@pytest.mark.parametrize("index", [6, 9, 10])
+def test_endless_rejections_show_their_hint(index):
+    layout = Layout(fields={"Term": Field(Meaning.TERM)})
+    hint = hint_text(layout, {"Term": 3, "Success": False, "XIndex": 11})
+    assert hint == "XIndex = 11"
+    assert hint in diagnose_rejections(2, 1, index, applied=6, confirmed=9, hint=hint).text

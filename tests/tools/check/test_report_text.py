@@ -66,9 +66,17 @@ def test_a_note_has_its_remark():
 
 def test_omissions_are_named():
     ids = tuple(f"situation-{number}" for number in range(17))
-    text = report_text(Report(Verdict.CLEAN, omissions=(Omission("A reason.", ids),)))
+    titles = tuple(f"Title {number}" for number in range(17))
+    text = report_text(Report(Verdict.CLEAN, omissions=(Omission("A reason.", ids, titles),)))
     assert "A reason." in text
-    assert all(id_ in text for id_ in ids)
+    assert all(title in text for title in titles)
+
+
+def test_a_situation_that_cannot_apply_is_only_in_the_json():
+    omission = Omission("A reason.", ("gap",), ("A gap",), can_apply=False)
+    report = Report(Verdict.CLEAN, omissions=(omission,))
+    assert report_text(report) == report_text(Report(Verdict.CLEAN))
+    assert report_json(report)["omissions"] == [{"reason": "A reason.", "situations": ["gap"]}]
 
 
 def test_each_topic_of_practice_belongs_to_rules_of_the_rule_book():
@@ -82,7 +90,10 @@ def test_each_topic_of_practice_belongs_to_rules_of_the_rule_book():
 def test_the_text_of_a_program_loses_its_control_characters(write):
     nasty = "\x1b[31mred\x1b[0m\x1b]0;title\x07\r\u202e\ud800end"
     finding = attrs.evolve(finding_in("vote-twice"), sentence=nasty, lines=(nasty,))
-    problem, omission = Problem(Trouble.CRASH, nasty, (nasty,)), Omission(nasty, ("gap",))
+    problem, omission = (
+        Problem(Trouble.CRASH, nasty, (nasty,)),
+        Omission(nasty, ("gap",), ("A gap",)),
+    )
     text = write(Report(Verdict.FAULTS, (finding,), (problem,), omissions=(omission,)))
     assert text.count("red ]0;title    end") == 5
     assert "[31m" not in text

@@ -6,12 +6,22 @@ from typing import NamedTuple
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.tools.check.cluster.cluster_transcript import is_install, message_in
 from raftviz.tools.check.cluster.lab_cluster import LabCluster
+from raftviz.tools.check.dialect.dialect import Layout, Meaning, MessagePart
 from raftviz.tools.check.dialect.json_values import leaves
 from raftviz.tools.check.program import Envelope
 from raftviz.tools.check.report import Severity
 
 _REPETITIONS = 5
 """A leader that sends a request so often makes no progress."""
+
+
+_NO_HINTS = (Meaning.TERM, Meaning.SUCCESS, Meaning.SENDER, Meaning.RECEIVER, Meaning.COUNTER)
+
+
+class _Answer(NamedTuple):
+    request: AppendEntriesRequest
+    is_accepted: bool
+    response: Envelope
 
 
 class Diagnosis(NamedTuple):
@@ -32,7 +42,7 @@ def diagnose(
     installs = [*filter(is_install, to_server)]
     if installs and not any("$gob" in path for path in leaves(installs[-1].body)):
         return Diagnosis(leader, f"sent InstallSnapshot to S{server} without data", "send-chunks")
-    accepted = (one for one, is_accepted in answers if is_accepted and one.entries)
+    accepted = (request for request, is_accepted, _ in answers if is_accepted and request.entries)
     confirmed = max((one.last_new_index for one in accepted), default=0)
     if max(last, confirmed) < base and not installs:
         text = f"sent no InstallSnapshot to S{server}, which needs entries from its snapshot"
@@ -40,10 +50,14 @@ def diagnose(
     if max(last, confirmed) < base:
         text = "received InstallSnapshot, but sent no snapshot on applyCh"
         return Diagnosis(server, text, "install")
-    if rejected := [one for one, is_accepted in answers[-2 * _REPETITIONS :] if not is_accepted]:
+    if rejected := [answer for answer in answers[-2 * _REPETITIONS :] if not answer.is_accepted]:
         # A heartbeat can name the end of the log while the leader backs up.
-        index = min(one.prev_log_index for one in rejected)
-        return diagnose_rejections(server, leader, index, applied=last, confirmed=confirmed)
+        lowest = min(reversed(rejected), key=lambda answer: answer.request.prev_log_index)
+        index = lowest.request.prev_log_index
+        hint = hint_text(cluster.dialect.layouts[MessagePart.APPEND_RESPONSE], lowest.response.body)
+        return diagnose_rejections(
+            server, leader, index, applied=last, confirmed=confirmed, hint=hint
+        )
     if len(installs) > _REPETITIONS and confirmed <= base:
         text = f"sent its snapshot to S{server} again and again, instead of the entries after it"
         return Diagnosis(leader, text, "next-index")
@@ -51,20 +65,33 @@ def diagnose(
 
 
 def diagnose_rejections(
-    server: int, leader: int, index: int, *, applied: int, confirmed: int
+    server: int, leader: int, index: int, *, applied: int, confirmed: int, hint: str = ""
 ) -> Diagnosis:
     """The follower must accept a previous entry that it has. Otherwise, the leader must back up."""
     rejected = f"AppendEntries with the previous index {index} again and again"
+    ending = hint and f". The rejection contained {hint}"
     if index <= applied:
-        return Diagnosis(server, f"rejected {rejected}, and never caught up", "entries-match")
+        return Diagnosis(
+            server, f"rejected {rejected}, and never caught up{ending}", "entries-match"
+        )
     if index <= confirmed:
-        text = f"had confirmed the entries up to {confirmed}, but rejected {rejected}"
+        text = f"had confirmed the entries up to {confirmed}, but rejected {rejected}{ending}"
         return Diagnosis(server, text, "store-entries", Severity.SAFETY)
-    text = f"sent {rejected}, although S{server} rejected it, so S{server} never caught up"
+    text = f"sent {rejected}, although S{server} rejected it, so S{server} never caught up{ending}"
     return Diagnosis(leader, text, "back-off")
 
 
-def _answers(cluster: LabCluster, server: int) -> list[tuple[AppendEntriesRequest, bool]]:
+def hint_text(layout: Layout, rejection: object) -> str:
+    """Return the numbers that can tell a leader where to continue, with the program's own names."""
+    others = {path for path, field in layout.fields.items() if field.means in _NO_HINTS}
+    return ", ".join(
+        f"{path} = {value}"
+        for path, value in leaves(rejection).items()
+        if path not in others and type(value) is int
+    )
+
+
+def _answers(cluster: LabCluster, server: int) -> list[_Answer]:
     """Return the requests of the latest term to which a server has responded, and whether it accepted."""
     requests: dict[int | None, AppendEntriesRequest] = {}
     answers = []
@@ -73,6 +100,6 @@ def _answers(cluster: LabCluster, server: int) -> list[tuple[AppendEntriesReques
         if isinstance(message, AppendEntriesRequest) and one.receiver == server:
             requests[one.id] = message
         elif isinstance(message, AppendEntriesResponse) and one.reply_to in requests:
-            answers.append((requests[one.reply_to], message.success))
-    term = max((request.term for request, _ in answers), default=0)
-    return [one for one in answers if one[0].term == term]
+            answers.append(_Answer(requests[one.reply_to], message.success, one))
+    term = max((answer.request.term for answer in answers), default=0)
+    return [answer for answer in answers if answer.request.term == term]

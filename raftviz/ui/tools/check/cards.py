@@ -14,6 +14,7 @@ from raftviz.tools.check.report_text import (
     roles_text,
     rule_section,
     rule_text,
+    shown_omissions,
     state_text,
 )
 from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
@@ -90,9 +91,10 @@ class OmissionList(QWidget):
 
     def show_report(self, report: Report) -> None:
         """Show the omissions of a report."""
-        count = sum(len(one.situations) for one in report.omissions)
+        omissions = shown_omissions(report)
+        count = sum(len(omission.situations) for omission in omissions)
         self.button.setText(f"{counted(count, 'situation')} not judged")
-        texts = (f"{plain(one.reason)}\n{', '.join(one.situations)}" for one in report.omissions)
+        texts = ("\n• ".join((plain(omission.reason), *omission.titles)) for omission in omissions)
         self.names.setText("\n\n".join(texts))
 
     def _turn(self) -> None:

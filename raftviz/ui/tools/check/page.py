@@ -9,6 +9,7 @@ from raftviz.tools.check.report_text import (
     LIMITS,
     legend,
     needs_mapping,
+    shown_omissions,
     shown_problems,
     summary,
     was_judged,
@@ -109,7 +110,7 @@ class CheckPage(QWidget):
         for label in (self.verdict, self.legend, self.scope):
             label.setVisible(report is not None and bool(label.text()))
         self.parts.setVisible(report is not None and was_judged(report))
-        self.omissions.setVisible(report is not None and bool(report.omissions))
+        self.omissions.setVisible(report is not None and bool(shown_omissions(report)))
         for card in self.cards:
             if isinstance(card, FindingCard):
                 card.refresh()
