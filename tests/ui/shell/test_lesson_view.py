@@ -215,3 +215,16 @@ def test_all_shipped_steps_fit_as_estimated_and_nothing_moves_between_them(perso
                 panel.buttons.on.mapTo(window, panel.buttons.on.rect().bottomRight()).toTuple()
             )
     assert len(corners) == 1
+
+
+@slow
+@pytest.mark.parametrize("panel", ["inspector", "why", "timeline"])
+def test_a_floating_panel_stays_open_beside_another_panel(person: Person, panel: str) -> None:
+    view_of(person, "split-votes")
+    docks = person.window.docks
+    docks[panel].open()
+    QApplication.processEvents()
+    docks[panel].setFloating(True)
+    QApplication.processEvents()
+    docks["rules"].open()
+    assert open_panels(person) == {"lessons", "rules", panel}

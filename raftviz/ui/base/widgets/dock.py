@@ -87,6 +87,9 @@ class Dock(QDockWidget):
 
     def show_handle(self, *, shown: bool) -> None:
         """Show or hide the title bar, which the user needs to move or close the dock."""
+        # Qt shows a floating dock again for each new title bar, which can lead back to this method.
+        if shown == (self.titleBarWidget() is None):
+            return
         if shown:
             self.setTitleBarWidget(None)  # type: ignore[arg-type]  # None restores Qt's title bar
             return

@@ -102,14 +102,14 @@ class LessonPanels(QObject):
         if not self._is_active:
             return
         if is_open:
-            self._docks[panel].show_handle(shown=panel not in self._named)
+            dock = self._docks[panel]
+            dock.show_handle(shown=dock.isFloating() or panel not in self._named)
         QTimer.singleShot(0, self, partial(self._make_room, panel))
 
     def _make_room(self, panel: str) -> None:
         if not self._is_active:
             return
-        is_below = panel in self._below_stage
-        mates = [id_ for id_ in self._docks if (id_ in self._below_stage) == is_below]
+        mates = self._docked(below_stage=panel in self._below_stage)
         opened = [
             id_ for id_ in mates if id_ not in self._named and not self._docks[id_].isHidden()
         ]
@@ -142,9 +142,16 @@ class LessonPanels(QObject):
                 resize_docks(window, [above, docks[0]], [total - height - SEPARATOR, height], _DOWN)
         settle()
 
+    def _docked(self, *, below_stage: bool) -> dict[str, Dock]:
+        """Return the panels that share a place. A floating panel takes no room in the window."""
+        return {
+            id_: dock
+            for id_, dock in self._docks.items()
+            if (id_ in self._below_stage) == below_stage and not dock.isFloating()
+        }
+
     def _open(self, *, below_stage: bool) -> list[Dock]:
-        docks = self._docks.items()
-        here = (dock for id_, dock in docks if (id_ in self._below_stage) == below_stage)
+        here = self._docked(below_stage=below_stage).values()
         return [dock for dock in here if not dock.isHidden()]
 
     def _place_buttons(self, dock: Dock | None) -> None:
