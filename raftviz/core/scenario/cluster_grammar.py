@@ -199,12 +199,13 @@ def read_settings(
 
 
 def read_server(
-    line: TokenStream, first: Token, start: Mapping[int, Persistent]
+    line: TokenStream, first: Token, start: Mapping[int, Persistent], with_term: set[int]
 ) -> tuple[int, Persistent]:
     """Read the rest of a ``server`` line: the name of the server, and the initial content of its disk.
 
     ``start`` contains the disks from previous lines. If it already contains this server's disk, the
-    line adds entries to the server's log.
+    line adds entries to the server's log. ``with_term`` collects the servers whose lines set a term.
+    Each other server gets the term of its last log entry.
     """
     server = line.server()
     if not isinstance(server, int):
@@ -226,6 +227,7 @@ def read_server(
             )
         elif key == "term":
             term = line.count(0, _MAX_TERM, word=value_word)
+            with_term.add(server)
         elif key == "vote":
             vote = _server_number(line, value_word)
         else:
@@ -234,6 +236,8 @@ def read_server(
                 or ". Write, for example, “term=3 log=1:x=1,3:”, without other spaces."
             )
             raise line.error(f"a server has no property “{key}”{hint}", word)
+    if server not in with_term:
+        term = max(term, log.last_term)
     if log.last_term > term:
         raise line.error(
             f"the server's term is {term}, but its last log entry has the higher term {log.last_term}",

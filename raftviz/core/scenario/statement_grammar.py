@@ -55,6 +55,8 @@ class ScenarioDraft:
     """The cache that all conditions of the file share."""
     names: set[str] = attrs.field(factory=set)
     """The names that previous lines of the file have given to servers, such as ``"the old leader"``."""
+    servers_with_term: set[int] = attrs.field(factory=set)
+    """The servers whose initial term the file has set with ``term=``."""
     warnings: list[syntax_tree.ScenarioWarning] = attrs.field(factory=list)
     last_at_us: int = -1
     """The latest time that the file has set in the current branch so far, in µs.
@@ -175,10 +177,10 @@ def _server(draft: ScenarioDraft, line: TokenStream) -> None:
     """Set the initial content of a server's disk.
 
     “1:” is an empty log entry, and “1,1” contains the commands x=1 and x=2. Another line for the same
-    server adds entries to its log.
+    server adds entries to its log. The default term is the term of the last entry.
     """
     settings = _initial_settings(draft, line)
-    server, disk = read_server(line, line.words[0], settings.start)
+    server, disk = read_server(line, line.words[0], settings.start, draft.servers_with_term)
     draft.settings = attrs.evolve(settings, start={**settings.start, server: disk})
 
 

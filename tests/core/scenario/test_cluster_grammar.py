@@ -209,3 +209,13 @@ def test_a_saved_session_can_exceed_the_limits() -> None:
         "cluster 3 seed=1 latency=1ms election_timeout=5000s heartbeat=500us disk=4000s drift=95%"
     )
     assert is_accepted(f'look "main" at 0ms\n{line} client_timeout=900us\nend')
+
+
+@pytest.mark.parametrize("lines", ["server S1 log=1,1,2", "server S1 log=1\nserver S1 log=2"])
+def test_the_default_term_is_the_term_of_the_last_entry(lines: str) -> None:
+    assert parse_scenario(f"raft 1\ncluster 3\n{lines}").settings.start[1].current_term == 2
+
+
+def test_a_later_line_does_not_raise_a_term_that_the_file_has_set() -> None:
+    with pytest.raises(ScriptError):
+        parse_scenario("raft 1\ncluster 3\nserver S1 term=3 log=3\nserver S1 log=4")
