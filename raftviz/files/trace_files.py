@@ -124,6 +124,7 @@ class RecordingOpening:
             raise UnreadableError(f"{self.name}: {error}") from error
         title = reader.title or path.stem
         self.session = Session(reader.history, checkers[0], title)
+        self.session.notice = reader.notice
         self.progress = 1.0
 
 

@@ -8,7 +8,7 @@ from heapq import heappop, heappush
 from raftviz.core.recordings.json_validation import InvalidValue, Json, shown
 from raftviz.core.sim.events import Event, Lost
 from raftviz.core.sim.fault_reasons import LOST
-from raftviz.core.sim.history import NETWORK, Branch, History, Part, Record
+from raftviz.core.sim.history import FLIGHTS_PER_EVENT, NETWORK, Branch, History, Part, Record
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import Watcher
 from raftviz.raft.addresses import Address
@@ -40,11 +40,27 @@ class Track:
         self.watcher: Watcher | None = None
         # Another branch can start at a time when a message is still in flight. So keep the ids of
         # all messages, even after they have arrived.
-        self.recorded_ids: dict[int, Hashable] = {} if parent is None else parent.recorded_ids
-        self.loss_times_us: dict[int, int] = {} if parent is None else parent.loss_times_us
+        self.recorded_ids: dict[int, Hashable] = {}
+        self.loss_times_us: dict[int, int] = {}
+        for flight_id in self.flying:
+            self._inherit(flight_id)
         self.sent = {self.recorded_ids.get(flight, flight): flight for flight in self.flying}
         waiting = [(self.loss_times_us[f], f) for f in self.flying if f in self.loss_times_us]
         self._waiting = sorted(waiting)
+
+    def _inherit(self, flight_id: int) -> None:
+        """Copy the recorded id and the time of loss of a message that an earlier branch has sent.
+
+        After their fork, two branches give equal ids to different messages. So they share no tables.
+        """
+        sent_at, ancestor = flight_id // FLIGHTS_PER_EVENT, self.parent
+        while ancestor is not None and sent_at < ancestor.branch.fork:
+            ancestor = ancestor.parent
+        for track in (ancestor, self.parent):
+            if track is not None and flight_id in track.recorded_ids:
+                self.recorded_ids[flight_id] = track.recorded_ids[flight_id]
+            if track is not None and flight_id in track.loss_times_us:
+                self.loss_times_us[flight_id] = track.loss_times_us[flight_id]
 
     def __len__(self) -> int:
         return len(self.branch)
@@ -97,9 +113,11 @@ class Track:
 
         ``called`` is the id of the message in the recording.
         """
+        if flight.id in self.flying and self.sent.get(called) != flight.id:
+            raise InvalidValue("this message is already in flight with another id", "id")
         self.flying[flight.id] = flight
         self.sent[called] = flight.id
-        if called != flight.id:
+        if called != self.recorded_ids.get(flight.id, flight.id):
             self.recorded_ids[flight.id] = called
 
     def schedule_loss(self, flight: Flight, time_us: int) -> None:

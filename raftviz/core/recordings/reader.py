@@ -67,6 +67,8 @@ class RecordingReader:
     ) -> None:
         """Create the reader. With ``keeps_times``, the history begins at ``origin_us`` and not at 0."""
         self.title = ""
+        self.notice = ""
+        """Names the first line before which a complete recording lacks an event."""
         self._keeps_times = keeps_times
         self._lines = lines
         self._watch = watch
@@ -97,7 +99,7 @@ class RecordingReader:
             yield size
         for line in objects(self._lines()):
             try:
-                self._read_line(line.told, first=not last)
+                self._read_line(line.told, line.number, first=not last)
             except InvalidValue as wrong:
                 raise error_at(wrong, line.number, line.text) from wrong
             last = line.number
@@ -112,16 +114,19 @@ class RecordingReader:
         """
         first = next(objects(self._lines()), None)
         events = first.told.get("events") if first is not None else 0
+        place = first.number if first is not None else 1
         if events is None:
             events = -schema.MAX_BRANCHES  # the line of a branch can also contain a time
             for number, line in enumerate(self._lines()):
                 events += b'"time_us"' in line
                 if events > schema.MAX_EVENTS:
+                    place = number + 1
                     break
                 if number % _COUNTED == 0:
                     yield 0
         if type(events) is int and events > schema.MAX_EVENTS:
-            raise ScriptError(f"the recording has more than {counted(schema.MAX_EVENTS, 'event')}")
+            message = f"the recording has more than {counted(schema.MAX_EVENTS, 'event')}"
+            raise ScriptError(message, place, 1)
 
     def _finish(self, last: int) -> None:
         if not last:
@@ -131,7 +136,7 @@ class RecordingReader:
             events = f"{self._events:,} of {counted(self._expected, 'event')}"
             raise ScriptError(f"the file is incomplete: it contains only {events}", last + 1, 1)
 
-    def _read_line(self, told: Told, *, first: bool) -> None:
+    def _read_line(self, told: Told, line: int, *, first: bool) -> None:
         if first:
             self._read_header(told)
             return
@@ -143,7 +148,7 @@ class RecordingReader:
             self._read_branch(told)
         else:
             self._begin()
-            self._read_event(told)
+            self._read_event(told, line)
         self._parts += part_count(told)
         if self._parts > schema.MAX_PARTS:
             raise InvalidValue(
@@ -251,10 +256,15 @@ class RecordingReader:
             raise InvalidValue(f"unknown branch {value}")
         return track
 
-    def _read_event(self, told: Told) -> None:
+    def _read_event(self, told: Told, line: int) -> None:
         track = get(told, "branch", self._track, self._tracks[0])
         self._flights.branch = told.get("branch", 0)
+        expected = track.next_number
         self._reader.read(track, told, need(told, "time_us", self._clock.instant))
+        if self._prescan.is_complete and track.numbers[-1] > expected and not self.notice:
+            self.notice = (
+                f"The recording may be damaged: event {expected} is missing before line {line}."
+            )
         self._events += 1
         if self._events > schema.MAX_EVENTS:
             raise InvalidValue(f"the recording has more than {counted(schema.MAX_EVENTS, 'event')}")

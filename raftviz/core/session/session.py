@@ -61,6 +61,8 @@ class Session(HistoryCursor):
     def __init__(self, history: History, checker: Checker, title: str = "") -> None:
         super().__init__(history, checker)
         self.title = title
+        self.notice = ""
+        """A warning about the recording from which the session was read, or an empty text."""
         self.playback = Playback()
         self.speed_limits: tuple[SpeedLimits, ...] = (SpeedLimits(self),)
         """The limits that make playback slow at notable events, if its speed is *Auto*.

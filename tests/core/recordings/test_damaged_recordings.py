@@ -32,6 +32,7 @@ from raftviz.core.session.selection import (
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
+from raftviz.files.trace_files import RecordingOpening
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.messages import MESSAGE_TYPES
 from raftviz.resources import asset_path
@@ -73,7 +74,21 @@ run 60ms
 request get x to a follower
 run 40ms
 """
+BRANCHES = """cluster 3
+until leader
+bookmark "elected"
+pause S2
+run 30ms
+resume S2
+run 20ms
+branch "crash" from "elected"
+request x=1
+run 20ms
+crash leader
+run 20ms
+"""
 RECORDINGS = {
+    "branches": write_recording(played(BRANCHES).history),
     "ours": write_recording(run_random(9, 25).history),
     "members": write_recording(played(MEMBERS).history),
     "reads": write_recording(played(READS).history),
@@ -295,3 +310,40 @@ def test_random_recordings_are_read_or_rejected(events: list[JsonObject], ours: 
         accepted = file
     if accepted:
         read_or_reject(accepted)
+
+
+# Recordings with branches
+
+
+def test_two_branches_can_give_other_ids_to_the_messages_of_their_first_events() -> None:
+    def sends(branch: int, id_: int | str) -> JsonObject:
+        message = {"id": id_, "to": "S2", "type": "RequestVoteResponse"}
+        return {"kind": "note", "branch": branch, "time_us": 0, "part": "S1", "sends": [message]}
+
+    lines = (
+        {"schema": "raftviz-trace", "version": 1, "servers": 3},
+        sends(0, "first"),
+        {"kind": "branch", "branch": 1, "parent": 0, "fork": 0},
+        sends(1, 0),
+        {"kind": "deliver", "branch": 1, "time_us": 5, "message": {"id": 0}},
+        {"kind": "deliver", "branch": 0, "time_us": 5, "message": {"id": "first"}},
+    )
+    found = read_bytes("".join(f"{json.dumps(line)}\n" for line in lines).encode())
+    assert [len(branch) for branch in found.history.branches] == [2, 2]
+
+
+def notice_of(text: str) -> str:
+    opening = RecordingOpening("run.jsonl", text)
+    list(opening.working())
+    return opening.session.notice
+
+
+def test_a_warning_names_the_line_after_a_missing_event() -> None:
+    header = {"schema": "raftviz-trace", "version": 1, "servers": 3, "complete": True}
+    notes = [{"kind": "note", "part": "S1", "time_us": 0, "number": number} for number in (0, 2)]
+    assert "line 3" in notice_of("".join(f"{json.dumps(line)}\n" for line in (header, *notes)))
+
+
+@pytest.mark.parametrize("name", RECORDINGS)
+def test_an_undamaged_recording_has_no_warning(name: str) -> None:
+    assert not notice_of(RECORDINGS[name].decode())
