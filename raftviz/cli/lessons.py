@@ -1,6 +1,7 @@
 """``raftviz lessons``: list, check, create, print and open lessons, and report the answers of a class."""
 
 import sys
+from functools import partial
 from pathlib import Path
 
 import attrs
@@ -12,7 +13,10 @@ from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.grades import grades
 from raftviz.cli.open_window import open_lesson
 from raftviz.cli.option_types import FILE, IntRange, json_option
+from raftviz.cli.run_source import RunSource
+from raftviz.files.document_kind import DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
+from raftviz.files.scenario_files import UnreadableError
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
@@ -210,14 +214,20 @@ def new(file: Path, title: str, *, challenge: bool) -> None:
     "--answers", is_flag=True, help="Include the correct answers and the notes for teachers."
 )
 def handout(lesson: str, out: Path, *, answers: bool) -> None:
-    """Save a lesson as a document to print.
+    """Save a lesson, a class plan or an assignment as a document to print.
 
-    LESSON is the name or the file of a lesson. OUT is the new file, whose name ends in .pdf or .html.
+    LESSON is the name or the file of a lesson, or the file of a class plan or an assignment. OUT is the
+    new file, whose name ends in .pdf or .html.
+
     The document contains the texts, the tasks and the questions, with space for the answers.
     """
     # Import Qt only in the commands that need it, because the import is slow.
     from raftviz.ui.qapplication import application  # noqa: PLC0415
-    from raftviz.ui.teaching.lessons.handouts.handout import write_handout  # noqa: PLC0415
+    from raftviz.ui.teaching.lessons.handouts.handout import (  # noqa: PLC0415
+        HandoutPart,
+        write_class_handout,
+        write_handout,
+    )
 
     if out.suffix.lower() not in (".pdf", ".html", ".htm"):
         output.exit_with_error(
@@ -225,13 +235,21 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
         )
     kind = OutputKind.PDF if out.suffix.lower() == ".pdf" else OutputKind.HTML_HANDOUT
     try:
-        with output.exit_on(LessonNotFoundError):
+        with output.exit_on(LessonNotFoundError, UnreadableError):
             source = catalog.find_lesson(lesson)
-            read = catalog.read_with_pictures(source)
-        file = OutputFile(out, kind, [source] if isinstance(source, Path) else [])
+            run = RunSource.of_lesson(source)
+            if run.kind is DocumentKind.CLASS_PLAN:
+                plan, prepared = run.prepared_plan()
+                parts = list(map(HandoutPart.of_slide, plan.slides, prepared))
+                write = partial(
+                    write_class_handout, plan.title, parts, is_brief=not plan.has_points
+                )
+            else:
+                write = partial(write_handout, catalog.read_with_pictures(source))
+            file = OutputFile(out, kind, run.files)
         with output.writing(file) as path:
             application(screen=False)
-            write_handout(read, path, answers=answers)
+            write(path, answers=answers)
     except ScriptError as error:
         output.exit_with_error(
             f"the handout cannot be created, because {lesson} has an error: {error}"

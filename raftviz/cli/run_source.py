@@ -32,6 +32,7 @@ from raftviz.teaching.lessons.parsing.pictures import picture_files
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun, shared_step
 from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
+from raftviz.teaching.lessons.slides.example_tests import with_example_test
 from raftviz.teaching.lessons.slides.moments import picture_of
 from raftviz.teaching.lessons.slides.slides import (
     PreparedSlide,
@@ -137,9 +138,11 @@ class RunSource:
     def session(self, warn: Callable[[str], object] = print_warning) -> "Session":
         """Return the run. A lesson does its own tasks, until the end of the chosen step or of its last step.
 
-        ``warn`` receives sentences about logs that were skipped or are incomplete.
+        ``warn`` receives sentences about logs or recordings that were skipped or are incomplete.
         """
         session = self._opened(warn)
+        if session.notice:
+            warn(session.notice)
         session.spoilers.level = self.level
         return session
 
@@ -182,6 +185,12 @@ class RunSource:
             raise UnreadableError(f"{self.name}: a page needs at least one slide with a cluster")
         return runs[0].title if self.step else title, runs
 
+    def prepared_plan(self) -> tuple[ClassPlan, list[PreparedSlide | None]]:
+        """Return a class plan, and the run of each slide."""
+        plan = self._plan()
+        with _as_unreadable(Path(self.file)):
+            return plan, [self._prepared(slide) for slide in plan.slides]
+
     def is_logs_only(self) -> bool:
         """Return whether the run is a slide whose pictures show only the logs."""
         if self.kind is not DocumentKind.CLASS_PLAN:
@@ -218,7 +227,8 @@ class RunSource:
 
     def _plan(self) -> ClassPlan:
         with _as_unreadable(Path(self.file)):
-            return read_plan(read_plan_bytes(Path(self.file)))
+            plan = read_plan(read_plan_bytes(Path(self.file)))
+            return attrs.evolve(plan, slides=tuple(map(with_example_test, plan.slides)))
 
     def _prepared(self, slide: Slide) -> PreparedSlide | None:
         if prepared := _result(preparing(slide, Path(self.file).parent, ())):

@@ -3,11 +3,10 @@
 from collections.abc import Callable, Generator
 from pathlib import Path
 
-import attrs
-
 from raftviz.files.scenario_files import file_name_for
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.slides.class_plan import Slide
+from raftviz.teaching.lessons.slides.example_tests import with_example_test
 from raftviz.teaching.lessons.slides.slides import PreparedSlide, SharedSlides, SlideError
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence
@@ -39,9 +38,10 @@ def _with_slides(
             if row not in (None, number - 1):
                 continue
             try:
-                if prepared := (yield from show.fresh(slide)):
+                shown = with_example_test(slide)
+                if prepared := (yield from show.fresh(shown)):
                     prepared.session.spoilers.level = context.session.level
-                yield from take(slide, prepared) or ()
+                yield from take(shown, prepared) or ()
             except (SlideError, ScriptError) as error:
                 raise SlideError(
                     f"nothing was saved, because of slide {number}: {error}"
@@ -64,14 +64,13 @@ def ask_for_handout(context: AppContext, plans: ClassPlans) -> None:
     parts: list[HandoutPart] = []
 
     def take(slide: Slide, prepared: PreparedSlide | None) -> None:
-        part = HandoutPart(slide.title, None, slide.note)
-        if prepared is not None and prepared.moment is not None:
-            part = attrs.evolve(part, content=prepared.shared_runs(slide.title)[0])
-        elif prepared is not None and prepared.run is not None:
-            part = attrs.evolve(part, content=(prepared.run.lesson, prepared.steps))
-        parts.append(part)
+        parts.append(HandoutPart.of_slide(slide, prepared))
 
-    _with_slides(context, plans, take, lambda title: ask_for_class_handout(context, title, parts))
+    def done(title: str) -> None:
+        is_homework = plans.plan is not None and plans.plan.has_points
+        ask_for_class_handout(context, title, parts, is_homework=is_homework)
+
+    _with_slides(context, plans, take, done)
 
 
 def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None) -> None:

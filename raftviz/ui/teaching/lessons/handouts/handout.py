@@ -92,9 +92,11 @@ def ask_for_handout(context: AppContext, lesson: model.Lesson) -> None:
     _ask(context, lesson.title, _parts_of(lesson), lesson.name)
 
 
-def ask_for_class_handout(context: AppContext, title: str, parts: Sequence[HandoutPart]) -> None:
-    """Ask for a file name, and save a handout with these parts."""
-    _ask(context, title, parts, "handout", is_class=True)
+def ask_for_class_handout(
+    context: AppContext, title: str, parts: Sequence[HandoutPart], *, is_homework: bool = False
+) -> None:
+    """Ask for a file name, and save a handout with these parts. Homework needs all texts and pictures."""
+    _ask(context, title, parts, "handout", is_class=not is_homework)
 
 
 def _parts_of(lesson: model.Lesson) -> list[HandoutPart]:

@@ -25,6 +25,8 @@ from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.answers import SolvedLesson, answer_words, solving_lesson
 from raftviz.teaching.lessons.sharing.key_moment import key_moments, start_moments
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
+from raftviz.teaching.lessons.slides.class_plan import Slide
+from raftviz.teaching.lessons.slides.slides import PreparedSlide
 from raftviz.ui.teaching.lessons.handouts.handout_blocks import (
     CODE_LINES,
     LINE,
@@ -65,6 +67,15 @@ class HandoutPart:
     note: str = ""
     level: Details = USUAL_DETAILS
     """The level of detail to which a lesson adds its own details."""
+
+    @classmethod
+    def of_slide(cls, slide: Slide, prepared: PreparedSlide | None) -> "HandoutPart":
+        """Return the part for a slide of a class plan. Raises ScriptError."""
+        if prepared is not None and prepared.moment is not None:
+            return cls(slide.title, prepared.shared_runs(slide.title)[0], slide.note)
+        if prepared is not None and prepared.run is not None:
+            return cls(slide.title, (prepared.run.lesson, prepared.steps), slide.note)
+        return cls(slide.title, None, slide.note)
 
 
 @attrs.frozen
