@@ -114,7 +114,7 @@ def _show_document(scenario: str | None, others: Sequence[str], *, in_window: bo
         return show_lesson(name)
     session, opening = open_document(name)
     if opening is None:
-        return show_session(session, play=True)
+        return show_session(session, play=True, words=session.notice)
     from raftviz.files.session_file import SessionFile
 
     path = path_of(name)
@@ -206,6 +206,7 @@ def _show(window: MainWindow) -> None:
     )
     window.class_plans.spare_folder = data_folder() / "class plans"
     window.filing.autosave = autosave
+    window.home.offer_unsaved()
     QTimer.singleShot(_RECOVERY_MS, window, autosave.offer)
     drafts = LessonDrafts(window.context, data_folder() / "lesson drafts", open_editor)
     QTimer.singleShot(_RECOVERY_MS, window, drafts.offer)

@@ -188,13 +188,19 @@ class HomeController(QObject):
             sheet.offer_way_back("the round" if self._lessons.series else "the lesson")
         elif len(session.branch):
             sheet.offer_way_back("the cluster")
-        if isinstance(sheet, Overview):
-            if sheet.homework is not None and self._lessons.homework_title:
-                sheet.homework.about.setText(self._lessons.homework_title)
-                sheet.homework.setAccessibleDescription(self._lessons.homework_title)
+        if isinstance(sheet, Overview) and sheet.homework and self._lessons.homework_title:
+            sheet.homework.about.setText(self._lessons.homework_title)
+            sheet.homework.setAccessibleDescription(self._lessons.homework_title)
+        self.offer_unsaved()
+        self.idle_work.start()
+
+    def offer_unsaved(self) -> None:
+        """If the page shows the overview, add the newest session that was closed without saving."""
+        from raftviz.ui.teaching.home.overview import Overview
+
+        if self.page is not None and isinstance(sheet := self.page.sheet, Overview):
             for unsaved in self._filing.autosave.unsaved_sessions()[:1]:
                 sheet.offer_unsaved(session_label(unsaved), partial(self._filing.restore, unsaved))
-        self.idle_work.start()
 
     def _refresh(self) -> None:
         """Show the sheet again after a change of the student, the progress or the list of lessons."""
