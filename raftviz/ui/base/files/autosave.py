@@ -214,19 +214,19 @@ class AutosaveController(QObject, SessionCopies):
         try:
             copy = unsaved.take()
         except OSError:
-            self._controller.show_status(
+            self._controller.show_open_failure(
                 "The session was not restored, because it is open in another window."
             )
             return
 
         def failed() -> None:
             copy.close()
-            self._offer_next()
+            self._opener.after_failure(self._offer_next)
 
         try:
             opening = SessionLoader(read_text(str(unsaved.path)))
         except UnreadableError as error:
-            self._controller.show_status(f"The session was not restored: {error}.")
+            self._controller.show_open_failure(f"The session was not restored: {error}.")
             failed()
             return
 

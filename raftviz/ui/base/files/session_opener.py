@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QMimeData, QObject, Signal
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QFileDialog
+from shiboken6 import isValid
 
 from raftviz.core.session.session import Session
 from raftviz.files import scenario_files as files
@@ -23,6 +24,7 @@ from raftviz.system.input_copy import InputCopy, InputName
 from raftviz.system.input_errors import ScriptError
 from raftviz.ui.base.files.controller import DocumentController, Then, nothing
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 
 if TYPE_CHECKING:
@@ -42,6 +44,8 @@ PASTED = "pasted text"
 
 _TABLES = (".csv", ".tsv", ".txt", ".xlsx", ".xls", ".ods")
 """The endings of the files that can be rosters."""
+
+OPEN_FAILED = "raftviz cannot open what you chose."
 
 # Reasons why a session was not opened
 NO_TEXT = "the clipboard contains no text"
@@ -71,6 +75,8 @@ class SessionOpener(QObject):
         self._filing = filing
         self._settings: Settings | None = None
         """The settings of the last cluster that the user created in the dialog."""
+        self._failure: ConfirmDialog | None = None
+        self._controller.open_failed.connect(self._show_failure)
 
     def new_cluster(self) -> None:
         """Ask for the settings of a new cluster, and start the cluster."""
@@ -156,7 +162,13 @@ class SessionOpener(QObject):
         from raftviz.files.trace_files import RecordingOpening
 
         opening = PageOpening(name) if kind is DocumentKind.PAGE else RecordingOpening(name)
-        self.read(opening, name, lambda: self._filing.take(SessionFile(opening.session)))
+
+        def done() -> None:
+            self._filing.take(SessionFile(opening.session))
+            if opening.session.notice:
+                self._controller.show_status(opening.session.notice)
+
+        self.read(opening, name, done)
 
     def paste(self) -> None:
         """Open the session or the log that was copied to the clipboard as text."""
@@ -233,6 +245,10 @@ class SessionOpener(QObject):
             self._show_error(message)
             otherwise()
 
+        def cancel() -> None:
+            self._controller.show_status(_not_opened(CANCELLED))
+            otherwise()
+
         self._controller.pause()
         self._context.run_task(
             f"Opening {name} …",
@@ -243,7 +259,7 @@ class SessionOpener(QObject):
             failed=lambda error: fail(
                 str(error) if isinstance(error, UnreadableError) else f"{name}: {error}"
             ),
-            cancelled=lambda: fail(CANCELLED),
+            cancelled=cancel,
             failures=(ScriptError, UnreadableError),
             progress=lambda: opening.progress,
         )
@@ -262,7 +278,26 @@ class SessionOpener(QObject):
             self._controller.play()
 
     def _show_error(self, sentence: str) -> None:
-        self._controller.show_status(with_full_stop(f"Nothing was opened: {sentence}"))
+        self._controller.show_open_failure(_not_opened(sentence))
+
+    def _show_failure(self, text: str) -> None:
+        """Show a dialog until the user closes it, or until the next attempt to open a file ends."""
+        dialog = ConfirmDialog(OPEN_FAILED, text, [("close", "Close", nothing)], self._window)
+        self._controller.open_failed.connect(dialog.reject)
+        self._controller.session_changed.connect(dialog.reject)
+        self._failure = dialog
+        dialog.open()
+
+    def after_failure(self, then: Then) -> None:
+        """Call ``then`` as soon as no dialog about a file that was not opened is visible."""
+        if self._failure is not None and isValid(self._failure) and self._failure.isVisible():
+            self._failure.finished.connect(lambda _: then())
+        else:
+            then()
+
+
+def _not_opened(reason: str) -> str:
+    return with_full_stop(f"Nothing was opened: {reason}")
 
 
 def _is_roster(name: InputName) -> bool:

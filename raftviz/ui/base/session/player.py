@@ -36,6 +36,8 @@ class SessionPlayer(QObject):
     """Emitted when a question on the stage was asked, changed or removed."""
     said = Signal(str)
     """Emitted with a sentence for the status bar."""
+    open_failed = Signal(str)
+    """Emitted with a sentence that says why a file was not opened."""
     file_saved = Signal(str)
     """Emitted when a file was saved that other programs can open.
 
@@ -64,6 +66,11 @@ class SessionPlayer(QObject):
     def show_status(self, text: str) -> None:
         """Show a sentence in the status bar."""
         self.said.emit(text)
+
+    def show_open_failure(self, text: str) -> None:
+        """Say in a dialog and in the status bar why a file was not opened."""
+        self.show_status(text)
+        self.open_failed.emit(text)
 
     def show_saved_file(self, path: Path) -> None:
         """Show the name of a saved file in the status bar, with buttons that open it."""

@@ -104,7 +104,7 @@ class CompareController(QObject):
         try:
             session = Session.of_scenario(read_scenario(path))
         except (UnreadableError, ScriptError) as error:
-            self._controller.show_status(f"The file was not opened: {error}.")
+            self._controller.show_open_failure(f"The file was not opened: {error}.")
             return
         self._comparing.start(session.branch, session)
 

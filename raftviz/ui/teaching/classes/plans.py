@@ -87,7 +87,8 @@ class ClassPlans(QObject):
             data = read_plan_bytes(Path(name))
             plan = read_plan(data)
         except (OSError, ScriptError) as error:
-            self._say(f"The class plan {name} was not opened: {_reason(error)}")
+            message = f"The class plan {name} was not opened: {_reason(error)}"
+            self._context.session.show_open_failure(with_full_stop(message))
             return
         self.close()
         self._remember(Path(name).absolute(), data)

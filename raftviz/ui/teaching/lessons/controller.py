@@ -138,7 +138,9 @@ class LessonController(QObject):
         try:
             self.load(name, step, resumes=resumes)
         except LessonNotFoundError as error:
-            self._controller.show_status(with_full_stop(f"The lesson was not opened: {error}"))
+            self._controller.show_open_failure(
+                with_full_stop(f"The lesson was not opened: {error}")
+            )
             return False
         return True
 

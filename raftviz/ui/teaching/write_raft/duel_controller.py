@@ -49,10 +49,12 @@ class DuelController:
         try:
             rules = tuple(one for one in find_rules(duel.code, _FILE_NAME) if one.name == duel.rule)
         except RuleFileError as error:
-            self._controller.show_status(f"The duel was not opened: {str(error).rstrip('.')}.")
+            self._controller.show_open_failure(
+                f"The duel was not opened: {str(error).rstrip('.')}."
+            )
             return
         if not any(rule.is_written for rule in rules):
-            self._controller.show_status(
+            self._controller.show_open_failure(
                 f"The duel was not opened: it has no code for {duel.rule}."
             )
             return

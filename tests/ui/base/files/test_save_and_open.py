@@ -449,6 +449,8 @@ class TestOpening:
             (tmp_path / "bad.raft").write_text(text, encoding="latin-1")
             person.window.opener.open_path(os.fspath(tmp_path / "bad.raft"))
             person.answer("discard")
+            assert place in person.question().details, text
+            person.answer("close")
             assert place in person.status, text
             assert "\n" not in person.status, text
             assert person.session is before, text
@@ -848,6 +850,7 @@ class TestCopies:
         os.utime(damaged / "session.raft", (2**32, 2**32))  # the newest copy is offered first
         protect(person, tmp_path).offer()
         person.answer("restore")
+        person.answer("close")
         person.answer("restore")
         assert person.window.isWindowModified()
 

@@ -195,7 +195,7 @@ class LessonEditor(Dialog):
             text = decode_text(data, kind="lesson")
         except (OSError, ScriptError) as error:
             reason = error.message if isinstance(error, ScriptError) else error.strerror or error
-            say = self.say if self.isVisible() else self._context.session.show_status
+            say = self.say if self.isVisible() else self._context.session.show_open_failure
             say(with_full_stop(f"{path.name} cannot be edited: {reason}"))
             return False
         if path == self.path:
