@@ -1,6 +1,6 @@
 """Opens sessions from files, from the clipboard and from other features, and starts new clusters."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -234,15 +234,17 @@ class SessionOpener(QObject):
         name: str,
         done: Then,
         otherwise: Then = nothing,
+        is_handled: Callable[[], bool] = lambda: False,
     ) -> None:
         """Read a session or a recording in small steps, and then call ``done``.
 
         If the reading takes long, show a progress dialog. If an error occurs or the user cancels,
-        show a message and call ``otherwise``.
+        show a message and call ``otherwise``. If ``is_handled`` returns True, ``otherwise`` explains the error.
         """
 
         def fail(message: str) -> None:
-            self._show_error(message)
+            if not is_handled():
+                self._show_error(message)
             otherwise()
 
         def cancel() -> None:

@@ -69,12 +69,15 @@ class LogController(QObject):
             self._context.show_panel("what-happened")
             self._session.show_status("")
 
+        def needs_pattern() -> bool:
+            return opening.unknown is not None
+
         def otherwise() -> None:
-            if opening.unknown is not None:
+            if needs_pattern():
                 self._session.show_status("")
                 self.ask_for_pattern(names)
 
-        self._opener.read(opening, opening.title, done, otherwise)
+        self._opener.read(opening, opening.title, done, otherwise, needs_pattern)
 
     def ask_for_pattern(self, names: Sequence[InputName] = ()) -> None:
         """Open the dialog in which the user describes the lines of a log."""

@@ -128,3 +128,8 @@ def test_html_in_a_log_is_shown_as_text(person: Person, tmp_path: Path) -> None:
     (tmp_path / "own.log").write_text(line)
     person.window.cluster_logs.ask_for_pattern([str(tmp_path / "own.log")])
     assert shown(person).lines.toPlainText() == line
+
+
+@pytest.mark.usefixtures("dialog")
+def test_an_unknown_format_opens_no_second_dialog(person: Person) -> None:
+    assert not person.is_asked()
