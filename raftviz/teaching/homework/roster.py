@@ -7,6 +7,7 @@ exports its gradebook. Columns are found by their titles, so their order and all
 import csv
 import io
 import re
+import unicodedata
 from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from itertools import islice
@@ -241,7 +242,7 @@ def _student(cells: Mapping[str, str], line: int, *, is_canvas: bool) -> RosterS
         cells.get("email", ""),
         upload_id,
         cells.get("section", ""),
-        _LATE.search(cells.get("status", "")) is not None,
+        _LATE.search(unicodedata.normalize("NFC", cells.get("status", ""))) is not None,
     )
 
 

@@ -233,6 +233,7 @@ def test_a_wrong_upload_is_listed_with_its_uploader(roster):
     "text",
     [
         "Identificador,Nombre completo,Estado\nParticipante5,Ada,Enviado - 3 horas después",
+        "Identificador,Nombre completo,Estado\nParticipante5,Ada,Enviado - 3 horas despue\u0301s",
         "ID,Vollständiger Name,Status\nTeilnehmer/in5,Ada,Abgegeben - 1 Tag zu spät",
         "标识符,全名,状态\n参与人5,Ada,已提交 - 迟2 天",
     ],
