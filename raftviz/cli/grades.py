@@ -62,6 +62,16 @@ _NO_POINTS = (Cause.UNCHECKED_CODE, Cause.CHANGED_ITEM, Cause.REPLAY)
     help="Run the Python code that students have written for exercises. It runs on your computer, with "
     "limits but without a sandbox. Without this option, exercises and the totals that they belong to stay empty.",
 )
+@click.option(
+    "--original",
+    type=FILE,
+    help="The assignment as students received it, if you have corrected it in a text editor. ASSIGNMENT then remembers this version.",
+)
+@click.option(
+    "--reworded",
+    is_flag=True,
+    help="Confirm that changed questions and answers mean the same as before. This is saved in ASSIGNMENT.",
+)
 @json_option
 def grades(
     assignment: Path,
@@ -72,6 +82,8 @@ def grades(
     roster: Path | None,
     choice: str,
     run_code: bool,
+    original: Path | None,
+    reworded: bool,
     json_wanted: bool,
 ) -> None:
     """Grade the homework of a class, with one row for each student.
@@ -82,11 +94,13 @@ def grades(
 
     The exit code is 1 if a file or one of its items could not be graded, and 2 if no file was graded.
     """
-    inputs = [assignment, *files, *filter(None, [roster])]
+    inputs = [assignment, *files, *filter(None, [roster, original])]
     table = out and output.checked(OutputFile(out, OutputKind.GRADES, inputs))
     homework, students = _read(assignment), _read_roster(roster) if roster else None
     with output.exit_on(ScriptError):
         changes = read_changes(changes_path(assignment), homework.id)
+    if original or reworded:
+        homework = _corrected(assignment, homework, original, is_reworded=reworded)
     results = _grade(homework, files, runs_code=run_code)
     book = results.gradebook(students, FileChoice(choice), changes)
     for one in book.problems:
@@ -106,6 +120,29 @@ def grades(
         _save(book, table, TableForm(form), is_quiet=json_wanted)
     if any(not one.is_graded or one.cause in _NO_POINTS for one in book.problems):
         raise SystemExit(1)
+
+
+def _corrected(
+    path: Path, homework: "Assignment", original: Path | None, *, is_reworded: bool
+) -> "Assignment":
+    from raftviz.teaching.homework.corrections import with_versions  # noqa: PLC0415
+    from raftviz.teaching.homework.translation import version_of  # noqa: PLC0415
+
+    old = _read(original) if original else homework
+    if old.id != homework.id:
+        output.exit_with_error(f"{original} is another assignment than {path}")
+    if not (original or homework.former_versions):
+        output.exit_with_error(
+            f"{path} knows no former version. Add --original with the file that students received"
+        )
+    correction = with_versions(homework, [version_of(old)], is_reworded=is_reworded)
+    try:
+        write_atomically(path, correction.data)
+    except OSError as error:
+        output.exit_with_error(f"{path} cannot be saved: {error.strerror or error}")
+    for sentence in correction.sentences:
+        output.print_warning(f"saved as a rewording: {without_control_characters(sentence)}")
+    return _read(path)
 
 
 def _save(book: Gradebook, table: OutputFile, form: TableForm, *, is_quiet: bool) -> None:

@@ -171,7 +171,9 @@ class ClassResults:
                 and item.id not in one.changes
             ]:
                 words = (
-                    f"“{item.title}” was added or has changed its meaning since these students worked. Set their points, drop "
+                    f"“{item.title}” cannot be matched with the version that these students had. If you used a text editor, "
+                    "give that version to “raftviz lessons grades” with --original. If changed texts mean the same, "
+                    "add --reworded, or choose “Save as rewording”. Or set their points, drop "
                     f"the item, or ask them to hand in again: {', '.join(names)}"
                 )
                 yield FileProblem(

@@ -1,6 +1,7 @@
 """Correct an assignment that students already have: say what will happen, and remember the former version."""
 
-from collections.abc import Iterator, Mapping
+from collections import Counter
+from collections.abc import Iterable, Iterator
 
 import attrs
 
@@ -9,21 +10,15 @@ from raftviz.teaching.homework.assignment import FORMER_VERSION, Assignment, rea
 from raftviz.teaching.homework.item_versions import (
     AssignmentVersion,
     ItemChange,
-    ItemVersion,
     QuestionChange,
-    QuestionVersion,
-    is_same_text,
 )
-from raftviz.teaching.homework.translation import version_of
+from raftviz.teaching.homework.translation import former_versions, version_of
 from raftviz.teaching.lessons.parsing.outline import front_matter_lines
 from raftviz.teaching.lessons.slides.class_plan import points_text, read_plan
 
 _STAY_VALID = "Students keep their work, and their files can be graded with this version."
 _EMPTY = "this item stays empty until you set its points."
 _REWORDING = "If the new texts mean the same, choose “Save as rewording”. Then these answers count."
-
-_Rewordings = Mapping[tuple[str, int], Mapping[str, str]]
-"""The new text for each former text, by the id of the item and the index of the question."""
 
 
 @attrs.frozen
@@ -48,16 +43,36 @@ def correction_of(old_data: bytes, new_data: bytes) -> Correction:
             f"This replaces another assignment, “{old.title}”. Its files can then not be graded."
         )
         return Correction((words,), new_data)
-    versions = {one.fingerprint: one for one in (*old.former_versions, version_of(old))}
+    versions = {one.fingerprint: one for one in (*former_versions(old), version_of(old))}
     former = [one for one in versions.values() if one.fingerprint != new.fingerprint]
     data = _with_versions(new_data, former)
-    if data == old_data:
+    confirmed = [version.reworded(version_of(new), _doubtful_texts) for version in former]
+    if data == old_data and confirmed == former:
         return Correction((), data)
-    sentences = (_STAY_VALID, *([*_sentences(old, new)] or ["No points change."]))
-    if not (texts := _rewordings(version_of(old), version_of(new))):
-        return Correction(sentences, data)
-    reworded = _with_versions(new_data, [_reworded(one, texts) for one in former])
-    return Correction((*sentences, _REWORDING), data, reworded)
+    sentences = [*_sentences(old, new)]
+    if confirmed == former:
+        return Correction((_STAY_VALID, *(sentences or ["No points change."])), data)
+    sentences += _rewording_sentences(former, confirmed)
+    return Correction(
+        (_STAY_VALID, *sentences, _REWORDING), data, _with_versions(new_data, confirmed)
+    )
+
+
+def with_versions(
+    assignment: Assignment, others: Iterable[AssignmentVersion], *, is_reworded: bool
+) -> Correction:
+    """Add versions that a text editor has replaced. With ``is_reworded``, changed texts mean the same."""
+    versions = {
+        old.fingerprint: attrs.evolve(old, lists_rewordings=True)
+        for old in (*others, *former_versions(assignment))
+    }
+    versions.pop(assignment.fingerprint, None)
+    former = confirmed = [*versions.values()]
+    if is_reworded:
+        confirmed = [old.reworded(version_of(assignment), _doubtful_texts) for old in former]
+    return Correction(
+        tuple(_rewording_sentences(former, confirmed)), _with_versions(assignment.data, confirmed)
+    )
 
 
 def _with_versions(data: bytes, versions: list[AssignmentVersion]) -> bytes:
@@ -92,8 +107,6 @@ def _sentences(old: Assignment, new: Assignment) -> Iterator[str]:
 
 
 def _question_sentences(change: QuestionChange) -> Iterator[str]:
-    for old, new in _rewritten_choices(change).items():
-        yield f"The answer “{old}” becomes “{new}”."
     right = "".join(one.text for one in change.new.choices if one.is_marked)
     if change.is_replaced:
         cause = "The question and its key have both changed"
@@ -106,7 +119,7 @@ def _question_sentences(change: QuestionChange) -> Iterator[str]:
     if change.has_other_key:
         key = f"The correct answer is now “{right}”" if right else "The key has changed"
         yield f"{key}. First answers are graded with this key."
-    elif not is_same_text(change.old.text, change.new.text):
+    elif change.old.text != change.new.text:
         yield (
             f"Answers to “{change.old.text}” count for the new wording. If it is another question, "
             "remove the item and write a new question."
@@ -126,27 +139,21 @@ def _rewritten_choices(change: QuestionChange) -> dict[str, str]:
     return {old[at].text: new[to].text for at, to in pairs}
 
 
-def _rewordings(before: AssignmentVersion, after: AssignmentVersion) -> _Rewordings:
+def _doubtful_texts(change: QuestionChange) -> list[tuple[str, str]]:
     """Return the changes of texts that empty a cell, although they can be mere rewordings."""
-    found = {}
-    for item in after.items:
-        if (earlier := before.earlier(item, after)) and (change := ItemChange.of(earlier, item)):
-            for at, one in enumerate(change.questions):
-                texts = _rewritten_choices(one)
-                if texts or (one.is_replaced and not one.lacked_key):
-                    found[earlier.id, at] = texts | {one.old.text: one.new.text}
-    return found
+    pairs = [*_rewritten_choices(change).items()]
+    if change.old.text != change.new.text and (pairs or change.has_other_key):
+        pairs.append((change.old.text, change.new.text))
+    return pairs
 
 
-def _reworded(version: AssignmentVersion, rewordings: _Rewordings) -> AssignmentVersion:
-    """Return a former version as if it had had the new wording."""
+def _rewording_sentences(
+    former: list[AssignmentVersion], confirmed: list[AssignmentVersion]
+) -> list[str]:
+    def pairs(versions: list[AssignmentVersion]) -> Counter[tuple[str, str]]:
+        items = (item for version in versions for item in version.items)
+        return Counter(
+            pair for item in items for asked in item.questions for pair in asked.rewordings
+        )
 
-    def question(old: QuestionVersion, texts: Mapping[str, str]) -> QuestionVersion:
-        choices = tuple(one._replace(text=texts.get(one.text, one.text)) for one in old.choices)
-        return attrs.evolve(old, text=texts.get(old.text, old.text), choices=choices)
-
-    def item(old: ItemVersion) -> ItemVersion:
-        pairs = ((one, rewordings.get((old.id, at), {})) for at, one in enumerate(old.questions))
-        return attrs.evolve(old, questions=tuple(question(*pair) for pair in pairs))
-
-    return attrs.evolve(version, items=tuple(map(item, version.items)))
+    return [f"“{old}” becomes “{new}”." for old, new in pairs(confirmed) - pairs(former)]

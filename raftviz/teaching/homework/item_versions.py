@@ -8,7 +8,7 @@ teacher decides. The assignment, the handed-in file and the student's progress e
 import base64
 import re
 import zlib
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from difflib import SequenceMatcher
 from typing import Annotated, NamedTuple
@@ -43,6 +43,12 @@ class QuestionVersion:
     text: str
     choices: Annotated[tuple[Choice, ...], msgspec.Meta(max_length=50)]
     answer: str = ""
+    rewordings: tuple[tuple[str, str], ...] = ()
+    """Pairs of a text of this version and a later text that the teacher has called the same."""
+
+    def means(self, own: str, later: str) -> bool:
+        """Return whether a text of this version is known to mean the same as a later text."""
+        return own == later or (own, later) in self.rewordings
 
 
 @attrs.frozen
@@ -64,6 +70,24 @@ class AssignmentVersion:
 
     fingerprint: str
     items: tuple[ItemVersion, ...]
+    lists_rewordings: bool = False
+    """False in corrections of an earlier release, in which saving confirmed all similar spellings."""
+
+    def reworded(
+        self,
+        current: "AssignmentVersion",
+        pairs_of: "Callable[[QuestionChange], Iterable[tuple[str, str]]]",
+    ) -> "AssignmentVersion":
+        """Return this version with the rewordings that ``pairs_of`` gives for each question."""
+        items = {item.id: item for item in self.items}
+        for new in current.items:
+            if (old := self.earlier(new, current)) and (change := ItemChange.of(old, new)):
+                questions = []
+                for question in change.questions:
+                    pairs = sorted({*question.old.rewordings, *pairs_of(question)})
+                    questions.append(attrs.evolve(question.old, rewordings=tuple(pairs)))
+                items[old.id] = attrs.evolve(old, questions=tuple(questions))
+        return AssignmentVersion(self.fingerprint, tuple(items.values()), lists_rewordings=True)
 
     @property
     def text(self) -> str:
@@ -122,7 +146,7 @@ class QuestionChange:
         texts, others = ([choice.text for choice in one.choices] for one in (old, new))
         pairs = [(at, to) for at in range(len(texts)) for to in range(len(others))]
         places = {at: to for at, to in pairs if at == to and texts[at] == others[to]}
-        for is_same in (str.__eq__, is_same_text):
+        for is_same in (str.__eq__, old.means):
             free = ((at, to) for at, to in pairs if at not in places and to not in places.values())
             found = [(at, to) for at, to in free if is_same(texts[at], others[to])]
             # A text that fits several choices has no certain counterpart.
@@ -146,7 +170,7 @@ class QuestionChange:
     @property
     def is_replaced(self) -> bool:
         """Whether no former answer counts. With another text and another key, it is another question."""
-        is_other = self.has_other_key and not is_same_text(self.old.text, self.new.text)
+        is_other = self.has_other_key and not self.old.means(self.old.text, self.new.text)
         return is_other or self.lacked_key
 
     def value(self, old: float) -> float | None:

@@ -13,6 +13,7 @@ from raftviz.teaching.homework.item_versions import (
     Choice,
     ItemChange,
     ItemVersion,
+    QuestionChange,
     QuestionVersion,
     is_same_text,
     read_version,
@@ -34,7 +35,23 @@ _UNKNOWN = "unknown"
 @lru_cache(maxsize=4)
 def version_of(assignment: Assignment) -> AssignmentVersion:
     """Describe the current version of an assignment."""
-    return AssignmentVersion(assignment.fingerprint, tuple(map(_item_version, assignment.items)))
+    return AssignmentVersion(
+        assignment.fingerprint, tuple(map(_item_version, assignment.items)), lists_rewordings=True
+    )
+
+
+def former_versions(assignment: Assignment) -> list[AssignmentVersion]:
+    """Return the replaced versions. Corrections that an earlier release has saved keep their points."""
+    current = version_of(assignment)
+    return [
+        old if old.lists_rewordings else old.reworded(current, _similar_spellings)
+        for old in assignment.former_versions
+    ]
+
+
+def _similar_spellings(change: QuestionChange) -> list[tuple[str, str]]:
+    pairs = [(old.text, new.text) for old in change.old.choices for new in change.new.choices]
+    return [pair for pair in (*pairs, (change.old.text, change.new.text)) if is_same_text(*pair)]
 
 
 def _item_version(item: AssignmentItem) -> ItemVersion:
@@ -110,7 +127,7 @@ def former_work(assignment: Assignment, submission: Submission, item: Assignment
 
 def _known(assignment: Assignment, fingerprint: str, text: str) -> AssignmentVersion | None:
     """Return the version from the assignment, or else from ``text``. Only the first knows rewordings."""
-    versions = (version_of(assignment), *assignment.former_versions)
+    versions = (version_of(assignment), *former_versions(assignment))
     found = next((one for one in versions if one.fingerprint == fingerprint), None)
     return found or read_version(text)
 
@@ -175,7 +192,7 @@ def carry_over(store: ProgressStore, assignment: Assignment) -> None:
     current, last = version_of(assignment), read_version(store.opened_version(assignment.id))
     if last and last.fingerprint == current.fingerprint:
         return
-    formers: Iterable[AssignmentVersion] = assignment.former_versions
+    formers: Iterable[AssignmentVersion] = former_versions(assignment)
     if last:
         formers = [_known(assignment, last.fingerprint, "") or last]
     for former in formers:

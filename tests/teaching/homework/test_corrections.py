@@ -1,5 +1,7 @@
 """An assignment can be corrected after students have worked on it."""
 
+from pathlib import Path
+
 import attrs
 import pytest
 
@@ -96,7 +98,7 @@ def after_opening(old: str, new: str, store: ProgressStore) -> list[float | None
     [
         (("servrs are needed", "servers form a majority"), [2, 0, 0]),
         (("2 points", "5 points"), [5, 0, 0]),
-        (("Three", "Thre"), [2, 0, 0]),
+        (("Four", "For"), [2, None, 0]),
         (KEY, [0, 2, 0]),
         ((THREE + FOUR + FIVE, FIVE + THREE + FOUR), [2, 0, 0]),
         ((THREE, f"  - [ ] Two\n{THREE}"), [2, 0, 0]),
@@ -140,6 +142,22 @@ def test_the_teacher_can_call_a_change_a_rewording():
     first = saved(QUESTION, second := QUESTION.replace("servrs", "servers"))
     correction = correction_of(first.encode(), second.replace(*REWORDED).encode())
     assert after_editing(QUESTION, correction.reworded.decode(), answered(QUESTION, 0)) == [2]
+
+
+@pytest.mark.parametrize(
+    "new",
+    [QUESTION.replace("Three", "Thre"), QUESTION.replace(*KEY).replace("many", "any")],
+    ids=["choice", "text and key"],
+)
+def test_similar_spelling_counts_only_after_a_confirmation(new):
+    text, file = saved(QUESTION, new), file_of(QUESTION, answered(QUESTION, 2))
+    assert points(text, file) == [None]
+    assert points(correction_of(text.encode(), new.encode()).reworded.decode(), file) == [0]
+
+
+def test_a_correction_of_an_earlier_release_keeps_its_points():
+    text = (Path(__file__).parents[2] / "files" / "corrected-85237891.plan.md").read_text("utf-8")
+    assert after_editing(QUESTION, text, answered(QUESTION, 0)) == [2]
 
 
 def test_an_added_item_stays_empty():
