@@ -18,7 +18,7 @@ from raftviz.teaching.lessons.progress.evidence_replay import FirstAnswer, repla
 from raftviz.teaching.lessons.running.runner import LessonRun
 
 _ADDED = "This item was not in the student's version of the assignment."
-_CHANGED = "This item has changed since the student worked on it."
+_CHANGED = "This item cannot be matched with the version that the student had."
 
 
 @attrs.frozen

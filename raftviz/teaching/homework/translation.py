@@ -19,6 +19,7 @@ from raftviz.teaching.homework.item_versions import (
     read_version,
 )
 from raftviz.teaching.homework.submission import Submission
+from raftviz.teaching.homework.undone_typos import before_typo
 from raftviz.teaching.lessons.editions import edition_of, work_keys
 from raftviz.teaching.lessons.model import Question
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS
@@ -137,6 +138,10 @@ def _guessed(assignment: Assignment, submission: Submission) -> AssignmentVersio
 
     The file has only ids and editions. An equal edition means equal choices, keys and actions.
     """
+    attempts = (attempt for work in submission.evidence.values() for attempt in work.attempts)
+    ids = frozenset(submission.evidence).union(*(attempt.ids for attempt in attempts))
+    if original := before_typo(assignment, submission.fingerprint, ids):
+        return version_of(original)
     current = version_of(assignment)
     named = AssignmentVersion("", tuple(ItemVersion(id_, frame="?") for id_ in submission.evidence))
     found = {new.id: old.id for new in current.items if (old := named.earlier(new, current))}

@@ -6,14 +6,14 @@ import attrs
 import pytest
 
 from raftviz.teaching.homework import grading, scoring
-from raftviz.teaching.homework.corrections import correction_of
+from raftviz.teaching.homework.corrections import correction_of, with_versions
 from raftviz.teaching.homework.graded_file import GradedFile
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.item_versions import is_same_text
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.student_work import AnsweredQuestion, TaskRun, work_on
-from raftviz.teaching.homework.submission import Submission
-from raftviz.teaching.homework.translation import carry_over
+from raftviz.teaching.homework.submission import Submission, read_submission
+from raftviz.teaching.homework.translation import carry_over, version_of
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -158,6 +158,24 @@ def test_similar_spelling_counts_only_after_a_confirmation(new):
 def test_a_correction_of_an_earlier_release_keeps_its_points():
     text = (Path(__file__).parents[2] / "files" / "corrected-85237891.plan.md").read_text("utf-8")
     assert after_editing(QUESTION, text, answered(QUESTION, 0)) == [2]
+
+
+def file_without_version() -> Submission:
+    """Written with cb035b32: correct answers to ``WITHOUT_ID + OTHER``."""
+    return read_submission(
+        (Path(__file__).parents[2] / "files" / "typo-cb035b32.raftviz-homework").read_bytes()
+    )
+
+
+def test_a_file_without_a_version_survives_a_corrected_typo():
+    assert points(WITHOUT_ID.replace("servrs", "servers") + OTHER, file_without_version()) == [2, 1]
+
+
+@pytest.mark.parametrize(("is_reworded", "expected"), [(False, [None, 1]), (True, [2, 1])])
+def test_the_original_matches_a_file_without_a_version(is_reworded, expected):
+    old, new = assignment(WITHOUT_ID + OTHER), assignment(WITHOUT_ID.replace(*REWORDED) + OTHER)
+    text = with_versions(new, [version_of(old)], is_reworded=is_reworded).data.decode()
+    assert points(text, file_without_version()) == expected
 
 
 def test_an_added_item_stays_empty():

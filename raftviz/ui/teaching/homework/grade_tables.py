@@ -254,7 +254,7 @@ def points_note(row: GradeRow, at: int) -> str:
     if not row.file:
         return ""
     if row.outdated[at]:
-        return "This item was added, or its meaning has changed, since the student worked."
+        return "This item cannot be matched with the version that the student had."
     if row.points[at] is None:
         return "This work was not checked, so it has no points yet."
     return _EFFORTS.get(row.efforts[at], "")
