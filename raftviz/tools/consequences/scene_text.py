@@ -1,6 +1,6 @@
 """Say what happens in a scene of a continuation: its action, and the effects that matter."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from raftviz.core.explain.action_text import event_words
 from raftviz.core.sim.actions import types as acts
@@ -14,38 +14,19 @@ from raftviz.core.sim.world import World
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import STANDARD_NAMING, name
 from raftviz.raft.log import Entry
-from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
+from raftviz.raft.messages import (
+    AppendEntriesRequest,
+    AppendEntriesResponse,
+    ClientResponse,
+    RequestVoteRequest,
+)
+from raftviz.raft.quorum import is_quorum
 from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.raft.state_machine import command_words
+from raftviz.tools.consequences.phrases import entries_words, server_words
 
 _MOST_EFFECTS = 3
 """A scene names only its last effects."""
-
-_MOST_ENTRIES = 3
-
-
-def listed(words: Iterable[str]) -> str:
-    """Join words: “a, b and c”."""
-    *first, last = words
-    return f"{', '.join(first)} and {last}" if first else last
-
-
-def entries_words(entries: Sequence[Entry]) -> str:
-    """Return the commands of entries, such as “x=1 and y=2”."""
-    if len(entries) > _MOST_ENTRIES:
-        return f"the entries {entries[0].index} to {entries[-1].index}"
-    return listed(map(_entry_words, entries))
-
-
-def _entry_words(entry: Entry) -> str:
-    if entry.configuration is not None:
-        return f"the membership change of term {entry.term}"
-    return command_words(entry.text) if entry.command else "a no-op"
-
-
-def server_words(me: int, *servers: int) -> str:
-    """Return the names of servers, with a mark for the server ``me``: “S1 and S3 (you)”."""
-    return listed(f"{name(one)} (you)" if one == me else name(one) for one in sorted({*servers}))
 
 
 class SceneText:
@@ -53,6 +34,7 @@ class SceneText:
 
     def __init__(self, decision: OpenDecision, start: World) -> None:
         self._decision, self._me = decision, decision.server.id
+        self._past = start.branch
         logs = [host.server.log for host in start.hosts.values()]
         self._agreed = min(log.last_common_index(logs[0]) for log in logs)
         """All logs were equal up to this index, so nothing about these entries is worth telling."""
@@ -66,13 +48,13 @@ class SceneText:
 
     def of_scene(self, act: acts.Action | None, records: Sequence[Record], world: World) -> str:
         """Return the text of a scene with these events. ``world`` is the cluster at its end."""
-        effects = [*dict.fromkeys((*self._effects(records), *self._failure(act, world)))]
+        effects = [*dict.fromkeys((*self._effects(records), *self._failure(act, records, world)))]
         if act is not None:
             return " ".join((self._action(act, records[0]), *effects[-_MOST_EFFECTS:]))
-        if not effects and self._decision.name == d.SAVE:
+        if not effects and self._decision.case is d.ALL_SAVED:
             return "The response waits until your disk has written what it already had."
         if not effects:
-            return "Time passes, and nothing changes."
+            return "Time passes."
         beats = any(one.reason is why.SEND_HEARTBEAT for one in records[0].because)
         waits = beats and self._decision.name in (d.ACCEPT, d.DELETE)
         return "The leader waits for its next heartbeats. " * waits + " ".join(
@@ -89,10 +71,8 @@ class SceneText:
                 return f"{role}{who} crashes{_loss(before.server, after.server)}."
             case acts.Restart() if isinstance(after, Host):
                 return f"{who} restarts."
-            case acts.Timeout() if isinstance(after, Host):
-                if isinstance(after.server.role, Leader):
-                    return f"{who} is already the leader."
-                return f"{who} starts an election in term {after.server.current_term}."
+            case acts.Timeout() if isinstance(before, Host) and isinstance(after, Host):
+                return self._timeout(before.server, after.server)
             case acts.Request(target=int(target)):
                 return f"A client sends {command_words(act.command)} to {self._names(target)}."
             case acts.Heal():
@@ -102,6 +82,14 @@ class SceneText:
         assert isinstance(record.event, Acted)
         return f"Action: {event_words(record.event, record.part, naming=STANDARD_NAMING)}."
 
+    def _timeout(self, old: Server, new: Server) -> str:
+        who = self._names(new.id)
+        if isinstance(old.role, Leader):
+            return f"{who} is already the leader."
+        if new.current_term == old.current_term:  # PreVote asks before it starts an election.
+            return f"The timer of {who} expires."
+        return f"{who} starts an election in term {new.current_term}."
+
     def _effects(self, records: Sequence[Record]) -> Iterator[str]:
         changes = [
             (record, record.before.server, record.after.server)
@@ -109,36 +97,51 @@ class SceneText:
             if isinstance(record.before, Host) and isinstance(record.after, Host)
             if record.after.status is not CRASHED
         ]
-        losers: dict[Entry, list[int]] = {}
+        losers: dict[tuple[int, Entry], list[int]] = {}
         for record, old, new in changes:
             if (lost := _lost(old, new)) and not self._is_decision(record):
-                losers.setdefault(lost[0], []).append(new.id)
+                losers.setdefault((new.leader_id, lost[0]), []).append(new.id)
         for record, old, new in changes:
             yield from self._of_role(record, old, new)
-            yield from self._of_vote(record, old)
+            yield from self._of_vote(record, records)
             if self._is_decision(record):
                 yield from self._of_answer(record, old, new)
             elif lost := _lost(old, new):
-                servers = self._names(*losers[lost[0]])
+                servers = self._names(*losers[new.leader_id, lost[0]])
                 yield f"{self._names(new.leader_id)} overwrites {entries_words(lost[:1])} on {servers}."
             yield from self._of_retry(record, old, new)
             yield from self._of_commit(record, old, new)
             if any(one.reason is why.SEND_TO_LEADER for one in record.because):
                 yield f"{self._names(new.id)} is not the leader, so it refuses."
 
-    def _failure(self, act: acts.Action | None, world: World) -> Iterator[str]:
+    def _failure(
+        self, act: acts.Action | None, records: Sequence[Record], world: World
+    ) -> Iterator[str]:
         """If the scene is about an election that has no winner, say this."""
-        if isinstance(act, acts.Timeout):
-            candidate = int(act.target)
+        request, first = self._decision.flight.message, records[0].after if records else None
+        if isinstance(act, acts.Timeout) and isinstance(first, Host):
+            server, term = first.id, first.server.current_term
         elif isinstance(act, acts.Decide) and act.decision == d.VOTE:
-            candidate = self._decision.flight.source
+            assert isinstance(request, RequestVoteRequest)
+            server, term = request.candidate_id, request.term
         else:
             return
-        role = world.hosts[candidate].server.role
-        if isinstance(role, Candidate):
-            yield f"Only {self._names(*role.granted)} voted for {name(candidate)}: no majority."
-        elif not isinstance(role, Leader):
-            yield f"{name(candidate)} learns of a higher term, and gives up."
+        candidate = world.hosts[server].server
+        if isinstance(candidate.role, Candidate) and candidate.current_term == term:
+            yield from self._missing_votes(candidate, candidate.role.granted, world)
+        elif any(record.part == server and _gives_up(record) for record in records):
+            yield f"{self._names(server)} learns of a higher term, and gives up."
+
+    def _missing_votes(
+        self, candidate: Server, received: frozenset[int], world: World
+    ) -> Iterator[str]:
+        """Name the votes that have arrived. Other votes can be on their way, or lost."""
+        if not is_quorum(received, world.cluster.configuration_of(candidate)):
+            who, others = self._names(candidate.id), received - {candidate.id}
+            if not others:
+                yield f"So far, {who} has only its own vote: no majority."
+            else:
+                yield f"So far, {who} has only the votes of {self._names(*received)}: no majority."
 
     def _is_decision(self, record: Record, *names: str) -> bool:
         """Return whether an event is the decision, and whether it has one of these names, if there are any."""
@@ -146,23 +149,25 @@ class SceneText:
         is_message = isinstance(event, Delivered) and event.flight.id == self._decision.flight.id
         return is_message and (not names or self._decision.name in names)
 
-    def _of_vote(self, record: Record, old: Server) -> Iterator[str]:
-        """Say why a server votes for a candidate whose log is not longer, but different."""
-        event = record.event
-        request = event.flight.message if isinstance(event, Delivered) else None
-        is_granted = any(one.reason is why.GRANT_VOTE for one in record.because)
-        if isinstance(request, RequestVoteRequest) and is_granted:
-            is_newer = request.last_log_term > old.log.last_term
-            if is_newer and request.last_log_index <= old.log.last_index:
-                candidate = self._names(request.candidate_id)
-                yield f"The last entry of {candidate} has the higher term, so it may get votes."
+    def _of_vote(self, record: Record, scene: Sequence[Record]) -> Iterator[str]:
+        """Say why servers vote for a candidate whose log is not longer than theirs."""
+        request = _granted_for_last_term(record)
+        if request is None:
+            return
+        voters = {other.part for other in scene if _granted_for_last_term(other) == request}
+        vote, their = ("votes", "its") if len(voters) == 1 else ("vote", "their")
+        yield (
+            f"{self._names(*voters)} {vote} for {self._names(request.candidate_id)}, "
+            f"whose last entry has a higher term than {their} own."
+        )
 
     def _of_role(self, record: Record, old: Server, new: Server) -> Iterator[str]:
         who, term, event = self._names(new.id), new.current_term, record.event
         if not isinstance(new.role, Leader):
             if isinstance(old.role, Leader) and not self._is_decision(record, d.STEP_DOWN):
-                yield f"{who} learns of term {term} and steps down."
-            elif isinstance(new.role, Candidate) and isinstance(event, TimedOut):
+                cause = f" learns of term {term} and" if term > old.current_term else ""
+                yield f"{who}{cause} steps down."
+            elif term > old.current_term and isinstance(event, TimedOut):
                 yield f"The timer of {who} expires, so it starts an election in term {term}."
         elif isinstance(old.role, Candidate):
             voters = old.role.granted | (
@@ -180,7 +185,7 @@ class SceneText:
             return
         sender, last = name(decision.flight.source), request.last_new_index
         if lost:
-            was_promised = decision.case is d.NO_CONFLICT
+            was_promised = decision.case is d.NO_CONFLICT and self._had_confirmed(lost[-1])
             yield f"You lose {entries_words(lost)}{', which you had confirmed before' * was_promised}."
         if record.because[0].reason is not DECIDED or not request.entries:
             return
@@ -198,6 +203,22 @@ class SceneText:
                     f"entry. But you tell {sender} that your logs match up to entry {last}."
                 )
 
+    def _had_confirmed(self, entry: Entry) -> bool:
+        """Return whether the student's server had told a leader that it stores an entry."""
+        for number in reversed(range(len(self._past))):
+            record = self._past[number]
+            if record.part != self._me or not isinstance(record.after, Host):
+                continue
+            if record.after.server.log.term_at(entry.index) != entry.term:
+                break
+            for flight in record.flights:
+                match flight.message:
+                    case AppendEntriesResponse(success=True, match_index=index) if (
+                        index >= entry.index
+                    ):
+                        return True
+        return False
+
     def _of_retry(self, record: Record, old: Server, new: Server) -> Iterator[str]:
         is_about_log = self._decision.name in (d.ACCEPT, d.DELETE) and new.id == self._me
         is_sender = new.leader_id == self._decision.flight.source
@@ -213,7 +234,7 @@ class SceneText:
         first = old.commit_index if is_topic else max(old.commit_index, self._agreed)
         entries, who = new.log.slice(first + 1, new.commit_index), self._names(new.id)
         if entries and isinstance(new.role, Leader):
-            responds = any(flight.target < 0 for flight in record.flights)
+            responds = any(isinstance(flight.message, ClientResponse) for flight in record.flights)
             deed = (
                 f"{who} commits {entries_words(entries)}{' and tells the client “ok”' * responds}."
             )
@@ -224,7 +245,29 @@ class SceneText:
             yield deed if is_own else basis + deed
         elif entries and new.id == self._me:
             cause = "" if is_own else "learn the leader's commit index, and "
-            yield f"You {cause}execute {entries_words(entries)}."
+            verb = "execute" if new.last_applied >= new.commit_index else "commit"
+            yield f"You {cause}{verb} {entries_words(entries)}."
+
+
+def _granted_for_last_term(record: Record) -> RequestVoteRequest | None:
+    """Return the request to which a server gave its vote, if the last term decided and not the length."""
+    event, voter = record.event, record.before
+    request = event.flight.message if isinstance(event, Delivered) else None
+    if not (isinstance(request, RequestVoteRequest) and isinstance(voter, Host)):
+        return None
+    reasons, log = {explanation.reason for explanation in record.because}, voter.server.log
+    is_by_rule = why.GRANT_VOTE in reasons and DECIDED not in reasons
+    is_by_term = request.last_log_term > log.last_term and request.last_log_index <= log.last_index
+    return request if is_by_rule and is_by_term else None
+
+
+def _gives_up(record: Record) -> bool:
+    was_candidate = isinstance(record.before, Host) and isinstance(
+        record.before.server.role, Candidate
+    )
+    return was_candidate and any(
+        explanation.reason is why.STEP_DOWN for explanation in record.because
+    )
 
 
 def _lost(old: Server, new: Server) -> tuple[Entry, ...]:
@@ -234,7 +277,8 @@ def _lost(old: Server, new: Server) -> tuple[Entry, ...]:
 def _loss(before: Server, after: Server) -> str:
     """Return the words for what a crash has deleted, because it was not on the disk."""
     if lost := _lost(before, after):
-        return f" and loses {entries_words(lost)}, which was not on its disk yet"
+        verb = "was" if len(lost) == 1 else "were"
+        return f" and loses {entries_words(lost)}, which {verb} not on its disk yet"
     votes = {(one.current_term, one.voted_for) for one in (before, after)}
     if before.voted_for and len(votes) == 2:
         return f" and forgets its vote for {name(before.voted_for)}, which was not on its disk yet"

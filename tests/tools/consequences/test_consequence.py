@@ -15,8 +15,8 @@ partition S2 S3\ntimeout S3\nrun 5ms"""
 """S1 has committed x=1 with S2, and S3 asks S2 for its vote."""
 
 
-def consequence(script: str, answer: int, voter: int = 2, most: int = 150):
-    session = Session.of_scenario(parse_scenario(HEAD + script))
+def consequence(script: str, answer: int, voter: int = 2, most: int = 150, head: str = HEAD):
+    session = Session.of_scenario(parse_scenario(head + script))
     session.seek(session.end_of(session.branch))
     world = World.at(session.history)
     (flight,) = (one for one in world.flights.values() if one.target == voter)

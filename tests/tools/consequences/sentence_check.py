@@ -1,0 +1,513 @@
+"""Compare each sentence about a consequence with the run that it describes.
+
+The checks read the finished text, as a student does, and share no code with the functions that write it.
+A sentence without a check counts as false, so a new sentence needs a check here.
+"""
+
+import re
+import sys
+
+from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.host import CRASHED, Host
+from raftviz.raft.messages import (
+    AppendEntriesResponse,
+    ClientResponse,
+    NotLeader,
+    RequestVoteResponse,
+)
+from raftviz.raft.server import Candidate, Leader
+from raftviz.raft.state_machine import command_words
+from raftviz.tools.consequences import consequence
+from raftviz.tools.consequences.future import Future
+
+FIELDS = {
+    "server": (r"S\d", lambda text: int(text[1])),
+    "servers": (r"S\d(?:(?:, | and )S\d)*", lambda text: {*map(int, re.findall(r"\d", text))}),
+    "number": (r"\d+", int),
+    "words": (r".+?", str),
+}
+
+CHECKS = []
+
+
+def says(template):
+    """Register a function that returns whether a sentence of this form is true."""
+    readers = [FIELDS[field][1] for field in re.findall(r"<(\w+)>", template)]
+    pattern = re.compile(re.sub(r"<(\w+)>", lambda field: f"({FIELDS[field[1]][0]})", template))
+
+    def register(check):
+        CHECKS.append((pattern, readers, check))
+        return check
+
+    return register
+
+
+class Evidence:
+    """The events of a world from the number ``first`` on, and the cluster after them."""
+
+    def __init__(self, world, first, decision):
+        self.decision, self.me, self.world = decision, decision.server.id, world
+        self.records = [*world.branch.records(first)]
+        self.servers = {number: host.server for number, host in world.hosts.items()}
+        self.majority = len(self.servers) // 2 + 1
+
+    def changes(self, server, *, ever=False):
+        records = self.world.branch.records(0) if ever else self.records
+        return [
+            (record.before.server, record.after.server)
+            for record in records
+            if record.part == server and isinstance(record.before, Host)
+        ]
+
+    def sent(self, kind, *, ever=False):
+        records = self.world.branch.records(0) if ever else self.records
+        flights = (flight for record in records for flight in record.flights)
+        return [flight for flight in flights if isinstance(flight.message, kind)]
+
+    def voters(self, candidate, term):
+        votes = self.sent(RequestVoteResponse, ever=True)
+        granted = RequestVoteResponse(term, vote_granted=True)
+        sent = {
+            vote.source for vote in votes if (vote.target, vote.message) == (candidate, granted)
+        }
+        stored = {
+            server.id
+            for server in self.servers.values()
+            if (server.current_term, server.voted_for) == (term, candidate)
+        }
+        return sent | stored | {candidate}
+
+    def deleted(self, server):
+        return [
+            entry
+            for old, new in self.changes(server)
+            for entry in old.log
+            if entry not in entries_of(new)
+        ]
+
+    def committed(self, server, *, ever=False):
+        return [
+            entry
+            for old, new in self.changes(server, ever=ever)
+            for entry in entries_of(new, old.commit_index + 1, new.commit_index)
+        ]
+
+    def confirmers(self, words, index=0):
+        """Return the servers that have sent “ok” for a command, in the order of their responses."""
+        requests = {
+            (entry.command.client, entry.command.serial)
+            for server in self.servers
+            for entry in self.committed(server, ever=True)
+            if entry.command and names(words, [entry]) and index in (0, entry.index)
+        }
+        responses = self.sent(ClientResponse, ever=True)
+        return [ok.source for ok in responses if (ok.target, ok.message.serial) in requests]
+
+
+def entries_of(server, first=1, last=sys.maxsize):
+    return server.log.slice_with_compacted(first, last)
+
+
+def names(words, entries):
+    """Return whether a phrase such as “x=1 and y=2” names only entries of a list."""
+    if span := re.fullmatch(r"the entries (\d+) to (\d+)", words):
+        return {*range(int(span[1]), int(span[2]) + 1)} <= {entry.index for entry in entries}
+    known = set()
+    for entry in entries:
+        what = command_words(entry.text) if entry.command else "the no-op"
+        known |= {what, f"{what} of term {entry.term}"}
+    return {*re.split(", | and ", words)} <= known
+
+
+def leads(server, term):
+    return isinstance(server.role, Leader) and server.current_term == term
+
+
+# Actions
+
+
+@says("The leader <server> crashes.*")
+def leader_crashes(run, server):
+    return isinstance(run.changes(server)[0][0].role, Leader)
+
+
+@says("(?:The leader )?<server> crashes(?: and (?:loses|forgets) .*)?")
+def crashes(run, server):
+    return run.records[0].before.status is not CRASHED is run.world.hosts[server].status
+
+
+@says(".*<server> crashes and loses <words>, which (?:was|were) not on its disk yet")
+def loses_in_crash(run, server, words):
+    return names(words, run.deleted(server))
+
+
+@says(".*<server> crashes and forgets its vote for <server>, .*")
+def forgets_vote(run, server, candidate):
+    old, new = run.changes(server)[0]
+    is_kept = (new.current_term, new.voted_for) == (old.current_term, candidate)
+    return old.voted_for == candidate and not is_kept
+
+
+@says("<server> restarts")
+def restarts(run, server):
+    return run.records[0].part == server and run.records[0].before.status is CRASHED
+
+
+@says("<server> is already the leader")
+def is_leader(run, server):
+    return isinstance(run.changes(server)[0][0].role, Leader)
+
+
+@says("A client sends <words> to <server>")
+def client_sends(run, words, server):
+    act = run.records[0].event.act
+    return (command_words(act.command), act.target) == (words, server)
+
+
+@says("The network works again")
+def is_healed(run):
+    return not (run.world.network.groups or run.world.network.cuts)
+
+
+@says("The network cuts off <servers>")
+def is_cut_off(run, group):
+    others = run.servers.keys() - group
+    return all(run.world.network.is_cut(inside, other) for inside in group for other in others)
+
+
+# Elections
+
+
+@says("<server> starts an election in term <number>")
+@says("The timer of <server> expires, so it starts an election in term <number>")
+def starts_election(run, server, term):
+    changes = run.changes(server)
+    return any(
+        old.current_term < term == new.current_term and new.voted_for == server
+        for old, new in changes
+    )
+
+
+@says("The timer of <server> expires")
+def only_times_out(run, server):
+    return run.records[0].part == server
+
+
+@says("<server> leads term <number>(?: with the votes .*)?")
+def wins(run, server, term):
+    return any(leads(new, term) and not leads(old, term) for old, new in run.changes(server))
+
+
+@says("<server> leads term <number> with the votes of <servers>")
+def wins_with(run, server, term, voters):
+    return voters <= run.voters(server, term) and len(voters) >= run.majority
+
+
+@says("So far, <server> has only its own vote: no majority")
+@says("So far, <server> has only the votes of <servers>: no majority")
+def lacks_votes(run, candidate, voters=None):
+    received = run.servers[candidate].role.granted
+    return received == (voters or {candidate}) and len(received) < run.majority
+
+
+@says("<server> learns of a higher term, and gives up")
+def gives_up(run, server):
+    changes = run.changes(server)
+    return any(
+        isinstance(old.role, Candidate) and new.current_term > old.current_term
+        for old, new in changes
+    )
+
+
+@says("<server> learns of term <number> and steps down")
+def steps_down_for_term(run, server, term):
+    changes = run.changes(server)
+    return any(
+        isinstance(old.role, Leader) and old.current_term < term == new.current_term
+        for old, new in changes
+    )
+
+
+@says("<server> steps down")
+def steps_down(run, server):
+    roles = [(type(old.role), type(new.role)) for old, new in run.changes(server)]
+    return any(old is Leader is not new for old, new in roles)
+
+
+@says("<servers> votes? for <server>, whose last entry has a higher term than (?:its|their) own")
+def has_higher_last_term(run, voters, candidate):
+    def has_voted(voter):
+        return any(
+            record.before.server.log.last_term < record.event.flight.message.last_log_term
+            for record in run.records
+            if record.part == voter and record.ended is not None
+            if getattr(record.event.flight.message, "candidate_id", 0) == candidate
+            if record.after.server.voted_for == candidate
+        )
+
+    return all(map(has_voted, voters))
+
+
+@says("The message moves you to term <number>, so you lead this term without an election")
+def leads_without_election(run, term):
+    return wins(run, run.me, term)
+
+
+# Logs
+
+
+@says("<server> overwrites <words> on <servers>")
+def overwrites(run, leader, words, followers):
+    return all(
+        names(words, run.deleted(follower))
+        and any(new.leader_id == leader for _, new in run.changes(follower))
+        for follower in followers
+    )
+
+
+@says("You lose <words>(?:, which you had confirmed before)?")
+def you_lose(run, words):
+    return names(words, run.deleted(run.me))
+
+
+@says("You lose <words>, which you had confirmed before")
+def you_had_confirmed(run, words):
+    confirmed = [
+        entry
+        for record in run.world.branch.records(0)
+        if record.part == run.me
+        for flight in record.flights
+        if isinstance(flight.message, AppendEntriesResponse) and flight.message.success
+        for entry in entries_of(record.after.server, last=flight.message.match_index)
+    ]
+    return names(words, confirmed)
+
+
+@says("A log cannot have a gap, so <words> lands at index <number>")
+@says("You keep <words> as entry <number>, where S. has another entry")
+def you_have(run, words, index):
+    return any(names(words, entries_of(new, index, index)) for _, new in run.changes(run.me))
+
+
+@says("But you tell <server> that your logs match up to entry <number>")
+def you_confirm(run, leader, index):
+    flight = run.decision.flight
+    return (flight.source, flight.message.last_new_index) == (leader, index)
+
+
+@says("<server> tries again, and now you store entry <number>")
+def stores_later(run, leader, index):
+    changes = run.changes(run.me)
+    return any(
+        new.leader_id == leader and old.log.term_at(index) != new.log.term_at(index)
+        for old, new in changes
+    )
+
+
+@says("(?:.*, so )?<server> commits <words>(?: and tells the client “ok”)?")
+def commits(run, server, words):
+    return names(words, run.committed(server))
+
+
+@says(".*<server> commits .* and tells the client “ok”")
+def responds(run, server):
+    return any(flight.source == server for flight in run.sent(ClientResponse))
+
+
+@says("<servers> (?:has|have) confirmed entry <number>, so <server> commits .*")
+def have_confirmed(run, holders, index, leader):
+    responses = run.sent(AppendEntriesResponse, ever=True)
+    confirmed = {
+        flight.source
+        for flight in responses
+        if flight.target == leader and flight.message.match_index >= index
+    }
+    has_snapshots = any(server.log.snapshot_index for server in run.servers.values())
+    return len(holders) >= run.majority and (has_snapshots or holders <= confirmed | {leader})
+
+
+@says("You (?:learn the leader's commit index, and )?execute <words>")
+def you_execute(run, words):
+    return names(words, run.committed(run.me))
+
+
+@says("<server> is not the leader, so it refuses")
+def refuses(run, server):
+    return any(flight.source == server for flight in run.sent(NotLeader))
+
+
+@says("The response waits until your disk has written what it already had")
+def waits_for_disk(run):
+    return run.decision.case.id == "all-saved"
+
+
+# Backgrounds and endings
+
+
+@says("<server> has already won the election of term <number>")
+def has_won(run, server, term):
+    return any(leads(new, term) for _, new in run.changes(server, ever=True))
+
+
+@says("<server> has already committed <words> as entry <number>")
+def has_committed(run, server, words, index):
+    entries = run.committed(server, ever=True)
+    return names(words, [entry for entry in entries if entry.index == index])
+
+
+@says("So far, (?:only )?<servers> (?:has|have) <words> as entry <number>")
+def are_holders(run, holders, words, index):
+    logs = {number: entries_of(server, index, index) for number, server in run.servers.items()}
+    return holders == {server for server in logs if names(words, logs[server])}
+
+
+@says("<servers> cannot be reached, so the majority depends on you")
+def depends_on_you(run, away):
+    return run.me not in away and len(run.servers) - len(away) == run.majority
+
+
+@says("Term <number> has two leaders: <servers>")
+def has_two_leaders(run, term, leaders):
+    return len(leaders) == 2 and all(has_won(run, leader, term) for leader in leaders)
+
+
+@says("With Raft's answer, term <number> has at most one leader")
+def has_one_leader(run, term):
+    return sum(has_won(run, server, term) for server in run.servers) <= 1
+
+
+@says(".*: as entry <number>, <server> executed <words>, but <server> (?:later )?executed <words>")
+def disagree(run, index, first, old, second, new):
+    both = has_committed(run, first, old, index) and has_committed(run, second, new, index)
+    return both and old != new
+
+
+@says(".* is gone: <server> had told a client “ok” for <words>, but entry <number> is now <words>")
+def is_gone(run, server, old, index, new):
+    leaders = (server for server in run.servers.values() if isinstance(server.role, Leader))
+    newest = max(leaders, key=lambda leader: leader.current_term)
+    is_replaced = old != new and names(new, entries_of(newest, index, index))
+    return is_replaced and run.confirmers(old, index)[-1:] == [server]
+
+
+@says("With Raft's answer, no client got “ok” for <words>, so no promise is broken")
+def is_unconfirmed(run, words):
+    return not run.confirmers(words)
+
+
+@says("With Raft's answer, <words> stays entry <number>")
+def stays(run, words, index):
+    return agree(run) and any(has_committed(run, server, words, index) for server in run.servers)
+
+
+@says("With Raft's answer, all servers execute the same commands")
+def agree(run):
+    entries = {entry for server in run.servers for entry in run.committed(server, ever=True)}
+    return len(entries) == len({entry.index for entry in entries})
+
+
+@says("<server> still leads term <number>")
+def is_stale_leader(run, server, term):
+    rejecting = sum(other.current_term > term for other in run.servers.values())
+    return leads(run.servers[server], term) and rejecting >= run.majority
+
+
+@says("Even after .*, the cluster has no leader")
+def has_no_leader(run):
+    hosts = run.world.hosts.values()
+    return not any(host.is_up and isinstance(host.server.role, Leader) for host in hosts)
+
+
+@says("(?:It takes .* until|With Raft's answer,) the cluster has a leader.*")
+def has_leader(run):
+    return not has_no_leader(run)
+
+
+@says("Even after .*, the client waits for its response for <words>")
+def client_waits(run, words):
+    operations = (client.operation for client in run.world.clients.values() if client.operation)
+    return words in {command_words(operation.command.text) for operation in operations}
+
+
+@says("(?:It takes .* until|With Raft's answer,) the client gets its response for <words>(?: after .*| without any delay)?")  # fmt: skip
+def client_is_answered(run, words):
+    return bool(run.confirmers(words))
+
+
+@says("(?:It takes .* until|With Raft's answer,) you store entry <number>.*")
+def you_store(run, index):
+    me, sent = run.servers[run.me], run.decision.flight.message.entries[-1]
+    return index <= me.log.snapshot_index or sent in entries_of(me, index, index)
+
+
+@says("Even after .*, you lack entry <number>")
+def you_lack(run, index):
+    return not you_store(run, index)
+
+
+@says("(?:It takes .* until|With Raft's answer,) you execute entry <number>.*")
+def you_have_executed(run, index):
+    return run.servers[run.me].last_applied >= index
+
+
+@says("Even after .*, you have not executed entry <number>")
+def you_have_not_executed(run, index):
+    return not you_have_executed(run, index)
+
+
+@says("(?:It takes .* until|With Raft's answer,) <server> has your response.*")
+def has_your_response(run, server):
+    changed = (record for record in run.records if record.part == server and record.ended)
+    arrived = (record.event for record in changed if isinstance(record.event, Delivered))
+    return any(event.flight.source == run.me for event in arrived)
+
+
+@says("Time passes|This is what Raft does|The leader waits for its next heartbeats")
+@says("This is safe, because a majority now rejects this old term")
+def names_nothing(run):
+    return True
+
+
+def sentences_of(text):
+    return [sentence for sentence in re.split(r"\.(?: |$)", text.replace(" (you)", "")) if sentence]
+
+
+FIXED = {
+    sentence
+    for name, text in vars(consequence).items()
+    if name.isupper() and isinstance(text, str)
+    for sentence in sentences_of(text)
+}
+"""The sentences that are the same for every run."""
+
+
+def is_true(sentence, run):
+    results = [
+        check(run, *(read(field) for read, field in zip(readers, found.groups(), strict=True)))
+        for pattern, readers, check in CHECKS
+        if (found := pattern.fullmatch(sentence))
+    ]
+    return all(results) if results else sentence in FIXED
+
+
+def judged_sentences(checker, start, decision, found):
+    """Yield each sentence about a consequence, and whether it is true."""
+    deeds = {f"You {decision.deed(answer)}" for answer in decision.answers}
+
+    def judged(text, world, first):
+        run = Evidence(world, first, decision)
+        for sentence in sentences_of(text):
+            yield sentence, sentence in deeds or is_true(sentence, run)
+
+    yield from judged(found.background, Future.at(checker, start).world, 0)
+    for continuation in (found.yours, found.rafts):
+        world = Future.at(checker, start).world
+        for scene, text in zip(continuation.scenes, continuation.texts, strict=True):
+            first = len(world.branch)
+            if scene.act is not None:
+                perform(world, scene.act)
+            if scene.end_us > world.time_us:
+                world.run_until(scene.end_us)
+            yield from judged(text, world, first)
+        yield from judged(continuation.ending, world, start.count)

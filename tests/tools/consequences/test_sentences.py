@@ -1,0 +1,28 @@
+"""Tests that the sentences about a wrong answer are true of the run that they describe."""
+
+import pytest
+
+from raftviz.core.sim.decisions.decision import NO, YES
+from tests.tools.consequences.campaign import free_decision, judged, round_decision
+from tests.tools.consequences.test_consequence import HEAD, consequence
+
+ONLY_NO_OPS = """partition S1 S2\ntimeout S1\nrun 100ms
+timeout S3\nrun 50ms\npartition S2 S3\ntimeout S3\nrun 5ms"""
+"""S1 has committed its no-op with S2, and S3 asks S2 for its vote in term 2."""
+
+
+@pytest.mark.parametrize("seed", range(60))
+@pytest.mark.parametrize("make_decision", [round_decision, free_decision])
+def test_each_sentence_about_a_wrong_answer_is_true(make_decision, seed) -> None:
+    assert [sentence for sentence, is_true in judged(make_decision, seed) if not is_true] == []
+
+
+def test_two_no_ops_differ_by_their_terms() -> None:
+    _, found = consequence(ONLY_NO_OPS, YES, head=HEAD.replace("no_op=off", ""))
+    assert "no-op of term 1" in found.yours.ending
+    assert "no-op of term 2" in found.yours.ending
+
+
+def test_a_refused_vote_is_not_among_the_votes_of_the_candidate() -> None:
+    _, found = consequence("partition S1 S2\ntimeout S1\nrun 5ms", NO)
+    assert "S2" not in found.yours.texts[0]
