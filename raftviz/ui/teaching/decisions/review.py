@@ -7,13 +7,16 @@ from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
-from raftviz.tools.consequences.consequence import Consequence, find_consequence
+from raftviz.tools.consequences.consequence import Consequence, Continuation, find_consequence
+from raftviz.tools.consequences.future import Scene
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.teaching.decisions.continuation_session import ContinuationSession
 
 _SLICE_S = 0.006
+
+_UNCOVERED = "Now you see all servers."
 
 _MOST_PREPARED = 4
 """The number of wrong answers for which the search begins before the student answers."""
@@ -52,7 +55,8 @@ class Review(QObject):
         """For each value of ``shows_raft``, the last scene that was shown. The ending follows the scenes."""
         self._found: dict[int, Consequence] = {}
         self._searches: dict[int, Generator[None, None, Consequence]] = {}
-        self._is_awaited = False
+        self._waiting: ContinuationSession | None = None
+        """The cluster at the decision, which the stage shows until the search has ended."""
         self._told: tuple[object, ...] = ()
         self._timer = QTimer(self, interval=0)
         self._timer.timeout.connect(self.search)
@@ -93,7 +97,6 @@ class Review(QObject):
 
     def _stop_searches(self) -> None:
         self._searches.clear()
-        self._is_awaited = False
 
     @guarded
     def search(self) -> None:
@@ -109,7 +112,7 @@ class Review(QObject):
         except StopIteration as end:
             del self._searches[answer]
             self._found[answer] = end.value
-            if self._is_awaited:
+            if self._waiting is self._controller.session:
                 self.show(answer)
             self.changed.emit()
 
@@ -122,13 +125,18 @@ class Review(QObject):
     # Play
 
     def show(self, answer: int) -> None:
-        """Show the whole cluster at the decision, as soon as the effects of a wrong answer are found."""
+        """Show the whole cluster at the decision. ``play`` works as soon as the effects of the answer are found."""
         self.prepare(answer)
-        self._is_awaited = answer not in self._found
-        if self._is_awaited:
-            self.changed.emit()
-        else:
+        if answer in self._found:
             self._open(by_raft=False)
+            return
+        # The open session can already contain Raft's answer, which the student has not given.
+        still = Continuation((Scene(None, int(self._start.time_us)),), ("",), ("",), "")
+        me = self.decision.server.id
+        self._waiting = ContinuationSession(self._home, self._start, still, "your answer", me)
+        self._controller.show_caption(_UNCOVERED)
+        self._controller.show_aside(self._waiting)
+        self.changed.emit()
 
     def play(self, *, by_raft: bool, scene: int | None = None) -> None:
         """Play the continuation with the student's answer or with Raft's answer, or only one of its scenes."""
@@ -165,8 +173,7 @@ class Review(QObject):
 
     def leave(self) -> None:
         """Show the user's session again."""
-        self._is_awaited = False
-        if self.run is self._controller.session:
+        if self._controller.session in (self.run, self._waiting):
             self._controller.leave_aside()
 
     def close(self) -> None:
@@ -189,7 +196,7 @@ class Review(QObject):
             return
         self._told, at = told, run.scene + run.is_over
         self.seen[self.shows_raft] = max(self.seen[self.shows_raft], at)
-        before = "Now you see all servers." if self.seen[False] < 0 else "Back at your decision."
+        before = _UNCOVERED if self.seen[False] < 0 else "Back at your decision."
         text = run.continuation.ending if run.is_over else run.scene_text
         self._controller.show_caption(text or before)
         self.changed.emit()

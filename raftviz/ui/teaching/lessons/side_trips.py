@@ -44,13 +44,11 @@ class SideTrips(QObject):
         """Show what a wrong decision causes. Afterwards, the stage shows the arrival with Raft's answer."""
         from raftviz.ui.teaching.decisions.review import Review  # noqa: PLC0415 - slow to import
 
-        run, controller = self._active.run, self._context.session
+        run = self._active.run
         if run is None or answer.decision is None:
             return
         self.close()
-        controller.pause()
         run.reveals.show_stop(answer)
-        controller.refresh()
         self.review = Review(self._context, answer.decision, answer.asked_at)
         self.review.changed.connect(self.changed)
         self.review.show(int(answer.value))

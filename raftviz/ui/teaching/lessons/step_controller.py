@@ -98,14 +98,17 @@ class StepController(QObject):
             # Search for a run that shows why the student's belief is wrong. The run is then ready
             # when the student sees the correct answer.
             self._beliefs.search(variant)
+        is_replayed = is_decision and answer.is_revealed and not run.is_slide
+        is_mistake = answer.is_own and not answer.is_right and answer.departure is None
+        if is_replayed and is_mistake:  # This must happen before the window shows Raft's answer.
+            self._side_trips.show(answer)
         self._active.update()
         # The lesson may have performed actions after the answer, so update the window.
         self._controller.refresh()
         if not answer.is_revealed:
             self._controller.play()
-        elif is_decision and not run.is_slide:
-            is_mistake = answer.is_own and not answer.is_right and answer.departure is None
-            (self._side_trips.show if is_mistake else self.watch_again)(answer)
+        elif is_replayed and not is_mistake:
+            self.watch_again(answer)
 
     def watch_again(self, answer: "Answer") -> None:
         """Play from a question to the event that decides its answer. The progress does not change."""

@@ -68,6 +68,21 @@ def test_a_round_stores_only_its_first_answer(person: Person, qtbot: QtBot) -> N
     assert not window.filing.is_modified
 
 
+def test_the_stage_never_shows_raft_s_answer_in_place_of_a_wrong_answer(
+    person: Person, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    window, controller = person.window, person.window.context.session
+    open_round(person, qtbot, person.home("practice/up-to-date")["main"])
+    asked, told = controller.session.count, []
+    monkeypatch.setattr(
+        window.why, "show_moment", lambda moment, _, caption: told.append((moment.count, caption))
+    )
+    decide(person, right=False)
+    assert controller.session.count == asked
+    assert told
+    assert all(caption or count <= asked for count, caption in told)
+
+
 def test_another_student_does_not_continue_the_sitting(person: Person, qtbot: QtBot) -> None:
     open_round(person, qtbot, person.home("practice")["main"])
     person.window.students.choose("Ada")
