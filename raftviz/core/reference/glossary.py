@@ -349,7 +349,8 @@ GLOSSARY: tuple[Entry, ...] = (
     Entry(
         "read index",
         "The [index] of the last [entry] that a server must [apply] before it answers a read request. It "
-        "is the [commit index] of the [leader] when the request arrives.",
+        "is the [commit index] of the [leader] when the request arrives. A new leader must first have "
+        "[committed] an entry of its own [term].",
         "§6.4 of the dissertation",
     ),
     Entry(
@@ -361,7 +362,8 @@ GLOSSARY: tuple[Entry, ...] = (
     Entry(
         "replicated state machine",
         "Several servers that run copies of the same [state machine] and execute the same commands in the "
-        "same order. Clients get responses as long as a [majority] of the servers is running.",
+        "same order. Clients get responses as long as a [majority] of the servers is running, and these "
+        "servers can communicate with each other and with the clients.",
         "§2",
     ),
     Entry(
@@ -391,7 +393,8 @@ GLOSSARY: tuple[Entry, ...] = (
     Entry(
         "snapshot",
         "A copy of the data in the [state machine]. It contains the results of all [log] [entries] up to "
-        "a certain [index], so it can replace these entries.",
+        "a certain [index], so it can replace these entries. It also contains the [term] of the "
+        "last one, and the [members] of the cluster at this index.",
         "§7",
     ),
     Entry(
