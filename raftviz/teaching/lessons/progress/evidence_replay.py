@@ -73,9 +73,7 @@ def replay(
     for attempt in evidence.attempts:
         lesson = lesson_of(attempt.draw)
         run, problem = _played(player, lesson, attempt)
-        if problem and _has_decision(attempt):
-            # Moves do not say whether they are from a release without the setting ``recheck``.
-            former = attrs.evolve(lesson, settings=attrs.evolve(lesson.settings, rechecks=False))
+        if problem and (former := without_rechecks(lesson, attempt.moves)):
             former_run, former_problem = _played(player, former, attempt)
             if not former_problem:
                 run, problem = former_run, ""
@@ -98,9 +96,15 @@ def _played(player: "MovePlayer", lesson: Lesson, attempt: Attempt) -> tuple[Les
     return run, ""
 
 
-def _has_decision(attempt: Attempt) -> bool:
-    actions = (action for move in attempt.moves for action in move.actions)
-    return any(action.text.startswith(Decide.word) for action in actions)
+def without_rechecks(lesson: Lesson, moves: tuple[Move, ...]) -> Lesson | None:
+    """Return the lesson as releases without the setting ``recheck`` ran it, if this matters for the moves.
+
+    Moves do not name their release, so try this lesson if they do not fit.
+    """
+    actions = (action for move in moves for action in move.actions)
+    if lesson.settings.rechecks and any(action.text.startswith(Decide.word) for action in actions):
+        return attrs.evolve(lesson, settings=attrs.evolve(lesson.settings, rechecks=False))
+    return None
 
 
 def _new_run(lesson: Lesson, attempt: Attempt) -> LessonRun:

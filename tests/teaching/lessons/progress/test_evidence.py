@@ -21,6 +21,7 @@ from raftviz.teaching.lessons.progress.evidence import (
     step_ids,
 )
 from raftviz.teaching.lessons.progress.evidence_replay import ReplayResult, replay
+from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -255,10 +256,14 @@ class TestReplay:
         assert found.tasks == set()
 
 
-@pytest.mark.parametrize("recheck", ["on", "off"])
-def test_a_task_after_a_refused_commit_counts_with_and_without_recheck(recheck: str) -> None:
-    head = "---\ntitle: A test\nservers: 2\ncluster: latency=10ms disk=0ms no_op=off {}\nstart: leader S1 in term 2\n---\n"
-    student = Student(lesson(CRASH, head.format(f"recheck={recheck}")))
+def lesson_of_two(setting: str = ""):
+    cluster = f"latency=10ms disk=0ms no_op=off {setting}"
+    head = f"---\ntitle: A test\nservers: 2\ncluster: {cluster}\nstart: leader S1 in term 2\n---\n"
+    return lesson(f"{CRASH}\n# The end\n\nDone.\n", head)
+
+
+def after_refused_commit(recheck: str) -> Student:
+    student = Student(lesson_of_two(f"recheck={recheck}"))
     session = student.run.session
     student.wait(25_000)
     session.dispatch(act_from_text("request x=1 to S1", 2))
@@ -267,6 +272,18 @@ def test_a_task_after_a_refused_commit_counts_with_and_without_recheck(recheck: 
     assert session.moment.network.is_overruled
     student.wait(600_000)
     student.crash(1)
+    return student
+
+
+@pytest.mark.parametrize("recheck", ["on", "off"])
+def test_a_lesson_resumes_after_a_refused_commit_with_and_without_recheck(recheck: str) -> None:
+    run = after_refused_commit(recheck).run
+    assert resumed_run(lesson_of_two(), place_of(run)).session.count == run.session.count
+
+
+@pytest.mark.parametrize("recheck", ["on", "off"])
+def test_a_task_after_a_refused_commit_counts_with_and_without_recheck(recheck: str) -> None:
+    student = after_refused_commit(recheck)
     attempts = student.store.evidence.attempts(work_keys(student.run.lesson))
-    result = replay(Evidence((*attempts,)), lambda _: lesson(CRASH, head.format("")))
+    result = replay(Evidence((*attempts,)), lambda _: lesson_of_two())
     assert (result.tasks, result.problem) == ({CRASH_TASK}, "")
