@@ -25,7 +25,7 @@ NO_HARM_FOUND = (
 )
 
 NO_DELAY_FOUND = (
-    "Other servers made up for this answer, so raftviz measured no delay. "
+    "In this run, raftviz measured no delay. "
     "But a server cannot rely on this, because it does not see the other servers."
 )
 

@@ -463,6 +463,28 @@ def has_your_response(run, server):
     return any(event.flight.source == run.me for event in arrived)
 
 
+@says("Every server has confirmed entry <number>, so every later leader has it .*")
+def all_have_confirmed(run, index):
+    return have_confirmed(run, {*run.servers}, index, run.me)
+
+
+@says("A majority has confirmed entry <number>, and no term lies between its term <number> and your term <number>")  # fmt: skip
+def is_from_previous_term(run, index, term, own_term):
+    copies = sum(server.log.term_at(index) == term for server in run.servers.values())
+    return copies >= run.majority and term + 1 == own_term == run.decision.server.current_term
+
+
+@says("Your last entry is from the leader's term <number>, so the leader has all your entries .*")
+def ends_in_leaders_term(run, term):
+    return run.changes(run.me)[0][1].log.last_term == term == run.decision.flight.message.term
+
+
+@says("It has committed entry <number>")
+def sender_has_committed(run, index):
+    return run.decision.flight.message.leader_commit >= index
+
+
+@says("So no server without this entry can win an election|Raft still waits, because .*")
 @says("Time passes|This is what Raft does|The leader waits for its next heartbeats")
 @says("This is safe, because a majority now rejects this old term")
 def names_nothing(run):

@@ -109,7 +109,11 @@ class _Arrival:
             if why.GRANT_VOTE in self._reasons:
                 clause += ", so a repeated answer gives no second vote"
                 return self._yes_or_no(d.VOTE, YES, d.SAME_CANDIDATE, clause)
-        if request.last_log_term != log.last_term:
+        if not request.last_log_index:
+            logs = f"the log of {sender} was empty"
+        elif not log.last_index:
+            logs = "{your} log was empty"
+        elif request.last_log_term != log.last_term:
             logs = (
                 f"the last entry of {sender} had term {request.last_log_term}, and {{your}} last entry "
                 f"had term {log.last_term}. The higher last term wins, whatever the length"
