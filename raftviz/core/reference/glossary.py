@@ -263,8 +263,8 @@ GLOSSARY: tuple[Entry, ...] = (
     ),
     Entry(
         "majority",
-        "More than half of all servers in the [cluster], including crashed ones. Two majorities "
-        "always have at least one server in common.",
+        "More than half of the voting servers in the [cluster], including crashed ones. Two majorities "
+        "of the same servers always have a server in common.",
         "§5.2",
         ("quorum", "quorums"),
     ),
@@ -349,8 +349,8 @@ GLOSSARY: tuple[Entry, ...] = (
     Entry(
         "read index",
         "The [index] of the last [entry] that a server must [apply] before it answers a read request. It "
-        "is the [commit index] of the [leader] when the request arrives. A new leader must first have "
-        "[committed] an entry of its own [term].",
+        "is the [leader]'s [commit index] when the request arrives. The leader must have [committed] "
+        "an entry of its own [term], and a [majority] must confirm that it still leads.",
         "§6.4 of the dissertation",
     ),
     Entry(
