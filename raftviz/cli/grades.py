@@ -100,7 +100,7 @@ def grades(
     with output.exit_on(ScriptError):
         changes = read_changes(changes_path(assignment), homework.id)
     if original or reworded:
-        homework = _corrected(assignment, homework, original, is_reworded=reworded)
+        homework = _corrected(assignment, homework, original, files, is_reworded=reworded)
     results = _grade(homework, files, runs_code=run_code)
     book = results.gradebook(students, FileChoice(choice), changes)
     for one in book.problems:
@@ -123,7 +123,12 @@ def grades(
 
 
 def _corrected(
-    path: Path, homework: "Assignment", original: Path | None, *, is_reworded: bool
+    path: Path,
+    homework: "Assignment",
+    original: Path | None,
+    files: tuple[Path, ...],
+    *,
+    is_reworded: bool,
 ) -> "Assignment":
     from raftviz.teaching.homework.corrections import with_versions  # noqa: PLC0415
     from raftviz.teaching.homework.translation import version_of  # noqa: PLC0415
@@ -131,11 +136,13 @@ def _corrected(
     old = _read(original) if original else homework
     if old.id != homework.id:
         output.exit_with_error(f"{original} is another assignment than {path}")
-    if not (original or homework.former_versions):
-        output.exit_with_error(
-            f"{path} knows no former version. Add --original with the file that students received"
-        )
-    correction = with_versions(homework, [version_of(old)], is_reworded=is_reworded)
+    versions = (
+        [version_of(old)] if original else _grade(homework, files, runs_code=False).versions()
+    )
+    correction = with_versions(homework, versions, is_reworded=is_reworded)
+    if not (original or correction.sentences):
+        output.print_warning("--reworded has found no changed text to confirm")
+        return homework
     try:
         write_atomically(path, correction.data)
     except OSError as error:

@@ -26,7 +26,7 @@ from raftviz.teaching.homework.gradebook import (
 )
 from raftviz.teaching.homework.graded_file import GradedFile, item_points, rank
 from raftviz.teaching.homework.identical_work import identical_groups
-from raftviz.teaching.homework.item_versions import is_same_text
+from raftviz.teaching.homework.item_versions import AssignmentVersion, is_same_text, read_version
 from raftviz.teaching.homework.roster import Roster, id_key
 from raftviz.teaching.homework.roster_matching import RosterIndex, with_leading_zeros
 from raftviz.teaching.homework.scoring import with_checked_code
@@ -37,6 +37,7 @@ from raftviz.teaching.homework.student_record import (
     student_facts,
 )
 from raftviz.teaching.homework.submission_files import problem
+from raftviz.teaching.homework.translation import why_unmatched
 from raftviz.teaching.write_raft.exercises import NOT_CHECKED, SURVIVED
 from raftviz.teaching.write_raft.rule_search import RuleResult
 
@@ -66,6 +67,16 @@ class ClassResults:
     def codes(self) -> list[RuleCode]:
         """Return the different codes that the students have written."""
         return sorted({code for one in self._files for code in one.codes.values()})
+
+    def versions(self) -> list[AssignmentVersion]:
+        """Return the versions of the assignment that the files describe, unless two files contradict each other."""
+        described: dict[str, set[AssignmentVersion]] = {}
+        for file in self._files:
+            if file.submission and (version := read_version(file.submission.version)):
+                described.setdefault(version.fingerprint, set()).add(
+                    attrs.evolve(version, lists_rewordings=True)
+                )
+        return [versions.pop() for _, versions in sorted(described.items()) if len(versions) == 1]
 
     def add_check(self, code: RuleCode, result: RuleResult) -> None:
         """Store the result of a code's check."""
@@ -163,18 +174,16 @@ class ClassResults:
 
     def _outdated_items(self, students: list[StudentRecord]) -> Iterator[FileProblem]:
         for at, item in enumerate(self._assignment.items):
-            if names := [
-                one.label
-                for one in students
-                if one.files
-                and one.files[0].score.items[at].is_changed
-                and item.id not in one.changes
-            ]:
+            names: dict[str, list[str]] = {}
+            for student in students:
+                for file in student.files[:1]:
+                    if file.score.items[at].is_changed and item.id not in student.changes:
+                        reason = why_unmatched(self._assignment, file.submission, item)
+                        names.setdefault(reason, []).append(student.label)
+            for reason, labels in names.items():
                 words = (
-                    f"“{item.title}” cannot be matched with the version that these students had. If you used a text editor, "
-                    "give that version to “raftviz lessons grades” with --original. If changed texts mean the same, "
-                    "add --reworded, or choose “Save as rewording”. Or set their points, drop "
-                    f"the item, or ask them to hand in again: {', '.join(names)}"
+                    f"“{item.title}” {reason} You can set the points yourself, drop the item, "
+                    f"or ask these students to hand in again: {', '.join(labels)}"
                 )
                 yield FileProblem(
                     "", Cause.CHANGED_ITEM, without_control_characters(words), is_graded=True

@@ -29,6 +29,17 @@ from raftviz.teaching.lessons.progress.evidence_store import EvidenceStore, Firs
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.source import LessonNotFoundError
 
+UNKNOWN_VERSION = (
+    "may be unchanged, but the assignment was edited, and files of an earlier release do not say what "
+    "it asked. To grade them, run “raftviz lessons grades” with --original and the file that students received."
+)
+ADDED = "was not in the students' version."
+OTHER_STEPS = "has other steps or actions than in the students' version."
+OTHER_TEXTS = (
+    "has other choices, or another text and key, than in the students' version. If they mean the same, "
+    "choose “Save as rewording”, or run “raftviz lessons grades” with --reworded."
+)
+
 _UNKNOWN = "unknown"
 """The frame of an item whose text is not known."""
 
@@ -124,6 +135,18 @@ def former_work(assignment: Assignment, submission: Submission, item: Assignment
         return FormerWork(old, evidence)
     translated = change.evidence(evidence) if item.is_embedded else evidence
     return FormerWork(old, evidence, translated, change)
+
+
+def why_unmatched(
+    assignment: Assignment, submission: Submission | None, item: AssignmentItem
+) -> str:
+    """Return why work does not count for an item, and what helps. The text follows the item's title."""
+    if submission is None or not _known(assignment, submission.fingerprint, submission.version):
+        return UNKNOWN_VERSION
+    work = former_work(assignment, submission, item)
+    if work.version is None:
+        return ADDED
+    return OTHER_STEPS if work.change is None else OTHER_TEXTS
 
 
 def _known(assignment: Assignment, fingerprint: str, text: str) -> AssignmentVersion | None:
