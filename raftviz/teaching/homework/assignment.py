@@ -18,6 +18,7 @@ from raftviz.teaching.homework.own_question import question_lesson, read_questio
 from raftviz.teaching.lessons import weekly_bug
 from raftviz.teaching.lessons.editions import (
     EXPLANATION,
+    OWN_LESSON,
     WorkKeys,
     edition_of,
     first_edition,
@@ -44,9 +45,6 @@ from raftviz.teaching.lessons.source import (
     final_test_source,
 )
 from raftviz.teaching.write_raft.exercises import EXERCISES
-
-OWN_LESSON = "homework-"
-"""The beginning of the names of the lessons and questions that an assignment contains."""
 
 FORMER_VERSION = "# former version: "
 """The beginning of a line in the front matter that describes a version which students may have."""

@@ -2,8 +2,9 @@
 
 from contextlib import suppress
 
-from raftviz.teaching.homework.assignment import OWN_LESSON, Assignment, AssignmentItem
+from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
 from raftviz.teaching.homework.translation import carry_over
+from raftviz.teaching.lessons.editions import OWN_LESSON
 from raftviz.teaching.lessons.progress.assigned_work import AssignedWork
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.source import LessonNotFoundError

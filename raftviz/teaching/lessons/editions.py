@@ -31,6 +31,12 @@ _SETTING_FOR_LISTS = re.compile(r"(?:title|part|order|minutes|goals|former_names
 _SHOW = re.compile(r"^show:.*\n", re.MULTILINE)
 _WATCH = re.compile(r"^(```\{watch\}\r?\n)((?:[^`\n]*\n)*?)(```\r?$)", re.MULTILINE)
 
+OWN_LESSON = "homework-"
+"""The beginning of the names of the lessons and questions that an assignment contains."""
+
+ARCHIVED = ("first", "second")
+"""The editions whose lessons are in ``assets/progress``, the oldest first."""
+
 WorkKeys = tuple[str, ...]
 """The names under which the progress has a student's work on one edition. New work gets the first name."""
 
@@ -122,10 +128,17 @@ def _first_ids() -> tuple[LessonIds, ...]:
 
 
 @cache
-def _files(folder: str) -> dict[str, str]:
-    """Return the texts in a folder of the first edition, by the names of their files."""
+def archived_text(edition: str, name: str) -> str:
+    """Return the text of a lesson in an edition of ``ARCHIVED``, or an empty text."""
+    files = _files("lessons", edition).items()
+    return next((text for file, text in files if name_of(Path(file)) == name), "")
+
+
+@cache
+def _files(folder: str, edition: str = ARCHIVED[0]) -> dict[str, str]:
+    """Return the texts in a folder of an archived edition, by the names of their files."""
     import zipfile  # noqa: PLC0415 - slow to import
 
-    with zipfile.ZipFile(asset_path("progress", "first-edition.zip")) as archive:
+    with zipfile.ZipFile(asset_path("progress", f"{edition}-edition.zip")) as archive:
         files = zipfile.Path(archive, f"{folder}/").iterdir()
         return {file.name: file.read_text(encoding="utf-8") for file in files}

@@ -2,16 +2,28 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import starmap
 
 import attrs
 
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.answers import answer_words, believers_text
-from raftviz.teaching.lessons.final_test.numbers import QUESTIONS, ids_of_test, question_id
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.editions import OWN_LESSON
+from raftviz.teaching.lessons.final_test.numbers import (
+    QUESTIONS,
+    Selection,
+    ids_of_test,
+    number_of_test,
+    question_id,
+    selection_of,
+    title_of_test,
+)
+from raftviz.teaching.lessons.model import Lesson, Question
 from raftviz.teaching.lessons.parsing.outline import LessonIds, shipped_summaries
+from raftviz.teaching.lessons.progress.answer_editions import CURRENT, Edition, edition_of_answer
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore, StudentAnswer
 from raftviz.teaching.lessons.source import LessonText, final_test_source
+from raftviz.teaching.rounds.topics import TOPICS
 
 MOST_MISTAKES = 3
 """The maximum number of mistakes in the report of a lesson."""
@@ -40,23 +52,31 @@ class LessonReport:
     """The number of first answers. In a test, unanswered questions count, too."""
     correct: int
     mistakes: tuple[Mistake, ...]
+    edition: str = ""
+    """The edition in which the students have answered. Tests and rounds have none."""
 
 
 def class_report(lessons: Iterable[Lesson], stores: Sequence[ProgressStore]) -> list[LessonReport]:
-    """Return a report for each of these lessons that has answers, and for the final tests.
+    """Return a report for each edition of a lesson that has answers, for tests, and for practice.
 
     Each item of ``stores`` contains the progress of a different group of students.
     """
-    answered = ((lesson, _answers(lesson.ids, stores)) for lesson in lessons)
-    reports = [_report(lesson, answers) for lesson, answers in answered if answers]
-    return [*reports, *_reports_of_tests(stores)]
+    lessons = list(lessons)
+    known = [lesson.ids for lesson in lessons]
+    others = sorted({other.name for store in stores for other in store.other_lessons(known)})
+    return [
+        *(report for lesson in lessons for report in _reports_of_editions(lesson, stores)),
+        *_reports_without_text([name for name in others if not number_of_test(name)], stores),
+        *_reports_of_tests(sorted(filter(None, map(number_of_test, others))), stores),
+        *_report_of_practice(stores),
+    ]
 
 
 def _answers(lesson: LessonIds, stores: Sequence[ProgressStore]) -> list[StudentAnswer]:
     return [
         attrs.evolve(answer, student=f"{number} {answer.student}")
         for number, store in enumerate(stores)
-        for answer in store.class_answers(lesson)
+        for answer in store.first_answers(lesson)
     ]
 
 
@@ -64,23 +84,81 @@ def _students(answers: Iterable[StudentAnswer]) -> int:
     return len({answer.student for answer in answers})
 
 
-def _report(lesson: Lesson, answers: Sequence[StudentAnswer]) -> LessonReport:
-    students = _students(answers)
-    asked = students * len(lesson.ids.questions) if lesson.is_test else len(answers)
+def _report(
+    title: str, lesson: Lesson | None, answers: Sequence[StudentAnswer], edition: str = ""
+) -> LessonReport:
+    students, asked = _students(answers), len(answers)
+    if lesson is not None and lesson.is_test:
+        asked = max(asked, students * len(lesson.ids.questions))
     correct = sum(answer.is_right for answer in answers)
-    return LessonReport(lesson.title, students, asked, correct, tuple(_mistakes(lesson, answers)))
+    return LessonReport(title, students, asked, correct, tuple(_mistakes(lesson, answers)), edition)
 
 
-def _reports_of_tests(stores: Sequence[ProgressStore]) -> Iterator[LessonReport]:
-    """Yield a report for each test that several students took, and one report for all other tests."""
-    numbers = sorted({number for store in stores for number in store.test_numbers()})
-    tests = {n: answers for n in numbers if (answers := _answers(ids_of_test(n), stores))}
-    single = {number: answers for number, answers in tests.items() if _students(answers) == 1}
-    for number, answers in tests.items():
+def _reports_of_editions(lesson: Lesson, stores: Sequence[ProgressStore]) -> Iterator[LessonReport]:
+    editions: dict[str, tuple[Edition, list[StudentAnswer]]] = {}
+    for answer in _answers(lesson.ids, stores):
+        edition = edition_of_answer(lesson, answer.question, answer.edition)
+        editions.setdefault(edition.name, (edition, []))[1].append(answer)
+    for name, (edition, answers) in sorted(editions.items()):
+        yield _report(lesson.title, edition.lesson, answers, name)
+
+
+def _reports_without_text(
+    names: list[str], stores: Sequence[ProgressStore]
+) -> Iterator[LessonReport]:
+    """Yield a report for each lesson of which only the name is known. Join those from assignments."""
+    by_title: dict[str, list[StudentAnswer]] = {}
+    for name in names:
+        title = "Your own questions in homework" if name.startswith(OWN_LESSON) else name
+        by_title.setdefault(title, []).extend(_answers(LessonIds(name), stores))
+    return (_report(title, None, answers) for title, answers in by_title.items() if answers)
+
+
+def _reports_of_tests(
+    numbers: list[int], stores: Sequence[ProgressStore]
+) -> Iterator[LessonReport]:
+    """Yield a report for each final test that several students took, and one for each other kind of test."""
+    kinds: dict[Selection, dict[int, list[StudentAnswer]]] = {}
+    for number in numbers:
+        if answers := _answers(ids_of_test(number), stores):
+            kinds.setdefault(selection_of(number), {})[number] = answers
+    finals = kinds.pop(Selection(), {})
+    single = {number: answers for number, answers in finals.items() if _students(answers) == 1}
+    for number, answers in finals.items():
         if number not in single or len(single) == 1:
-            yield _report(_test(number), answers)
+            yield _report(title_of_test(number), _test(number), answers)
     if len(single) > 1:
         yield _report_of_different_tests(single)
+    yield from starmap(_report_of_topics, kinds.items())
+
+
+def _report_of_topics(selection: Selection, tests: dict[int, list[StudentAnswer]]) -> LessonReport:
+    """Sum up the personal tests or rounds of an assignment, in which each student has other questions."""
+    answers = [answer for of_test in tests.values() for answer in of_test]
+    kind = "Rounds" if selection.is_practice else "Test"
+    title = f"{kind} on {', '.join(selection.topics)} ({counted(selection.questions, 'question')})"
+    asked = selection.questions * sum(map(_students, tests.values()))
+    correct = sum(answer.is_right for answer in answers)
+    return LessonReport(title, _students(answers), asked, correct, ())
+
+
+def _report_of_practice(stores: Sequence[ProgressStore]) -> Iterator[LessonReport]:
+    """If students have practiced, yield a report with the rules in which most of them made a mistake."""
+    every = (store.rounds(student) for store in stores for student in store.students())
+    students = [rounds for rounds in every if rounds]
+    mistakes = []
+    for topic in TOPICS.values():
+        results = [
+            [done.is_right for done in rounds if done.topic == topic.id] for rounds in students
+        ]
+        if wrong := sum(not all(of_student) for of_student in results):
+            asked = counted(sum(map(bool, results)), "student")
+            mistakes.append(
+                Mistake(wrong, f"{wrong} of {asked} made a mistake in “{topic.title}”.")
+            )
+    if answers := [done.is_right for rounds in students for done in rounds]:
+        frequent = tuple(_most_frequent(mistakes))
+        yield LessonReport("Practice", len(students), len(answers), sum(answers), frequent)
 
 
 def _test(number: int) -> Lesson:
@@ -108,9 +186,12 @@ def _most_frequent(mistakes: Iterable[Mistake]) -> list[Mistake]:
     return sorted(mistakes, key=lambda mistake: -mistake.students)[:MOST_MISTAKES]
 
 
-def _mistakes(lesson: Lesson, answers: Sequence[StudentAnswer]) -> list[Mistake]:
+def _mistakes(lesson: Lesson | None, answers: Sequence[StudentAnswer]) -> list[Mistake]:
     """Return the most frequent mistakes, beginning with the most frequent one."""
-    questions = {question.id: question for step in lesson.steps for question in step.predictions}
+    steps = lesson.steps if lesson else ()
+    questions = {question.id: question for step in steps for question in step.predictions}
+    texts = {id_: question.question for id_, question in questions.items()}
+    texts |= {answer.question: answer.text for answer in answers if answer.text}
     asked: dict[str, set[str]] = {}
     """For each question and each variant of Raft, the students who answered a question about it."""
     wrong: dict[tuple[str, str], set[str]] = {}
@@ -120,12 +201,7 @@ def _mistakes(lesson: Lesson, answers: Sequence[StudentAnswer]) -> list[Mistake]
     no such variant, the key is the id of the question, and the answer.
     """
     for answer in answers:
-        question = questions[answer.question]
-        beliefs = {
-            answer_words(question, at): option.belief
-            for at, option in enumerate(question.options)
-            if option.belief
-        }
+        beliefs = _beliefs(questions.get(answer.question))
         for topic in (answer.question, *beliefs.values()):
             asked.setdefault(topic, set()).add(answer.student)
         if answer.chosen and not answer.is_right:
@@ -139,9 +215,18 @@ def _mistakes(lesson: Lesson, answers: Sequence[StudentAnswer]) -> list[Mistake]
             text = believers_text(topic, count, total)
         else:
             of = f"{count} of {counted(total, 'student')}"
-            text = f"{of} answered “{chosen}” to the question “{questions[topic].question}”"
+            question = f"“{texts[topic]}”" if topic in texts else f"with the id “{topic}”"
+            text = f"{of} answered “{chosen}” to the question {question}"
         found.append(Mistake(count, text))
     return _most_frequent(found)
+
+
+def _beliefs(question: Question | None) -> dict[str, str]:
+    """Return the answers that would be correct in a variant of Raft, each with this variant."""
+    if question is None:
+        return {}
+    options = enumerate(question.options)
+    return {answer_words(question, at): option.belief for at, option in options if option.belief}
 
 
 def report_text(reports: Sequence[LessonReport]) -> str:
@@ -149,10 +234,12 @@ def report_text(reports: Sequence[LessonReport]) -> str:
     if not reports:
         return "No student has answered a question yet."
     parts = []
+    names_editions = any(report.edition not in ("", CURRENT) for report in reports)
     for report in reports:
+        edition = f" ({report.edition})" if report.edition and names_editions else ""
         share = round(100 * report.correct / report.answers)
         students = counted(report.students, "student")
-        parts.append(f"**{report.lesson}**: {students}, {share} % correct answers")
+        parts.append(f"**{report.lesson}**: {students}, {share} % correct answers{edition}")
         if report.mistakes:
             parts.append("\n".join(f"- {mistake.text}" for mistake in report.mistakes))
     return "\n\n".join(parts)

@@ -5,7 +5,7 @@ changed when a teacher edited the lesson. Version 3 stores them by id. Version 4
 Version 5 adds the ids of students, and the evidence for homework. Version 6 stores this evidence for each edition of
 a lesson, with the first answer or the forfeit. Version 7 adds the place at which a student has left a lesson.
 Version 8 adds the reviews, from which the schedule of practice follows. Version 9 adds the versions of opened assignments.
-Version 10 adds the questions and tasks that have become homework.
+Version 10 adds the questions and tasks that have become homework, and the edition of each answer.
 """
 
 import json
@@ -49,6 +49,8 @@ _TABLES = {
     "assignment": "id TEXT NOT NULL PRIMARY KEY, version TEXT NOT NULL",
     "assigned": "student TEXT NOT NULL, lesson TEXT NOT NULL, id TEXT NOT NULL, "
     "PRIMARY KEY (student, lesson, id)",
+    "asked": "student TEXT NOT NULL, lesson TEXT NOT NULL, id TEXT NOT NULL, edition TEXT NOT NULL, "
+    "question TEXT NOT NULL, PRIMARY KEY (student, lesson, id)",
 }
 """The columns of each table."""
 
@@ -61,6 +63,7 @@ _SINCE = {
     "review": 8,
     "assignment": 9,
     "assigned": 10,
+    "asked": 10,
 }
 """The version that added a table."""
 
@@ -92,6 +95,14 @@ _OPENED_IN_VERSION_9 = (
     "FROM assignment, (SELECT student FROM attempt UNION SELECT student FROM reset)"
 )
 """See ``AssignedWork.keep_all_tries``."""
+
+_EDITIONS_OF_VERSION_9 = (
+    "INSERT OR IGNORE INTO asked SELECT student, answer.lesson, id, "
+    "substr(attempt.lesson, length(answer.lesson) + 2), '' FROM answer JOIN attempt USING (student, id) "
+    "WHERE substr(attempt.lesson || '@', 1, length(answer.lesson) + 1) = answer.lesson || '@' "
+    "AND attempt.chosen != '' ORDER BY attempt.rowid"
+)
+"""The first attempt at a question is stored under ``NAME@EDITION``, or under ``NAME`` before version 6."""
 
 _FROM_VERSION_2 = {
     "step": "step SELECT COALESCE(student, ''), lesson, '#' || number",
@@ -165,6 +176,8 @@ def _derived_rows(version: int) -> Iterator[str]:
         yield _MISTAKES_OF_VERSION_7
     if version == 9:
         yield _OPENED_IN_VERSION_9
+    if version < 10:
+        yield _EDITIONS_OF_VERSION_9
 
 
 def check_tables(base: "sqlite3.Connection") -> None:

@@ -14,46 +14,26 @@ from raftviz.system.text_rules import (
     normal_id,
 )
 from raftviz.teaching.lessons.editions import first_steps
-from raftviz.teaching.lessons.final_test.numbers import MAX_NUMBER, number_of_test
+from raftviz.teaching.lessons.final_test.numbers import number_of_test
 from raftviz.teaching.lessons.parsing.outline import LessonIds, shipped_summaries
+from raftviz.teaching.lessons.progress.answer_editions import belongs_to
 from raftviz.teaching.lessons.progress.database_file import DatabaseFile, Statement
 from raftviz.teaching.lessons.progress.evidence_store import EvidenceStore
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.progress_tables import (
     FINISHED,
-    REMOVED,
     STUDENT_TABLES,
     give_ids,
     id_of,
 )
-from raftviz.teaching.lessons.progress.review_store import ReviewStore
+from raftviz.teaching.lessons.progress.review_store import Review, ReviewStore
 
 _FOUND = "found "
 """Bugs that a student has found are stored like finished steps, under ids that begin with this
 text. The ids of steps contain no spaces, so the two kinds of ids cannot be equal.
 """
 
-_REPLACED_QUESTIONS: dict[str, tuple[str, ...]] = {
-    "old-entries": (
-        "s3-asks-s2-for-its-vote-does-s2-vote-for-s3",
-        "when-will-s1-commit-old-2-this-time",
-        "s1-will-send-old-2-to-s2-again-which-additional-condition-prevents-s1-from-committing-old-2-too-early",
-    ),
-    "unwritten-entries": (
-        "a-client-sends-x-1-is-x-1-on-the-disk-of-s2-when-s1-commits-it",
-        "on-which-disks-is-x-1-when-s1-commits-it",
-        "which-change-makes-sure-that-x-1-is-on-two-disks-before-s1-commits-it",
-    ),
-    "told-too-early": (
-        "then-the-client-c1-sends-5-to-s1-does-c1-receive-a-response-from-s1",
-        "then-c1-sends-5-to-s1-what-happens-this-time",
-        "what-do-all-of-them-count-when-their-logs-agree-again",
-        "s1-will-be-cut-off-again-which-change-prevents-s1-from-responding-too-early",
-    ),
-}
-"""The ids of questions that a lesson no longer asks, but whose answers still count in the score."""
-
-_IN_ORDER = "ORDER BY id LIKE '#%', rowid"
+_IN_ORDER = "ORDER BY id LIKE '#%', answer.rowid"
 """Sorts rows by their age. As in ``give_ids``, a row with an id wins against a row with a position."""
 
 
@@ -80,14 +60,16 @@ class LessonProgress:
 class StudentAnswer:
     """The first answer of a student to a question. ``question`` is the id of the question.
 
-    ``chosen`` is the text of the answer. It is empty if an older version of raftviz stored the
-    answer.
+    ``chosen`` is the text of the answer, ``edition`` the hash of the lesson, and ``text`` that of the
+    question. Each can be empty if an older version of raftviz stored the answer.
     """
 
     student: str
     question: str
     is_right: bool
     chosen: str
+    edition: str = ""
+    text: str = ""
 
 
 class ProgressStore:
@@ -151,7 +133,7 @@ class ProgressStore:
         versions of raftviz stored by ids, and stores whether the student has finished the lesson.
         """
         give_ids(self._file.execute, lesson)
-        is_marked = FINISHED in self._stored("step", lesson, self.student)
+        is_marked = FINISHED in self._stored_steps(lesson, self.student)
         if lesson.steps and not is_marked and self._done(lesson, self.student) >= {*lesson.steps}:
             self._insert("step", self.student, lesson.name, FINISHED)
 
@@ -165,6 +147,10 @@ class ProgressStore:
         ``chosen`` is the text of the answer.
         """
         self._insert("answer", self.student, lesson, question, int(right), chosen)
+
+    def asked(self, lesson: str, question: str, edition: str, text: str) -> None:
+        """Store the edition and the text of an answered question, for reports after the lesson has changed."""
+        self._insert("asked", self.student, lesson, question, edition, text)
 
     def challenge_done(self, lesson: str, acts: int, session: str) -> None:
         """If the student's solution of a challenge needs fewer actions than earlier solutions, store it."""
@@ -193,7 +179,8 @@ class ProgressStore:
             give_ids(self._file.execute, lesson)
             self._keep_other_parts_finished(lesson)
         self.evidence.forget(lesson)
-        for table in ("step", "answer", "challenge", "place", "review"):
+        answered = [*self.answers(lesson)] if lesson else []
+        for table in ("step", "answer", "asked", "challenge", "place", "review"):
             delete = f"DELETE FROM {table} WHERE student = ?"
             if lesson is None:
                 self._file.execute(delete, self.student)
@@ -202,8 +189,8 @@ class ProgressStore:
             delete += f" AND lesson IN {_marks(lesson.former_names)}"
             # Two lessons can have had the same name in earlier versions. So under such an old name,
             # delete only the rows with the ids of this lesson.
-            ids = (FINISHED, *lesson.steps, *lesson.former_steps, *lesson.questions)
-            parts = ids if table in ("step", "answer") else ()
+            ids = (FINISHED, *lesson.steps, *lesson.former_steps, *answered)
+            parts = ids if table in ("step", "answer", "asked") else ()
             delete += f" AND id IN {_marks(parts)}" if parts else ""
             self._file.execute(delete, self.student, *lesson.former_names, *parts)
 
@@ -211,7 +198,7 @@ class ProgressStore:
         """The parts of a split lesson share the mark that it was finished. Give the other parts their own."""
         for other in (summary.ids for summary in shipped_summaries()):
             is_part = other.name != lesson.name and {*other.former_names} & {*lesson.former_names}
-            if is_part and FINISHED in self._stored("step", other, self.student):
+            if is_part and FINISHED in self._stored_steps(other, self.student):
                 self._insert("step", self.student, other.name, FINISHED)
 
     # Read the progress of students
@@ -219,16 +206,11 @@ class ProgressStore:
     def standing(self, lesson: LessonIds, student: str | None = None) -> LessonProgress:
         """Return the progress of a student in this lesson. By default, this is the current student.
 
-        Ignore steps that no longer exist. A lesson that the student has finished once stays finished,
+        Answers of all editions count. Ignore steps that no longer exist. A lesson that the student has finished once stays finished,
         even if it now has other steps.
         """
         student = self.student if student is None else student
-        replaced = _REPLACED_QUESTIONS.get(lesson.name, ())
-        answers = [
-            right
-            for id_, right in self._stored("answer", lesson, student).items()
-            if id_ in lesson.questions or id_ in replaced or id_.startswith(REMOVED)
-        ]
+        answers = [answer.is_right for answer in self.first_answers(lesson, student)]
         where, of = _where(lesson, student)
         ((best,),) = self._file.execute(f"SELECT MIN(acts) FROM challenge {where}", *of)
         asked = len(lesson.questions) if answers and number_of_test(lesson.name) else len(answers)
@@ -236,7 +218,7 @@ class ProgressStore:
 
     def _done(self, lesson: LessonIds, student: str) -> frozenset[str]:
         """Return the ids of the finished steps. A removed step counts for the step to which it leads."""
-        steps, stored = frozenset(lesson.steps), self._stored("step", lesson, student).keys()
+        steps, stored = frozenset(lesson.steps), self._stored_steps(lesson, student)
         # The steps of a final test never change, and files can mark an unfinished test as finished.
         if FINISHED in stored and not number_of_test(lesson.name):
             return steps
@@ -276,40 +258,38 @@ class ProgressStore:
 
     def answers(self, lesson: LessonIds) -> dict[str, bool]:
         """Return the ids of the answered questions, and whether the first answer to each was correct."""
-        return self._stored("answer", lesson, self.student)
+        answers = self.first_answers(lesson, self.student)
+        return {answer.question: answer.is_right for answer in answers}
 
-    def _stored(self, table: str, lesson: LessonIds, student: str) -> dict[str, bool]:
-        """Return the ids of finished steps or of answered questions, and whether the first row is correct."""
+    def _stored_steps(self, lesson: LessonIds, student: str) -> set[str]:
+        """Return the ids of the finished steps, including steps that no longer exist."""
         where, of = _where(lesson, student)
-        columns = "id, right" if table == "answer" else "id, 1"
-        found: dict[str, bool] = {}
-        for stored, right in self._file.execute(
-            f"SELECT {columns} FROM {table} {where} {_IN_ORDER}", *of
-        ):
-            if (id_ := id_of(lesson, table, str(stored))) is not None:
-                found.setdefault(id_, bool(right))
-        return found
+        rows = self._file.execute(f"SELECT id FROM step {where}", *of)
+        return {
+            id_ for (stored,) in rows if (id_ := id_of(lesson, "step", str(stored))) is not None
+        }
 
-    def class_answers(self, lesson: LessonIds) -> list[StudentAnswer]:
-        """Return the first answer of each student to each question of a lesson."""
+    def first_answers(self, lesson: LessonIds, student: str | None = None) -> list[StudentAnswer]:
+        """Return the first answer to each question of all editions, of one student or else of each student."""
         names = (lesson.name, *lesson.former_names)
         rows = self._file.execute(
-            f"SELECT student, id, right, chosen FROM answer WHERE lesson IN {_marks(names)} {_IN_ORDER}",
-            *names,
+            "SELECT student, lesson, id, right, chosen, COALESCE(edition, ''), COALESCE(question, '') "
+            "FROM answer LEFT JOIN asked USING (student, lesson, id) "
+            f"WHERE student = COALESCE(?, student) AND lesson IN {_marks(names)} {_IN_ORDER}",
+            *(student, *names),
         )
         found: dict[tuple[str, str], StudentAnswer] = {}
-        for student, stored, right, chosen in rows:
+        for owner, name, stored, right, *texts in rows:
             question = id_of(lesson, "answer", str(stored))
-            if question is not None and question in lesson.questions:
-                answer = StudentAnswer(student, question, bool(right), chosen)
-                found.setdefault((student, question), answer)
+            if question is not None and belongs_to(lesson, name, question):
+                answer = StudentAnswer(owner, question, bool(right), *map(str, texts))
+                found.setdefault((owner, question), answer)
         return [*found.values()]
 
-    def test_numbers(self) -> set[int]:
-        """Return the numbers of the final tests in which any student has answered a question."""
-        rows = self._file.execute("SELECT DISTINCT lesson FROM answer")
-        numbers = {number_of_test(str(name)) for (name,) in rows}
-        return {number for number in numbers if 0 < number <= MAX_NUMBER}
+    def rounds(self, student: str) -> list[Review]:
+        """Return a student's answers in rounds of practice."""
+        reviews = ReviewStore(self._file.execute, student).all()
+        return [review for review in reviews if not review.lesson]
 
     def found_bugs(self, lesson: LessonIds) -> set[str]:
         """Return the bugs of a lesson that the student has found."""
@@ -415,7 +395,7 @@ class ProgressStore:
         writer = csv.writer(out, lineterminator="\n")
         writer.writerow(("student", "lesson", "steps_done", "right", "asked", "best_acts"))
         lessons = list(lessons)
-        rows = sorted([*lessons, *self._other_lessons(lessons)], key=lambda lesson: lesson.name)
+        rows = sorted([*lessons, *self.other_lessons(lessons)], key=lambda lesson: lesson.name)
         for student in self.students():
             for lesson in rows:
                 stands = self.standing(lesson, student)
@@ -427,13 +407,12 @@ class ProgressStore:
                         stands.best or "",
                     )
                     writer.writerow((*map(as_spreadsheet_text, (student, lesson.name)), *cells))
-            reviews = ReviewStore(self._file.execute, student).all()
-            if rounds := [review.is_right for review in reviews if not review.lesson]:
+            if rounds := [review.is_right for review in self.rounds(student)]:
                 name = as_spreadsheet_text(student)
                 writer.writerow((name, "practice", 0, sum(rounds), len(rounds), ""))
         return out.getvalue()
 
-    def _other_lessons(self, lessons: Iterable[LessonIds]) -> Iterator[LessonIds]:
+    def other_lessons(self, lessons: Iterable[LessonIds]) -> Iterator[LessonIds]:
         """Yield the lessons that are not in ``lessons``, but for which progress is stored."""
         known = {name for lesson in lessons for name in (lesson.name, *lesson.former_names)}
         rows = self._file.execute(

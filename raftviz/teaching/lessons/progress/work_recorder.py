@@ -9,7 +9,7 @@ import time
 from collections.abc import Iterable
 
 from raftviz.teaching.lessons.answers import answer_words
-from raftviz.teaching.lessons.editions import work_keys
+from raftviz.teaching.lessons.editions import edition_of, work_keys
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.progress.evidence import Forfeit, step_ids
 from raftviz.teaching.lessons.progress.evidence_store import FirstTry
@@ -41,14 +41,21 @@ def record_work(store: ProgressStore, run: LessonRun) -> None:
             store.evidence.forfeit(keys, [id_], Forfeit.VOTE)
         elif answer.is_own and (lesson.is_test or answer.is_scored):
             chosen = answer_words(answer.question, answer.value)
-            if not answer.is_right and id_ not in store.answers(lesson.ids):
-                store.reviews.add(_mistake(lesson, answer))
-            store.answered(lesson.name, id_, right=answer.is_right, chosen=chosen)
+            if id_ not in store.answers(lesson.ids):
+                _record_first_answer(store, lesson, answer, chosen)
             # Otherwise, a student could change the cluster, and then try each answer without a risk.
             if lesson.is_test or not answer.was_warned:
                 tries[id_] = FirstTry(answer.is_right, chosen), moves
     for id_, (first, moves) in tries.items():
         store.evidence.add(keys, id_, first, moves, lesson.draw)
+
+
+def _record_first_answer(store: ProgressStore, lesson: Lesson, answer: Answer, chosen: str) -> None:
+    question = answer.question
+    if not answer.is_right:
+        store.reviews.add(_mistake(lesson, answer))
+    store.asked(lesson.name, question.id, edition_of(lesson.data), question.question)
+    store.answered(lesson.name, question.id, right=answer.is_right, chosen=chosen)
 
 
 def _mistake(lesson: Lesson, answer: Answer) -> Review:

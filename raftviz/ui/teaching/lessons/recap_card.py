@@ -7,6 +7,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel
 
 from raftviz.system.platforms.keyboard import native_keys
+from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.model import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -24,11 +25,13 @@ class RecapCard(StepCard):
         self, run: LessonRun, lessons: LessonController, prose: Callable[[str], QLabel]
     ) -> None:
         super().__init__("You have finished this lesson")
-        lesson, answers = run.lesson, lessons.progress.answers(run)
+        lesson, answers = run.lesson, lessons.progress.store.answers(run.lesson.ids)
         if lesson.goals:
             links = (f"[{goal}](word:{goal})" for goal in lesson.goals)
             self.add(prose(f"You have learned about: {', '.join(links)}."))
         result = f"Correct answers at the first try: {sum(answers.values())} of {len(answers)}."
+        if earlier := len(answers.keys() - lesson.ids.questions.keys()):
+            result += f" This includes {counted(earlier, 'question')} of an earlier edition."
         self.add(prose(result if answers else "You have completed all steps."))
         for number, step in enumerate(lesson.steps):
             for question in step.predictions:

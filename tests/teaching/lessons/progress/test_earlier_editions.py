@@ -119,11 +119,12 @@ def test_an_earlier_id_of_a_question_stands_for_the_same_answers(name: str) -> N
 
 
 @pytest.mark.slow
-def test_reports_and_exports_omit_the_answers_to_removed_questions() -> None:
+def test_reports_and_exports_count_the_answers_to_removed_questions() -> None:
     store, lesson = ProgressStore(), read_file(find_lesson("why-agree"))
-    for id_ in questions(earlier(lesson.name)[0]).keys() - lesson.ids.questions:
+    removed = questions(earlier(lesson.name)[0]).keys() - lesson.ids.questions
+    for id_ in removed:
         store.answered(lesson.name, id_, right=False, chosen="No")
     store.answered(lesson.name, next(iter(lesson.ids.questions)), right=True)
-    (report,) = class_report([lesson], [store])
-    assert (report.answers, report.correct, report.mistakes) == (1, 1, ())
-    assert store.as_csv([lesson.ids]).splitlines()[1:] == [",why-agree,0,1,1,"]
+    reports = class_report([lesson], [store])
+    assert [(report.answers, report.correct) for report in reports] == [(1, 1), (len(removed), 0)]
+    assert store.as_csv([lesson.ids]).splitlines()[1:] == [f",why-agree,0,1,{len(removed) + 1},"]

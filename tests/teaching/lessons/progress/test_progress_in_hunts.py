@@ -82,8 +82,8 @@ def test_an_old_answer_does_not_answer_a_question_of_the_hunt(name: str) -> None
     ids = read_file(find_lesson(name)).ids
     store = guided_progress(name, len(ids.steps))
     assert store.answers(ids).keys().isdisjoint(ids.questions)
-    assert store.class_answers(ids) == []
+    assert not any(answer.question in ids.questions for answer in store.first_answers(ids))
     assert store.found_bugs(ids) == set()
     for question in ids.questions:
         store.answered(name, question, right=True)
-    assert [answer.is_right for answer in store.class_answers(ids)] == [True] * len(ids.questions)
+    assert [answer.is_right for answer in store.first_answers(ids)] == [True] * len(ids.questions)

@@ -104,12 +104,12 @@ def test_deleting_a_students_progress_does_not_change_that_of_other_students(pat
 
 
 class TestEditedLessons:
-    def test_a_deleted_step_does_not_count(self, path: Path) -> None:
+    def test_of_a_deleted_step_only_the_answer_counts(self, path: Path) -> None:
         progress = ProgressStore(path)
         progress.step_done("terms", "one")
         progress.answered("terms", "first", right=True)
         standing = progress.standing(LessonIds("terms", (), ("two",)))
-        assert (standing.steps, standing.answered_questions) == (frozenset(), 0)
+        assert (standing.steps, standing.answered_questions) == (frozenset(), 1)
 
     def test_a_finished_lesson_stays_finished_if_its_steps_change(self, path: Path) -> None:
         progress = ProgressStore(path)
@@ -225,7 +225,7 @@ class TestOlderFiles:
         turned = LessonIds("my-lesson", (), ("two", "one"), {"b": (0, 5)})
         standing = ProgressStore(old).standing(turned)
         assert standing.steps == {"two"}
-        assert (standing.correct_answers, standing.answered_questions) == (1, 1)
+        assert ProgressStore(old).answers(turned) == {"a": False, "b": True}
 
     def test_a_file_of_version_1_is_updated(self, old: Path) -> None:
         with closing(sqlite3.connect(old)) as base, base:
@@ -255,7 +255,7 @@ class TestOlderFiles:
             base.execute("ALTER TABLE answer DROP COLUMN chosen")
             base.execute("PRAGMA user_version = 3")
         ProgressStore(path).answered("terms", "second", right=False, chosen="No")
-        answers = ProgressStore(path).class_answers(TERMS)
+        answers = ProgressStore(path).first_answers(TERMS)
         assert [(one.question, one.chosen) for one in answers] == [("first", ""), ("second", "No")]
 
 
@@ -263,7 +263,7 @@ def read_everything(progress: ProgressStore, lessons: list[LessonIds]) -> list[o
     readers = (
         progress.standing,
         progress.answers,
-        progress.class_answers,
+        progress.first_answers,
         progress.found_bugs,
         progress.best_session,
     )
