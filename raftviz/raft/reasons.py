@@ -248,8 +248,8 @@ COMMIT_WITHOUT_OWN_COPY = Reason(
 HOLD_COMMIT = Reason(
     "earlier_term_not_committed",
     "§5.4.2",
-    "{me} did not commit entry {index} yet, because this entry is from the earlier term {entry_term}. A "
-    "majority stores it, but {me} can commit it only together with a later entry from the current term "
+    "{me} did not move its commit index to entry {index}, because this entry is from the earlier term "
+    "{entry_term}. A majority stores it, but {me} counts copies only for entries from the current term "
     "{term}.",
     rule="own-term-only",
     notable=True,

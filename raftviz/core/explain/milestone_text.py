@@ -1,6 +1,7 @@
 """The words for a milestone: a sentence for the band below the stage, and a shorter one for the story."""
 
 from raftviz.core.explain.field_text import log_size
+from raftviz.core.explain.guarantees import guarantees_hold
 from raftviz.core.session.milestones import Milestone, Topic
 from raftviz.core.session.split_vote import split_votes
 from raftviz.core.sim.actions.servers import unsaved_state_text
@@ -8,8 +9,8 @@ from raftviz.core.sim.clients import client as clients
 from raftviz.core.sim.clients.client import Client, Operation
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.fault_reasons import DECIDED, RESTART
-from raftviz.core.sim.history import Moment, Part, hosts_at
-from raftviz.core.sim.host import Host, Status, servers_with_lost_data
+from raftviz.core.sim.history import Moment, Part
+from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.core.sim.units import US_PER_MS, ms_words
 from raftviz.raft import reasons as why
@@ -83,7 +84,7 @@ class MilestoneText:
             case Topic.TIE:
                 return self._tie() + (
                     " No candidate can get a majority."
-                    if self._concludes and self._is_correct
+                    if self._concludes and guarantees_hold(self._moment)
                     else ""
                 )
             case Topic.OVERWRITE:
@@ -143,14 +144,6 @@ class MilestoneText:
             case Topic.OVERWRITE:
                 return f"{me} lost {entries}{f': overwritten by {self._sender}' * self._is_overwritten}."
         return ""
-
-    @property
-    def _is_correct(self) -> bool:
-        """Whether the servers are known to follow the rules, so that the guarantees of Raft hold."""
-        history = self._moment.history
-        has_bug = history.network_at(self._moment.branch, self._milestone.number).breaks_rules
-        has_lost_data = servers_with_lost_data(hosts_at(self._moment).values())
-        return not (has_bug or has_lost_data or history.needs_own_rules or history.is_recording)
 
     @property
     def _server(self) -> Server:
@@ -249,7 +242,7 @@ class MilestoneText:
         else:
             last = "the last one" if len(entries) > 1 else "it"
             reason = f"{last} is from the current term and {stores} it"
-        safe = " This is safe." if self._is_correct else ""
+        safe = " This is safe." if guarantees_hold(self._moment) else ""
         return f"{self._me} committed {self._entries}, because {reason}.{safe}"
 
     def _response(self) -> str:

@@ -183,6 +183,12 @@ def milestone_headline(moment: Moment, milestone: Milestone | None) -> Headline:
     if milestone and (sentence := MilestoneText(milestone, moment).sentence):
         section = _section(_main_reason(record)) if record.because else ""
         return Headline(sentence, _SECTIONS.get(milestone.kind, section))
+    return event_headline(moment)
+
+
+def event_headline(moment: Moment) -> Headline:
+    """Return the sentence about the reasons of the last event before a moment."""
+    record = moment.branch[moment.count - 1]
     return _unknown_commit(moment, record) or headline(record, moment.naming)
 
 

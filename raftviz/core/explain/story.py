@@ -2,9 +2,11 @@
 
 The story stays short. Repetitions share one line, and so does the background traffic of a term. Terms without
 a leader share one chapter. Of a command that has its response, only the outcome stays, except for the last.
+A retry stays, too, if it has put the command into a log again.
 """
 
 from bisect import bisect_left
+from collections import Counter
 from collections.abc import Hashable, Iterator
 from itertools import islice
 
@@ -14,9 +16,9 @@ from raftviz.core.compare.leaderless_time import WorkingLeaders
 from raftviz.core.explain.action_text import act_sentence
 from raftviz.core.explain.facts import fact_sentence, is_told, status_change
 from raftviz.core.explain.milestone_text import MilestoneText, duration_words
-from raftviz.core.explain.outcomes import headline
-from raftviz.core.session.milestone_index import Milestones
-from raftviz.core.session.milestones import Milestone, Topic, Weight
+from raftviz.core.explain.outcomes import event_headline, headline
+from raftviz.core.session.milestone_index import Milestones, moment_after
+from raftviz.core.session.milestones import Milestone, Topic, Weight, covered_milestones
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.fault_reasons import DECIDED
@@ -85,17 +87,21 @@ class Story:
         self._responses: dict[int, int] = {}
         self._commits: set[int | None] = set()
         """The requests whose commit has a line."""
+        self._appends: Counter[int | None] = Counter()
+        """For each request, how many entries it has become."""
         self._leaders = WorkingLeaders(milestones.history, milestones.history.start)
         self._leaderless_us: int | None = None
         self._leaderless_terms = 0
-        self._texts: dict[tuple[int, bool, bool], str] = {}
+        self._texts: dict[tuple[int, Topic, bool, bool], str] = {}
 
     def lines(self, moment: Moment) -> list[StoryLine]:
         """Return the story up to a moment of the branch."""
         count = moment.count
         if self._read < count:
             for milestone in self.milestones.between(self.branch, self._read, count):
-                self._add(milestone, self.branch[milestone.number])
+                record = self.branch[milestone.number]
+                for listed in (*covered_milestones(milestone, record), milestone):
+                    self._add(listed, record)
             self._read = count
         told = (item for item in self._listed(count) if is_told(item.milestones[0], moment))
         shown = [*islice(told, MOST_LINES + 1)]
@@ -124,7 +130,8 @@ class Story:
                     and request in self._commits
                     and self._is_plain(first)
                 )
-                if is_minor and request != self._requests[latest - 1]:
+                explains_entry = first.kind is Topic.RETRY and self._appends[request] > 1
+                if is_minor and not explains_entry and request != self._requests[latest - 1]:
                     continue
             yield self._items[at]
 
@@ -143,11 +150,14 @@ class Story:
             self._responses[request] = milestone.number
         elif kind is Topic.COMMIT:
             self._commits.add(request)
+        elif kind is Topic.APPEND:
+            self._appends[request] += 1
         if isinstance(record.after, Host):
             self._follow_term(milestone, record.after)
         if not self.milestones.history.is_from_logs:  # a leader can be missing in logs
             note = self._follow_leaders(record)
-        if kind in _UNLISTED or (kind in _ON_THE_WAY and request is None):
+        repeats_action = kind is Topic.OTHER and record.because[0].reason is DECIDED
+        if kind in _UNLISTED or repeats_action or (kind in _ON_THE_WAY and request is None):
             return
         key, items = _key(milestone, record), self._chapter.items
         amount = len(milestone.entries) if milestone.weight is Weight.BACKGROUND else 1
@@ -201,6 +211,7 @@ class Story:
         else:
             key = (
                 milestone.number,
+                milestone.kind,
                 moment.secrecy.hides_conclusions,
                 moment.secrecy.shows_only_facts,
             )
@@ -224,7 +235,8 @@ class Story:
             )
             return " ".join(f"{title} was violated." for title in titles)
         if milestone.kind is not Topic.ACTION:
-            return MilestoneText(milestone, moment).line or headline(record, naming).sentence
+            line = MilestoneText(milestone, moment).line
+            return line or event_headline(moment_after(moment, milestone.number + 1)).sentence
         if change := status_change(record, naming):
             return change
         is_decision = any(one.reason is DECIDED for one in record.because)

@@ -176,6 +176,20 @@ def milestone_at(history: History, branch: Branch, number: int) -> Milestone | N
     return found
 
 
+def covered_milestones(milestone: Milestone, record: Record) -> list[Milestone]:
+    """Return the refusal or the start of an election that a more important milestone of the same event covers."""
+    kinds = {_BY_REASON.get(because.reason.id) for because in record.because} & {Topic.LOG_BEHIND}
+    if milestone.kind is not Topic.WIN and any(
+        because.reason is why.START_ELECTION for because in record.because
+    ):
+        kinds.add(Topic.CAMPAIGN)
+    return [
+        Milestone(milestone.number, kind, Weight.DETAIL)
+        for kind in kinds - {milestone.kind}
+        if kind
+    ]
+
+
 def _is_told(history: History, record: Record, event: Acted) -> bool:
     act = event.act
     if isinstance(act, acts.VariantAction):

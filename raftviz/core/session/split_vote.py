@@ -1,9 +1,13 @@
 """Recognize a split vote: an election that none of its candidates can win any more (§5.2)."""
 
 from raftviz.core.sim.history import Branch, History
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Network
+from raftviz.raft.cluster import Cluster
 from raftviz.raft.messages import RequestVoteResponse
 from raftviz.raft.quorum import is_quorum
-from raftviz.raft.server import Candidate, Leader
+from raftviz.raft.rules import log_is_up_to_date
+from raftviz.raft.server import Candidate, Leader, Server
 
 _NEEDED = frozenset({"status", "role", "current_term", "voted_for", "votes"})
 """The fields without which a recording does not show a split vote."""
@@ -13,7 +17,8 @@ def split_votes(history: History, branch: Branch, count: int) -> dict[int, int]:
     """If the vote is split after ``count`` events, return how many votes each candidate has.
 
     The vote is split when several candidates have counted their votes, and the servers that can still
-    vote are too few for any of them. Otherwise, the result is empty.
+    vote are too few for any of them. Without its rivals, one of them must have had a majority of voters.
+    Otherwise, the result is empty.
     """
     hosts = [history.host_at(branch, server, count) for server in history.start.hosts]
     term = max(host.server.current_term for host in hosts)
@@ -31,7 +36,17 @@ def split_votes(history: History, branch: Branch, count: int) -> dict[int, int]:
         for flight in branch.flights(count).values()
         if isinstance(flight.message, RequestVoteResponse) and flight.message.term == term
     }
-    for candidate in (server for server in current if server.id in votes):
+    candidates, cluster = (
+        [server for server in current if server.id in votes],
+        history.settings.cluster,
+    )
+    could_win = any(
+        is_quorum(_willing_voters(candidate, hosts, network), cluster.configuration_of(candidate))
+        for candidate in candidates
+    )
+    if not could_win or _has_winner(hosts, term, cluster):
+        return {}
+    for candidate in candidates:
         possible = set(votes[candidate.id])
         for host in hosts:
             vote = host.server.voted_for if host.server.current_term == term else 0
@@ -40,6 +55,27 @@ def split_votes(history: History, branch: Branch, count: int) -> dict[int, int]:
                     return {}
             elif not vote and host.is_up and not network.is_cut(candidate.id, host.id):
                 possible.add(host.id)
-        if is_quorum(possible, history.settings.cluster.configuration_of(candidate)):
+        if is_quorum(possible, cluster.configuration_of(candidate)):
             return {}
     return {candidate: len(granted) for candidate, granted in votes.items()}
+
+
+def _willing_voters(candidate: Server, hosts: list[Host], network: Network) -> set[int]:
+    """Return the servers that run, are in contact with a candidate, and accept its log."""
+    last = candidate.log.last_index, candidate.log.last_term
+    return {
+        host.id
+        for host in hosts
+        if host.is_up and log_is_up_to_date(host.server.log, *last)
+        if not (network.is_cut(candidate.id, host.id) or network.is_cut(host.id, candidate.id))
+    }
+
+
+def _has_winner(hosts: list[Host], term: int, cluster: Cluster) -> bool:
+    """Return whether a majority has voted for one server, which may have crashed or missed the votes."""
+    servers = [host.server for host in hosts if host.server.current_term == term]
+    for candidate in servers:
+        voters = {voter.id for voter in servers if voter.voted_for == candidate.id}
+        if is_quorum(voters, cluster.configuration_of(candidate)):
+            return True
+    return False

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.event_text import entry_content
 from raftviz.core.explain.outcomes import join_clauses
+from raftviz.core.explain.pages.entry_fate import is_given, is_unknown, of_committed, of_uncommitted
 from raftviz.core.explain.pages.page import (
     ExplanationPage,
     PageLink,
@@ -22,15 +23,6 @@ from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.server import Leader
 
 _NOT_STORED = ReasonText("At the selected time, this entry is not in the log yet.", "store-entries")
-_COMMITTED = ReasonText(
-    "At the selected time, this entry is committed. So every future leader has this entry in its "
-    "log.",
-    "commit",
-)
-_NOT_COMMITTED = ReasonText(
-    "At the selected time, this entry is not committed. So a later leader can still replace it.",
-    "commit",
-)
 _REPLACED = ReasonText(
     "At the selected time, this entry is no longer in the log. The server deleted the entry, because it "
     "received a request from a leader with a different log.",
@@ -83,7 +75,7 @@ class _EntryEvents:
         self.causality, self.moment, self.picked = causality, moment, picked
         self.end = len(moment.branch)
         self.stored = self._stored_before(moment.count)
-        if self.stored < 0:
+        if self.stored < 0 and not is_given(moment, picked, picked.server):
             self.stored = self._stored_before(self.end)
         self.entry = self._find()
         self.leader = self._leader()
@@ -223,8 +215,11 @@ class _EntryEvents:
         if self.is_deleted():
             return (self._deletion_reason(),)
         if self.moment.committed.event_of(self.picked.index, self.picked.term) is not None:
-            return (_COMMITTED,)
-        return (_NOT_COMMITTED, *self._unwritten_by_leader())
+            return (ReasonText(of_committed(self.moment), "commit"),)
+        return (
+            ReasonText(of_uncommitted(self.moment, self.picked), "commit"),
+            *self._unwritten_by_leader(),
+        )
 
     def _unwritten_by_leader(self) -> Iterator[ReasonText]:
         """If the leader has not written the entry to its disk yet, explain how this affects the commit."""
@@ -278,7 +273,11 @@ class _EntryEvents:
         ]
         stored = f"{self.moment.naming.names(holders) if holders else 'No server'} {'store' if len(holders) > 1 else 'stores'}"
         if event is None:
-            commit = "is not committed"
+            commit = (
+                "is not known to be committed"
+                if is_unknown(moment, self.picked)
+                else "is not committed"
+            )
         elif event < 0:
             commit = "was committed before the start"
         else:

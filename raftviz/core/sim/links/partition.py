@@ -30,6 +30,8 @@ class PartitionSide:
     servers: tuple[int, ...]
     members: Configuration
     can_commit: bool
+    stopped: frozenset[int] = frozenset()
+    """The servers of this side that are crashed or paused."""
 
 
 def partition_sides(
@@ -45,6 +47,7 @@ def partition_sides(
             tuple(sorted(group)),
             members[min(group)].configuration,
             _can_commit(hosts, network, group, cluster),
+            frozenset(server for server in group if not hosts[server].is_up),
         )
         for group in separate_groups(tuple(hosts), network)
     )

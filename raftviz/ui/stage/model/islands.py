@@ -82,9 +82,12 @@ def islands_of(
         best = max(own, key=lambda side: (side.can_commit, len(side.servers)))
         old, noun = best.members.outgoing, "servers" if all_vote else "members"
         voters = {*best.members.voters, *old}
+        running = {*group}.difference(*(side.stopped for side in own))
         # During joint consensus, count only the old members if they are the reason for "cannot commit".
-        if not hides_conclusions and not is_quorum(group, Configuration(old)):
+        if not hides_conclusions and not is_quorum(running, Configuration(old)):
             voters, noun = {*old}, "old members"
         words = f"{len(voters.intersection(group))} of {len(voters)} {noun}"
+        if not hides_conclusions and voters.intersection(group) - running:
+            words = f"{len(voters & running)} of {len(voters)} running"
         islands.append(Island(group, words, None if hides_conclusions else best.can_commit))
     return tuple(islands)

@@ -86,4 +86,4 @@ def test_an_old_answer_does_not_answer_a_question_of_the_hunt(name: str) -> None
     assert store.found_bugs(ids) == set()
     for question in ids.questions:
         store.answered(name, question, right=True)
-    assert [answer.is_right for answer in store.first_answers(ids)] == [True] * len(ids.questions)
+    assert all(store.answers(ids)[question] for question in ids.questions)

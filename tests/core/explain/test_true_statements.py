@@ -1,0 +1,89 @@
+"""Tests that *Why*, the story and the islands say nothing that the run contradicts."""
+
+from collections import Counter
+from random import Random
+
+import pytest
+
+from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.session.selection import PickedEntry
+from raftviz.core.session.split_vote import split_votes
+from raftviz.raft.extensions.reasons import REFUSE_PRE_VOTE_LOG
+from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND
+from raftviz.ui.stage.model.state import stage_state
+from tests.core.explain.test_story import lines
+from tests.core.session.stories import ELECTED, played, shipped
+from tests.random_runs import runs
+from tests.tools.consequences.campaign import random_scenario
+
+STILL = "raft 1\ncluster 5 latency=10ms no_op=off election_timeout=60s..90s\n"
+LED = STILL + "timeout S1\nrun 100ms\n"
+
+
+def why(session, server, index, term):
+    causality = CausalityIndex(session.history, session.branch)
+    page = build_page(causality, session.moment, PickedEntry(server, index, term))
+    return " ".join((page.answer, *(reason.sentence for reason in page.reasons)))
+
+
+def story(script):
+    return [line.text for line in lines(played(script))]
+
+
+@pytest.mark.parametrize("holders", [3, 5])
+def test_why_does_not_claim_that_a_safe_entry_can_be_replaced(holders):
+    logs = "".join(f"server S{server + 1} term=1 log=1\n" for server in range(holders))
+    assert "replace" not in why(played(STILL + logs), 1, 1, 1)
+
+
+def test_why_does_not_claim_that_a_given_entry_is_uncommitted():
+    assert "not committed" not in why(played(STILL + "server S1 term=1 log=1\n"), 1, 1, 1)
+
+
+def test_each_given_entry_is_in_its_log_at_the_start():
+    session = shipped("figure-7")
+    session.go_to_start()
+    for host in session.history.start.hosts.values():
+        for entry in host.server.log:
+            assert "not in the log" not in why(session, host.id, entry.index, entry.term)
+
+
+def test_a_restarted_leader_is_not_said_to_have_left_its_entry_uncommitted():
+    script = LED + "request b=1 to S1\nrun 200ms\ncrash S1\nrestart S1\ntimeout S1\nrun 200ms"
+    assert "is committed" in story(script)[-1]
+
+
+@pytest.mark.parametrize("fault", ["crash S3\ncrash S4\ncrash S5", "partition S1 S2"])
+def test_candidates_without_a_majority_of_voters_are_no_split_vote(fault):
+    session = played(f"{STILL}{fault}\ntimeout S1\ntimeout S2\nrun 100ms")
+    assert not split_votes(session.history, session.branch, session.count)
+
+
+@pytest.mark.parametrize("seed", range(runs(40, 2000)))
+def test_the_story_counts_each_vote_that_was_refused_for_the_log(seed):
+    session = played(random_scenario(Random(seed)) + "\nheal\nrun 300ms")
+    refused = Counter(
+        f"S{record.event.flight.source}"
+        for record in session.branch.records()
+        for because in record.because
+        if because.reason in (REFUSE_VOTE_LOG_BEHIND, REFUSE_PRE_VOTE_LOG)
+    )
+    told = Counter()
+    for line in lines(session):
+        if "was refused" in line.text:
+            told[line.text[:2]] += int(line.note.split()[0]) if line.note else 1
+    assert told == refused
+
+
+def test_the_story_keeps_the_retry_of_a_lost_command():
+    lost = "partition S1\nrequest b=1 to S1\ntimeout S2\nrun 100ms\nheal\nrun 2s\n"
+    told = story(f"{ELECTED}{lost}request c=2 to S2\nrun 200ms")
+    verbs = [text.split()[1] for text in told if "b=1" in text]
+    assert verbs == ["lost", "sent", "committed"]
+
+
+def test_an_island_counts_only_its_running_servers():
+    session = played(LED + "crash S3\ncrash S4\npartition S5")
+    sizes = {island.size_words[:6] for island in stage_state(session.moment).islands}
+    assert sizes == {"2 of 5", "1 of 5"}
