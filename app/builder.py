@@ -59,7 +59,7 @@ def assemble(work: Path) -> None:
     write_licenses(work / "licenses", [*found.pure, *binaries])
     # This hook would load Qt in every process, even in the servers of a real cluster. Only in a
     # bundle of macOS does Qt need it to find its plugins.
-    scripts = [one for one in found.scripts if IS_MACOS or one[0] != "pyi_rth_pyside6"]
+    scripts = [script for script in found.scripts if IS_MACOS or script[0] != "pyi_rth_pyside6"]
     modules = PYZ(found.pure)
     icon = str(work / "raftviz.ico") if IS_WINDOWS else None
     programs = [

@@ -73,15 +73,15 @@ def _with_submodules(name: str, folders: Iterable[str] | None) -> Iterator[str]:
     """Yield the name of a module, and the names of all modules in its folders. Import none of them."""
     yield name
     for folder in folders or ():
-        for one in pkgutil.iter_modules([folder]):
-            if not (one.ispkg and one.name in ("test", "tests") and "raftviz" not in name):
-                inner = [str(Path(folder, one.name))] if one.ispkg else None
-                yield from _with_submodules(f"{name}.{one.name}", inner)
+        for module in pkgutil.iter_modules([folder]):
+            if not (module.ispkg and module.name in ("test", "tests") and "raftviz" not in name):
+                inner = [str(Path(folder, module.name))] if module.ispkg else None
+                yield from _with_submodules(f"{name}.{module.name}", inner)
 
 
 def without_unused_files(entries: Iterable[Entry]) -> list[Entry]:
     """Remove the parts of Qt that raftviz does not use, and the parts of Windows."""
-    return [one for one in entries if not _UNUSED_FILES.search(one[0].replace("\\", "/"))]
+    return [entry for entry in entries if not _UNUSED_FILES.search(entry[0].replace("\\", "/"))]
 
 
 def without_desktop_libraries(entries: list[Entry], dependencies: Dependencies) -> list[Entry]:

@@ -52,7 +52,9 @@ def write_licenses(folder: Path, entries: Iterable[Entry]) -> None:
         for number, path in enumerate(filter(Path.is_file, component.licenses), 1):
             (folder / component.name).mkdir(parents=True, exist_ok=True)
             shutil.copyfile(path, folder / component.name / f"{number}-{path.name}")
-    lines = sorted({f"{one.name} {one.version}".strip() for one in components}, key=str.lower)
+    lines = sorted(
+        {f"{component.name} {component.version}".strip() for component in components}, key=str.lower
+    )
     (folder / "README.txt").write_text(_INTRODUCTION + "\n".join(lines) + "\n", encoding="utf-8")
 
 
@@ -79,16 +81,18 @@ def _conda_packages(sources: set[Path]) -> Iterator[Component]:
     prefix = Path(sys.base_prefix)
     for record in prefix.glob("conda-meta/*.json"):
         package = json.loads(record.read_bytes())
-        if package["name"] != "python" and any(prefix / one in sources for one in package["files"]):
+        if package["name"] != "python" and any(
+            prefix / file in sources for file in package["files"]
+        ):
             texts = Path(package["extracted_package_dir"], "info", "licenses").rglob("*")
             version = f"{package['version']} ({package.get('license')})"
             yield Component(package["name"], version, sorted(texts))
 
 
 def _debian_packages(sources: set[Path]) -> Iterator[Component]:
-    libraries = [one.resolve() for one in sources if ".so" in one.suffixes]
+    libraries = [path.resolve() for path in sources if ".so" in path.suffixes]
     # dpkg can know a file as /lib/x although its real path is /usr/lib/x.
-    patterns = [f"*{one}".replace("*/usr", "*") for one in libraries if one.parts[1] == "usr"]
+    patterns = [f"*{path}".replace("*/usr", "*") for path in libraries if path.parts[1] == "usr"]
     if not patterns or shutil.which("dpkg-query") is None:
         return
     command = ["dpkg-query", "--search", *patterns]

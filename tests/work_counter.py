@@ -51,7 +51,9 @@ def work_of(call: Callable[[], object]) -> int:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(re, "_compile", partial(compile_recorded, re._compile))
         patch.setattr(regex, "compile", partial(compile_recorded, regex.compile))
-        for module in [one for name, one in sys.modules.items() if name.startswith("raftviz.")]:
+        for module in [
+            module for name, module in sys.modules.items() if name.startswith("raftviz.")
+        ]:
             for name, value in list(vars(module).items()):
                 if isinstance(value, re.Pattern):
                     patch.setattr(module, name, _RecordedPattern(value, uses))

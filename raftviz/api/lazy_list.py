@@ -56,9 +56,9 @@ def lazy_list(length: int, item: Callable[[int], _Item]) -> list[_Item]:
 
 def _on_complete_lists(method: Callable[..., Any]) -> Callable[..., Any]:
     def call(*values: Any, **keywords: Any) -> Any:
-        for one in values:
-            if isinstance(one, LazyList):
-                one._complete()  # noqa: SLF001 - this function becomes a method
+        for value in values:
+            if isinstance(value, LazyList):
+                value._complete()  # noqa: SLF001 - this function becomes a method
         return method(*values, **keywords)
 
     return call

@@ -126,8 +126,8 @@ def server_info(host: Host, naming: Naming) -> ServerInfo:
 
 def _entries(log: Log) -> list[LogEntry]:
     def entry(at: int) -> LogEntry:
-        one = log[log.snapshot_index + 1 + at]
-        return LogEntry(one.index, one.term, one.command.text if one.command else None)
+        entry = log[log.snapshot_index + 1 + at]
+        return LogEntry(entry.index, entry.term, entry.command.text if entry.command else None)
 
     return lazy_list(len(log), entry)
 

@@ -97,14 +97,14 @@ class Simulation:
         )
         with as_error(ScriptError, has_lines="\n" in text.strip()):
             read = read_statements(text, draft, 1)
-            for one in read:
-                if isinstance(one.statement, syntax_tree.OpenBranch | syntax_tree.Trace):
+            for statement in read:
+                if isinstance(statement.statement, syntax_tree.OpenBranch | syntax_tree.Trace):
                     message = "only files can contain this line. To create a branch, call branch()"
-                    raise ScriptError(message, one.line, 1)
+                    raise ScriptError(message, statement.line, 1)
             for warning in draft.warnings:
                 warnings.warn(warning.sentence, stacklevel=2)
-            for one in read:
-                self._run(one.statement, one.line)
+            for statement in read:
+                self._run(statement.statement, statement.line)
 
     def run(self, ms: float) -> None:
         """Run the cluster for this number of simulated milliseconds."""
@@ -214,8 +214,10 @@ class Simulation:
         found = self._session.violations
 
         def info(at: int) -> ViolationInfo:
-            one = found[at]
-            return ViolationInfo(one.property.name, in_ms(one.time_us), one.explanation)
+            violation = found[at]
+            return ViolationInfo(
+                violation.property.name, in_ms(violation.time_us), violation.explanation
+            )
 
         return lazy_list(len(found), info)
 

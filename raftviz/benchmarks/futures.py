@@ -39,7 +39,8 @@ def measure(runs: int = RUNS, repeats: int = _REPEATS) -> Figures:
         "processor_s": partial(seconds, lambda: begin(jobs=0).complete(), time.process_time),
     }
     medians = {
-        key: statistics.median(one() for _ in range(repeats)) for key, one in times_s.items()
+        key: statistics.median(measure() for _ in range(repeats))
+        for key, measure in times_s.items()
     }
     return {"runs": runs, **medians}
 

@@ -80,7 +80,7 @@ def measure() -> Figures:
         )
     steps = progress_bar(range(_ROUNDS), desc="live", unit="round", disable=None, leave=False)
     rounds = [_round() for _ in steps]
-    return {name: statistics.median(one[name] for one in rounds) for name in rounds[0]}
+    return {name: statistics.median(figures[name] for figures in rounds) for name in rounds[0]}
 
 
 def _round() -> dict[str, float]:
@@ -240,9 +240,9 @@ def _pysyncobj_per_second(*, durable: bool) -> float:
 def _free_ports(count: int) -> list[int]:
     """Return the numbers of free network ports."""
     sockets = [socket.create_server((HOST, 0)) for _ in range(count)]
-    ports = [one.getsockname()[1] for one in sockets]
-    for one in sockets:
-        one.close()
+    ports = [connection.getsockname()[1] for connection in sockets]
+    for connection in sockets:
+        connection.close()
     return ports
 
 

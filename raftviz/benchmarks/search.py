@@ -112,8 +112,8 @@ def second_worker() -> float:
     """
     ratios = []
     for _ in range(3):
-        one, two = _runs_a_second(ProcessPool(1)), _runs_a_second(ProcessPool(2))
-        ratios.append(two / one)
+        single, two = _runs_a_second(ProcessPool(1)), _runs_a_second(ProcessPool(2))
+        ratios.append(two / single)
     return statistics.median(ratios)
 
 

@@ -48,7 +48,9 @@ def simulated_work(lesson: Lesson, random: Random, skill: float) -> Evidence:
     run = LessonRun(lesson)
     for step in lesson.steps:
         _answer_questions(run, random, skill)
-        for placed in (one for solution in step.all(Solution) for one in solution.statements):
+        for placed in (
+            statement for solution in step.all(Solution) for statement in solution.statements
+        ):
             run.session.advance_to(run.session.time_us + random.randrange(500))
             run.session.run_statements((placed,))
             run.observe()
@@ -68,7 +70,7 @@ def _answer_questions(run: LessonRun, random: Random, skill: float) -> None:
         value = run.questions.correct_answer(question).value or 0
         if random.random() >= skill:
             choices = question.choices(run.lesson.settings.servers) or (value, value + 1)
-            value = random.choice([one for one in choices if one != value])
+            value = random.choice([choice for choice in choices if choice != value])
         run.questions.answer(value)
         if waiting := run.current.hidden_answer:
             run.session.advance_to(waiting.correct.time_us)

@@ -110,10 +110,10 @@ def failover_command(
     if json_wanted:
         print_json(_as_json(results.values(), seed))
     else:
-        for line in _lines([one for one in results.values() if one.trials]):
+        for line in _lines([series for series in results.values() if series.trials]):
             click.echo(line)
     if is_stopped:
-        finished = sum(len(one.trials) for one in results.values())
+        finished = sum(len(series.trials) for series in results.values())
         click.echo(f"Stopped after {finished} of {counted(total, 'election')}.", err=True)
         sys.exit(INTERRUPTED)
 
@@ -123,17 +123,19 @@ def _lines(results: Sequence[failover.Elections]) -> Iterator[str]:
     yield "Time without a leader after the leader has crashed:"
     yield ""
     rows = [("election timeout", "elections", "median", "mean", "longest", "in the paper")]
-    for one in results:
-        median, longest = one.median, one.longest
+    for series in results:
+        median, longest = series.median, series.longest
         assert median is not None
         assert longest is not None
-        published = ", ".join(number.text for number in failover.PUBLISHED.get(one.timeouts, ()))
+        published = ", ".join(number.text for number in failover.PUBLISHED.get(series.timeouts, ()))
         rows.append(
             (
-                one.timeouts.title,
-                str(len(one.trials)),
+                series.timeouts.title,
+                str(len(series.trials)),
                 median.downtime_text,
-                "unknown" if one.mean_us is None else failover_trial.downtime_text(one.mean_us),
+                "unknown"
+                if series.mean_us is None
+                else failover_trial.downtime_text(series.mean_us),
                 longest.downtime_text,
                 published,
             )
@@ -156,17 +158,17 @@ def _as_json(results: Iterable[failover.Elections], seed: int) -> dict[str, Any]
         "note": failover.PARAMETERS,
         "results": [
             {
-                "election_timeout_ms": [one.timeouts.low_ms, one.timeouts.high_ms],
-                "median_ms": _in_ms(one.median.downtime_us if one.median else None),
-                "mean_ms": _in_ms(one.mean_us),
-                "longest_ms": _in_ms(one.longest.downtime_us if one.longest else None),
+                "election_timeout_ms": [series.timeouts.low_ms, series.timeouts.high_ms],
+                "median_ms": _in_ms(series.median.downtime_us if series.median else None),
+                "mean_ms": _in_ms(series.mean_us),
+                "longest_ms": _in_ms(series.longest.downtime_us if series.longest else None),
                 "published": {
                     number.statistic: number.time_ms
-                    for number in failover.PUBLISHED.get(one.timeouts, ())
+                    for number in failover.PUBLISHED.get(series.timeouts, ())
                 },
-                "times_ms": [_in_ms(trial.downtime_us) for trial in one.trials],
+                "times_ms": [_in_ms(trial.downtime_us) for trial in series.trials],
             }
-            for one in results
+            for series in results
         ],
     }
 

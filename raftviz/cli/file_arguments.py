@@ -28,7 +28,7 @@ def with_files_expanded(command: click.Command, words: Sequence[str]) -> Iterato
         if isinstance(option, click.Option) and not option.is_flag
         for name in option.opts
     }
-    arguments = [one for one in command.params if isinstance(one, click.Argument)]
+    arguments = [parameter for parameter in command.params if isinstance(parameter, click.Argument)]
     are_files = all(map(_is_file, arguments))
     rest, has_options = iter(words), True
     for word in rest:
@@ -44,7 +44,7 @@ def with_files_expanded(command: click.Command, words: Sequence[str]) -> Iterato
             continue
         values = expand_file_name(value) if _is_file(option) else [value]
         if option.multiple:
-            yield from (one for value in values for one in (name, value))
+            yield from (word for value in values for word in (name, value))
         else:
             yield from (name, *values)
 

@@ -103,9 +103,13 @@ def grades(
         homework = _corrected(assignment, homework, original, files, is_reworded=reworded)
     results = _grade(homework, files, runs_code=run_code)
     book = results.gradebook(students, FileChoice(choice), changes)
-    for one in book.problems:
-        start = f"{one.file}: {'graded' if one.is_graded else 'not graded'}: " if one.file else ""
-        output.print_warning(start + one.sentence)
+    for problem in book.problems:
+        start = (
+            f"{problem.file}: {'graded' if problem.is_graded else 'not graded'}: "
+            if problem.file
+            else ""
+        )
+        output.print_warning(start + problem.sentence)
     if not any(row.file for row in book.rows):
         output.exit_with_error("none of the files is homework that can be graded")
     if book.has_unchecked_code and not run_code:
@@ -118,7 +122,7 @@ def grades(
         click.echo(_as_text(book))
     if table:
         _save(book, table, TableForm(form), is_quiet=json_wanted)
-    if any(not one.is_graded or one.cause in _NO_POINTS for one in book.problems):
+    if any(not problem.is_graded or problem.cause in _NO_POINTS for problem in book.problems):
         raise SystemExit(1)
 
 
@@ -220,10 +224,10 @@ def _as_text(book: Gradebook) -> str:
         f"{row.student_id:{width}}  {_total_text(row)} of {book.possible:g}  {row.name}"
         for row in book.rows
     ]
-    for question in (one for one in book.questions[:_MOST_QUESTIONS] if one.wrong):
+    for question in (summary for summary in book.questions[:_MOST_QUESTIONS] if summary.wrong):
         lines += ["", f"{question.wrong} of {question.asked} wrong: {question.question}"]
         lines += (
-            f"  {one.count}: {one.answer}. {one.misconception}".rstrip()
-            for one in question.wrong_answers
+            f"  {answer.count}: {answer.answer}. {answer.misconception}".rstrip()
+            for answer in question.wrong_answers
         )
     return "\n".join(map(without_control_characters, lines))

@@ -145,7 +145,9 @@ def _text_of(result: RuleResult, file: Path, runs: int) -> str:
     elif result.verdict == NOT_CHECKED:
         message = f"{NOT_CHECKED}: {message}"
     elif result.verdict == VIOLATES:
-        broken = next(one for one in PROPERTIES if one.name == result.property)
+        broken = next(
+            raft_property for raft_property in PROPERTIES if raft_property.name == result.property
+        )
         message += f"\n  {broken.title} means: {broken.statement}"
     return f"{MARKS[result.verdict]} {result.name}: {where}{message}"
 

@@ -74,29 +74,31 @@ def list_command(folder: Path | None, *, json_wanted: bool) -> None:
         output.print_json(
             [
                 {
-                    "name": one.name,
-                    "file": str(one.path),
-                    "title": one.lesson and one.lesson.title,
-                    "part": one.lesson and one.lesson.part,
-                    "challenge": one.lesson and one.lesson.is_challenge,
-                    "steps": one.lesson and len(one.lesson.steps),
-                    "minutes": one.lesson and one.lesson.minutes,
-                    "fault": one.fault or None,
+                    "name": lesson_file.name,
+                    "file": str(lesson_file.path),
+                    "title": lesson_file.lesson and lesson_file.lesson.title,
+                    "part": lesson_file.lesson and lesson_file.lesson.part,
+                    "challenge": lesson_file.lesson and lesson_file.lesson.is_challenge,
+                    "steps": lesson_file.lesson and len(lesson_file.lesson.steps),
+                    "minutes": lesson_file.lesson and lesson_file.lesson.minutes,
+                    "fault": lesson_file.fault or None,
                 }
-                for one in found
+                for lesson_file in found
             ]
         )
         return
     part = ""
-    width = max((len(one.name) for one in found), default=0) + 2
-    for one in found:
-        if one.lesson and one.lesson.part != part:
-            part = one.lesson.part
+    width = max((len(lesson_file.name) for lesson_file in found), default=0) + 2
+    for lesson_file in found:
+        if lesson_file.lesson and lesson_file.lesson.part != part:
+            part = lesson_file.lesson.part
             click.echo(part)
-        description = one.fault
-        if one.lesson:
-            description = f"{one.lesson.title} ({counted(one.lesson.minutes, 'minute')})"
-        click.echo(f"  {one.name:{width}}{description}")
+        description = lesson_file.fault
+        if lesson_file.lesson:
+            description = (
+                f"{lesson_file.lesson.title} ({counted(lesson_file.lesson.minutes, 'minute')})"
+            )
+        click.echo(f"  {lesson_file.name:{width}}{description}")
     click.echo("Final test")
     click.echo(
         f"  {'final-test-1':{width}}Ten questions; each number, such as 2, gives other questions"
@@ -132,7 +134,7 @@ def check(files: tuple[Path, ...], seeds: int | None, *, json_wanted: bool) -> N
     """
     shipped = catalog.all_lessons()
     sources: list[LessonSource] = [
-        *(one.path for one in shipped),
+        *(lesson_file.path for lesson_file in shipped),
         *map(final_test_source, _SAMPLE_TESTS),
         *catalog.plans_in(catalog.shipped_folder()),
     ]
@@ -145,33 +147,39 @@ def check(files: tuple[Path, ...], seeds: int | None, *, json_wanted: bool) -> N
                 else [_lesson_of(path)]
             )
     plans = {*filter(catalog.is_plan, sources)}
-    own = (one for one in sources if isinstance(one, Path) and one not in plans)
+    own = (source for source in sources if isinstance(source, Path) and source not in plans)
     names = catalog.names_of([*shipped, *map(catalog.read_listed_file, own)])
-    names |= {one.name for one in sources if not isinstance(one, Path)}
-    wrong = {one: check_with_homework(one, names, seeds or 0) for one in sources}
-    sound = {one: catalog.read_file(one) for one in sources if one not in plans and not wrong[one]}
-    warnings = {one: _warnings(sound[one]) if one in sound else [] for one in sources}
-    notes = {one: find_fragile_answers(sound[one]) if one in sound else [] for one in sources}
+    names |= {source.name for source in sources if not isinstance(source, Path)}
+    wrong = {source: check_with_homework(source, names, seeds or 0) for source in sources}
+    sound = {
+        source: catalog.read_file(source)
+        for source in sources
+        if source not in plans and not wrong[source]
+    }
+    warnings = {source: _warnings(sound[source]) if source in sound else [] for source in sources}
+    notes = {
+        source: find_fragile_answers(sound[source]) if source in sound else [] for source in sources
+    }
     if json_wanted:
         output.print_json(
             [
                 {
-                    "file": str(one),
-                    "faults": list(map(attrs.asdict, wrong[one])),
-                    "warnings": list(map(attrs.asdict, warnings[one])),
-                    "notes": list(map(attrs.asdict, notes[one])),
+                    "file": str(source),
+                    "faults": list(map(attrs.asdict, wrong[source])),
+                    "warnings": list(map(attrs.asdict, warnings[source])),
+                    "notes": list(map(attrs.asdict, notes[source])),
                 }
-                for one in sources
+                for source in sources
             ]
         )
     else:
-        for one, faults in wrong.items():
+        for source, faults in wrong.items():
             for fault in faults:
-                click.echo(f"{one}:{fault.line}: {fault.sentence}")
-            for fault in warnings[one]:
-                click.echo(f"{one}:{fault.line}: warning: {fault.sentence}")
-            for fault in notes[one] if files else ():
-                click.echo(f"{one}:{fault.line}: note: {fault.sentence}")
+                click.echo(f"{source}:{fault.line}: {fault.sentence}")
+            for fault in warnings[source]:
+                click.echo(f"{source}:{fault.line}: warning: {fault.sentence}")
+            for fault in notes[source] if files else ():
+                click.echo(f"{source}:{fault.line}: note: {fault.sentence}")
         if not files:
             fragile = counted(sum(map(len, notes.values())), "question")
             click.echo(f"An extra crash or partition changes the answer to {fragile}.")
@@ -277,7 +285,11 @@ def report(files: tuple[Path, ...], *, json_wanted: bool) -> None:
     for path, store in zip(files, stores, strict=True):
         if store.check() and not store.students():
             output.exit_with_error(f"{path} does not contain the progress of students")
-    found = [one.lesson for one in catalog.all_lessons() if one.lesson is not None]
+    found = [
+        lesson_file.lesson
+        for lesson_file in catalog.all_lessons()
+        if lesson_file.lesson is not None
+    ]
     reports = class_report(found, stores)
     if json_wanted:
         output.print_json(list(map(attrs.asdict, reports)))

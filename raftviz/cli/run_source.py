@@ -118,7 +118,9 @@ class RunSource:
         found = [*(path_of(os.fspath(name)) for name in self.names), *filter(None, [self.pattern])]
         lessons = found[:1] if self.kind is DocumentKind.LESSON else []
         if self.kind is DocumentKind.CLASS_PLAN:
-            links = {one.lesson.partition("#") for one in self._plan().slides if not one.directives}
+            links = {
+                slide.lesson.partition("#") for slide in self._plan().slides if not slide.directives
+            }
             folder = found[0].parent
             sources = (lesson_named(name, folder, step=step) for name, _, step in links if name)
             lessons = [source for source in sources if isinstance(source, Path)]
@@ -274,7 +276,7 @@ def lesson_named(name: str, *folders: Path, step: str = "") -> LessonSource | No
 def _scenario_named(name: str) -> str:
     """Return the name of a scenario that comes with raftviz. Raises UnreadableError for other names."""
     if not path_exists(str(path_of(name))):
-        known = [*shipped_scenarios(), *(one.name for one in catalog.all_lessons())]
+        known = [*shipped_scenarios(), *(lesson_file.name for lesson_file in catalog.all_lessons())]
         raise UnreadableError(
             f"file, scenario or lesson “{name}” not found{did_you_mean(name, known)}"
         )

@@ -181,8 +181,8 @@ def session_of(
             runner, checker = play_scenario(text, seed, ())
         except ScriptError as error:
             raise UnreadableError(f"{source.name}: {error}") from error
-        problems = [f"line {one.line}: {one.sentence}" for one in runner.failures]
-        problems += [f"line {one.line}: {one.sentence}" for one in runner.warnings]
+        problems = [f"line {failure.line}: {failure.sentence}" for failure in runner.failures]
+        problems += [f"line {warning.line}: {warning.sentence}" for warning in runner.warnings]
         for problem in filter(None, (*problems, runner.replay_difference)):
             warn(f"{source.name}: {problem}")
         session = Session.of_player(runner, checker)
@@ -191,7 +191,7 @@ def session_of(
     else:
         raise UnreadableError(f"{source.name} contains no scenario, so a seed has no effect")
     if branch is not None:
-        branches = {one.name: one for one in session.history.visible}
+        branches = {other_branch.name: other_branch for other_branch in session.history.visible}
         if branch not in branches:
             known = "”, “".join(branches)
             raise UnreadableError(

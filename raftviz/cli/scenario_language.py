@@ -20,8 +20,10 @@ from raftviz.raft.state_machine import MACHINES, commands_text
 LANGUAGE: dict[str, list[tuple[str, ...]]] = {
     "Actions": [(usage_of(kind), kind.meaning(), example_of(kind)) for kind in ACTIONS],
     "Other lines": [(form.usage, form.meaning, form.example) for form in STATEMENTS.values()],
-    "Settings with their default values": [(one.example, one.meaning) for one in SETTINGS],
-    "Values of the setting reads": [(one.value, one.about) for one in READS],
+    "Settings with their default values": [
+        (setting.example, setting.meaning) for setting in SETTINGS
+    ],
+    "Values of the setting reads": [(option.value, option.about) for option in READS],
     "State machines": [(name, commands_text(name)) for name in MACHINES],
     "Names in conditions": [(word, name.meaning) for word, name in NAMES.items()],
     "Fields of a server in conditions": [
@@ -36,7 +38,10 @@ LANGUAGE: dict[str, list[tuple[str, ...]]] = {
     "Functions in conditions": [
         tuple(function.meaning.split(": ", 1)) for function in FUNCTIONS.values()
     ],
-    "Properties": [(one.name, f"{one.statement} ({one.section})") for one in PROPERTIES],
+    "Properties": [
+        (raft_property.name, f"{raft_property.statement} ({raft_property.section})")
+        for raft_property in PROPERTIES
+    ],
 }
 """The rows of each table, by its title."""
 

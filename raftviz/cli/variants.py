@@ -33,7 +33,7 @@ def variants(name: str | None, *, json_wanted: bool) -> None:
             check_name("variant", name, VARIANTS)
     with exit_on(SourceMissingError):
         if json_wanted:
-            print_json([_as_json(page_of(one)) for one in ([name] if name else VARIANTS)])
+            print_json([_as_json(page_of(variant)) for variant in ([name] if name else VARIANTS)])
         elif name is not None:
             click.echo(_page_text(page_of(name)))
         else:

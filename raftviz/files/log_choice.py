@@ -48,11 +48,11 @@ class LogChoice:
         """Return the files that are worth reading, with their patterns. Also raises OSError."""
         yield from self._search.working()
         found = yield from self._find_patterns()
-        if any(one.trust == "exact" for one in found.values()):
+        if any(pattern.trust == "exact" for pattern in found.values()):
             # Patterns for free text also fit some other files in a folder.
             named = {Path(name) for name in self._names}
-            for source, one in list(found.items()):
-                if one.trust != "exact" and source.path not in named:
+            for source, log_pattern in list(found.items()):
+                if log_pattern.trust != "exact" and source.path not in named:
                     self._search.skipped.append(ScriptError(OTHER_FORM.format(source.name)))
                     del found[source]
         if not found:
@@ -103,7 +103,7 @@ class LogChoice:
         if len(reasons) > _MOST_REASONS:
             notes.append(f"In all, {len(reasons):,} files were skipped for such reasons.")
         if self._quiet:
-            notes.append(QUIET_FILES.format(some_names([one.name for one in self._quiet])))
+            notes.append(QUIET_FILES.format(some_names([source.name for source in self._quiet])))
         quotes = [
             UNEXPLAINED_LINE.format(name, quote)
             for name, program in self._programs.items()
@@ -112,24 +112,29 @@ class LogChoice:
         return notes + quotes[:_MOST_REASONS] + self._causes[:_MOST_REASONS]
 
     def _cut(self) -> list[str]:
-        return [*self._search.cut, *(one.name for one in self._search.places if one.is_cut)]
+        return [
+            *self._search.cut,
+            *(source.name for source in self._search.places if source.is_cut),
+        ]
 
     def _reasons(self) -> list[str]:
         """Return why files cannot be read. Damaged files come first, because they can be logs."""
         skipped = self._search.skipped
         return [
-            str(one)
-            for one in sorted(skipped, key=lambda one: (not isinstance(one, DamageError), str(one)))
+            str(error)
+            for error in sorted(
+                skipped, key=lambda error: (not isinstance(error, DamageError), str(error))
+            )
         ]
 
     def _no_log(self) -> ScriptError:
-        damaged = [one for one in self._search.skipped if isinstance(one, DamageError)]
+        damaged = [error for error in self._search.skipped if isinstance(error, DamageError)]
         if damaged:
             return damaged[0]
         if cut := self._cut():
             return ScriptError(DAMAGED_FILE.format(cut[0], "it ends before any line about Raft"))
         for pattern, sentences, _ in self._programs.values():
-            names = [name for name, one in self._programs.items() if one.pattern is pattern]
+            names = [name for name, program in self._programs.items() if program.pattern is pattern]
             start = NO_ELECTIONS.format(pattern.title, some_names(names))
             return ScriptError(". ".join([start, *sentences, *self._causes[:1]]))
         if self._quiet:
@@ -141,7 +146,7 @@ class LogChoice:
         return ScriptError(f"no log was found in {inputs_title(self._names)}{example}")
 
     def _unknown_text(self) -> str:
-        names = some_names([one.name for one in self._quiet])
+        names = some_names([source.name for source in self._quiet])
         start = f"{names} {'contains' if len(self._quiet) == 1 else 'contain'} no line"
         if self._pattern is not None:
             return (
@@ -157,7 +162,10 @@ class LogChoice:
 
 def known_programs() -> str:
     """Return the list of the logs that raftviz recognizes without a pattern of the user."""
-    return "; ".join(one.title + f" ({one.scope})" * bool(one.scope) for one in shipped_patterns())
+    return "; ".join(
+        pattern.title + f" ({pattern.scope})" * bool(pattern.scope)
+        for pattern in shipped_patterns()
+    )
 
 
 def _is_own(source: LogSource) -> bool:

@@ -62,7 +62,7 @@ class LogOpening:
             stories = [Story(log) for log in (yield from clusters_in(files))]
             for story in stories:
                 yield from story.reading()
-            earlier = [LogReport(one) for one in stories[:-1]]
+            earlier = [LogReport(story) for story in stories[:-1]]
             is_shown = self._has_events or len(story.log) <= MAX_SHOWN
             yield from self._create_session(story, is_shown=is_shown)
             self.report = LogReport(story, self.notes, earlier)

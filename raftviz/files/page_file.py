@@ -78,15 +78,15 @@ def unpacked(text: str) -> Any:
 def whole_runs(stretches: Sequence[Stretch]) -> Generator[None, None, list[Run]]:
     """Return the sessions of the stretches with all their branches. Raises OSError or UnwritableError."""
     runs: list[Run] = []
-    for session in (one.cursor for one in stretches if isinstance(one.cursor, Session)):
+    for session in (stretch.cursor for stretch in stretches if isinstance(stretch.cursor, Session)):
         history = session.history
         if history.is_repeatable:
             writer = SessionWriter(history)
             yield from writer.writing(outline_of(session))
             runs.append({"text": writer.text})
         else:
-            numbers = {one.branch: one.number for one in recorded_branches(history)}
-            shown = [numbers[one.branch] for one in stretches if one.history is history]
+            numbers = {branch.branch: branch.number for branch in recorded_branches(history)}
+            shown = [numbers[stretch.branch] for stretch in stretches if stretch.history is history]
             text = yield from _joined(recording_lines(history, session.title))
             runs.append({"text": text, "shown": shown})
     return runs
@@ -129,7 +129,7 @@ class _Excerpt(HistoryTail):
         self.history.root.label.name = stretch.branch.name
 
     def _named(self, variants: tuple[str, ...]) -> tuple[str, ...]:
-        return tuple(one for one in variants if one not in self._hidden)
+        return tuple(variant for variant in variants if variant not in self._hidden)
 
     def _network(self, network: Network) -> Network:
         is_named = self._hidden.isdisjoint(network.all_variants)
@@ -236,7 +236,7 @@ def _checked(run: object) -> tuple[str, list[int]]:
 
 def _showing(session: Session, shown: list[int]) -> Session:
     """Let a recording show the branches with these numbers."""
-    branches = [one for one in session.history.visible if one.number in shown]
+    branches = [branch for branch in session.history.visible if branch.number in shown]
     branches.sort(key=lambda branch: shown.index(branch.number))
     if branches:
         session.switch_to_branch(branches[0])

@@ -65,13 +65,13 @@ class SessionLoader:
         problems = [failure.sentence for failure in player.failures]
         problems += [player.replay_difference] if player.replay_difference else []
         problems += [
-            f"line {one.line} has a mistake: {one.sentence}"
-            for one in player.warnings
-            if one.is_mistake
+            f"line {warning.line} has a mistake: {warning.sentence}"
+            for warning in player.warnings
+            if warning.is_mistake
         ]
         self.notice = f"The file was opened, but {problems[0].rstrip('.')}." if problems else ""
         if not self.has_cursor:
-            self.notice = self.notice or next((one.sentence for one in player.warnings), "")
+            self.notice = self.notice or next((warning.sentence for warning in player.warnings), "")
         self.session = Session.of_player(player, checker)
         self.writer = SessionWriter(player.history)
         yield from self.writer.writing(outline_of(self.session))

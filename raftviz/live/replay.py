@@ -203,10 +203,10 @@ class LiveWorld(World):
         if not next_events:
             return None
         # A paused process can have events that it writes to the file only after the pause.
-        active = [one for one in next_events if one not in self._paused]
+        active = [event for event in next_events if event not in self._paused]
         if not active:
             return None
-        server = min(active, key=lambda one: next_events[one][1])
+        server = min(active, key=lambda server: next_events[server][1])
         if next_events[server][1] - self._begins_us > self.horizon_us:
             return None
         seen = set()

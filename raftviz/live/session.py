@@ -216,9 +216,9 @@ class LiveSession(Session):
         if is_present:
             self._followed_us = self._time_us
         self.bookmarks = tuple(
-            attrs.evolve(one, branch=self.branch, count=one.count - tail.first)
-            for one in self.bookmarks
-            if one.count >= tail.first
+            attrs.evolve(bookmark, branch=self.branch, count=bookmark.count - tail.first)
+            for bookmark in self.bookmarks
+            if bookmark.count >= tail.first
         )
         self.tail = self._checker_of_tail = None
 

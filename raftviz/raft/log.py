@@ -254,7 +254,9 @@ class Log:
         assert term is not None
         log = self._view(self._array, self._base, index - 1, term)
         if self.configurations:
-            log.configurations = tuple(one for one in self.configurations if one[0] < index)
+            log.configurations = tuple(
+                configuration for configuration in self.configurations if configuration[0] < index
+            )
         return log
 
     def compact(self, index: int) -> "Log":
@@ -274,7 +276,9 @@ class Log:
         log.snapshot_term = term
         configuration = self.configuration_at(index)
         if configuration is not None:
-            later = tuple(one for one in self.configurations if one[0] > index)
+            later = tuple(
+                configuration for configuration in self.configurations if configuration[0] > index
+            )
             log.configurations = ((index, configuration), *later)
         return log
 

@@ -100,7 +100,7 @@ def is_quorum(servers: Collection[int], configuration: Configuration) -> bool:
     return True
 
 
-def majorities_overlap(one: Configuration, other: Configuration) -> bool:
+def majorities_overlap(configuration: Configuration, other: Configuration) -> bool:
     """Return whether each majority in one configuration shares a server with each majority in the other.
 
     Otherwise, each configuration could elect its own leader (§6). While the members of the cluster
@@ -110,7 +110,7 @@ def majorities_overlap(one: Configuration, other: Configuration) -> bool:
     """
     return any(
         _overlap({*old}, {*new})
-        for old in (one.voters, one.outgoing)
+        for old in (configuration.voters, configuration.outgoing)
         for new in (other.voters, other.outgoing)
         if old and new
     )

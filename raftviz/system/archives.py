@@ -50,13 +50,13 @@ def zip_members(name: str, path: Path) -> Iterator[Member]:
     try:
         with _ZipData(path) as file, zipfile.ZipFile(file) as archive:
             entries = archive.infolist()
-            unpacked = sum(one.file_size for one in entries)
+            unpacked = sum(member.file_size for member in entries)
             check_size(name, unpacked, path.stat().st_size, MAX_UNPACKED)
-            for one in entries:
-                inner = one.filename.replace("\\", "/")
-                is_file = not inner.endswith("/") and not stat.S_ISLNK(one.external_attr >> 16)
-                chunks = _zip_chunks(f"{name}/{inner}", archive, one) if is_file else None
-                yield Member(inner, one.file_size, chunks)
+            for member in entries:
+                inner = member.filename.replace("\\", "/")
+                is_file = not inner.endswith("/") and not stat.S_ISLNK(member.external_attr >> 16)
+                chunks = _zip_chunks(f"{name}/{inner}", archive, member) if is_file else None
+                yield Member(inner, member.file_size, chunks)
     except ScriptError:
         raise
     except (*_ZIP_ERRORS, NotImplementedError, OSError) as error:

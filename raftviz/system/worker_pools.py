@@ -190,8 +190,8 @@ class TaskDispatcher(Generic[P, R]):
         for future in self._waiting:
             future.cancel()  # if the pool has other workers, they could still run this task
         self._waiting.clear()
-        for one in again:
-            self._submit(one)
+        for job in again:
+            self._submit(job)
 
     def _submit(self, part: P) -> None:
         self._waiting[self._pool.executor.submit(self._work, part)] = part

@@ -39,8 +39,8 @@ def test_an_opened_session_continues_like_the_original(sim, tmp_path):
     sim.do('bookmark "here"')
     sim.save(tmp_path / "run.raft")
     opened = raftviz.open(tmp_path / "run.raft")
-    for one in (sim, opened):
-        one.do("crash leader\nrun 1s")
+    for simulation in (sim, opened):
+        simulation.do("crash leader\nrun 1s")
     assert opened.events == sim.events
     assert [mark.name for mark in opened._session.bookmarks] == ["here"]
 
@@ -66,8 +66,8 @@ def test_a_picture_shows_an_earlier_time(sim, tmp_path):
     sim.save(tmp_path / "b.svg", at_ms=120)
     sim.save(tmp_path / "c.svg")
     a, b, c = (
-        re.findall(r">([^<]+)</text>", (tmp_path / f"{one}.svg").read_text("utf-8"))
-        for one in "abc"
+        re.findall(r">([^<]+)</text>", (tmp_path / f"{name}.svg").read_text("utf-8"))
+        for name in "abc"
     )
     assert a == b != c
 
@@ -116,7 +116,9 @@ def test_show_without_a_screen_is_an_error(sim, monkeypatch):
 
 
 def test_a_recording_has_its_violations():
-    assert "election_safety" in [one.property for one in raftviz.open(TWO_LEADERS).violations]
+    assert "election_safety" in [
+        violation.property for violation in raftviz.open(TWO_LEADERS).violations
+    ]
 
 
 @pytest.mark.parametrize(

@@ -143,10 +143,10 @@ def test_a_useless_action_warns_at_the_line_of_the_caller(statement):
 def test_branches_do_not_affect_each_other(branch):
     sim, crashed, quiet = elected(), elected(), elected()
     other = branch(sim)
-    for one in (sim, crashed):
-        one.do("crash leader\nrun 500ms")
-    for one in (other, quiet):
-        one.run(500)
+    for simulation in (sim, crashed):
+        simulation.do("crash leader\nrun 500ms")
+    for simulation in (other, quiet):
+        simulation.run(500)
     assert (sim.events, other.events) == (crashed.events, quiet.events)
 
 

@@ -45,7 +45,7 @@ def test_each_command_has_one_response(settings):
     sim.do("request get y\nuntil answered == 2")
     answered_ms = sim.time_ms
     sim.run(200)
-    assert [one.command for one in earlier] == ["y=7"]
+    assert [entry.command for entry in earlier] == ["y=7"]
     assert [*map(dataclasses.astuple, sim.responses[1:])] == [("C1", "get y", "7", answered_ms)]
 
 
@@ -97,8 +97,8 @@ def test_events_are_an_independent_list(use):
 def test_a_pickled_simulation_has_the_same_future():
     sim = after('until leader\ncrash leader as "old"\nrun 70ms', loss=0.1)
     other = pickle.loads(pickle.dumps(sim))
-    for one in (sim, other):
-        one.do('restart "old"\nrun 500ms')
+    for simulation in (sim, other):
+        simulation.do('restart "old"\nrun 500ms')
     assert other.events == sim.events
 
 

@@ -98,9 +98,9 @@ class Browser:
 
     def click(self, selector: str, text: str = "") -> None:
         found = self.driver.find_elements(By.CSS_SELECTOR, selector)
-        one = next(one for one in found if text in one.get_property("textContent"))
-        self.run("arguments[0].scrollIntoView({block: 'center'})", one)
-        one.click()
+        element = next(element for element in found if text in element.get_property("textContent"))
+        self.run("arguments[0].scrollIntoView({block: 'center'})", element)
+        element.click()
 
     def press(self, *keys: str) -> None:
         ActionChains(self.driver, duration=0).send_keys(*keys).perform()

@@ -175,12 +175,12 @@ def different_pixels(*images: Image.Image) -> int:
     Each program smooths edges in its own way, and can place a letter one pixel further.
     """
     smooth, count = [image.filter(ImageFilter.GaussianBlur(1.5)) for image in images], 0
-    for one, other in (smooth, smooth[::-1]):
+    for shown, other in (smooth, smooth[::-1]):
         low, high = (
             np.asarray(other.filter(kind(3)), int)
             for kind in (ImageFilter.MinFilter, ImageFilter.MaxFilter)
         )
-        pixels = np.asarray(one, int)
+        pixels = np.asarray(shown, int)
         count += (np.maximum(low - pixels, pixels - high).max(axis=2) > 40).sum()
     return int(count)
 
@@ -237,7 +237,7 @@ def test_servers_and_rows_glide_as_in_the_window_and_then_come_to_rest(browser, 
 def test_the_logs_are_beside_the_ring_if_there_is_room(browser, eventful, size, is_beside):
     browser.resize(size)
     browser.open(eventful)
-    ring, table = (browser.find(one).rect for one in (".cluster canvas", ".logs canvas"))
+    ring, table = (browser.find(selector).rect for selector in (".cluster canvas", ".logs canvas"))
     assert (table["x"] >= ring["x"] + ring["width"] - 1) == is_beside
     assert (table["y"] >= ring["y"] + ring["height"]) != is_beside
 
@@ -256,9 +256,9 @@ def test_the_story_leads_to_the_moments_of_its_lines(browser, eventful):
     session.go_to_end()
     lines = Story(session.milestones, session.branch).lines(session.moment)
     browser.open(eventful)
-    assert browser.texts(".chapters .is-term") == [one.text for one in lines if one.is_heading]
+    assert browser.texts(".chapters .is-term") == [line.text for line in lines if line.is_heading]
     assert browser.texts(".chapters .is-event") == [
-        one.text + one.note for one in lines if not one.is_heading
+        line.text + line.note for line in lines if not line.is_heading
     ]
     browser.click(".chapters li:last-child button")
     assert browser.time_ms == lines[-1].time_us // 100 / 10

@@ -34,7 +34,7 @@ def all_commands(group: click.Group = commands.main) -> Iterator[tuple[str, clic
     for name in group.list_commands(context):
         command = group.get_command(context, name)
         if isinstance(command, click.Group):
-            yield from ((f"{name} {last}", one) for last, one in all_commands(command))
+            yield from ((f"{name} {last}", command) for last, command in all_commands(command))
         else:
             yield name, command
 

@@ -58,7 +58,7 @@ def test_a_roster_and_changed_points_are_used_also_among_the_students_files(grad
     (tmp_path / "class" / "all.csv").write_text("Name,ID number\nLi,17\nMo,18\n", encoding="utf-8")
     book = json.loads(grades(str(plan), "class", "--roster", "class/all.csv", "--json").stdout)
     assert [(row["name"], row["final_total"]) for row in book["rows"]] == [("Li", 2), ("Mo", None)]
-    assert [one["file"] for one in book["problems"]] == [
+    assert [problem["file"] for problem in book["problems"]] == [
         "class/week.plan.md",
         "",
         "class/李明-17-Week-1.raftviz-homework",

@@ -129,7 +129,7 @@ def test_counterexamples_are_saved_in_a_folder(file: Path) -> None:
 )
 def test_invalid_input_has_the_exit_code_2(file: Path, arguments: tuple[str, ...]) -> None:
     file.write_text(RIGHT)
-    result = lab("check", *(one.format(file=file) for one in arguments))
+    result = lab("check", *(argument.format(file=file) for argument in arguments))
     assert result.exit_code == 2
     assert not result.stdout
     assert result.stderr

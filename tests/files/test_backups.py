@@ -110,11 +110,11 @@ def test_a_process_killed_before_any_file_operation_leaves_only_complete_copies(
 
 
 def test_the_copy_of_an_open_session_is_not_listed(tmp_path: Path) -> None:
-    one, other = Backup(tmp_path), Backup(tmp_path)
-    one.keep(TEXT, None)
+    backup, other = Backup(tmp_path), Backup(tmp_path)
+    backup.keep(TEXT, None)
     other.keep(TEXT, None)
     assert unsaved_sessions(tmp_path) == []
-    one.drop()
+    backup.drop()
     other.drop()
 
 

@@ -66,7 +66,9 @@ def test_a_recording_has_the_same_states(session):
 
 def test_each_decision_can_be_repeated_with_the_settings_of_its_server(session):
     for number, record in enumerate(session.branch.records(), 1):
-        if isinstance(record.after, Host) and any(one.reason.rule for one in record.because):
+        if isinstance(record.after, Host) and any(
+            explanation.reason.rule for explanation in record.because
+        ):
             assert replay_decision(Moment(session.history, session.branch, number, record.time_us))
 
 

@@ -56,7 +56,7 @@ class Project:
         folders = ("raftviz", "app", "tests", "assets", "lessons", ".ci", ".github")
         self.files = [
             *clone.iterdir(),
-            *(p for one in folders for p in (clone / one).rglob("*") if p.suffix != ".pyc"),
+            *(p for folder in folders for p in (clone / folder).rglob("*") if p.suffix != ".pyc"),
         ]
         self.paths = [f"/{p.relative_to(clone).as_posix()}" for p in self.files if p.is_file()]
 
@@ -111,7 +111,7 @@ class Project:
     def has_path(self, path: str) -> bool:
         """Return whether a path exists. Its first folders can be left out."""
         pattern = re.sub(r"\b[A-Z]{3,}\b(?!\.md)", "*", path.rstrip("/"))
-        return any(fnmatchcase(f"{one}/", f"*/{pattern}/*") for one in self.paths)
+        return any(fnmatchcase(f"{other_path}/", f"*/{pattern}/*") for other_path in self.paths)
 
     def has_name(self, name: str) -> bool:
         """Return whether a name exists, and belongs to the module or class before its dot."""

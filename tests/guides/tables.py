@@ -89,24 +89,34 @@ def table(name: str) -> str:
             "Exit codes": ("command, exit code", exit_codes()),
             "Scenarios": (
                 "scenario, title",
-                [(code(one), read_scenario(one).title) for one in shipped_scenarios()],
+                [
+                    (code(scenario), read_scenario(scenario).title)
+                    for scenario in shipped_scenarios()
+                ],
             ),
             "Events in patterns": (
                 "event, meaning",
-                [(code(one), text) for one, text in EVENTS.items()],
+                [(code(event), text) for event, text in EVENTS.items()],
             ),
             "Groups in patterns": (
                 "group, meaning",
-                [(code(one), text) for one, text in FACTS.items()],
+                [(code(fact), text) for fact, text in FACTS.items()],
             ),
             "Further fields of a server": (
                 "field, meaning",
-                [(code(key), prose(one.about)) for key, one in SERVER_FIELDS.items() if one.about],
+                [
+                    (code(key), prose(field.about))
+                    for key, field in SERVER_FIELDS.items()
+                    if field.about
+                ],
             ),
-            "Panels": ("id, title", [(code(one), panel_title(one)) for one in PANEL_TITLES]),
+            "Panels": ("id, title", [(code(title), panel_title(title)) for title in PANEL_TITLES]),
             "Rules": (
                 "id, rule",
-                [(code(one), re.sub(r"^\d\. ", "", rule.text)) for one, rule in RULES.items()],
+                [
+                    (code(rule_id), re.sub(r"^\d\. ", "", rule.text))
+                    for rule_id, rule in RULES.items()
+                ],
             ),
         }[name]
     heads = headings.split(", ")

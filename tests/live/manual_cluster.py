@@ -287,7 +287,11 @@ class ManualCluster:
             self.act(server, self.random.choice(possible))
 
     def _deliver(self) -> None:
-        busy = [one for one in self.connections if one.messages or not one.is_open]
+        busy = [
+            connection
+            for connection in self.connections
+            if connection.messages or not connection.is_open
+        ]
         if not busy:
             return
         connection = self.random.choice(busy)

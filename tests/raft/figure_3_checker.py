@@ -85,9 +85,9 @@ class PropertyChecker:
         for other in self.logs.values():
             same_from_here_down = False
             for index in sorted(mine.keys() & other.keys(), reverse=True):
-                one, two = mine[index], other[index]
-                same_from_here_down = same_from_here_down or one.term == two.term
-                _demand(not same_from_here_down or one == two, "log matching")
+                own_entry, two = mine[index], other[index]
+                same_from_here_down = same_from_here_down or own_entry.term == two.term
+                _demand(not same_from_here_down or own_entry == two, "log matching")
         if isinstance(before.role, Leader) and isinstance(after.role, Leader):
             kept = [entry for entry in before.log if entry.index > after.log.snapshot_index]
             _demand(list(after.log)[: len(kept)] == kept, "leader append-only")

@@ -176,13 +176,13 @@ def test_a_state_machine_loaded_from_its_text_behaves_like_the_original(
 
 
 def test_the_text_of_a_replica_does_not_depend_on_the_order_of_the_clients() -> None:
-    one, two = Replica(), Replica()
+    replica, two = Replica(), Replica()
     for client in (-1, -2):
-        one, _ = one.apply(Command(f"k{client}=1", client, 1))
+        replica, _ = replica.apply(Command(f"k{client}=1", client, 1))
     for client in (-2, -1):
         two, _ = two.apply(Command(f"k{client}=1", client, 1))
-    assert one == two
-    assert one.to_text() == two.to_text()
+    assert replica == two
+    assert replica.to_text() == two.to_text()
 
 
 @pytest.mark.parametrize("machine", MACHINES)

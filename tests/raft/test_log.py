@@ -59,9 +59,9 @@ def test_appending_and_truncating_do_not_change_the_original_log() -> None:
 
 def test_different_continuations_of_a_log_do_not_affect_each_other() -> None:
     log = Log.of_terms(1)
-    one, two = log.append(entries(2, (2,))), log.append(entries(2, (3,)))
-    assert (terms(log), terms(one), terms(two)) == ([1], [1, 2], [1, 3])
-    assert terms(one.append(entries(3, (4,)))) == [1, 2, 4]
+    first, two = log.append(entries(2, (2,))), log.append(entries(2, (3,)))
+    assert (terms(log), terms(first), terms(two)) == ([1], [1, 2], [1, 3])
+    assert terms(first.append(entries(3, (4,)))) == [1, 2, 4]
     assert terms(two.append(entries(3, (5,)))) == [1, 3, 5]
 
 

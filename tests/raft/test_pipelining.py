@@ -315,4 +315,6 @@ def test_only_followers_in_the_same_state_share_a_request():
     before = leader(1, [1, 1], of=5, next_index={4: 1})
     requests = dict(sent(receive(Cluster.of_size(5), before, -1, request()), AppendEntriesRequest))
     assert requests[2] is requests[3]
-    assert {to: one.prev_log_index for to, one in requests.items()} == {2: 2, 3: 2, 4: 0, 5: 2}
+    assert {
+        to: append_entries_request.prev_log_index for to, append_entries_request in requests.items()
+    } == {2: 2, 3: 2, 4: 0, 5: 2}

@@ -34,7 +34,7 @@ def test_any_two_majorities_share_a_server(size: int) -> None:
         for servers in combinations(voters, count)
         if is_quorum(servers, configuration)
     ]
-    assert all(one & two for one in quorums for two in quorums)
+    assert all(quorum & two for quorum in quorums for two in quorums)
 
 
 def test_servers_outside_the_configuration_do_not_count() -> None:
@@ -90,12 +90,14 @@ def quorums(configuration: Configuration) -> frozenset[frozenset[int]]:
 
 
 @cache
-def overlap(one: Configuration, other: Configuration) -> bool:
+def overlap(configuration: Configuration, other: Configuration) -> bool:
     """Return whether each majority of one configuration shares a server with each of the other.
 
     If not, all servers outside some majority are a majority of the other configuration.
     """
-    return not any(frozenset(SERVERS) - servers in quorums(other) for servers in quorums(one))
+    return not any(
+        frozenset(SERVERS) - servers in quorums(other) for servers in quorums(configuration)
+    )
 
 
 def steps(old: tuple[int, ...], new: tuple[int, ...]) -> Iterator[Configuration]:
@@ -110,8 +112,8 @@ def steps(old: tuple[int, ...], new: tuple[int, ...]) -> Iterator[Configuration]
 def test_majorities_overlap_if_no_two_of_them_are_separate() -> None:
     for old in SETS_OF_VOTERS:
         for new in SETS_OF_VOTERS:
-            one, other = Configuration(old), Configuration(new)
-            assert majorities_overlap(one, other) is overlap(one, other)
+            configuration, other = Configuration(old), Configuration(new)
+            assert majorities_overlap(configuration, other) is overlap(configuration, other)
 
 
 @pytest.mark.parametrize("old", SETS_OF_VOTERS, ids=str)
@@ -119,7 +121,7 @@ def test_majorities_overlap_in_each_step_of_each_change(old: tuple[int, ...]) ->
     """Dissertation §4.1 and §4.3: so no two leaders can be elected in the same term."""
     for new in SETS_OF_VOTERS:
         used = [*steps(old, new)]
-        assert all(overlap(one, other) for one, other in pairwise(used))
+        assert all(overlap(configuration, other) for configuration, other in pairwise(used))
 
 
 def test_only_changes_of_several_servers_need_joint_consensus() -> None:

@@ -58,14 +58,18 @@ EXCEPTIONS: dict[str, Transition] = {
 
 @pytest.mark.parametrize("key", EXCEPTIONS)
 def test_a_reason_uses_its_exception_sentence_after_a_bug_or_a_manual_action(key: str) -> None:
-    (because,) = (one for one in EXCEPTIONS[key].because if one.reason is REASONS[key])
+    (because,) = (
+        explanation for explanation in EXCEPTIONS[key].because if explanation.reason is REASONS[key]
+    )
     assert because.values["exception"]
     assert because.sentence == because.format(REASONS[key].exception)
 
 
 def test_a_leader_with_half_of_the_votes_has_no_majority() -> None:
     won = receive(with_bug("half_of_votes_wins", servers=4), candidate(4), 2, vote(4))
-    (because,) = (one for one in won.because if one.reason is REASONS["WIN_ELECTION"])
+    (because,) = (
+        explanation for explanation in won.because if explanation.reason is REASONS["WIN_ELECTION"]
+    )
     assert because.values["exception"]
 
 

@@ -28,7 +28,7 @@ from tests.raft.builders import (
 
 
 def told(transition: Transition, reason: Reason) -> Explanation:
-    (because,) = (one for one in transition.because if one.reason is reason)
+    (because,) = (explanation for explanation in transition.because if explanation.reason is reason)
     return because
 
 

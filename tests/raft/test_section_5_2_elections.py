@@ -204,12 +204,12 @@ def test_a_leader_rejects_entries_from_another_leader_of_its_term() -> None:
 
 
 def test_a_split_vote_is_resolved_in_the_next_term() -> None:
-    one, two = candidate(4), candidate(4, me=2)
+    first, two = candidate(4), candidate(4, me=2)
     response_of_two = answer(receive(THREE, two, 1, vote_request(4, sender=1)), RequestVoteResponse)
-    response_of_one = answer(receive(THREE, one, 2, vote_request(4)), RequestVoteResponse)
+    response_of_one = answer(receive(THREE, first, 2, vote_request(4)), RequestVoteResponse)
     assert not response_of_two.vote_granted
     assert not response_of_one.vote_granted
-    again = fire(THREE, one)
+    again = fire(THREE, first)
     granted = receive(THREE, two, 1, sent(again, RequestVoteRequest)[0][1])
     assert answer(granted, RequestVoteResponse) == vote(5)
     assert isinstance(receive(THREE, again.server, 2, vote(5)).server.role, Leader)

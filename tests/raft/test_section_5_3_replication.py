@@ -279,10 +279,10 @@ def test_duplicate_responses_from_a_follower_count_once() -> None:
 def test_a_majority_of_followers_can_commit_before_the_leader_stores_the_entry() -> None:
     """Dissertation §10.2.1: the leader counts itself when its disk has the entry."""
     who = receive(THREE, leader(4, (), match={1: 0}), -1, request()).server
-    one = receive(THREE, who, 2, append_success(4, 1)).server
-    assert one.commit_index == 0
-    assert receive(THREE, one, 3, append_success(4, 1)).server.commit_index == 1
-    assert step(THREE, one, Persisted(4, 1)).server.commit_index == 1
+    after_first = receive(THREE, who, 2, append_success(4, 1)).server
+    assert after_first.commit_index == 0
+    assert receive(THREE, after_first, 3, append_success(4, 1)).server.commit_index == 1
+    assert step(THREE, after_first, Persisted(4, 1)).server.commit_index == 1
 
 
 def test_a_finished_write_of_an_earlier_term_does_not_count() -> None:
@@ -311,14 +311,14 @@ def test_a_leader_never_deletes_or_overwrites_its_own_entries() -> None:
 
 def test_step_does_not_change_the_server_it_receives() -> None:
     who = leader(4, (4,))
-    one = receive(THREE, who, -1, request("x=1"))
+    transition = receive(THREE, who, -1, request("x=1"))
     two = receive(THREE, who, -1, request("x=2"))
     assert who.log == Log([entry(1, 4)])
-    assert [one.server.log[2].command, two.server.log[2].command] == [
+    assert [transition.server.log[2].command, two.server.log[2].command] == [
         request("x=1").command,
         request("x=2").command,
     ]
-    assert receive(THREE, who, -1, request("x=1")) == one
+    assert receive(THREE, who, -1, request("x=1")) == transition
 
 
 # The boundary of a snapshot (§7)

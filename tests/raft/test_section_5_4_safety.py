@@ -189,8 +189,8 @@ def test_a_leader_that_counts_copies_of_old_entries_loses_a_committed_entry() ->
 
 def test_two_leaders_of_the_same_term_do_not_exchange_messages_endlessly() -> None:
     """Two leaders are only possible with a bug. Users must still be able to watch the simulation."""
-    one, two = leader(4, (1, 4)), leader(4, (1, 4), me=2)
-    net = ManualNetwork.of(THREE, one, two)
+    first, two = leader(4, (1, 4)), leader(4, (1, 4), me=2)
+    net = ManualNetwork.of(THREE, first, two)
     net.fire(1)
     net.fire(2)
     net.settle(1, 2)

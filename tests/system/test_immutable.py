@@ -77,9 +77,9 @@ def test_a_field_can_be_compared_with_a_key_function() -> None:
 
 
 def test_without_eq_an_instance_is_equal_only_to_itself() -> None:
-    one = Thing(1)
-    assert one == one != Thing(1)  # noqa: PLR0124 - the test compares an object with itself
-    assert len({one, Thing(1)}) == 2
+    thing = Thing(1)
+    assert thing == thing != Thing(1)  # noqa: PLR0124 - the test compares an object with itself
+    assert len({thing, Thing(1)}) == 2
 
 
 def test_the_repr_of_an_instance_is_the_same_as_with_attrs() -> None:

@@ -153,7 +153,7 @@ def test_the_workbench_is_the_same_behind_the_home_page_and_without_it(
         window.home.leave()
         QApplication.processEvents()
         parts = window.stage, window.transport, window.timeline, window.docks["story"]
-        seen.append((covered, [(one.isVisible(), one.size(), one.font()) for one in parts]))
+        seen.append((covered, [(part.isVisible(), part.size(), part.font()) for part in parts]))
 
     for has_page in (True, False):
         saved_settings().clear()

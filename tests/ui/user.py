@@ -79,7 +79,11 @@ def selection_buttons(canvas: QWidget) -> dict[str, QPushButton]:
     found = canvas.findChild(SelectionButtons)
     assert found is not None
     pairs = zip(found.offers, found.buttons, strict=False)
-    return {offer.command: one for offer, one in pairs if one.isVisible() and one.isEnabled()}
+    return {
+        offer.command: button
+        for offer, button in pairs
+        if button.isVisible() and button.isEnabled()
+    }
 
 
 class Person:

@@ -92,8 +92,8 @@ class Comparison:
     def __init__(self, left: ComparedBranch, right: ComparedBranch) -> None:
         self.left = left
         self.right = right
-        one = left.history is right.history
-        self.shared = left.branch.shared_with(right.branch) if one else 0
+        is_same_history = left.history is right.history
+        self.shared = left.branch.shared_with(right.branch) if is_same_history else 0
         """The number of events before the branches diverge."""
         self.read_us = -1
         """The time up to which both branches have been compared."""

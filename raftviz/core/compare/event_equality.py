@@ -183,7 +183,7 @@ def flights_without_ids(flights: tuple[Flight, ...]) -> tuple[object, ...]:
 
 def applies_without_ids(applies: tuple[PendingApply, ...]) -> tuple[tuple[int, int], ...]:
     """Return the commits that wait for a slow state machine, without the numbers of their events."""
-    return tuple((one.index, one.due_us) for one in applies)
+    return tuple((pending_apply.index, pending_apply.due_us) for pending_apply in applies)
 
 
 def writes_without_ids(writes: tuple[Write, ...]) -> tuple[object, ...]:

@@ -90,13 +90,14 @@ class LeaderlessTime:
 def leaderless_text(times: Iterable[LeaderlessTime], start_us: int, end_us: int) -> str:
     """Say how long each branch had no leader between two times: “170 ms in “main”, 0 ms in “test””."""
     return ", ".join(
-        f"{_rounded(one, start_us, end_us)} ms in “{one.branch.name}”" for one in times
+        f"{_rounded(leaderless_time, start_us, end_us)} ms in “{leaderless_time.branch.name}”"
+        for leaderless_time in times
     )
 
 
 def differ_visibly(times: Iterable[LeaderlessTime], start_us: int, end_us: int) -> bool:
     """Return whether ``leaderless_text`` shows different numbers for these branches."""
-    return len({_rounded(one, start_us, end_us) for one in times}) > 1
+    return len({_rounded(leaderless_time, start_us, end_us) for leaderless_time in times}) > 1
 
 
 def _rounded(time: LeaderlessTime, start_us: int, end_us: int) -> str:

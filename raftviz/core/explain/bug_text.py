@@ -13,7 +13,7 @@ def title_of(name: str) -> str:
 
 def bug_words(on: tuple[str, ...]) -> str:
     """Return enabled bugs as a part of a sentence: “the bug “The lease of a leader never ends””."""
-    titles = " and ".join(f"“{title_of(one)}”" for one in on)
+    titles = " and ".join(f"“{title_of(variant)}”" for variant in on)
     return f"the {'bug' if len(on) == 1 else 'bugs'} {titles}" if on else "no bug"
 
 
@@ -23,7 +23,7 @@ ALL_SERVERS = "all servers"
 def servers_with(moment: Moment, variant: str) -> str:
     """Return the servers that have a bug: “all servers”, “S2 and S3” or “all servers except S1”."""
     network, servers = moment.network, frozenset(moment.history.start.hosts)
-    having = frozenset(one for one in servers if variant in network.variants_of(one))
+    having = frozenset(server for server in servers if variant in network.variants_of(server))
     if having == servers:
         return ALL_SERVERS
     if variant in network.variants:

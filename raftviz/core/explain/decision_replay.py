@@ -120,7 +120,10 @@ def replay_decision(moment: Moment) -> DecisionReplay | None:
         return None
     if isinstance(record.event, Acted) and isinstance(record.event.act, acts.Restart):
         return _replay_restart(moment, record, before, after)
-    replays = (_replay(moment, record, one) for one in _inputs(moment, record, before, after))
+    replays = (
+        _replay(moment, record, server_input)
+        for server_input in _inputs(moment, record, before, after)
+    )
     try:
         return next(filter(None, replays), None)
     except (AssertionError, LookupError, TypeError, ValueError):
@@ -188,7 +191,7 @@ def _replay(moment: Moment, record: Record, happened: inputs.Input) -> DecisionR
                 before, transition, transition.persist, cluster, lambda _, new: sent.extend(new)
             )
     except ValueError:
-        if not any(one.reason is faults.PANIC for one in record.because):
+        if not any(explanation.reason is faults.PANIC for explanation in record.because):
             return None
         return DecisionReplay(before.server, happened, tuple(rules.calls), record.because)
     calls = tuple(rules.calls)
@@ -204,7 +207,7 @@ def _replay(moment: Moment, record: Record, happened: inputs.Input) -> DecisionR
 
 
 def _reasons(because: tuple[Explanation, ...]) -> list[str]:
-    return [one.reason.id for one in because]
+    return [explanation.reason.id for explanation in because]
 
 
 def _has_state(recorded: Host, server: Server) -> bool:

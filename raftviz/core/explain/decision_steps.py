@@ -179,11 +179,16 @@ def _without_repeats(steps: Iterable[DecisionStep]) -> Iterator[DecisionStep]:
 
 
 def _result(because: tuple[Explanation, ...], naming: Naming) -> str:
-    told = [one for one in because if one.reason.id in _RESULTS]
+    told = [explanation for explanation in because if explanation.reason.id in _RESULTS]
     if len(told) > 1 and told[0].reason is why.STEP_DOWN and told[-1].reason in _AFTER_STEP_DOWN:
         told.pop()
-    told = [one for one in told[:-1] if one.reason not in _ON_THE_WAY] + told[-1:]
+    told = [
+        explanation for explanation in told[:-1] if explanation.reason not in _ON_THE_WAY
+    ] + told[-1:]
     words = (
-        Explanation(one.reason, one.values, naming).format(_RESULTS[one.reason.id]) for one in told
+        Explanation(explanation.reason, explanation.values, naming).format(
+            _RESULTS[explanation.reason.id]
+        )
+        for explanation in told
     )
     return ", ".join(dict.fromkeys(words))

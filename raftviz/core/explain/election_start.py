@@ -34,7 +34,11 @@ def win_of(moment: Moment, server: int) -> int | None:
         return None
     term = host.server.current_term
     count = _first_count(
-        moment, server, lambda one: one.current_term == term and isinstance(one.role, Leader)
+        moment,
+        server,
+        lambda other_server: (
+            other_server.current_term == term and isinstance(other_server.role, Leader)
+        ),
     )
     return count - 1 if count else None
 
@@ -49,7 +53,7 @@ def election_start(moment: Moment, win: int) -> Cursor:
     assert isinstance(winner, Host)
     term = winner.server.current_term
     won = Moment(moment.history, branch, win + 1, branch[win].time_us)
-    campaign = _first_count(won, winner.id, lambda one: one.current_term == term)
+    campaign = _first_count(won, winner.id, lambda server: server.current_term == term)
     actions = (n for n in branch.act_numbers(0, min(campaign, win)) if _can_decide(branch[n]))
     count = next(actions, -1) + 1
     number = branch.last_change(winner.id, campaign)

@@ -198,7 +198,7 @@ def _append_request(
 def _confirms_leader(moment: Moment, flight: Flight) -> bool:
     """Return whether a heartbeat was sent because a read waits for it (dissertation §6.4)."""
     decision = _decision(moment, flight) if getattr(flight.message, "round", 0) else None
-    reasons = (one.reason for one in decision.because) if decision else ()
+    reasons = (explanation.reason for explanation in decision.because) if decision else ()
     return extensions.CONFIRM_LEADER in reasons
 
 

@@ -76,8 +76,12 @@ class MilestoneText:
         """The sentence for the band below the stage."""
         milestone = self._milestone
         if any(
-            one.reason is DECIDED or (one.reason in _RULES and one.template == one.reason.exception)
-            for one in self._record.because
+            explanation.reason is DECIDED
+            or (
+                explanation.reason in _RULES
+                and explanation.template == explanation.reason.exception
+            )
+            for explanation in self._record.because
         ):
             return ""  # The reason says what a bug or the user did.
         match milestone.kind:
@@ -171,7 +175,10 @@ class MilestoneText:
         return _command_words(sender.waiting or _operation(sender).command.text)
 
     def _because(self, reason: Reason) -> Explanation | None:
-        return next((one for one in self._record.because if one.reason is reason), None)
+        return next(
+            (explanation for explanation in self._record.because if explanation.reason is reason),
+            None,
+        )
 
     def _tie(self) -> str:
         votes = split_votes(self._moment.history, self._moment.branch, self._milestone.number + 1)
@@ -179,7 +186,8 @@ class MilestoneText:
             counts = f"{self._naming.names(votes)} have {counted(max(votes.values()), 'vote')} each"
         else:
             counts = ", ".join(
-                f"{self._naming.name(one)} has {counted(n, 'vote')}" for one, n in votes.items()
+                f"{self._naming.name(candidate)} has {counted(n, 'vote')}"
+                for candidate, n in votes.items()
             )
         return f"Split vote: {counts}." if self._concludes else f"{counts}."
 

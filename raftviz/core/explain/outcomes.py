@@ -69,14 +69,21 @@ def outcome(record: Record, naming: Naming) -> str:
     Some reasons are not about a server or a client, but about the network or a disk. Then the
     description of the event says more, for example which link was cut.
     """
-    told = [one for one in _without_minor(record.because) if one.template.startswith("{")]
+    told = [
+        explanation
+        for explanation in _without_minor(record.because)
+        if explanation.template.startswith("{")
+    ]
     if not told:
         return event_sentence(record, naming).removesuffix(".")
     return join_clauses([because.summary for because in told])
 
 
 def _without_minor(because: tuple[Explanation, ...]) -> tuple[Explanation, ...]:
-    return tuple([one for one in because if one.reason not in _MINOR]) or because
+    return (
+        tuple([explanation for explanation in because if explanation.reason not in _MINOR])
+        or because
+    )
 
 
 def join_clauses(clauses: list[str]) -> str:
@@ -212,7 +219,10 @@ def _unknown_commit(moment: Moment, record: Record) -> Headline | None:
 def _main_reason(record: Record) -> Explanation:
     if len(record.because) == 1:
         return record.because[0]
-    return min(_without_minor(record.because), key=lambda one: _RANK.get(one.reason, len(_RANK)))
+    return min(
+        _without_minor(record.because),
+        key=lambda explanation: _RANK.get(explanation.reason, len(_RANK)),
+    )
 
 
 def _section(because: Explanation) -> str:

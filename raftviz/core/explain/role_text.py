@@ -72,7 +72,9 @@ def _why_role(past: EventFacts, moment: Moment, host: Host) -> str:
         voters = _voters(past, moment, host.server, moment.count)
         cause = f"{moment.naming.names(voters)} voted for it" if voters else ""
         return _because(f"{me} is the leader{_term(host, 'of')}", cause)
-    cause = next((_CAUSES[one.reason] for one in told if one.reason in _CAUSES), "")
+    cause = next(
+        (_CAUSES[explanation.reason] for explanation in told if explanation.reason in _CAUSES), ""
+    )
     if isinstance(role, Follower):
         return f"{me} is {_why_follower(moment, host, cause)}"
     return _because(f"{me} is {_role(past, moment, host, moment.count)}", cause)

@@ -34,12 +34,12 @@ def _detail(text: str, holds: bool | None = None) -> StepPhrase:
     return StepPhrase(text, holds, is_detail=True)
 
 
-def _sign(one: int, other: int) -> str:
-    return f"{one} {'<' if one < other else '>' if one > other else '='} {other}"
+def _sign(left: int, other: int) -> str:
+    return f"{left} {'<' if left < other else '>' if left > other else '='} {other}"
 
 
-def _at_least(one: int, other: int) -> str:
-    return f"{one} {'<' if one < other else '≥'} {other}"
+def _at_least(left: int, other: int) -> str:
+    return f"{left} {'<' if left < other else '≥'} {other}"
 
 
 def _entries(first: int, last: int) -> str:
@@ -212,9 +212,9 @@ class RulePhrases:
     def merge_entries(self, result: Log, log: Log, entries: tuple[Entry, ...]) -> StepPhrase:
         first = log.last_common_index(result) + 1
         changes = [
-            f"{verb} {_entries(first, one.last_index)}"
-            for verb, one in (("deletes", log), ("appends", result))
-            if first <= one.last_index
+            f"{verb} {_entries(first, other_log.last_index)}"
+            for verb, other_log in (("deletes", log), ("appends", result))
+            if first <= other_log.last_index
         ]
         known = f"already has {_entries(entries[0].index, entries[-1].index)}"
         return StepPhrase(", ".join(changes) or known)

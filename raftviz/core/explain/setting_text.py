@@ -32,8 +32,10 @@ def shown_differences(history: History, network: Network, server: int) -> tuple[
     settings = history.settings
     found = differences(settings, network, server)
     if history.is_bug_hunt or history.hidden_variants:
-        found = tuple(one for one in found if not one.is_bug)
-    found = tuple(_with_title(one) if one.is_bug else one for one in found)
+        found = tuple(difference for difference in found if not difference.is_bug)
+    found = tuple(
+        _with_title(difference) if difference.is_bug else difference for difference in found
+    )
     return (*found, *_link_differences(settings, network, server)) if network.links else found
 
 
@@ -51,7 +53,9 @@ def badges_at(moment: Moment) -> dict[int, tuple[str, ...]]:
     history = moment.history
     network = moment.network
     return {
-        server: tuple(one.badge for one in shown_differences(history, network, server))
+        server: tuple(
+            difference.badge for difference in shown_differences(history, network, server)
+        )
         for server in history.start.hosts
     }
 
@@ -61,8 +65,8 @@ def setting_rows(moment: Moment, server: int) -> Iterator[tuple[str, str]]:
     history = moment.history
     network = moment.network
     differing = {
-        one.setting: one.words if one.is_bug else one.badge
-        for one in shown_differences(history, network, server)
+        difference.setting: difference.words if difference.is_bug else difference.badge
+        for difference in shown_differences(history, network, server)
     }
     own = settings_of(history.settings, network, server)
     for setting, title, text in (

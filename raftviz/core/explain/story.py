@@ -204,7 +204,7 @@ class Story:
         return StoryLine(text if last else "Start", number, time_us, first, is_heading=True)
 
     def _line(self, item: _Item, moment: Moment) -> StoryLine:
-        at = bisect_left(item.milestones, moment.count, key=lambda one: one.number) - 1
+        at = bisect_left(item.milestones, moment.count, key=lambda milestone: milestone.number) - 1
         milestone, total, note = item.milestones[at], item.totals[at], item.note
         if milestone.weight is Weight.BACKGROUND:
             text = f"{counted(total, 'background command')} {'was' if total == 1 else 'were'} committed."
@@ -231,7 +231,9 @@ class Story:
         if milestone.kind is Topic.VIOLATION:
             violations = self.milestones.checker.violations_at(self.branch, milestone.number + 1)
             titles = dict.fromkeys(
-                one.property.title for one in violations if one.event == milestone.number
+                violation.property.title
+                for violation in violations
+                if violation.event == milestone.number
             )
             return " ".join(f"{title} was violated." for title in titles)
         if milestone.kind is not Topic.ACTION:
@@ -239,7 +241,7 @@ class Story:
             return line or event_headline(moment_after(moment, milestone.number + 1)).sentence
         if change := status_change(record, naming):
             return change
-        is_decision = any(one.reason is DECIDED for one in record.because)
+        is_decision = any(explanation.reason is DECIDED for explanation in record.because)
         if isinstance(event, Acted) and not (isinstance(after, Host) or is_decision):
             return act_sentence(event, record.part, naming=naming)
         return headline(record, naming).sentence

@@ -38,14 +38,20 @@ def blamed_event(moment: Moment) -> int | None:
     record = moment.last if moment.history.recording else None
     if record is None or record.cause < 0:
         return None
-    return record.cause if any(one.reason.id == MISTAKE for one in record.because) else None
+    return (
+        record.cause
+        if any(explanation.reason.id == MISTAKE for explanation in record.because)
+        else None
+    )
 
 
 def mistake_values(moment: Moment, server: Address) -> Mapping[str, object]:
     """If the last event before a moment names a mistake of this server, return the values of its reason."""
     record = moment.last if moment.history.recording else None
     reasons = record.because if record and record.part == server else ()
-    return next((one.values for one in reasons if one.reason.id == MISTAKE), {})
+    return next(
+        (explanation.values for explanation in reasons if explanation.reason.id == MISTAKE), {}
+    )
 
 
 def _named_entries(moment: Moment, server: Address) -> tuple[Entry, ...]:
@@ -53,7 +59,7 @@ def _named_entries(moment: Moment, server: Address) -> tuple[Entry, ...]:
     first, last = values.get("first"), values.get("last")
     if host is None or not (isinstance(first, int) and isinstance(last, int)):
         return ()
-    return tuple(one for one in host.server.log if first <= one.index <= last)
+    return tuple(entry for entry in host.server.log if first <= entry.index <= last)
 
 
 def subject_of(explained: Moment, violations: Iterable[Violation] = ()) -> SentenceSubject:
@@ -83,10 +89,10 @@ def milestone_subject(
     number = explained.count - 1
     record = explained.branch[number]
     actors = () if record.part == NETWORK or type(record.event) is Lost else (record.part,)
-    found = [one.servers for one in violations if one.event == number]
+    found = [violation.servers for violation in violations if violation.event == number]
     marked: tuple[Address, ...] = tuple(sorted(found[0])) if found else actors
     if unmarked := explained.secrecy.unmarked_servers:
-        marked = tuple([one for one in marked if one not in unmarked])
+        marked = tuple([server for server in marked if server not in unmarked])
     if (blamed := blamed_event(explained)) is not None:
         return SentenceSubject(blamed, marked, _named_entries(explained, record.part))
     return SentenceSubject(number, marked, milestone.entries if milestone else ())

@@ -42,7 +42,9 @@ def without_terms(told: Headline, moment: Moment) -> Headline:
         told = _headline_without_terms(told, moment.last, moment)
     if "commits" not in moment.secrecy.details and not told.is_violation:
         told = attrs.evolve(told, sentence=_ABOUT_COMMITS.sub("", told.sentence))
-    hidden = (words for one, words in _NAMES_DETAIL.items() if one not in moment.secrecy.details)
+    hidden = (
+        words for detail, words in _NAMES_DETAIL.items() if detail not in moment.secrecy.details
+    )
     if not any(words.search(told.sentence) for words in hidden):
         return told
     sentence = f"{told.sentence.partition(':')[0]}." if told.is_violation else ""
@@ -62,7 +64,9 @@ def text_without_terms(text: str, moment: Moment) -> str:
     """If a lesson hides terms or servers, remove them from a text. Omit the sentences that need them."""
     if "other_servers" not in moment.secrecy.details:
         lines = (_BETWEEN_SENTENCES.split(line) for line in text.split("\n"))
-        kept = (" ".join(filterfalse(_NAMES_DETAIL["other_servers"].search, one)) for one in lines)
+        kept = (
+            " ".join(filterfalse(_NAMES_DETAIL["other_servers"].search, line)) for line in lines
+        )
         text = "\n".join(filter(None, kept))
     if not moment.secrecy.hides_terms:
         return text
@@ -76,16 +80,16 @@ def page_without_terms(page: ExplanationPage, moment: Moment) -> ExplanationPage
     plain = partial(text_without_terms, moment=moment)
 
     def links(old: tuple[PageLink, ...]) -> tuple[PageLink, ...]:
-        new = (attrs.evolve(one, words=plain(one.words), about=plain(one.about)) for one in old)
-        return tuple(one for one in new if one.words)
+        new = (attrs.evolve(link, words=plain(link.words), about=plain(link.about)) for link in old)
+        return tuple(link for link in new if link.words)
 
-    reasons = (attrs.evolve(one, sentence=plain(one.sentence)) for one in page.reasons)
+    reasons = (attrs.evolve(reason, sentence=plain(reason.sentence)) for reason in page.reasons)
     return attrs.evolve(
         page,
         title=plain(page.title) or LATER_LESSON,
         about=plain(page.about),
         answer=plain(page.answer),
-        reasons=tuple(one for one in reasons if one.sentence),
+        reasons=tuple(reason for reason in reasons if reason.sentence),
         causes=links(page.causes),
         effects=links(page.effects),
         role_causes=links(page.role_causes),
@@ -98,16 +102,16 @@ def story_without_terms(lines: list[StoryLine], moment: Moment) -> list[StoryLin
         return lines
     violated = f"{moment.secrecy.property_name('')} was violated."
     plain = (
-        attrs.evolve(one, text=violated if one.is_violation else _line_without_terms(one.text))
-        for one in lines
-        if not one.is_heading
+        attrs.evolve(line, text=violated if line.is_violation else _line_without_terms(line.text))
+        for line in lines
+        if not line.is_heading
     )
-    return [one for one in plain if one.text]
+    return [line for line in plain if line.text]
 
 
 def _line_without_terms(line: str) -> str:
     sentences = _BETWEEN_SENTENCES.split(_TERM_NUMBER.sub("", line))
-    return " ".join(one for one in sentences if not _TERM.search(one.lower()))
+    return " ".join(sentence for sentence in sentences if not _TERM.search(sentence.lower()))
 
 
 def _event_without_terms(sentence: str, record: Record, moment: Moment) -> str:

@@ -47,7 +47,9 @@ def _all_lines(moment: Moment, time_us: float, picked: selection.Picked) -> str:
         case selection.PickedServer(id=number) if number in state.hosts:
             members = side_members_at(moment)[number].configuration
             lines = server_lines(state.hosts[number], time_us, members, moment.naming)
-            return "\n".join((*lines, *(one.words for one in differences_at(moment, number))))
+            return "\n".join(
+                (*lines, *(difference.words for difference in differences_at(moment, number)))
+            )
         case selection.PickedClient(id=address) if address in state.clients:
             return "\n".join(_client_lines(state.clients[address], moment.naming))
         case selection.PickedMessage(flight_id=number):
@@ -86,7 +88,7 @@ def rules_lines(moment: Moment) -> Iterator[str]:
         return
     if on and moment.network.server_variants:
         yield "Enabled bugs:"
-        yield from (f"{title_of(one)} (on {servers_with(moment, one)})" for one in on)
+        yield from (f"{title_of(variant)} (on {servers_with(moment, variant)})" for variant in on)
         return
     yield "Enabled bugs, on all servers:" if on else "No bug is enabled"
     yield from map(title_of, on)
@@ -208,9 +210,9 @@ def _value(field: str, value: object, naming: Naming) -> str:
 
 def _link_lines(network: Network, source: int, target: int, naming: Naming) -> Iterator[str]:
     yield f"Link {naming.name(source)} – {naming.name(target)}"
-    for one, other in ((source, target), (target, source)):
-        if network.is_cut(one, other):
-            yield f"cut from {naming.name(one)} to {naming.name(other)}"
+    for sender, other in ((source, target), (target, source)):
+        if network.is_cut(sender, other):
+            yield f"cut from {naming.name(sender)} to {naming.name(other)}"
     if "quality" in network.unknown and (source, target) not in network.links:
         yield "latency unknown"
         return

@@ -36,7 +36,7 @@ def seen_entry_text(moment: Moment, number: int, index: int) -> str:
         return f"Entry {index} is in a snapshot."
     if index > log.last_index:
         coming = getattr(flight.message, "entries", ()) if flight and not host.unknown else ()
-        terms = [one.term for one in coming if one.index == index]
+        terms = [entry.term for entry in coming if entry.index == index]
         return f"The request brings entry {index}, term {terms[0]}." if terms else ""
     entry = log[index]
     title = f"Entry {index}, term {entry.term}"

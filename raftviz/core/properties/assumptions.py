@@ -127,7 +127,7 @@ def _tried(
 ) -> tuple[str, list[Suspect]]:
     """Return the sentences about the cause, and the broken assumptions on which the violation depends."""
     # Settings can break a lease in several ways, so a run without all suspects can still break it.
-    has_lease = any(one.name != STABLE_STORAGE for one in broken)
+    has_lease = any(suspect.name != STABLE_STORAGE for suspect in broken)
     if not broken or (repeats(broken) and not (has_lease and repeats([*broken, *others]))):
         return _cause_sentence(_needed(others, repeats), is_certain=True), []
     broken = _needed(broken, repeats)
@@ -153,7 +153,7 @@ def _needed(suspects: list[Suspect], repeats: _Repeats) -> list[Suspect]:
     """Return the suspects without which the violation does not happen. If each can be spared, return all."""
     if len(suspects) < 2:
         return suspects
-    return [one for one in suspects[-_MOST_TRIED:] if not repeats([one])] or suspects
+    return [suspect for suspect in suspects[-_MOST_TRIED:] if not repeats([suspect])] or suspects
 
 
 def _cause_sentence(others: Sequence[Suspect], *, is_certain: bool) -> str:
@@ -161,12 +161,12 @@ def _cause_sentence(others: Sequence[Suspect], *, is_certain: bool) -> str:
 
 
 def _names(suspects: Sequence[Suspect]) -> str:
-    return " or ".join(dict.fromkeys(one.name for one in suspects))
+    return " or ".join(dict.fromkeys(suspect.name for suspect in suspects))
 
 
 def _assumption(broken: Sequence[Suspect]) -> BrokenAssumption | None:
-    names = " and ".join(dict.fromkeys(one.name for one in broken))
-    causes = ", and ".join(dict.fromkeys(one.cause for one in broken))
+    names = " and ".join(dict.fromkeys(suspect.name for suspect in broken))
+    causes = ", and ".join(dict.fromkeys(suspect.cause for suspect in broken))
     return BrokenAssumption(names, causes) if broken else None
 
 

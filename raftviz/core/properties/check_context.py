@@ -268,12 +268,12 @@ def _replay(context: CheckContext) -> None:
     context.replayed = context.find(("replica", context.new.last_applied, entries[-1].term))
 
 
-def same_state(one: Replica, other: object) -> bool:
+def same_state(replica: Replica, other: object) -> bool:
     """Return whether two state machines have equal values and store equal results for clients."""
-    return one is other or (
+    return replica is other or (
         isinstance(other, Replica)
-        and one.machine == other.machine
-        and one.sessions == other.sessions
+        and replica.machine == other.machine
+        and replica.sessions == other.sessions
     )
 
 

@@ -71,9 +71,9 @@ class Checker:
                 old, new, unknown = before.server, after.server, after.unknown
                 context = CheckContext(facts, number, record, before, after, old, new, unknown)
                 if changes := note_changes(context):
-                    for one, check in checks_for(changes, unknown):
+                    for raft_property, check in checks_for(changes, unknown):
                         if (broken := check(context)) is not None:
-                            self._report(one, facts, number, record, broken)
+                            self._report(raft_property, facts, number, record, broken)
             elif isinstance(after, Client):
                 self._check_client(facts, number, record, after)
             elif after is not before and isinstance(after, Network):
@@ -111,25 +111,30 @@ class Checker:
             return
         if before is None or after.serial != before.serial:
             note_request(facts, after, number)
-        for one, check in CLIENT_CHECKS:
+        for raft_property, check in CLIENT_CHECKS:
             broken = check(facts, number, record)
             if broken is not None:
-                self._report(one, facts, number, record, broken)
+                self._report(raft_property, facts, number, record, broken)
 
     def _report(
-        self, one: Property, facts: BranchFacts, number: int, record: Record, broken: Breach
+        self,
+        raft_property: Property,
+        facts: BranchFacts,
+        number: int,
+        record: Record,
+        broken: Breach,
     ) -> None:
         """Store a violation. If the same violation was stored earlier, do nothing.
 
         While students search for a bug, only the properties in Figure 3 are reported. The other properties
         would reveal the cause.
         """
-        if self.history.is_bug_hunt and one not in FIGURE_3:
+        if self.history.is_bug_hunt and raft_property not in FIGURE_3:
             return
-        key = ("broken", one.name, broken.servers, broken.index, broken.key)
+        key = ("broken", raft_property.name, broken.servers, broken.index, broken.key)
         if facts.first(key, None, 0, number) is None:
             violation = Violation(
-                one,
+                raft_property,
                 facts.branch.number,
                 number,
                 record.time_us,
@@ -149,7 +154,7 @@ class Checker:
         found: list[Violation] = []
         for line, end in branch.with_ancestors(count):
             own = self._by_branch.get(line.number, [])
-            found = own[: bisect_left(own, end, key=lambda one: one.event)] + found
+            found = own[: bisect_left(own, end, key=lambda violation: violation.event)] + found
         return found
 
     def is_violated(self, name: str, branch: Branch, first: int, count: int) -> bool:

@@ -232,7 +232,7 @@ def _breach(check: KeyCheck, end: Return, server: int, naming: Naming) -> Breach
         text += f", although {_confirmed(known[-1], naming)}"
     text += f". No order of the operations{f' on {key}' if key else ''} that respects their times explains this response."
     if order:
-        steps = ", ".join(_step(one, naming) for one in order[-LONGEST_ORDER:])
+        steps = ", ".join(_step(operation, naming) for operation in order[-LONGEST_ORDER:])
         start = "…, " if len(order) > LONGEST_ORDER else ""
         text += f" All other responses fit this order: {start}{steps}."
     earlier = known[-1].event if known else -1

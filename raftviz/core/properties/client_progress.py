@@ -37,13 +37,21 @@ def check_client_progress(world: World) -> Violation | None:
     Clients whose link to the leader is cut or loses messages are not checked.
     """
     began, began_us = len(world.branch) - 1, world.time_us
-    serials = {one.id: one.serial for one in world.clients.values() if one.operation is not None}
+    serials = {
+        client.id: client.serial
+        for client in world.clients.values()
+        if client.operation is not None
+    }
 
     naming = world.history.naming
 
     def waiting() -> list[Address]:
         clients = (world.clients[address] for address in serials)
-        return [one.id for one in clients if one.operation and one.serial == serials[one.id]]
+        return [
+            client.id
+            for client in clients
+            if client.operation and client.serial == serials[client.id]
+        ]
 
     if _run_until(world, lambda: not waiting(), _ELECTIONS * max_election_us(world)):
         return None
@@ -108,7 +116,9 @@ def _is_reliable(world: World, client: Address, server: int) -> bool:
 def _search_us(world: World) -> int:
     """Return the longest time until a client's request has reached each server."""
     settings, network = world.settings, world.network
-    latency_us = max(one.latency_us[1] for one in (network.quality, *network.links.values()))
+    latency_us = max(
+        quality.latency_us[1] for quality in (network.quality, *network.links.values())
+    )
     timeouts = _TIMEOUTS_PER_SERVER * settings.servers + 2  # The first server is also asked twice.
     delays_us = 2 * (REORDER_FACTOR + 2) * latency_us
     return timeouts * (settings.client_timeout_us + RETRY_DELAY_US) + delays_us

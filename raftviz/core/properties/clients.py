@@ -74,7 +74,11 @@ def fast_read(facts: BranchFacts, client: int, serial: int) -> Fact | None:
     if known is None or facts.options_since >= known.event:
         return known
     servers = facts.hosts if facts.network.overrides else (0,)
-    return known if any(facts.settings_of(one).options.reads != "log" for one in servers) else None
+    return (
+        known
+        if any(facts.settings_of(server).options.reads != "log" for server in servers)
+        else None
+    )
 
 
 def stays_acknowledged(context: CheckContext) -> Breach | None:

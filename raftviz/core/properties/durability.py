@@ -195,12 +195,12 @@ def has_confirmed_entries(leader: Server, match: int, follower: Persistent | Ser
     )
 
 
-def _agree(one: Log, other: Log, index: int) -> bool:
+def _agree(log: Log, other: Log, index: int) -> bool:
     """Return whether two logs have the same term at ``index``, so that the entries there are equal.
 
     If one of the logs has compacted the entry, return True.
     """
-    mine, theirs = one.term_at(index), other.term_at(index)
+    mine, theirs = log.term_at(index), other.term_at(index)
     return mine == theirs or mine is None or theirs is None
 
 

@@ -86,7 +86,7 @@ def _network_repairs(world: World) -> list[Action]:
     cures += [
         cure(0.0)
         for cure in (acts.SetLoss, acts.SetDuplication, acts.SetReorder)
-        if any(getattr(one, cure.field) for one in qualities)
+        if any(getattr(quality, cure.field) for quality in qualities)
     ]
     return cures + latency_repairs(world)
 
@@ -95,6 +95,6 @@ def latency_repairs(world: World) -> list[Action]:
     """Return the action that makes all links as fast as §5.6 demands, if a link is slower."""
     quality = world.network.quality
     fast = _usual_settings(world.settings).election_timeout_us[0] // TIMELY
-    if any(one.latency_us[1] > fast for one in (quality, *world.network.links.values())):
+    if any(quality.latency_us[1] > fast for quality in (quality, *world.network.links.values())):
         return [acts.SetLatency((min(quality.latency_us[0], fast), fast))]
     return []

@@ -94,7 +94,9 @@ def _wrong_clocks(
     if not speeds:
         return None
     name = facts.history.naming.name
-    clocks = (f"the clock of {name(one)} ran at {speed_words(at)}" for one, at in speeds.items())
+    clocks = (
+        f"the clock of {name(server)} ran at {speed_words(at)}" for server, at in speeds.items()
+    )
     return BrokenAssumption(
         CLOCKS,
         f"{', and '.join(clocks)} of the correct speed, but the lease of {name(leader)} assumes an "

@@ -213,7 +213,7 @@ def _missing_progress(world: World) -> tuple[str, list[int]] | None:
             f"{world.history.naming.names(strays)} did not follow the leader {world.history.naming.name(leader.id)}",
             [leader.id, *strays],
         )
-    waiting = [one.id for one in world.clients.values() if one.operation is not None]
+    waiting = [client.id for client in world.clients.values() if client.operation is not None]
     if waiting:
         return (
             f"{world.history.naming.names(waiting)} received no response from the leader {world.history.naming.name(leader.id)}",

@@ -190,10 +190,10 @@ LIVENESS = Property(
     "This assumes timeouts that suit the disks and the network, and a server that may start elections.",
 )
 
-PROPERTIES = tuple([one for one in vars().values() if isinstance(one, Property)])
+PROPERTIES = tuple([member for member in vars().values() if isinstance(member, Property)])
 """All properties, in the order in which the window lists them."""
 
-BY_NAME = {one.name: one for one in PROPERTIES}
+BY_NAME = {raft_property.name: raft_property for raft_property in PROPERTIES}
 
 FIGURE_3 = PROPERTIES[:5]
 """The five properties from Figure 3 of the paper, in the same order."""

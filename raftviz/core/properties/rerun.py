@@ -60,9 +60,9 @@ class Rerun:
         """Return whether the same servers violate the same property at about the same time."""
         margin_us = self._world.settings.election_timeout_us[1]
 
-        def is_same(one: Violation) -> bool:
-            is_near = abs(one.time_us - violation.time_us) <= margin_us
-            return is_near and (one.property, one.servers) == (
+        def is_same(other_violation: Violation) -> bool:
+            is_near = abs(other_violation.time_us - violation.time_us) <= margin_us
+            return is_near and (other_violation.property, other_violation.servers) == (
                 violation.property,
                 violation.servers,
             )

@@ -97,14 +97,16 @@ def _without_variant(variant: str, settings: Settings) -> Settings:
     return attrs.evolve(settings, variants=tuple(v for v in settings.variants if v != variant))
 
 
-def local_read_suspects(history: History, actions: Actions, one: Property) -> Iterator[Suspect]:
+def local_read_suspects(
+    history: History, actions: Actions, raft_property: Property
+) -> Iterator[Suspect]:
     """Yield local reads, if the run has used them and they can violate this property."""
     events = frozenset(
         number
         for number, act in actions.items()
         if isinstance(act, acts.SetOption) and act.value == "local"
     )
-    if one is LINEARIZABILITY and (events or history.settings.options.reads == "local"):
+    if raft_property is LINEARIZABILITY and (events or history.settings.options.reads == "local"):
         yield Suspect(LOCAL_READS, events, start=_without_local_reads)
 
 

@@ -147,7 +147,7 @@ MEMBERS = ("voters", "outgoing", "learners", "leaving", "permanent", "promoted")
 
 def encode_configuration(configuration: Configuration, names: Names) -> dict[str, Json]:
     """Convert the members of a cluster to JSON data."""
-    told = {part: [names.of(one) for one in getattr(configuration, part)] for part in MEMBERS}
+    told = {part: [names.of(server) for server in getattr(configuration, part)] for part in MEMBERS}
     return {part: servers for part, servers in told.items() if servers}
 
 

@@ -224,7 +224,11 @@ def _own_fields(event: Event, context: DecodeContext) -> Told:
                 said["message"] = {"id": act.choice.id}
             return {**said, "in_vain": note} if note else said
         case Noted(text=text, violates=violates):
-            return {key: one for key, one in (("text", text), ("violates", violates)) if one}
+            return {
+                key: field_value
+                for key, field_value in (("text", text), ("violates", violates))
+                if field_value
+            }
     return {}
 
 

@@ -230,7 +230,7 @@ def _read_pending_write(draft: HostBuilder, value: Json) -> Write:
         get(
             told,
             "messages",
-            lambda it: valid.each(it, lambda one: _read_waiting_message(draft, one)),
+            lambda it: valid.each(it, lambda stored: _read_waiting_message(draft, stored)),
             (),
         ),
     )

@@ -15,8 +15,8 @@ from raftviz.raft.rules import RULES
 from raftviz.raft.variants import PROGRESS, VARIANTS, Variant
 from raftviz.system.immutable import value
 
-_TITLES = {one.name: one.title for one in PROPERTIES}
-_STATEMENTS = {one.name: one.statement for one in PROPERTIES}
+_TITLES = {raft_property.name: raft_property.title for raft_property in PROPERTIES}
+_STATEMENTS = {raft_property.name: raft_property.statement for raft_property in PROPERTIES}
 
 GROUPS: Mapping[str, str] = {
     "election": "Elections",
@@ -73,7 +73,7 @@ def page_of(name: str) -> VariantPage:
         falls_words(variant),
         _STATEMENTS.get(variant.violates, ""),
         next((lesson for lesson, bugs in _LESSONS.items() if name in bugs), ""),
-        next((one.id for one in BOOK.values() if rule in one.code), ""),
+        next((book_rule.id for book_rule in BOOK.values() if rule in book_rule.code), ""),
         without_docstring(source_of(rule)),
         without_docstring(source_of(variant.replacement)),
     )
@@ -100,16 +100,16 @@ def conflicting_variants(name: str, on: tuple[str, ...]) -> tuple[str, ...]:
 
     These bugs replace the same rule of the algorithm as ``name``.
     """
-    return tuple(one for one in on if one != name and _rule(one) == _rule(name))
+    return tuple(variant for variant in on if variant != name and _rule(variant) == _rule(name))
 
 
 def followed(thing: Callable[..., Any], on: tuple[str, ...]) -> Variant | None:
     """Return the enabled bug that replaces the function ``thing`` of the algorithm, or None."""
     return next(
         (
-            VARIANTS[one]
-            for one in on
-            if one in VARIANTS and getattr(RULES, VARIANTS[one].rule) is thing
+            VARIANTS[variant]
+            for variant in on
+            if variant in VARIANTS and getattr(RULES, VARIANTS[variant].rule) is thing
         ),
         None,
     )

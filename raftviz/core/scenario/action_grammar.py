@@ -116,7 +116,7 @@ def server_words(target: Target, naming: Naming) -> str:
 
 def _servers_words(targets: Iterable[Target], naming: Naming) -> str:
     """Return several servers as text: “S1, S2 and S4”."""
-    *first, last = (server_words(one, naming) for one in targets)
+    *first, last = (server_words(target, naming) for target in targets)
     return f"{', '.join(first)} and {last}" if first else last
 
 
@@ -211,7 +211,7 @@ def _read_option(line: TokenStream) -> tuple[str, OptionValue]:
         raise line.unknown(f"unknown option “{word.text}”", word, CHANGEABLE)
     if option == "sessions":
         return option, line.count_or_off()
-    values = {_option_text(one): one for one in CHANGEABLE[option]}
+    values = {_option_text(choice): choice for choice in CHANGEABLE[option]}
     known = ", ".join(values)
     choice = line.take(f"one of: {known}")
     if choice.keyword not in values:

@@ -190,7 +190,7 @@ NAMES: dict[str, Name] = {
         needs_cache=True,
     ),
     "any_violation": Name(
-        lambda scene: any(_violated(scene, one.name) for one in PROPERTIES),
+        lambda scene: any(_violated(scene, raft_property.name) for raft_property in PROPERTIES),
         "whether any property was violated; in a lesson, since the step began",
         SWITCH,
     ),
@@ -423,8 +423,8 @@ def _overwritten(cache: BranchStatisticsCache, scene: StateView, disks: Value) -
     return cache.statistics(scene).overwritten[disks]
 
 
-def _reaches(scene: StateView, one: Host | None, other: Host | None) -> Value:
-    return one is not None and other is not None and not scene.network.is_cut(one.id, other.id)
+def _reaches(scene: StateView, host: Host | None, other: Host | None) -> Value:
+    return host is not None and other is not None and not scene.network.is_cut(host.id, other.id)
 
 
 def _disk_time(scene: StateView, host: Host | None) -> Value:
@@ -542,7 +542,9 @@ FUNCTIONS: dict[str, Function] = {
         (SERVER, None),
     ),
     "received": Function(
-        lambda scene, text: any(one.last_result == str(text) for one in scene.clients.values()),
+        lambda scene, text: any(
+            client.last_result == str(text) for client in scene.clients.values()
+        ),
         'received("15"): whether this text is the last result that a client has received',
         SWITCH,
         (None,),
@@ -608,7 +610,7 @@ FUNCTIONS: dict[str, Function] = {
         _violated,
         "violated(election_safety): whether this property was violated; in a lesson, since the step began",
         SWITCH,
-        takes=tuple(one.name for one in PROPERTIES),
+        takes=tuple(raft_property.name for raft_property in PROPERTIES),
     ),
     "plays": Function(
         lambda scene, variant: variant in scene.network.all_variants,

@@ -121,7 +121,7 @@ class ScenarioParser:
             line = TokenStream(words, number, len(source) + 1, servers, machine)
             self._line(line)
             self._draft.warnings += (
-                syntax_tree.ScenarioWarning(number, one.message) for one in line.warnings
+                syntax_tree.ScenarioWarning(number, error.message) for error in line.warnings
             )
 
     def _line(self, line: TokenStream) -> None:

@@ -19,22 +19,26 @@ from raftviz.raft.server import Leader
 def _is_majority(scene: StateView, host: Host, counts: Callable[[Host], bool]) -> bool:
     """Return whether the servers that count are a majority of the members that ``host`` knows."""
     members = host.server.log.configuration or scene.settings.cluster.configuration
-    return is_quorum([one.id for one in scene.hosts.values() if counts(one)], members)
+    return is_quorum(
+        [other_host.id for other_host in scene.hosts.values() if counts(other_host)], members
+    )
 
 
-def _are_in_contact(scene: StateView, one: Host, other: Host) -> bool:
-    is_cut = scene.network.is_cut(one.id, other.id) or scene.network.is_cut(other.id, one.id)
-    return one.is_up and other.is_up and (one.id == other.id or not is_cut)
+def _are_in_contact(scene: StateView, host: Host, other: Host) -> bool:
+    is_cut = scene.network.is_cut(host.id, other.id) or scene.network.is_cut(other.id, host.id)
+    return host.is_up and other.is_up and (host.id == other.id or not is_cut)
 
 
 # Servers
 
 
-def is_up_to_date(_: StateView, one: Host | None, other: Host | None) -> bool:
+def is_up_to_date(_: StateView, host: Host | None, other: Host | None) -> bool:
     """Return whether the log of ``one`` is at least as up-to-date as the log of ``other`` (§5.4.1)."""
-    if one is None or other is None or "log" in one.unknown | other.unknown:
+    if host is None or other is None or "log" in host.unknown | other.unknown:
         return False
-    return log_is_up_to_date(other.server.log, one.server.log.last_index, one.server.log.last_term)
+    return log_is_up_to_date(
+        other.server.log, host.server.log.last_index, host.server.log.last_term
+    )
 
 
 def would_vote(scene: StateView, voter: Host | None, candidate: Host | None) -> bool:
@@ -135,9 +139,11 @@ def can_be_lost(scene: StateView, entry: StoredEntry) -> bool:
         log = host.disk.durable.log
         last = log.last_index, log.last_term
         if host.is_up and isinstance(host.server.role, Leader):
-            longest = max(one.server.log.last_index for one in scene.hosts.values())
+            longest = max(other_host.server.log.last_index for other_host in scene.hosts.values())
             last = longest, host.server.current_term
-        return _is_majority(scene, host, lambda one: log_is_up_to_date(one.disk.durable.log, *last))
+        return _is_majority(
+            scene, host, lambda other_host: log_is_up_to_date(other_host.disk.durable.log, *last)
+        )
 
     hosts = scene.hosts.values()
     return any(not is_in(scene, host.disk.durable.log, entry) and can_lead(host) for host in hosts)

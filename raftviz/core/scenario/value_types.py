@@ -24,7 +24,7 @@ class ValueType:
         if {self, other} & {ENTRY, MESSAGE}:
             return self == other
         if self.values and other.values:
-            return any(one in other.values for one in self.values)
+            return any(allowed in other.values for allowed in self.values)
         return self.is_text == other.is_text
 
     def accepts(self, argument: "ValueType") -> bool:
@@ -45,7 +45,7 @@ SWITCH = ValueType("True or False", values=(True, False))
 
 def one_of(*values: bool | int | float | str) -> ValueType:
     """Return the type of a value that can only be one of these values."""
-    texts = [f'"{one}"' if isinstance(one, str) else str(one) for one in values]
+    texts = [f'"{allowed}"' if isinstance(allowed, str) else str(allowed) for allowed in values]
     *first, last = texts
     description = f"{', '.join(first)} or {last}" if first else last
     return ValueType(description, isinstance(values[0], str), values)

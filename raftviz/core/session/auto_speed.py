@@ -385,6 +385,8 @@ def speed_changes(stretches: "Sequence[Stretch]") -> Iterator[tuple[float, float
             yield time_us, speed
         else:
             # The logs of real clusters can be quiet for days. Skip to the second before the next event.
-            quiet_us = min(one.branch.latest_us(one.branch.count_at(time_us)) for one in stretches)
+            quiet_us = min(
+                stretch.branch.latest_us(stretch.branch.count_at(time_us)) for stretch in stretches
+            )
             time_us = max(time_us, quiet_us - US_PER_S - limits[0].ahead_us)
         time_us += new * _TABLE_S * US_PER_S

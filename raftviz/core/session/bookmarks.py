@@ -36,10 +36,10 @@ _MOST_TOLD = 8
 def bookmarks_text(marked: Sequence[Bookmark], times: TimeDisplay = SINCE_START) -> str:
     """Return the names, times and notes of these bookmarks as the text of a tooltip."""
     lines = []
-    for one in marked[:_MOST_TOLD]:
-        lines.append(f"“{one.name}”{times.when('at', one.time_us)}")
-        if one.note:
-            lines.append(one.note)
+    for bookmark in marked[:_MOST_TOLD]:
+        lines.append(f"“{bookmark.name}”{times.when('at', bookmark.time_us)}")
+        if bookmark.note:
+            lines.append(bookmark.note)
     if len(marked) > _MOST_TOLD:
         lines.append(f"and {len(marked) - _MOST_TOLD} more")
     return "\n".join(lines)

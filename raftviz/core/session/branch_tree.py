@@ -77,7 +77,9 @@ class BranchTree:
         Several branches can contain the same position, but only one line shows it.
         """
         place = (count, time_us)
-        stretch = next(one for one in lineage_of(branch) if (one.count, one.end_us) >= place)
+        stretch = next(
+            segment for segment in lineage_of(branch) if (segment.count, segment.end_us) >= place
+        )
         claims = self._claims.get(stretch.branch.number, ())
         return next((claim[2] for claim in claims if claim[:2] >= place), None)
 
@@ -159,7 +161,7 @@ def _sorted(children: dict[Branch | None, list[BranchTrack]]) -> Iterator[Branch
         # Sort the branches by their start times, latest first. If the times are equal, the branch that
         # was created first comes first.
         younger = reversed(children.get(track.branch, ()))
-        waiting += [(one, at) for one in sorted(younger, key=lambda one: one.time_us)]
+        waiting += [(track, at) for track in sorted(younger, key=lambda track: track.time_us)]
         at += 1
 
 

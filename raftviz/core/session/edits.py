@@ -119,7 +119,7 @@ def bookmark_at_cursor(session: Session) -> Bookmark | None:
         for bookmark in session.bookmarks
         if bookmark.count == session.count and bookmark.is_on(session.branch)
     ]
-    return min(here, key=lambda one: abs(one.time_us - session.time_us), default=None)
+    return min(here, key=lambda bookmark: abs(bookmark.time_us - session.time_us), default=None)
 
 
 def next_bookmark(session: Session, *, back: bool = False) -> Bookmark | None:

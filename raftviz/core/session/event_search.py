@@ -102,10 +102,10 @@ def _concerns(_: Session, selected: Picked | None) -> Wanted:
     return lambda _, record: part in (None, record.part)
 
 
-def _between(record: Record, one: int, other: int) -> bool:
+def _between(record: Record, server: int, other: int) -> bool:
     event = record.event
     return isinstance(event, Delivered | Lost) and {event.flight.source, event.flight.target} == {
-        one,
+        server,
         other,
     }
 

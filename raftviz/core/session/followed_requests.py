@@ -124,16 +124,18 @@ class FollowedRequests:
         branch, count, current = self._cursor.branch, self._cursor.count, []
         for known in self._requests:
             if known.number < min(count, branch.shared_with(known.branch)):
-                one = known if known.branch is branch else FollowedRequest(branch, known.number)
-                one.read(count)
-                if one.response is None or count <= one.response + 1:
-                    current.append(one)
+                request = known if known.branch is branch else FollowedRequest(branch, known.number)
+                request.read(count)
+                if request.response is None or count <= request.response + 1:
+                    current.append(request)
         self._requests = current
         return current
 
     def speed_limit(self) -> float | None:
         """Return the highest speed now, in simulated seconds per real second, or None if there is no limit."""
-        return min((one.speed_limit(self._cursor.time_us) for one in self._current()), default=None)
+        return min(
+            (request.speed_limit(self._cursor.time_us) for request in self._current()), default=None
+        )
 
     def reason_to_pause(self) -> str:
         """Return a sentence that says why playback pauses after the last event, or an empty text."""
@@ -146,7 +148,7 @@ class FollowedRequests:
     def highlighted(self) -> frozenset[Picked]:
         """Return the clients of the requests, and their entries in the logs at the displayed time."""
         return frozenset(
-            thing for one in self._current() for thing in _things(self._cursor.moment, one)
+            thing for request in self._current() for thing in _things(self._cursor.moment, request)
         )
 
 

@@ -54,9 +54,11 @@ class _Index(BranchIndex):
         branch, fork = self.branch, self.branch.fork
         self.all, self.told = _between(parent.all, 0, fork), _between(parent.told, 0, fork)
         self._waiting = {
-            one for one in branch.parts(fork) if own_request(branch, fork, one) is not None
+            part for part in branch.parts(fork) if own_request(branch, fork, part) is not None
         }
-        self._foreground = next((one for one in reversed(self.told) if one.weight), None)
+        self._foreground = next(
+            (milestone for milestone in reversed(self.told) if milestone.weight), None
+        )
 
     def _note(self, number: int, record: Record) -> None:
         milestone = milestone_at(self._history, self.branch, number)
@@ -136,17 +138,25 @@ class Milestones:
     def _with_violations(
         self, found: list[Milestone], branch: Branch, first: int, last: int
     ) -> list[Milestone]:
-        violations = [one for one in self._violations(branch, last) if one.number >= first]
+        violations = [
+            milestone for milestone in self._violations(branch, last) if milestone.number >= first
+        ]
         if not violations:
             return found
-        return sorted({one.number: one for one in (*found, *violations)}.values(), key=_number)
+        return sorted(
+            {milestone.number: milestone for milestone in (*found, *violations)}.values(),
+            key=_number,
+        )
 
     def _violations(self, branch: Branch, count: int) -> list[Milestone]:
         events = {
-            one.property: one.event for one in reversed(self.checker.violations_at(branch, count))
+            violation.property: violation.event
+            for violation in reversed(self.checker.violations_at(branch, count))
         }
         return [
-            Milestone(one, Topic.VIOLATION, Weight.VIOLATION) for one in events.values() if one >= 0
+            Milestone(event, Topic.VIOLATION, Weight.VIOLATION)
+            for event in events.values()
+            if event >= 0
         ]
 
     def told(self, branch: Branch, count: int) -> Milestone | None:
@@ -165,8 +175,12 @@ class Milestones:
             return moment
         told, branch, count = self.told(moment.branch, moment.count), moment.branch, moment.count
         if moment.secrecy.shows_only_facts:
-            facts = (one for one in reversed(self.told_between(branch, 0, count)) if one.is_fact)
-            return moment_after(moment, next((one.number + 1 for one in facts), count))
+            facts = (
+                milestone
+                for milestone in reversed(self.told_between(branch, 0, count))
+                if milestone.is_fact
+            )
+            return moment_after(moment, next((milestone.number + 1 for milestone in facts), count))
         # A presentation that stops at an event tells this event.
         if count and moment.time_us == branch.time_at(count) and self.is_stop(branch, count - 1):
             return moment
@@ -177,11 +191,11 @@ class Milestones:
         return bool(self._stops(branch, number, number + 1))
 
     def _stops(self, branch: Branch, first: int, last: int) -> list[Milestone]:
-        told = {one.number for one in self.told_between(branch, first, last)}
+        told = {milestone.number for milestone in self.told_between(branch, first, last)}
         return [
-            one
-            for one in self.between(branch, first, last)
-            if one.is_stop and (one.number in told or one.weight >= Weight.STEP)
+            milestone
+            for milestone in self.between(branch, first, last)
+            if milestone.is_stop and (milestone.number in told or milestone.weight >= Weight.STEP)
         ]
 
     def stops(self, branch: Branch, first: int, last: int) -> list[int]:
@@ -193,7 +207,9 @@ class Milestones:
         stops.sort(key=attrgetter("weight"))
         for least in Weight:
             found = {
-                branch[one.number].time_us: one.number + 1 for one in stops if one.weight >= least
+                branch[milestone.number].time_us: milestone.number + 1
+                for milestone in stops
+                if milestone.weight >= least
             }
             if len(found) <= MOST_STOPS:
                 break
@@ -209,9 +225,13 @@ class Milestones:
             known[at].number for at in reversed(range(bisect_left(known, count, key=_number)))
         )
         stops = (
-            one for one in numbers if server in (0, branch[one].part) and self.is_stop(branch, one)
+            number
+            for number in numbers
+            if server in (0, branch[number].part) and self.is_stop(branch, number)
         )
-        violations = [one.number for one in self._violations(branch, count) if not server]
+        violations = [
+            milestone.number for milestone in self._violations(branch, count) if not server
+        ]
         return max([*violations, *islice(stops, 1)], default=None)
 
 

@@ -123,14 +123,14 @@ _BY_REASON = {
     why.REFUSE_VOTE_LOG_BEHIND.id: Topic.LOG_BEHIND,
     extensions.REFUSE_PRE_VOTE_LOG.id: Topic.LOG_BEHIND,
     **dict.fromkeys(
-        (one.id for one in (
+        (reason.id for reason in (
             why.GRANT_VOTE, why.COUNT_VOTE, why.REFUSE_VOTE_ALREADY_VOTED, why.REFUSE_VOTE_STALE_TERM,
             extensions.GRANT_PRE_VOTE, extensions.REFUSE_PRE_VOTE_LEADER, extensions.IGNORE_VOTE_REQUEST,
         )),
         Topic.VOTE,
     ),
     **dict.fromkeys(
-        (one.id for one in (
+        (reason.id for reason in (
             why.REJECT_MISSING, why.REJECT_MISMATCH, why.REJECT_COMMITTED, why.BACK_OFF,
             why.REJECT_STALE_LEADER, why.REJECT_SECOND_LEADER, why.STORE_CHUNK,
         )),
@@ -139,8 +139,8 @@ _BY_REASON = {
 }  # fmt: skip
 
 _ROUTINE = frozenset(
-    one.id
-    for one in (
+    reason.id
+    for reason in (
         why.FOLLOW_LEADER, why.STEP_DOWN, why.COMPACT, why.LEADER_COMMITS, extensions.ASK_PRE_VOTES,
     )
 )  # fmt: skip
@@ -257,7 +257,7 @@ def _carried_request(branch: Branch, number: int, record: Record) -> int | None:
         return None
     entries = reversed(event.flight.message.entries)
     requests = (request_of(branch, number, entry.command) for entry in entries)
-    return next((one for one in requests if one is not None), None)
+    return next((request for request in requests if request is not None), None)
 
 
 def _of_server(
@@ -267,7 +267,7 @@ def _of_server(
     has_new_log = old.log is not new.log and _LOG_FIELDS.isdisjoint(unknown)
     if has_new_log and (lost := _deleted_entries(old, new)):
         requests = (request_of(branch, number, entry.command) for entry in lost)
-        request = next((one for one in requests if one is not None), None)
+        request = next((request for request in requests if request is not None), None)
         return Milestone(number, Topic.OVERWRITE, Weight.TURN, request, lost)
     found = None if "role" in after.unknown else _of_role(number, old, new)
     if found is None and new.commit_index > old.commit_index and "commit_index" not in unknown:

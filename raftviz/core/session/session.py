@@ -143,7 +143,7 @@ class Session(HistoryCursor):
             return self.bookmarks
         if moment.secrecy.shows_only_facts:
             return ()
-        return tuple(one for one in self.bookmarks if one.time_us <= moment.known_us)
+        return tuple(bookmark for bookmark in self.bookmarks if bookmark.time_us <= moment.known_us)
 
     @property
     def known_violations(self) -> list[Violation]:

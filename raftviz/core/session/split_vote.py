@@ -23,7 +23,9 @@ def split_votes(history: History, branch: Branch, count: int) -> dict[int, int]:
     hosts = [history.host_at(branch, server, count) for server in history.start.hosts]
     term = max(host.server.current_term for host in hosts)
     current = [host.server for host in hosts if host.server.current_term == term and host.is_up]
-    votes = {one.id: one.role.granted for one in current if isinstance(one.role, Candidate)}
+    votes = {
+        server.id: server.role.granted for server in current if isinstance(server.role, Candidate)
+    }
     if (
         len(votes) <= 1
         or any(isinstance(server.role, Leader) for server in current)

@@ -17,7 +17,9 @@ def with_pending_applies(host: Host, delay_us: int, now_us: int, cause: int) -> 
     """
     server, pending = host.server, host.applies
     if pending and pending[0].index <= server.last_applied:
-        pending = tuple(one for one in pending if one.index > server.last_applied)
+        pending = tuple(
+            pending_apply for pending_apply in pending if pending_apply.index > server.last_applied
+        )
     planned = pending[-1].index if pending else server.last_applied
     if delay_us and server.commit_index > planned:
         due_us = max(now_us + delay_us, pending[-1].due_us if pending else 0)

@@ -238,18 +238,18 @@ class LogReader:
                     places.insert(at, entry.index)
         self._logs[server] = log
 
-    def are_equal(self, one: Host, other: Host) -> bool:
+    def are_equal(self, host: Host, other: Host) -> bool:
         """Return whether two servers have the same log. Entries that a snapshot has replaced count as equal."""
-        log, other_log = one.server.log, other.server.log
+        log, other_log = host.server.log, other.server.log
         if (log.last_index, log.last_term) != (other_log.last_index, other_log.last_term):
             return False
         same = 0
-        if known := self._equal.get((one.id, other.id)):
+        if known := self._equal.get((host.id, other.id)):
             same = min(_unchanged_until(known[0], log), _unchanged_until(known[1], other_log))
         first = max(same, log.snapshot_index, other_log.snapshot_index) + 1
         if log.slice(first, log.last_index) != other_log.slice(first, log.last_index):
             return False
-        self._equal[one.id, other.id] = log, other_log
+        self._equal[host.id, other.id] = log, other_log
         return True
 
 

@@ -139,7 +139,7 @@ class Committed:
     def before_start(self) -> CommitHistory:
         """Return the commits for a new history that begins at this time."""
         last = (commits[known - 1] for commits, known in self.logs)
-        return CommitHistory(logs=([_Commit(-1, one.index, one.log)] for one in last))
+        return CommitHistory(logs=([_Commit(-1, commit.index, commit.log)] for commit in last))
 
     def has_command(self, command: str) -> bool:
         """Return whether an entry with this command is committed."""

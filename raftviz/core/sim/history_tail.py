@@ -74,7 +74,9 @@ class HistoryTail:
             after = self.client(after)
         before, self._parts[record.part] = self._parts.get(record.part), after
         # An event can also change messages that were sent before the start. Leave them out.
-        flights = tuple(self.flight(one) for one in record.flights if self.event(one.cause) >= 0)
+        flights = tuple(
+            self.flight(flight) for flight in record.flights if self.event(flight.cause) >= 0
+        )
         self._flights.update((flight.id, flight) for flight in flights)
         cause = self.event(record.cause)
         return Record(
@@ -121,11 +123,14 @@ class HistoryTail:
             timer_from_us=max(host.timer_from_us, self._begins_us),
             timer_cause=self.event(host.timer_cause),
             backlog=tuple(map(self.flight, host.backlog)),
-            applies=tuple(attrs.evolve(one, cause=self.event(one.cause)) for one in host.applies),
+            applies=tuple(
+                attrs.evolve(pending_apply, cause=self.event(pending_apply.cause))
+                for pending_apply in host.applies
+            ),
         )
 
     def _disk(self, disk: Disk) -> Disk:
-        writes = tuple(attrs.evolve(one, cause=self.event(one.cause)) for one in disk.writes)
+        writes = tuple(attrs.evolve(write, cause=self.event(write.cause)) for write in disk.writes)
         return attrs.evolve(disk, writes=writes) if writes else disk
 
     def client(self, client: Client) -> Client:

@@ -77,7 +77,11 @@ class OwnRules:
             for name, (result, expected) in self._differences.items()
         )
         self._differences.clear()
-        facts = (one.with_text("fact") for one in because if one.reason not in wrong)
+        facts = (
+            explanation.with_text("fact")
+            for explanation in because
+            if explanation.reason not in wrong
+        )
         return (*differences, *facts)
 
 

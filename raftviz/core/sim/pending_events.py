@@ -65,7 +65,7 @@ def pending_events(state: State) -> list[PendingEvent]:
     """
     every = list(_all(state))
     every.sort(key=_ORDER)
-    return [one for *_, one in every]
+    return [event for *_, event in every]
 
 
 _ORDER = itemgetter(0, 1, 2)

@@ -173,7 +173,10 @@ def timing_warning(settings: Settings, network: Network, server: int = 0) -> str
 
     For the server 0, consider the values for all servers.
     """
-    warnings = (one(settings, network, server) for one in (broadcast_warning, heartbeat_warning))
+    warnings = (
+        find_warning(settings, network, server)
+        for find_warning in (broadcast_warning, heartbeat_warning)
+    )
     return next(filter(None, warnings), "")
 
 
@@ -184,7 +187,9 @@ def heartbeat_warning(settings: Settings, network: Network, server: int = 0) -> 
     """
     has_usual = len(network.overrides) < settings.servers
     servers = [0] * has_usual + sorted({*network.overrides, server} - {0})
-    current = {one: settings_of(settings, network, one) for one in servers}
+    current = {
+        other_server: settings_of(settings, network, other_server) for other_server in servers
+    }
     for leader, leading in current.items():
         for follower, following in current.items():
             if (leader == follower and leader) or (server and server not in (leader, follower)):

@@ -29,7 +29,10 @@ def as_seen(moment: Moment) -> Moment:
         return moment
     state, now = moment.state, moment.time_us
     me, flight = state.hosts[secrecy.viewpoint.server], asked_flight(moment)
-    hosts = {one: me if one == me.id else _other(one, me.server, flight) for one in state.hosts}
+    hosts = {
+        server: me if server == me.id else _other(server, me.server, flight)
+        for server in state.hosts
+    }
     flights = {}
     if flight is not None:
         # The message waits for the decision in the middle of its lane.

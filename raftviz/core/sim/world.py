@@ -412,7 +412,7 @@ class World(ClientSimulator):
             host = self._with_pending_applies(host)
         because = transition.because
         if self._is_single:
-            because = tuple(one.with_text("alone") for one in because)
+            because = tuple(explanation.with_text("alone") for explanation in because)
         return self.record(event, cause, server, host, because)
 
     def _with_pending_applies(self, host: Host) -> Host:
@@ -543,5 +543,5 @@ class World(ClientSimulator):
         if self.history.own_rules:
             because = self._own_rules.explain(part, because)
         if self.history.is_bug_hunt and self.network.all_variants:
-            because = tuple(one.with_text("fact") for one in because)
+            because = tuple(explanation.with_text("fact") for explanation in because)
         return because

@@ -91,8 +91,8 @@ def _next_configuration(
     following = cluster.rules.next_configuration(current, voters)
     if not current.permanent:
         return following
-    permanent = tuple(one for one in current.permanent if one not in following.voters)
-    learners = tuple(one for one in permanent if not current.has_vote(one))
+    permanent = tuple(member for member in current.permanent if member not in following.voters)
+    learners = tuple(member for member in permanent if not current.has_vote(member))
     return attrs.evolve(following, learners=learners, permanent=permanent)
 
 

@@ -95,12 +95,12 @@ def with_variant(on: tuple[str, ...], name: str) -> tuple[str, ...]:
     if name in on:
         raise ValueError(f"the bug “{name}” is already enabled")
     rule = VARIANTS[name].rule
-    rival = next((one for one in on if VARIANTS[one].rule == rule), None)
+    rival = next((variant for variant in on if VARIANTS[variant].rule == rule), None)
     if rival is not None:
         raise ValueError(
             f"the bugs “{name}” and “{rival}” change the same rule, so only one of them can be enabled. Disable “{rival}” first"
         )
-    return tuple(one for one in VARIANTS if one in (*on, name))
+    return tuple(variant for variant in VARIANTS if variant in (*on, name))
 
 
 __all__ = ["PROGRESS", "VARIANTS", "Variant", "rules_with", "variant_rules", "with_variant"]

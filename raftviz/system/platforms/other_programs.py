@@ -23,7 +23,7 @@ def without_app_folders(environment: Mapping[str, str]) -> dict[str, str]:
     cleaned = {}
     for name, value in environment.items():
         parts = value.split(os.pathsep)
-        if kept := [one for one in parts if not any(map(Path(one).is_relative_to, own))]:
+        if kept := [part for part in parts if not any(map(Path(part).is_relative_to, own))]:
             cleaned[name] = os.pathsep.join(kept)
     return cleaned
 

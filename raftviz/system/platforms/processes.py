@@ -114,7 +114,11 @@ def _processor_time_of(pid: int, thread_id: int) -> float:
 
         with suppress(psutil.Error, OSError):
             threads = psutil.Process(pid).threads()
-            return sum(one.user_time + one.system_time for one in threads if one.id == thread_id)
+            return sum(
+                thread.user_time + thread.system_time
+                for thread in threads
+                if thread.id == thread_id
+            )
     return 0.0
 
 

@@ -42,7 +42,9 @@ class ExamChoices:
         text = (
             f"--topics {','.join(self.topics)} --questions {self.questions} --groups {self.groups}"
         )
-        return f"{text} --seed {self.seed}" + "".join(f" --replace {one}" for one in self.replaced)
+        return f"{text} --seed {self.seed}" + "".join(
+            f" --replace {number}" for number in self.replaced
+        )
 
     def rules(self) -> list[str]:
         """Return the id in ``TOPICS`` of each question. Raises ValueError with a message for the user."""
@@ -59,9 +61,9 @@ class ExamChoices:
                 raise ValueError(
                     f"question {number} cannot be replaced, because the exam has {counted(self.questions, 'question')}"
                 )
-            rules = next(one for one in by_topic if chosen[number - 1] in one)
+            rules = next(group for group in by_topic if chosen[number - 1] in group)
             after = rules.index(chosen[number - 1]) + 1
-            unused = (one for one in rules[after:] + rules[:after] if one not in chosen)
+            unused = (rule for rule in rules[after:] + rules[:after] if rule not in chosen)
             chosen[number - 1] = next(unused, chosen[number - 1])
         return chosen
 

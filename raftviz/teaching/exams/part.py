@@ -98,8 +98,8 @@ def _given(asked: str, decision: OpenDecision, servers: int) -> Given:
     if asked == d.COMMIT:
         state.append(("commitIndex", str(me.commit_index)))
     if asked == d.COMMIT and isinstance(role, Leader):
-        others = (one for one in range(1, servers + 1) if one != me.id)
-        progress = [(name(one), str(role.match_index.get(one, 0))) for one in others]
+        others = (server for server in range(1, servers + 1) if server != me.id)
+        progress = [(name(other), str(role.match_index.get(other, 0))) for other in others]
     has_log = asked not in (d.LEAD, d.STEP_DOWN)
     entries = None
     if has_log and isinstance(message, messages.AppendEntriesRequest):

@@ -146,7 +146,10 @@ def _three_recipes(chance: Random, own: Topic, related: Topic) -> list[Recipe]:
     two = [chance.choice(own.acts), chance.choice(own.holds_back)]
 
     def likeness(recipe: Recipe) -> tuple[bool, int, int]:
-        shared = [(recipe.case is one.case) + (_function(recipe) is _function(one)) for one in two]
+        shared = [
+            (recipe.case is other_recipe.case) + (_function(recipe) is _function(other_recipe))
+            for other_recipe in two
+        ]
         return recipe in two, max(shared), sum(shared)
 
     acts = own.acts + related.acts

@@ -148,9 +148,9 @@ def _follower_commit(me: Server, request: messages.AppendEntriesRequest) -> str:
 
 def _copies(me: Server, after: Server, servers: int) -> str:
     matches = {**after.as_leader.match_index, me.id: me.log.last_index}
-    stored = sorted(matches.get(one, 0) for one in range(1, servers + 1))[servers // 2]
+    stored = sorted(matches.get(server, 0) for server in range(1, servers + 1))[servers // 2]
     index = max(stored, me.commit_index + 1)
-    holders = _counted({one for one, match in matches.items() if match >= index}, servers)
+    holders = _counted({server for server, match in matches.items() if match >= index}, servers)
     if index > stored:
         return f"Entry {index} is only on {holders}. So commitIndex stays {me.commit_index}."
     terms = _compared("Its term", me.log.term_at(index) or 0, "currentTerm", me.current_term)

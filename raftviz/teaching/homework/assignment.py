@@ -193,7 +193,7 @@ def read_assignment(data: bytes) -> Assignment:
         raise ScriptError(message, plan.slides[0].line, 1)
     own_id, items, contents = plan.assignment_id, dict[str, AssignmentItem](), []
     lessons: dict[str, list[str]] = {}
-    for slide in (one for one in plan.slides if one.points):
+    for slide in (slide for slide in plan.slides if slide.points):
         item = _item(slide, own_id)
         if first := items.get(item.id):
             message = f"“{item.title}” is the same homework as “{first.title}”; delete one of them"
@@ -210,7 +210,9 @@ def read_assignment(data: bytes) -> Assignment:
         contents.append((item.id, item.points, text))
     fingerprint = _digest(sorted(contents))
     lines = (line for line in plan.head.splitlines() if line.startswith(FORMER_VERSION))
-    former = tuple(filter(None, (read_version(one.removeprefix(FORMER_VERSION)) for one in lines)))
+    former = tuple(
+        filter(None, (read_version(line.removeprefix(FORMER_VERSION)) for line in lines))
+    )
     return Assignment(own_id, plan.title, tuple(items.values()), fingerprint, data, former)
 
 
@@ -228,7 +230,9 @@ def _graded_text(slide: Slide) -> list[str]:
         lesson = lesson_directive(slide.directives, slide.lesson_name)
         return lesson.text.split() if lesson else []
     return [
-        word for one in slide.directives for word in EXPLANATION.sub("", one.whole_text).split()
+        word
+        for directive in slide.directives
+        for word in EXPLANATION.sub("", directive.whole_text).split()
     ]
 
 
@@ -277,7 +281,7 @@ def _lesson_item(slide: Slide, item: AssignmentItem, prefix: str) -> AssignmentI
         raise ScriptError(message, slide.line, 1)
     source = homework_lesson(slide, prefix)
     if source is None:
-        known = [one.name for one in shipped_summaries() if first_edition(one.name)]
+        known = [summary.name for summary in shipped_summaries() if first_edition(summary.name)]
         message = (
             f"lesson “{name}” not found{did_you_mean(name, known)}. To put a lesson into this file, "
             "save it with “Set homework…”"

@@ -43,6 +43,6 @@ def _faults(data: bytes, lessons: set[str], runs: int) -> Iterator[LessonFault]:
         if file and source and name not in checked:
             checked.add(name)
             faults = check_lesson(LessonText.read(source).decode, lessons, runs)
-            yield from (attrs.evolve(one, line=file.line + one.line) for one in faults)
+            yield from (attrs.evolve(fault, line=file.line + fault.line) for fault in faults)
         elif slide.points and not name and question_of(slide):
             question_lesson(slide)

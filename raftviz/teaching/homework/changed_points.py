@@ -76,7 +76,7 @@ def _others(path: Path, assignment_id: str, row: GradeRow, item_id: str) -> list
     if shown := dict(zip(row.item_ids, row.changes, strict=True)).get(item_id):
         keys.add((id_key(shown.student_id), shown.item_id))
     changes = read_changes(path, assignment_id)
-    return [one for one in changes if (id_key(one.student_id), one.item_id) not in keys]
+    return [change for change in changes if (id_key(change.student_id), change.item_id) not in keys]
 
 
 def _parse(data: bytes) -> _Content:

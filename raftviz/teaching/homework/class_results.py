@@ -66,7 +66,7 @@ class ClassResults:
 
     def codes(self) -> list[RuleCode]:
         """Return the different codes that the students have written."""
-        return sorted({code for one in self._files for code in one.codes.values()})
+        return sorted({code for file in self._files for code in file.codes.values()})
 
     def versions(self) -> list[AssignmentVersion]:
         """Return the versions of the assignment that the files describe, unless two files contradict each other."""
@@ -92,40 +92,55 @@ class ClassResults:
 
         So no one can lower the points of a student by handing in a file with this student's id.
         """
-        problems = [one for one in self._problems if not _is_about(one, roster)]
+        problems = [
+            file_problem for file_problem in self._problems if not _is_about(file_problem, roster)
+        ]
         if roster:
-            roster, zeros = with_leading_zeros(roster, [one.student_id for one in self._files])
+            roster, zeros = with_leading_zeros(roster, [file.student_id for file in self._files])
             sentences = filter(None, (zeros, _ignored_rows(roster)))
-            problems += (problem("", Cause.ROSTER, one, is_graded=True) for one in sentences)
+            problems += (
+                problem("", Cause.ROSTER, sentence, is_graded=True) for sentence in sentences
+            )
         files = sorted(map(self._with_checks, self._files), key=rank)
         index = RosterIndex(roster, [file.file for file in files])
         students, problems = students_with_files(roster, index, files, problems)
         for student in students:
             problems += choose_file(student, choice)
             problems += student_facts(student, has_roster=roster is not None)
-        students.sort(key=lambda one: (alphabetical(one.name), alphabetical(one.id)))
+        students.sort(key=lambda record: (alphabetical(record.name), alphabetical(record.id)))
         problems += self._assign_changes(students, index, changes)
         problems += [*self._outdated_items(students), *self._identical_work(students)]
         columns = tuple(
-            GradeColumn(one.id, one.title, one.points) for one in self._assignment.items
+            GradeColumn(item.id, item.title, item.points) for item in self._assignment.items
         )
         chosen = [student.files[0] for student in students if student.files]
         return Gradebook(
             self._assignment.title,
             columns,
-            tuple(_row(one, columns, has_roster=roster is not None) for one in students),
+            tuple(_row(record, columns, has_roster=roster is not None) for record in students),
             tuple(sorted(self._questions(chosen), key=lambda question: -question.wrong)),
-            tuple(sorted(problems, key=lambda one: (one.is_graded, one.file, one.sentence))),
+            tuple(
+                sorted(
+                    problems,
+                    key=lambda file_problem: (
+                        file_problem.is_graded,
+                        file_problem.file,
+                        file_problem.sentence,
+                    ),
+                )
+            ),
             roster,
         )
 
     def graded_file(self, row: GradeRow) -> GradedFile | None:
         """Return the file that counts in a row, with the points for checked code."""
-        files = [self._with_checks(one) for one in self._files if for_display(one.file) == row.file]
+        files = [
+            self._with_checks(file) for file in self._files if for_display(file.file) == row.file
+        ]
         # Files from different folders can have the same name.
         return max(
             files,
-            key=lambda one: (one.student_id == row.student_id, item_points(one) == row.computed),
+            key=lambda file: (file.student_id == row.student_id, item_points(file) == row.computed),
             default=None,
         )
 
@@ -136,8 +151,8 @@ class ClassResults:
         changes: Sequence[PointChange],
     ) -> list[FileProblem]:
         # A change that was made without the roster has the id that the student has typed.
-        by_id = {id_key(file.student_id): one for one in students for file in one.files}
-        by_id |= {id_key(one.id): one for one in students}
+        by_id = {id_key(file.student_id): record for record in students for file in record.files}
+        by_id |= {id_key(record.id): record for record in students}
         facts = []
         for change in changes:
             listed = index.with_id(change.student_id)
@@ -154,10 +169,12 @@ class ClassResults:
                 facts.append(problem("", Cause.CHANGED_POINTS, words, is_graded=True))
         for item in self._assignment.items:
             for student in students:
-                if (one := student.changes.get(item.id)) and one.possible != item.points:
+                if (
+                    point_change := student.changes.get(item.id)
+                ) and point_change.possible != item.points:
                     words = (
-                        f"you gave {student.label} {one.points:g} of {one.possible:g} points in "
-                        f"“{item.title}”. This now counts as {one.points_of(item.points):g} of {item.points:g}"
+                        f"you gave {student.label} {point_change.points:g} of {point_change.possible:g} points in "
+                        f"“{item.title}”. This now counts as {point_change.points_of(item.points):g} of {item.points:g}"
                     )
                     facts.append(student.fact(Cause.CHANGED_POINTS, words))
         return facts
@@ -166,10 +183,12 @@ class ClassResults:
         """Return the item of a change. If an id comes from a text, correcting a typo changes the id."""
         if item := self._assignment.item(change.item_id):
             return item
-        versions = ({one.id for one in old.items} for old in self._assignment.former_versions)
+        versions = (
+            {version.id for version in old.items} for old in self._assignment.former_versions
+        )
         siblings = {id_ for ids in versions if change.item_id in ids for id_ in ids}
-        items = (one for one in self._assignment.items if one.id not in siblings)
-        found = [one for one in items if is_same_text(one.id, change.item_id)]
+        items = (item for item in self._assignment.items if item.id not in siblings)
+        found = [item for item in items if is_same_text(item.id, change.item_id)]
         return found[0] if len(found) == 1 else None
 
     def _outdated_items(self, students: list[StudentRecord]) -> Iterator[FileProblem]:
@@ -190,11 +209,11 @@ class ClassResults:
                 )
 
     def _identical_work(self, students: list[StudentRecord]) -> Iterator[FileProblem]:
-        by_id = {one.id: one for one in students}
+        by_id = {record.id: record for record in students}
         works = {
-            one.id: (file.submission, file.score)
-            for one in students
-            for file in one.files[:1]
+            record.id: (file.submission, file.score)
+            for record in students
+            for file in record.files[:1]
             if file.submission
         }
         has_test = any(item.is_personal_test for item in self._assignment.items)
@@ -229,29 +248,29 @@ class ClassResults:
     def _questions(self, files: list[GradedFile]) -> Iterator[QuestionSummary]:
         for at, item in enumerate(self._assignment.items):
             answers: dict[str, list[AnswerResult]] = {}
-            scores = [one for file in files if (one := file.score.items[at]).is_checked]
+            scores = [score for file in files if (score := file.score.items[at]).is_checked]
             for one_score in scores:
                 for answer in one_score.answers:
                     answers.setdefault(answer.key, []).append(answer)
             for given in answers.values():
                 wrong = Counter(
-                    (one.answer, one.misconception)
-                    for one in given
-                    if one.answer and not one.is_correct
+                    (result.answer, result.misconception)
+                    for result in given
+                    if result.answer and not result.is_correct
                 )
                 yield QuestionSummary(
                     item.title,
                     given[0].question,
                     len(scores),
-                    sum(one.is_correct for one in given),
+                    sum(result.is_correct for result in given),
                     tuple(WrongAnswer(text, n, why) for (text, why), n in wrong.most_common()),
-                    sum(one.is_shown for one in given),
+                    sum(result.is_shown for result in given),
                 )
 
 
 def _row(student: StudentRecord, columns: Sequence[GradeColumn], *, has_roster: bool) -> GradeRow:
-    changes = tuple(student.changes.get(one.item_id) for one in columns)
-    blank = Score(tuple(ItemScore(one.item_id, one.possible, 1, 0) for one in columns))
+    changes = tuple(student.changes.get(column.item_id) for column in columns)
+    blank = Score(tuple(ItemScore(column.item_id, column.possible, 1, 0) for column in columns))
     file = student.files[0] if student.files else GradedFile("", "", "", blank, {}, ())
     # A student without a file has no grade, until the teacher gives points for an item.
     computed = item_points(file) if student.files or any(changes) else (None,) * len(columns)
@@ -269,7 +288,7 @@ def _row(student: StudentRecord, columns: Sequence[GradeColumn], *, has_roster: 
         computed,
         changes,
         tuple(item.is_changed for item in file.score.items),
-        item_ids=tuple(one.item_id for one in columns),
+        item_ids=tuple(column.item_id for column in columns),
         has_unchecked_code=any(
             item.is_unchecked_code and item.item_id not in student.changes
             for item in file.score.items
@@ -280,10 +299,10 @@ def _row(student: StudentRecord, columns: Sequence[GradeColumn], *, has_roster: 
     )
 
 
-def _is_about(one: FileProblem, roster: Roster | None) -> bool:
+def _is_about(file_problem: FileProblem, roster: Roster | None) -> bool:
     """Return whether a file is listed only because the roster lies among the students' files."""
-    is_roster = roster is not None and PurePosixPath(one.file).name == roster.name
-    return is_roster and one.cause is Cause.OTHER_FILE
+    is_roster = roster is not None and PurePosixPath(file_problem.file).name == roster.name
+    return is_roster and file_problem.cause is Cause.OTHER_FILE
 
 
 def _ignored_rows(roster: Roster) -> str:

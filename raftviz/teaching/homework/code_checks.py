@@ -45,4 +45,4 @@ def _line_of(code: RuleCode) -> int:
         rules = find_rules(code.text, _FILE_NAME)
     except RuleFileError:
         return 0
-    return next((one.line for one in rules if one.name == code.rule and one.is_written), 0)
+    return next((rule.line for rule in rules if rule.name == code.rule and rule.is_written), 0)

@@ -43,8 +43,10 @@ def correction_of(old_data: bytes, new_data: bytes) -> Correction:
             f"This replaces another assignment, “{old.title}”. Its files can then not be graded."
         )
         return Correction((words,), new_data)
-    versions = {one.fingerprint: one for one in (*former_versions(old), version_of(old))}
-    former = [one for one in versions.values() if one.fingerprint != new.fingerprint]
+    versions = {
+        version.fingerprint: version for version in (*former_versions(old), version_of(old))
+    }
+    former = [version for version in versions.values() if version.fingerprint != new.fingerprint]
     data = _with_versions(new_data, former)
     confirmed = [version.reworded(version_of(new), _doubtful_texts) for version in former]
     if data == old_data and confirmed == former:
@@ -80,7 +82,7 @@ def _with_versions(data: bytes, versions: list[AssignmentVersion]) -> bytes:
     plan = read_plan(data)
     lines = [line for line in plan.head.splitlines() if not line.startswith(FORMER_VERSION)]
     begin, _ = front_matter_lines(lines)
-    lines[begin:begin] = (FORMER_VERSION + one.text for one in versions)
+    lines[begin:begin] = (FORMER_VERSION + version.text for version in versions)
     return attrs.evolve(plan, head="\n".join(lines)).text.encode()
 
 
@@ -98,7 +100,7 @@ def _sentences(old: Assignment, new: Assignment) -> Iterator[str]:
         if (change := ItemChange.of(earlier, version)) is None:
             yield f"{name} has other steps or actions. For students who have worked on it, {_EMPTY}"
             continue
-        found = [words for one in change.questions for words in _question_sentences(one)]
+        found = [words for change in change.questions for words in _question_sentences(change)]
         if not found and was.text_hash != item.text_hash:
             found = ["The wording or the order has changed. All answers keep their points."]
         if found:
@@ -107,7 +109,7 @@ def _sentences(old: Assignment, new: Assignment) -> Iterator[str]:
 
 
 def _question_sentences(change: QuestionChange) -> Iterator[str]:
-    right = "".join(one.text for one in change.new.choices if one.is_marked)
+    right = "".join(choice.text for choice in change.new.choices if choice.is_marked)
     if change.is_replaced:
         cause = "The question and its key have both changed"
         if change.lacked_key:

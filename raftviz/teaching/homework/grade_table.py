@@ -57,10 +57,10 @@ def import_hint(book: Gradebook, form: TableForm) -> str:
 
 
 def _rows(book: Gradebook, form: TableForm) -> Iterator[list[Cell]]:
-    students = [(row, one) for row, one, reason in _students(book, form) if not reason]
+    students = [(row, student) for row, student, reason in _students(book, form) if not reason]
     match form:
         case TableForm.SPREADSHEET:
-            titles = (one.title for one in book.columns)
+            titles = (column.title for column in book.columns)
             remarks = ["remarks"] if any(any(row.changes) for row in book.rows) else []
             yield ["id", "name", *titles, "total", "possible points", *remarks]
             for row in book.rows:
@@ -70,31 +70,31 @@ def _rows(book: Gradebook, form: TableForm) -> Iterator[list[Cell]]:
         case TableForm.MOODLE:
             title, field = _moodle_column(book)
             yield [title, "Full name", book.title]
-            for row, one in students:
-                yield [getattr(one, field), row.name, row.final_total]
+            for row, student in students:
+                yield [getattr(student, field), row.name, row.final_total]
         case TableForm.CANVAS:
             # Canvas requires these five columns in this order, but only one id for each student.
             title = _CANVAS_TOTALS.sub(lambda words: words[0].capitalize(), book.title)
             yield ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", title]
             yield ["Points Possible", "", "", "", "", book.possible]
-            for row, one in students:
-                yield [row.name, *_canvas_ids(book, one), one.section, row.final_total]
+            for row, student in students:
+                yield [row.name, *_canvas_ids(book, student), student.section, row.final_total]
 
 
 def _students(book: Gradebook, form: TableForm) -> Iterator[tuple[GradeRow, RosterStudent, str]]:
     """Yield each row with its ids, and the reason why the platform cannot import it."""
-    listed = {one.id: one for one in book.roster.students} if book.roster else {}
+    listed = {student.id: student for student in book.roster.students} if book.roster else {}
     title, field = _moodle_column(book)
     for row in book.rows:
-        one, reason = listed.get(row.student_id, RosterStudent(row.name, row.student_id)), ""
+        student, reason = listed.get(row.student_id, RosterStudent(row.name, row.student_id)), ""
         if form is not TableForm.SPREADSHEET and row.is_unknown:
             reason = f"the id {row.student_id} is not in the roster"
-        elif form is TableForm.MOODLE and getattr(one, field) in ("", "0"):
+        elif form is TableForm.MOODLE and getattr(student, field) in ("", "0"):
             # Moodle would give these points to the student in the previous row.
             reason = f"the student has no “{title}”"
         elif form is TableForm.CANVAS and "Points Possible" in row.name:
             reason = "Canvas would read this row as the possible points"
-        yield row, one, reason
+        yield row, student, reason
 
 
 def _moodle_column(book: Gradebook) -> tuple[str, str]:
@@ -102,7 +102,8 @@ def _moodle_column(book: Gradebook) -> tuple[str, str]:
     students = book.roster.students if book.roster else ()
     columns = ("ID number", "number"), ("Email address", "email"), ("Username", "login")
     return max(
-        columns, key=lambda column: len({getattr(one, column[1]) for one in students} - {""})
+        columns,
+        key=lambda column: len({getattr(student, column[1]) for student in students} - {""}),
     )
 
 

@@ -209,10 +209,13 @@ def _grade_file(assignment: Assignment, task: _Task) -> _Outcome:
         return problem(name, Cause.REPLAY, words)
     notes = [
         problem(
-            name, Cause.REPLAY, f"in “{item.title}”, {one.fault}. {_SET_POINTS}", is_graded=True
+            name,
+            Cause.REPLAY,
+            f"in “{item.title}”, {item_score.fault}. {_SET_POINTS}",
+            is_graded=True,
         )
-        for item, one in zip(assignment.items, result.items, strict=True)
-        if one.fault
+        for item, item_score in zip(assignment.items, result.items, strict=True)
+        if item_score.fault
     ]
     notes += [
         problem(name, Cause.LEFT_OUT, _left_out_text(item.title, count), is_graded=True)

@@ -34,7 +34,7 @@ def submission_of(
     """
     name, student_id = " ".join(name.split()), normal_id(student_id)
     found = {item.id: evidence_of(store, item, student_id) for item in assignment.items}
-    evidence = {id_: one for id_, one in found.items() if one != Evidence()}
+    evidence = {id_: evidence for id_, evidence in found.items() if evidence != Evidence()}
     lessons = [item for item in assignment.items if item.kind is not ItemKind.EXERCISE]
     results = {
         item.id: SeenResult(
@@ -91,12 +91,12 @@ def evidence_of(store: ProgressStore, item: AssignmentItem, student_id: str) -> 
     if item.kind is ItemKind.EXERCISE:
         return Evidence(code=store.evidence.code(item.rule))
     keys, wanted = item.work_keys(student_id), item.work_ids(student_id)
-    attempts = [one for one in store.evidence.attempts(keys) if one.ids[0] in wanted]
+    attempts = [attempt for attempt in store.evidence.attempts(keys) if attempt.ids[0] in wanted]
     if item.kind is ItemKind.CHALLENGE and not attempts:
         lesson = item.lesson_for(student_id)
         if lesson.name in keys:
             attempts = _attempts_in_session(lesson, store.best_session(lesson.ids))
-    others = wanted - {one.ids[0] for one in attempts}
+    others = wanted - {attempt.ids[0] for attempt in attempts}
     tries = sorted(pair for pair in store.evidence.stored(keys).items() if pair[0] in others)
     return Evidence(
         _merged(attempts),
@@ -108,7 +108,7 @@ def evidence_of(store: ProgressStore, item: AssignmentItem, student_id: str) -> 
 def _merged(attempts: Collection[Attempt]) -> tuple[Attempt, ...]:
     """If an attempt is the beginning of a longer one, let the longer one count for its ids, too."""
     merged: list[Attempt] = []
-    for short in sorted(attempts, key=lambda one: -len(one.moves)):
+    for short in sorted(attempts, key=lambda attempt: -len(attempt.moves)):
         for at, long in enumerate(merged):
             if (long.draw, long.moves[: len(short.moves)]) == (short.draw, short.moves):
                 merged[at] = attrs.evolve(long, ids=(*short.ids, *long.ids))

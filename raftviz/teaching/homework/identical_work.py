@@ -34,11 +34,13 @@ def identical_groups(
     for work, keys in groups.items():
         if len(keys) < 2:
             continue
-        items = (one for one in works[keys[0]][1].items if one.item_id in ids)
-        mistakes = sum(bool(a.answer) and not a.is_correct for one in items for a in one.answers)
+        items = (score for score in works[keys[0]][1].items if score.item_id in ids)
+        mistakes = sum(
+            bool(a.answer) and not a.is_correct for score in items for a in score.answers
+        )
         chance = (
             _SAME_MISTAKE**mistakes
-            * _SAME_CODE ** sum(bool(one.code) for one in work)
+            * _SAME_CODE ** sum(bool(evidence.code) for evidence in work)
             * _SAME_MOMENT ** sum(uses[moment] == 1 for moment in _chosen_moments(work))
         )
         if chance * len(works) < _UNLIKELY:
@@ -52,6 +54,8 @@ def _chosen_moments(work: Sequence[Evidence]) -> set[tuple[int, int]]:
         for attempt in evidence.attempts:
             pauses = {0, *(move.time_us for move in attempt.moves if move.kind != "observe")}
             for move in attempt.moves:
-                moments |= {(at, one.time_us) for one in move.actions if one.time_us not in pauses}
+                moments |= {
+                    (at, action.time_us) for action in move.actions if action.time_us not in pauses
+                }
                 pauses.add(move.time_us)
     return moments

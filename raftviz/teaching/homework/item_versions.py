@@ -99,11 +99,13 @@ class AssignmentVersion:
 
         An id can come from a text. So an item whose id has gone counts if the ids differ by a typo.
         """
-        if same := next((one for one in self.items if one.id == item.id), None):
+        if same := next((version for version in self.items if version.id == item.id), None):
             return same
-        current_ids = {one.id for one in current.items}
-        gone = (one for one in self.items if one.frame and one.id not in current_ids)
-        found = [one for one in gone if is_same_text(one.id, item.id)]
+        current_ids = {version.id for version in current.items}
+        gone = (
+            version for version in self.items if version.frame and version.id not in current_ids
+        )
+        found = [version for version in gone if is_same_text(version.id, item.id)]
         return found[0] if len(found) == 1 else None
 
 
@@ -143,7 +145,7 @@ class QuestionChange:
     @classmethod
     def of(cls, old: QuestionVersion, new: QuestionVersion) -> "QuestionChange":
         """Find the choices by their texts, wherever they are."""
-        texts, others = ([choice.text for choice in one.choices] for one in (old, new))
+        texts, others = ([choice.text for choice in version.choices] for version in (old, new))
         pairs = [(at, to) for at in range(len(texts)) for to in range(len(others))]
         places = {at: to for at, to in pairs if at == to and texts[at] == others[to]}
         for is_same in (str.__eq__, old.means):
@@ -163,9 +165,11 @@ class QuestionChange:
     @property
     def lacked_key(self) -> bool:
         """Whether the former version lacks a choice that can be the correct one."""
-        added = (one for to, one in enumerate(self.new.choices) if to not in self.places.values())
-        has_mark = any(one.is_marked for one in self.new.choices)
-        return any(one.is_marked or not has_mark for one in added)
+        added = (
+            choice for to, choice in enumerate(self.new.choices) if to not in self.places.values()
+        )
+        has_mark = any(choice.is_marked for choice in self.new.choices)
+        return any(choice.is_marked or not has_mark for choice in added)
 
     @property
     def is_replaced(self) -> bool:
@@ -187,7 +191,7 @@ class QuestionChange:
 
     def was_right(self, old: float) -> bool | None:
         """Return whether an answer was correct in the former version. None if only a run can tell."""
-        marked = [at for at, one in enumerate(self.old.choices) if one.is_marked]
+        marked = [at for at, choice in enumerate(self.old.choices) if choice.is_marked]
         return old in marked if marked else None
 
 
@@ -201,8 +205,10 @@ class ItemChange:
     @classmethod
     def of(cls, old: ItemVersion, new: ItemVersion) -> "ItemChange | None":
         """Return the change, or None if the actions, the tasks or the order of the questions differ."""
-        before, after = ([*(q.id for q in one.questions), *one.tasks] for one in (old, new))
-        sizes = {(len(one.questions), len(one.tasks)) for one in (old, new)}
+        before, after = (
+            [*(q.id for q in version.questions), *version.tasks] for version in (old, new)
+        )
+        sizes = {(len(version.questions), len(version.tasks)) for version in (old, new)}
         if old.frame != new.frame or len(sizes) > 1:
             return None
         ids = dict(zip(before, after, strict=True))
@@ -212,12 +218,12 @@ class ItemChange:
 
     def question(self, old_id: str) -> QuestionChange | None:
         """Return the change of the question with this former id. Tasks have none."""
-        return next((one for one in self.questions if one.old.id == old_id), None)
+        return next((change for change in self.questions if change.old.id == old_id), None)
 
     def evidence(self, old: Evidence) -> Evidence | None:
         """Return the work as work on the current version, or None if a first answer has lost its meaning."""
         answers = self.first_answers(old.attempts)
-        if any(one.is_replaced or one.value(value) is None for one, value in answers):
+        if any(change.is_replaced or change.value(value) is None for change, value in answers):
             return None
         chosen = []
         for id_, text in old.chosen:
@@ -229,9 +235,11 @@ class ItemChange:
             chosen.append((change.new.id, words))
         attempts = (
             Attempt(
-                tuple(self.ids.get(id_, id_) for id_ in one.ids), self.moves(one.moves), one.draw
+                tuple(self.ids.get(id_, id_) for id_ in attempt.ids),
+                self.moves(attempt.moves),
+                attempt.draw,
             )
-            for one in old.attempts
+            for attempt in old.attempts
         )
         forfeits = tuple((self.ids.get(id_, id_), cause) for id_, cause in old.forfeits)
         return Evidence(tuple(attempts), tuple(chosen), old.code, forfeits)
@@ -246,12 +254,13 @@ class ItemChange:
     def regraded(self, old: Evidence) -> Iterator[tuple[str, bool | None]]:
         """Yield each answered question whose correct answer has changed: its id, and ``was_right``."""
         given = {
-            one.old.id: one.was_right(value) for one, value in self.first_answers(old.attempts)
+            change.old.id: change.was_right(value)
+            for change, value in self.first_answers(old.attempts)
         }
         given = {id_: None for id_, _ in old.chosen} | given
-        for one in self.questions:
-            if one.has_other_key and one.old.id in given:
-                yield one.new.id, given[one.old.id]
+        for change in self.questions:
+            if change.has_other_key and change.old.id in given:
+                yield change.new.id, given[change.old.id]
 
     def moves(self, old: Sequence[Move]) -> tuple[Move, ...]:
         """Return the moves with the current positions of the choices. Any choice replaces one that has gone."""
@@ -264,8 +273,8 @@ class ItemChange:
         self, moves: Sequence[Move]
     ) -> Iterator[tuple[Move, QuestionChange | None]]:
         """Yield each move, with its question if it is an answer. A step asks its questions in order."""
-        waiting = [one for one in self.questions if one.new.step == 0]
+        waiting = [change for change in self.questions if change.new.step == 0]
         for move in moves:
             if move.kind == "next":
-                waiting = [one for one in self.questions if one.new.step == move.value]
+                waiting = [change for change in self.questions if change.new.step == move.value]
             yield move, waiting.pop(0) if move.kind == "answer" and waiting else None

@@ -49,13 +49,20 @@ class WrittenQuestion:
     def of(cls, slide: Slide) -> "WrittenQuestion | None":
         """Return the question of a slide, or None if the slide contains more than this class can store."""
         with suppress(ScriptError):
-            one = read_question(slide)
-            if one is not None and one.is_marked and not one.is_simulated and not one.lesson:
+            question = read_question(slide)
+            if (
+                question is not None
+                and question.is_marked
+                and not question.is_simulated
+                and not question.lesson
+            ):
                 answers = tuple(
                     WrittenAnswer(each.text, each.condition is ALWAYS, each.because, each.belief)
-                    for each in one.options
+                    for each in question.options
                 )
-                return cls(one.question, answers, one.because, one.is_shuffled, one.id)
+                return cls(
+                    question.question, answers, question.because, question.is_shuffled, question.id
+                )
         return None
 
     def directive(self) -> Directive:
@@ -67,12 +74,16 @@ class WrittenQuestion:
         if not any(answer.is_correct for answer in self.answers):
             raise ScriptError("mark the correct answer")
         options = tuple(
-            Option(_one_line(one.text), ALWAYS, 0)
-            if one.is_correct
+            Option(_one_line(answer.text), ALWAYS, 0)
+            if answer.is_correct
             else Option(
-                _one_line(one.text), ALWAYS.negated, 0, one.belief, _one_line(one.misconception)
+                _one_line(answer.text),
+                ALWAYS.negated,
+                0,
+                answer.belief,
+                _one_line(answer.misconception),
             )
-            for one in self.answers
+            for answer in self.answers
         )
         because = _one_line(self.because)
         own_id = self.id or id_from(self.text[:100])

@@ -32,9 +32,9 @@ def packed(
     """
     folders = [*filter(None, [folder]), *lesson_folders]
     files = {
-        one.lesson_name: one.directives
-        for one in earlier
-        if one.points and one.lesson and first_edition(one.lesson_name)
+        slide.lesson_name: slide.directives
+        for slide in earlier
+        if slide.points and slide.lesson and first_edition(slide.lesson_name)
     }
     slides = []
     try:
@@ -76,8 +76,10 @@ def _with_scenario(slide: Slide, folder: Path | None) -> tuple[Directive, ...]:
     path = own_scenario(slide.directives, folder) if folder else None
     if path is None:
         return slide.directives
-    moment = next(one for one in slide.directives if one.name == "moment")
+    moment = next(directive for directive in slide.directives if directive.name == "moment")
     settings = {key: text for key, (text, _) in moment.settings(SETTINGS).items()}
     session = Directive("session", "", scenario_files.read_text(str(path)).splitlines(), 0)
-    questions = (one for one in slide.directives if one.name in ("predict", "point"))
+    questions = (
+        directive for directive in slide.directives if directive.name in ("predict", "point")
+    )
     return moment_directive(settings | {"scenario": ""}), *questions, session

@@ -152,7 +152,7 @@ def read_roster(path: Path) -> Roster:
             raise ScriptError(message, line, 1)
     if not students:
         raise ScriptError("no student in this table has both a name and an id")
-    is_moodle = "id" not in columns or any(one.upload_id for one in students.values())
+    is_moodle = "id" not in columns or any(student.upload_id for student in students.values())
     platform = TableForm.MOODLE if is_moodle else TableForm.SPREADSHEET
     return Roster(
         path.name,
@@ -187,7 +187,7 @@ def _header(text: str) -> tuple[str, int, dict[str, int]] | None:
                     break
         except ScriptError:
             continue
-    return max(found, key=lambda one: len(one[2]), default=None)
+    return max(found, key=lambda header: len(header[2]), default=None)
 
 
 def _rows(text: str, separator: str) -> Iterator[tuple[int, list[str]]]:

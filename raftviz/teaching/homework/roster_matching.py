@@ -61,9 +61,9 @@ class RosterIndex:
     def __init__(self, roster: Roster | None, files: Iterable[str]) -> None:
         self._platform = roster.platform if roster else TableForm.SPREADSHEET
         students = roster.students if roster else ()
-        self._uploads = _index(students, lambda one: [one.upload_id])
-        self._names = _index(students, lambda one: [_name_key(one.name)])
-        self._joined_names = _index(students, lambda one: [_joined(one.name)])
+        self._uploads = _index(students, lambda student: [student.upload_id])
+        self._names = _index(students, lambda student: [_name_key(student.name)])
+        self._joined_names = _index(students, lambda student: [_joined(student.name)])
         self._rows = {id_key(student.id) for student in students}
         if (
             self._platform is TableForm.MOODLE
@@ -71,10 +71,13 @@ class RosterIndex:
             students = tuple(
                 student for student in students if student.number or student.login or student.email
             )
-        self._ids = _index(students, lambda one: [id_key(one.id)])
+        self._ids = _index(students, lambda student: [id_key(student.id)])
         self._aliases = _index(
             students,
-            lambda one: map(_loose_id, (one.id, one.login, one.email, one.email.partition("@")[0])),
+            lambda student: map(
+                _loose_id,
+                (student.id, student.login, student.email, student.email.partition("@")[0]),
+            ),
         )
         # Moodle numbers the participants of each assignment differently.
         self._numbered_sources = {
@@ -131,7 +134,7 @@ def with_leading_zeros(roster: Roster, typed_ids: Sequence[str]) -> tuple[Roster
 
     Also return what the teacher should know about this, or an empty text.
     """
-    numbers = {one.number for one in roster.students if one.number.isdecimal()}
+    numbers = {student.number for student in roster.students if student.number.isdecimal()}
     if not numbers or any(number.startswith("0") for number in numbers):
         return roster, ""
     typed = [key for key in map(id_key, typed_ids) if key.lstrip("0") in numbers]
@@ -141,8 +144,10 @@ def with_leading_zeros(roster: Roster, typed_ids: Sequence[str]) -> tuple[Roster
     exact = sum(key in short for key in typed)
     if padded > exact:
         students = (
-            attrs.evolve(one, number=one.number.zfill(width)) if one.number in numbers else one
-            for one in roster.students
+            attrs.evolve(student, number=student.number.zfill(width))
+            if student.number in numbers
+            else student
+            for student in roster.students
         )
         return attrs.evolve(roster, students=tuple(students)), (
             f"the ids in {roster.name} lack the leading zeros that the students have typed, so raftviz "

@@ -66,7 +66,7 @@ def _confirmed_score(item: AssignmentItem, submission: Submission, work: FormerW
 def _former_counts(item: AssignmentItem, result: ItemScore, work: FormerWork) -> range:
     """Return how many parts can have been correct before the teacher changed keys."""
     least = most = result.correct_parts
-    is_correct = {one.key: one.is_correct for one in result.answers}
+    is_correct = {answer_result.key: answer_result.is_correct for answer_result in result.answers}
     for question, was_right in work.change.regraded(work.original) if work.change else ():
         if item.kind is ItemKind.CHALLENGE:
             return range(2)
@@ -118,7 +118,9 @@ def score_item(item: AssignmentItem, evidence: Evidence, student_id: str) -> Ite
         for step in steps
         for question in step.predictions
     )
-    parts = [task_id(one.id, at) in replayed.tasks for one in steps for at in range(len(one.tasks))]
+    parts = [
+        task_id(step.id, at) in replayed.tasks for step in steps for at in range(len(step.tasks))
+    ]
     parts += (answer.is_correct for answer in answers)
     if item.kind is ItemKind.CHALLENGE:
         parts = [all(parts)]
@@ -164,4 +166,4 @@ def _number_in(question_id: str) -> str:
 
 @lru_cache(maxsize=1)
 def _lesson_titles() -> Mapping[str, str]:
-    return {one.name: one.title for one in shipped_summaries()}
+    return {summary.name: summary.title for summary in shipped_summaries()}

@@ -34,8 +34,10 @@ class StudentRecord:
 
     def fact(self, cause: Cause, sentence: str) -> FileProblem:
         """Return a fact about the student and the file that counts."""
-        one = problem(self.files[0].file if self.files else "", cause, sentence, is_graded=True)
-        return attrs.evolve(one, student_id=self.id)
+        file_problem = problem(
+            self.files[0].file if self.files else "", cause, sentence, is_graded=True
+        )
+        return attrs.evolve(file_problem, student_id=self.id)
 
 
 def is_late(student: StudentRecord) -> bool:
@@ -84,20 +86,22 @@ def choose_file(student: StudentRecord, choice: FileChoice) -> list[FileProblem]
         f"because {reason}"
     )
     facts = [student.fact(Cause.DUPLICATE, words)]
-    for one in others:
+    for file in others:
         words = (
-            f"this file of {one.name} belongs to the same student id {student.id} as {best.file}, which "
-            f"counts instead. Points: {points_text(one)} here, and {points_text(best)} there"
+            f"this file of {file.name} belongs to the same student id {student.id} as {best.file}, which "
+            f"counts instead. Points: {points_text(file)} here, and {points_text(best)} there"
         )
-        facts.append(attrs.evolve(problem(one.file, Cause.DUPLICATE, words), student_id=student.id))
+        facts.append(
+            attrs.evolve(problem(file.file, Cause.DUPLICATE, words), student_id=student.id)
+        )
     return facts
 
 
 def _in_order(files: list[GradedFile], *, is_reversed: bool) -> tuple[list[GradedFile], str] | None:
     """Sort files by time, and say what shows the time. Copying a file can change the date on the disk."""
     sources = {
-        "that was uploaded": [upload_of(one.file).order for one in files],
-        "by the clock of the student's computer": [one.handed_in_s for one in files],
+        "that was uploaded": [upload_of(file.file).order for file in files],
+        "by the clock of the student's computer": [file.handed_in_s for file in files],
     }
     for source, times in sources.items():
         if all(times) and len(set(times)) > 1:

@@ -66,7 +66,7 @@ def work_on(assignment: Assignment, file: GradedFile, item_id: str) -> ItemWork:
     if item.kind is ItemKind.EXERCISE:
         return ItemWork(code=work.evidence.code)
     item = attrs.evolve(item, unclear_places=submission.unclear_places.get(item.id))
-    fault = "".join(one.fault for one in file.score.items if one.item_id == item_id)
+    fault = "".join(score.fault for score in file.score.items if score.item_id == item_id)
     parts = tuple(_parts(item, work.evidence, submission.student_id))
     return ItemWork(parts, note=fault and f"{fault[0].upper()}{fault[1:]}.")
 
@@ -79,13 +79,19 @@ def _former_answers(work: FormerWork) -> Iterator[AnsweredQuestion]:
     if change is None:
         return
     given = dict(work.original.chosen)
-    for one, value in change.first_answers(work.original.attempts):
-        is_choice = value in range(len(one.old.choices))
-        given[one.old.id] = one.old.choices[int(value)].text if is_choice else f"{value:g}"
-    for one in change.questions:
-        if words := given.get(one.old.id):
-            right = "".join(each.text for each in one.new.choices if each.is_marked and work.change)
-            yield AnsweredQuestion(one.old.text, words, right, bool(right) and words == right)
+    for question_change, value in change.first_answers(work.original.attempts):
+        is_choice = value in range(len(question_change.old.choices))
+        given[question_change.old.id] = (
+            question_change.old.choices[int(value)].text if is_choice else f"{value:g}"
+        )
+    for question_change in change.questions:
+        if words := given.get(question_change.old.id):
+            right = "".join(
+                each.text for each in question_change.new.choices if each.is_marked and work.change
+            )
+            yield AnsweredQuestion(
+                question_change.old.text, words, right, bool(right) and words == right
+            )
 
 
 def _parts(
@@ -96,7 +102,7 @@ def _parts(
     runs: list[LessonRun] = []
     replayed, shown = replay(evidence, lesson_of, runs), dict(evidence.forfeits)
     steps = item.steps_of(lesson)
-    asked = {one.id for at in steps for one in lesson.steps[at].predictions}
+    asked = {question.id for at in steps for question in lesson.steps[at].predictions}
     solved = _solved(lesson, steps.stop) if asked - replayed.answers.keys() else SolvedLesson()
     for at in steps:
         step = lesson.steps[at]
@@ -108,10 +114,12 @@ def _parts(
                 yield TaskRun(block.sentence, is_shown=id_ in shown)
             elif isinstance(block, Task):
                 own = (
-                    run for run, one in zip(runs, evidence.attempts, strict=True) if id_ in one.ids
+                    run
+                    for run, attempt in zip(runs, evidence.attempts, strict=True)
+                    if id_ in attempt.ids
                 )
                 run = next(
-                    one for one in own if at in one.steps and index in one.steps[at].done_tasks
+                    run for run in own if at in run.steps and index in run.steps[at].done_tasks
                 )
                 yield _task_run(block, run, at, index)
 

@@ -95,7 +95,7 @@ def submission_bytes(submission: Submission) -> bytes:
         "fingerprint": submission.fingerprint,
         "name": submission.name,
         "student_id": submission.student_id,
-        "items": {id_: evidence_to_json(one) for id_, one in submission.evidence.items()},
+        "items": {id_: evidence_to_json(evidence) for id_, evidence in submission.evidence.items()},
         "unclear_places": dict(submission.unclear_places),
         "results": dict(submission.results),
         "left_out": dict(submission.left_out),
@@ -130,7 +130,7 @@ def read_submission(data: bytes) -> Submission:
         items = content.get("items")
         if not isinstance(items, dict):
             raise ValueError("“items” is not an object")  # noqa: TRY004, TRY301
-        evidence = {item: evidence_from_json(one) for item, one in items.items()}
+        evidence = {item: evidence_from_json(stored) for item, stored in items.items()}
         unclear = _optional(content, "unclear_places", dict[str, tuple[int, ...]])
         results = _optional(content, "results", dict[str, SeenResult])
         left_out = _optional(content, "left_out", dict[str, int])

@@ -58,14 +58,14 @@ def find_files(paths: Sequence[Path]) -> Iterator[FoundFile | FileProblem]:
     seen: set[str] = set()
     for path in paths:
         found = _files_in(path) if os.path.isdir(path) else [(path.name, path)]  # noqa: PTH112 - never raises
-        for one in found:
-            if isinstance(one, FileProblem):
-                yield one
-            elif one[0].endswith(CHANGES_SUFFIX):
+        for file in found:
+            if isinstance(file, FileProblem):
+                yield file
+            elif file[0].endswith(CHANGES_SUFFIX):
                 continue
-            elif (real := os.path.realpath(one[1])) not in seen:
+            elif (real := os.path.realpath(file[1])) not in seen:
                 seen.add(real)
-                yield from _contents_of(*one)
+                yield from _contents_of(*file)
 
 
 def _files_in(folder: Path) -> Iterable[tuple[str, Path] | FileProblem]:

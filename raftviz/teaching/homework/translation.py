@@ -73,14 +73,19 @@ def _item_version(item: AssignmentItem) -> ItemVersion:
         lesson = item.lesson_for("", 0)
     except (LessonNotFoundError, ScriptError):
         return ItemVersion(item.id, frame=_UNKNOWN)
-    asked = [(at, one) for at, step in enumerate(lesson.steps) for one in step.predictions]
-    frame = (edition_of(lesson.data, with_questions=False), *(_form(one) for _, one in asked))
+    asked = [
+        (at, question) for at, step in enumerate(lesson.steps) for question in step.predictions
+    ]
+    frame = (
+        edition_of(lesson.data, with_questions=False),
+        *(_form(question) for _, question in asked),
+    )
     return ItemVersion(
         item.id,
         edition_of(lesson.data),
         " ".join(frame),
         work_keys(lesson),
-        tuple(_question_version(one, at) for at, one in asked),
+        tuple(_question_version(question, at) for at, question in asked),
         tuple(id_ for step in lesson.steps for id_ in step_ids(step) if is_task_id(id_)),
     )
 
@@ -90,13 +95,13 @@ def _form(question: Question) -> str:
     targets = question.options if isinstance(question, PointQuestion) else ()
     until = question.until.text if question.until else ""
     parts = (question.kind, question.about_bug, until, str(question.within_us))
-    return ",".join((*parts, *(one.text for one in targets)))
+    return ",".join((*parts, *(option.text for option in targets)))
 
 
 def _question_version(question: Question, step: int) -> QuestionVersion:
     if isinstance(question, PointQuestion):
         return QuestionVersion(question.id, step, question.question, (), question.where.text)
-    choices = tuple(Choice(one.text, one.condition.text) for one in question.options)
+    choices = tuple(Choice(option.text, option.condition.text) for option in question.options)
     answer = question.answer.text if question.answer else ""
     return QuestionVersion(question.id, step, question.question, choices, answer)
 
@@ -121,7 +126,7 @@ def former_work(assignment: Assignment, submission: Submission, item: Assignment
         ):  # ``carry_over`` keeps answers that have gone.
             return FormerWork(ItemVersion(item.id), evidence, evidence)
     current = version_of(assignment)
-    new = next(one for one in current.items if one.id == item.id)
+    new = next(version for version in current.items if version.id == item.id)
     former = _known(assignment, submission.fingerprint, submission.version) or _guessed(
         assignment, submission
     )
@@ -152,7 +157,7 @@ def why_unmatched(
 def _known(assignment: Assignment, fingerprint: str, text: str) -> AssignmentVersion | None:
     """Return the version from the assignment, or else from ``text``. Only the first knows rewordings."""
     versions = (version_of(assignment), *former_versions(assignment))
-    found = next((one for one in versions if one.fingerprint == fingerprint), None)
+    found = next((version for version in versions if version.fingerprint == fingerprint), None)
     return found or read_version(text)
 
 
@@ -191,13 +196,15 @@ def _with_other_marks(item: AssignmentItem, new: ItemVersion) -> dict[str, ItemV
     """Return this version and those in which one question marks another answer, by their editions."""
     lesson, found = item.lesson_for("", 0), {new.edition: new}
     lines = lesson.data.decode().splitlines()
-    for at, question in enumerate(one for step in lesson.steps for one in step.predictions):
+    for at, question in enumerate(
+        question for step in lesson.steps for question in step.predictions
+    ):
         for right in question.options if question.is_marked else ():
             text, choices = [*lines], []
-            for one in question.options:
-                mark, condition = ("[x]", ALWAYS) if one is right else ("[ ]", ALWAYS.negated)
-                text[one.line - 1] = re.sub(r"\[[x ]\]", mark, text[one.line - 1], count=1)
-                choices.append(Choice(one.text, condition.text))
+            for option in question.options:
+                mark, condition = ("[x]", ALWAYS) if option is right else ("[ ]", ALWAYS.negated)
+                text[option.line - 1] = re.sub(r"\[[x ]\]", mark, text[option.line - 1], count=1)
+                choices.append(Choice(option.text, condition.text))
             questions, edition = [*new.questions], edition_of("\n".join(text).encode())
             questions[at] = attrs.evolve(questions[at], choices=tuple(choices))
             found.setdefault(edition, attrs.evolve(new, edition=edition, questions=(*questions,)))
@@ -206,12 +213,14 @@ def _with_other_marks(item: AssignmentItem, new: ItemVersion) -> dict[str, ItemV
 
 def _with_ids(item: ItemVersion, evidence: Evidence) -> ItemVersion:
     """Give the questions and tasks the ids that they have in the evidence, apart from typos."""
-    own = {*(one.id for one in item.questions), *item.tasks}
+    own = {*(version.id for version in item.questions), *item.tasks}
     others = {id_ for attempt in evidence.attempts for id_ in attempt.ids} - own
     ids = {id_: old for old in sorted(others) for id_ in own if is_same_text(old, id_)}
     if sorted(ids.values()) != sorted(others):
         return ItemVersion(item.id, frame=_UNKNOWN)
-    questions = tuple(attrs.evolve(one, id=ids.get(one.id, one.id)) for one in item.questions)
+    questions = tuple(
+        attrs.evolve(version, id=ids.get(version.id, version.id)) for version in item.questions
+    )
     return attrs.evolve(item, questions=questions, tasks=tuple(ids.get(t, t) for t in item.tasks))
 
 
@@ -236,7 +245,7 @@ def _copy_tries(
     store: EvidenceStore, old: ItemVersion, new: ItemVersion, change: ItemChange
 ) -> None:
     """Only a replaced question is open again. If a chosen answer has gone, its text stays for the teacher."""
-    attempts = {one.ids[0]: one for one in store.attempts(old.work_keys)}
+    attempts = {attempt.ids[0]: attempt for attempt in store.attempts(old.work_keys)}
     for id_, stored in store.stored(old.work_keys).items():
         question, attempt, first = change.question(id_), attempts.get(id_), stored
         if id_ not in change.ids or (question and question.is_replaced):
@@ -245,7 +254,7 @@ def _copy_tries(
         for asked, given in change.first_answers([attempt] if attempt else []):
             if (value := asked.value(given)) is None:
                 first, moves = FirstTry(is_right=False, chosen=first.chosen), ()
-            elif any(one.is_marked for one in asked.new.choices) and asked.old != asked.new:
+            elif any(choice.is_marked for choice in asked.new.choices) and asked.old != asked.new:
                 choice = asked.new.choices[int(value)]
                 first = FirstTry(choice.is_marked, choice.text.rstrip("."))
         if question and not attempt and first.chosen:

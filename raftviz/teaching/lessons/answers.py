@@ -68,7 +68,9 @@ def answer_words(question: Question, value: float) -> str:
         return question.options[int(value)].text.rstrip(".")
     if question.kind == "several":
         names = (
-            text for one, text in question.choices(0).items() if question.is_part_of(one, value)
+            text
+            for choice, text in question.choices(0).items()
+            if question.is_part_of(choice, value)
         )
         return ", ".join(names)
     return name(int(value)) if question.kind == "point" else f"{value:g}"

@@ -104,14 +104,19 @@ def all_lessons(folders: Iterable[Path] = ()) -> list[LessonFile]:
     twice: list[LessonFile] = []
     for folder in (shipped_folder(), *folders):
         for path in lessons_in(folder):
-            one = read_listed_file(path)
-            first = found.setdefault(one.name, one)
+            lesson_file = read_listed_file(path)
+            first = found.setdefault(lesson_file.name, lesson_file)
             if first.path != path:
-                fault = f"{path}:1: another lesson has the name “{one.name}”; rename this file"
-                twice.append(LessonFile(one.name, path, None, fault))
+                fault = (
+                    f"{path}:1: another lesson has the name “{lesson_file.name}”; rename this file"
+                )
+                twice.append(LessonFile(lesson_file.name, path, None, fault))
     return sorted(
         [*found.values(), *twice],
-        key=lambda one: (one.lesson.order if one.lesson else 10_000, one.name),
+        key=lambda lesson_file: (
+            lesson_file.lesson.order if lesson_file.lesson else 10_000,
+            lesson_file.name,
+        ),
     )
 
 
@@ -141,9 +146,9 @@ def find_lesson(name: str, folders: Iterable[Path] = (), step: str = "") -> Less
     if found_by_name := known.get(wanted) or generated_lesson(wanted):
         return found_by_name
     parts = {
-        one.path: one.lesson.ids
-        for one in all_lessons(folders)
-        if one.lesson is not None and wanted in one.lesson.former_names
+        lesson_file.path: lesson_file.lesson.ids
+        for lesson_file in all_lessons(folders)
+        if lesson_file.lesson is not None and wanted in lesson_file.lesson.former_names
     }
     if parts:
         return min(parts, key=lambda part: parts[part].step_index(step) is None)
@@ -159,9 +164,13 @@ def names_of(lessons: Iterable[LessonFile]) -> set[str]:
     of a lesson and former ids of its steps are included.
     """
     found = set()
-    for one in lessons:
-        names = {one.name, *(one.lesson.former_names if one.lesson else ())}
-        steps = (*one.lesson.ids.steps, *one.lesson.ids.former_steps) if one.lesson else ()
+    for lesson_file in lessons:
+        names = {lesson_file.name, *(lesson_file.lesson.former_names if lesson_file.lesson else ())}
+        steps = (
+            (*lesson_file.lesson.ids.steps, *lesson_file.lesson.ids.former_steps)
+            if lesson_file.lesson
+            else ()
+        )
         found |= names | {f"{name}#{step}" for name in names for step in steps}
     return found
 

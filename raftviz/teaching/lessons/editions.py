@@ -118,13 +118,16 @@ def first_steps(name: str) -> frozenset[str]:
     """Return the ids of the steps in the first edition of a lesson. For other lessons, the set is empty."""
     files = ((Path(file), text) for file, text in _files("lessons").items())
     found = (lesson_summary(path, text) for path, text in files if name_of(path) == name)
-    return frozenset(step for one in found for step in one.ids.steps)
+    return frozenset(step for summary in found for step in summary.ids.steps)
 
 
 @cache
 def _first_ids() -> tuple[LessonIds, ...]:
     summaries = (lesson_summary(Path(file), text) for file, text in _files("lessons").items())
-    return tuple(one.ids for one in sorted(summaries, key=lambda one: (one.order, one.name)))
+    return tuple(
+        summary.ids
+        for summary in sorted(summaries, key=lambda summary: (summary.order, summary.name))
+    )
 
 
 @cache

@@ -161,7 +161,7 @@ class Question(Block):
     def answer_in(self, scene: StateView) -> float | None:
         """Return the answer that is correct in this state of the cluster, or None if there is no single one."""
         if self.answer is None:
-            right = [at for at, one in enumerate(self.options) if one.condition.holds(scene)]
+            right = [at for at, option in enumerate(self.options) if option.condition.holds(scene)]
             return right[0] if len(right) == 1 else None
         value = self.answer.evaluate(scene)
         if isinstance(value, Host):
@@ -277,7 +277,7 @@ class DecisionQuestion(Question):
         """Return the answers for a vote, a handout or a page. Exactly one of them is right."""
         answers = self.decision.answers if self.decision else ()
         equal = self.decision.equal if self.decision else ()
-        return {float(one): self.words(one) for one in answers if one not in equal}
+        return {float(answer): self.words(answer) for answer in answers if answer not in equal}
 
     def accepts(self, answer: float, correct: float | None) -> bool:
         """Return whether an answer is ``correct``, or has the same effect."""

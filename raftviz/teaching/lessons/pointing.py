@@ -100,10 +100,10 @@ class MessageTarget:
 
     def _find(self, asked: StateView) -> Flight | None:
         flights = [
-            one
-            for _, one in sorted(asked.flights.items())
-            if (one.source, one.target) == (self.source, self.target)
-            and is_of_kind(one.message, self.kind)
+            flight
+            for _, flight in sorted(asked.flights.items())
+            if (flight.source, flight.target) == (self.source, self.target)
+            and is_of_kind(flight.message, self.kind)
         ]
         return flights[self.earlier] if self.earlier < len(flights) else None
 
@@ -145,10 +145,12 @@ class PointQuestion(Question):
         """Return the question about the entries or messages that this state contains."""
         text, servers = self.where.text, len(scene.hosts)
         options = (
-            attrs.evolve(option, condition=parse_condition(text, servers, it=one.variable(scene)))
-            if one.picked(scene)
+            attrs.evolve(
+                option, condition=parse_condition(text, servers, it=target.variable(scene))
+            )
+            if target.picked(scene)
             else option
-            for option, one in zip(self.options, self.targets, strict=True)
+            for option, target in zip(self.options, self.targets, strict=True)
         )
         return attrs.evolve(self, options=tuple(options))
 
@@ -156,7 +158,9 @@ class PointQuestion(Question):
         """Return the answer that is correct in this state. Call this on the result of ``asked_in``."""
         if not self.asks_for_all:
             return super().answer_in(scene)
-        return sum(1 << at for at, one in enumerate(self.options) if one.condition.holds(scene))
+        return sum(
+            1 << at for at, option in enumerate(self.options) if option.condition.holds(scene)
+        )
 
     def choices(
         self,
@@ -165,7 +169,7 @@ class PointQuestion(Question):
         naming: Naming = STANDARD_NAMING,
     ) -> dict[float, str]:
         """Return the values and names of the targets, and the value for no target if students can choose it."""
-        named = {value: one.text(naming) for value, one in targets_of(self, servers).items()}
+        named = {value: target.text(naming) for value, target in targets_of(self, servers).items()}
         return named | ({0.0: NONE} if self.asks_for_all else {})
 
     def is_part_of(self, choice: float, answer: float | None) -> bool:
@@ -185,32 +189,36 @@ _NEVER = Condition("False", lambda _: False)
 
 def options_of(targets: tuple[Target, ...], line: int) -> tuple[Option, ...]:
     """Return an option for each target. None of them is right before ``asked_in`` has found its target."""
-    return tuple(Option(one.text(), _NEVER, line) for one in targets)
+    return tuple(Option(target.text(), _NEVER, line) for target in targets)
 
 
 def without_answers(secrecy: Secrecy, questions: Iterable[Question]) -> Secrecy:
     """Return a secrecy that also hides the details from which students could read these answers."""
-    shown = (one.answering_details for one in questions if isinstance(one, PointQuestion))
+    shown = (
+        question.answering_details for question in questions if isinstance(question, PointQuestion)
+    )
     return attrs.evolve(secrecy, details=secrecy.details.difference(*shown))
 
 
 def button_rows(targets: Iterable[Target]) -> list[list[Target]]:
     """Arrange the targets for a card. The entries of each log begin a row, and each message has its own row."""
 
-    def group_of(one: Target) -> object:
-        if isinstance(one, MessageTarget):
-            return one
-        return isinstance(one, EntryTarget) and one.server
+    def group_of(target: Target) -> object:
+        if isinstance(target, MessageTarget):
+            return target
+        return isinstance(target, EntryTarget) and target.server
 
     groups = ([*group] for _, group in groupby(targets, group_of))
-    return [one[at : at + IN_A_ROW] for one in groups for at in range(0, len(one), IN_A_ROW)]
+    return [group[at : at + IN_A_ROW] for group in groups for at in range(0, len(group), IN_A_ROW)]
 
 
 def targets_of(question: Question, servers: int) -> dict[float, Target]:
     """Return the objects on the stage with which students answer a question, by their values."""
     if isinstance(question, PointQuestion):
         is_sum = question.asks_for_all
-        return {float(1 << at if is_sum else at): one for at, one in enumerate(question.targets)}
+        return {
+            float(1 << at if is_sum else at): target for at, target in enumerate(question.targets)
+        }
     numbers = range(1, servers + 1) if question.kind == "point" else ()
     return {float(server): ServerTarget(server) for server in numbers}
 

@@ -46,12 +46,14 @@ def tools_of(lesson: model.Lesson, step: model.LessonStep) -> tuple[str, ...]:
     named = {id_ for id_, (name, _) in _TOOLS.items() if re.search(f"[“*]{name}[…”*]", text)}
     if _student_chooses(lesson):
         return (*STEPPING, *(id_ for id_ in _TOOLS if id_ in named or id_ in _USUAL_TOOLS))
-    solution = [one.statement for block in step.all(model.Solution) for one in block.statements]
-    done = [one.act for one in solution if isinstance(one, ActionStatement)]
+    solution = [
+        statement.statement for block in step.all(model.Solution) for statement in block.statements
+    ]
+    done = [statement.act for statement in solution if isinstance(statement, ActionStatement)]
     used = {id_ for act in done for id_ in _tools_for(act)}
     if "roles" in step.details.hidden:
         used.discard("type-request")  # Its field names the roles. Each server offers *Write*.
-    steps = "Next event" in text or any(isinstance(one, RunEvents) for one in solution)
+    steps = "Next event" in text or any(isinstance(statement, RunEvents) for statement in solution)
     return (*(STEPPING if steps else ()), *(id_ for id_ in _TOOLS if id_ in named | used))
 
 

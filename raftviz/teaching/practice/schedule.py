@@ -55,7 +55,10 @@ class RuleStanding:
 
 def standings(store: ProgressStore, now_s: float) -> dict[str, RuleStanding]:
     """Return the current student's standing in each rule, in the order of the course."""
-    lessons, reviews = {one.name: one.ids for one in shipped_summaries()}, store.reviews.all()
+    lessons, reviews = (
+        {summary.name: summary.ids for summary in shipped_summaries()},
+        store.reviews.all(),
+    )
     found = {}
     for topic, place in RULE_PLACES.items():
         own = [lessons[name] for name in place.lessons]
@@ -88,7 +91,7 @@ def _standing(
     # If the latest answer lies in the future, a clock is wrong. Waiting for that day could take years.
     if reviews and reviews[-1].is_right and reviews[-1].time_s < now_s + DAY_S:
         wait_s = (_day_of(reviews[-1]) + interval.days) * DAY_S - _local_s(now_s)
-    is_steady = sum(one.is_right for one in reviews[-_MASTERED_ANSWERS:]) == _MASTERED_ANSWERS
+    is_steady = sum(review.is_right for review in reviews[-_MASTERED_ANSWERS:]) == _MASTERED_ANSWERS
     if (has_finished_lesson or reviews) and wait_s <= 0:
         mastery = Mastery.DUE
     elif is_steady and interval.days >= _MASTERED_DAYS:

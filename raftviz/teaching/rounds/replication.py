@@ -10,7 +10,7 @@ def _new_entry(s: Situation, leader: int, *without: int) -> int:
     s.side(leader, s.me, without=without)
     s.request(leader)
     return s.catch(
-        "AppendEntries", leader, where=lambda one: getattr(one, "entries", ()), beats=leader
+        "AppendEntries", leader, where=lambda message: getattr(message, "entries", ()), beats=leader
     )
 
 
@@ -96,7 +96,7 @@ def _confirmation(s: Situation, *, later: int = 0) -> int:
     response = s.catch(
         "AppendEntriesResponse",
         s.a,
-        where=lambda one: getattr(one, "match_index", 0) == last,
+        where=lambda message: getattr(message, "match_index", 0) == last,
         beats=s.me,
     )
     s.run()

@@ -77,7 +77,7 @@ class Situation:
 
     def side(self, *parts: int, without: Iterable[int] = ()) -> set[int]:
         """Let only these parts reach each other, without some twins. Return their servers."""
-        group = {*parts, *(self.twins[one] for one in parts if one in self.twins)} - {*without}
+        group = {*parts, *(self.twins[part] for part in parts if part in self.twins)} - {*without}
         if len(group) == len(self.world.hosts):
             self.do(acts.Heal())
         elif frozenset(group) not in self.world.network.groups:
@@ -115,7 +115,7 @@ class Situation:
             self.request(leader)
             self.run()
         for _ in range(_ATTEMPTS):
-            logs = [self.server(one).log for one in group]
+            logs = [self.server(server).log for server in group]
             if len({(log.last_index, log.last_term) for log in logs}) == 1:
                 return
             self.heartbeat(leader)
@@ -152,12 +152,13 @@ class Situation:
 
         def found(world: World) -> list[Flight]:
             return [
-                one
-                for one in world.flights.values()
-                if (one.source, one.target, one.lost_us) == (source, target or self.me, None)
-                and not isinstance(one, HeldFlight)
-                and is_of_kind(one.message, kind)
-                and where(one.message)
+                flight
+                for flight in world.flights.values()
+                if (flight.source, flight.target, flight.lost_us)
+                == (source, target or self.me, None)
+                and not isinstance(flight, HeldFlight)
+                and is_of_kind(flight.message, kind)
+                and where(flight.message)
             ]
 
         for _ in range(_ATTEMPTS):

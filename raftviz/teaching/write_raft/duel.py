@@ -95,7 +95,7 @@ def code_of_rule(text: str, rule: str) -> str:
     }
     kept = [node for node in tree.body if node not in others.values()]
     for node in kept:  # The list grows in this loop.
-        used = [one.id for one in ast.walk(node) if isinstance(one, ast.Name)]
+        used = [node.id for node in ast.walk(node) if isinstance(node, ast.Name)]
         kept += (others.pop(name) for name in used if name in others)
     lines = re.split(r"\r\n?|\n", text)
     for node in sorted(others.values(), key=lambda node: -node.lineno):
@@ -109,9 +109,17 @@ def code_to_read(duel: Duel) -> str:
     The docstrings of the file and of the function are left out, because they fill several screens.
     """
     tree, lines = ast.parse(duel.code), re.split(r"\r\n?|\n", duel.code)
-    rules = [one for one in tree.body if isinstance(one, ast.FunctionDef) and one.name == duel.rule]
-    imports = [one for one in tree.body if isinstance(one, ast.Import | ast.ImportFrom)]
-    others = [one for one in tree.body if one not in rules and one not in imports]
+    rules = [
+        statement
+        for statement in tree.body
+        if isinstance(statement, ast.FunctionDef) and statement.name == duel.rule
+    ]
+    imports = [
+        statement for statement in tree.body if isinstance(statement, ast.Import | ast.ImportFrom)
+    ]
+    others = [
+        statement for statement in tree.body if statement not in rules and statement not in imports
+    ]
     unread = set(range(1, len(lines) + 1))
     for owner in (tree, *rules):
         if isinstance(owner, ast.Module | ast.FunctionDef) and ast.get_docstring(owner):
@@ -121,7 +129,7 @@ def code_to_read(duel: Duel) -> str:
             if is_first and rest and rest[0].lineno not in _lines_of(text):
                 unread -= {*_lines_of(text)}
     blocks = []
-    groups: list[list[ast.stmt]] = [*([one] for one in (*rules, *others)), [*imports]]
+    groups: list[list[ast.stmt]] = [*([statement] for statement in (*rules, *others)), [*imports]]
     for nodes in groups:
         numbers = sorted({number for node in nodes for number in _lines_of(node)} & unread)
         unread -= {*numbers}
@@ -131,7 +139,7 @@ def code_to_read(duel: Duel) -> str:
 
 def _lines_of(node: ast.stmt) -> range:
     """Return the numbers of the lines of a statement and of its decorators."""
-    first = min(one.lineno for one in (node, *getattr(node, "decorator_list", ())))
+    first = min(statement.lineno for statement in (node, *getattr(node, "decorator_list", ())))
     return range(first, (node.end_lineno or first) + 1)
 
 
@@ -150,9 +158,9 @@ def attempt_on(checker: Checker, branch: Branch, count: int) -> Attempt:
     first = next(iter(checker.violations_at(branch, count)), None)
     records = reversed([*branch.acts(0, count if first is None else first.event + 1)])
     acts = [
-        (one.time_us, one.event.act)
-        for one in records
-        if isinstance(one.event, Acted) and not one.event.note
+        (record.time_us, record.event.act)
+        for record in records
+        if isinstance(record.event, Acted) and not record.event.note
     ]
     return Attempt(
         tuple(f"at {instant_text(time_us)} {act_to_text(act)}" for time_us, act in acts),

@@ -247,7 +247,7 @@ _TYPES = (
     Server,
 )
 
-NAMES: dict[str, Any] = {one.__name__: one for one in _TYPES}
+NAMES: dict[str, Any] = {kind.__name__: kind for kind in _TYPES}
 """The classes that a student's file can use without imports, by name."""
 
 

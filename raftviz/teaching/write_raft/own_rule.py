@@ -146,15 +146,15 @@ def _has_type(result: object, expected: Any) -> bool:
     """Return whether a result has the type of an annotation, such as ``int | None``."""
     origin, inner = get_origin(expected), get_args(expected)
     if origin is UnionType:
-        return any(_has_type(result, one) for one in inner)
+        return any(_has_type(result, kind) for kind in inner)
     if origin is tuple:
         if not isinstance(result, tuple):
             return False
         if inner[-1] is Ellipsis:
-            return all(_has_type(one, inner[0]) for one in result)
+            return all(_has_type(item, inner[0]) for item in result)
         return len(result) == len(inner) and all(map(_has_type, result, inner))
     if origin is frozenset:
-        return isinstance(result, frozenset) and all(_has_type(one, inner[0]) for one in result)
+        return isinstance(result, frozenset) and all(_has_type(item, inner[0]) for item in result)
     # In Python, True is also an int, but no rule returns True as a number.
     return type(result) is expected and (not isinstance(result, Log) or _has_terms(result))
 

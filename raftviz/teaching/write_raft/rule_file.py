@@ -163,7 +163,9 @@ def _definitions(tree: ast.Module) -> Iterator[tuple[str, ast.stmt]]:
             yield node.name, node
         elif isinstance(node, ast.Assign | ast.AnnAssign):
             targets = node.targets if isinstance(node, ast.Assign) else [node.target]
-            yield from ((one.id, node) for one in targets if isinstance(one, ast.Name))
+            yield from (
+                (expression.id, node) for expression in targets if isinstance(expression, ast.Name)
+            )
 
 
 def _is_written(node: ast.stmt) -> bool:

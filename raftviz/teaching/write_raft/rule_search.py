@@ -294,7 +294,9 @@ def check_rules(
 ) -> Iterator[RuleResult]:
     """Try several rules of a student's file, and yield the results in the order of ``rules``."""
     written = (rule for rule in rules if rule.is_written)
-    requests = (RuleRequest(text, file_name, one.name, one.line, runs, limit_s) for one in written)
+    requests = (
+        RuleRequest(text, file_name, rule.name, rule.line, runs, limit_s) for rule in written
+    )
     results: dict[tuple[str, int], RuleResult] = {}
     with closing(trying_rules(requests, jobs)) as trying:
         for rule in rules:

@@ -182,7 +182,7 @@ class RuleServer:
             return True
         try:
             if self._connection.poll():
-                self.failures = {one.rule: one for one in self._connection.recv()}
+                self.failures = {written.rule: written for written in self._connection.recv()}
                 self.is_ready = True
             elif time.monotonic() - self._began_s > _START_S:
                 self._fail_to_start("the code in this file does not end")

@@ -163,9 +163,9 @@ def _missing_imports(code: str, modules: list[str]) -> Iterator[str]:
     found: dict[str, str] = {}
     for module in modules:
         for node in ast.parse(inspect.getsource(sys.modules[module])).body:
-            for one in node.names if isinstance(node, ast.Import | ast.ImportFrom) else ():
+            for alias in node.names if isinstance(node, ast.Import | ast.ImportFrom) else ():
                 start = f"from {node.module} " if isinstance(node, ast.ImportFrom) else ""
-                found[one.asname or one.name] = f"{start}import {one.name}"
+                found[alias.asname or alias.name] = f"{start}import {alias.name}"
     yield from {found[name] for name in used & found.keys()}
 
 

@@ -31,8 +31,10 @@ def cases_with_copies(program: Program) -> list[Case]:
     fixed = [*service_cases(program), *client_cases(program), *snapshot_cases(program)]
     if Ability.SERVICE not in program.abilities:
         return fixed
-    others = [one.id for one in all_situations() if one.severity is Severity.SAFETY]
-    others += [one.id for one in fixed]
+    others = [
+        situation.id for situation in all_situations() if situation.severity is Severity.SAFETY
+    ]
+    others += [case.id for case in fixed]
     plain = Case(
         "random-faults",
         "A random run with lost and late messages, and slow readers of applyCh",

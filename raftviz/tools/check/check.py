@@ -141,7 +141,7 @@ def judge(
     has |= {Part.HEARTBEATS: dialect.has_heartbeats, Part.ENTRIES: dialect.has_entries}
     lacking = [need for need in _MISSING if not has.get(need)]
     cases = all_cases(program)
-    possible = [one for one in cases if one.needs.isdisjoint(lacking)]
+    possible = [case for case in cases if case.needs.isdisjoint(lacking)]
     pace = pace_of(program, dialect)
     outcomes = _run_all(
         possible, program, dialect, pace, on_progress, cancelled or threading.Event()
@@ -179,7 +179,7 @@ def judge(
 
 
 def _refusal(*errors: ProgramError) -> Report:
-    problems = {str(one): Problem(one.trouble, str(one), one.lines) for one in errors}
+    problems = {str(error): Problem(error.trouble, str(error), error.lines) for error in errors}
     mapping = errors[0].mapping if isinstance(errors[0], DialectError) else ""
     return Report(Verdict.NOT_UNDERSTOOD, problems=tuple(problems.values()), mapping=mapping)
 
@@ -239,8 +239,10 @@ def _follower_timeouts_s(program: Program, dialect: Dialect, pace: Pace) -> list
         run = run_situation(situation_named("election-after-timeout"), program, dialect, pace)
         if run.result is not Result.PASSED:
             break
-        events = [one for one in run.transcript.events if one.server == run.transcript.tested]
-        heard_s = max((one.time_s for one in events if one.kind is EventKind.DELIVER), default=0)
+        events = [event for event in run.transcript.events if event.server == run.transcript.tested]
+        heard_s = max(
+            (event.time_s for event in events if event.kind is EventKind.DELIVER), default=0
+        )
         timeouts_s.append(events[-1].time_s - heard_s)
     return timeouts_s
 
@@ -254,9 +256,11 @@ def _run_all(
     cancelled: threading.Event,
 ) -> Outcomes:
     # The situations that wait longest begin first.
-    order = sorted(situations, key=lambda one: -one.waits)
+    order = sorted(situations, key=lambda case: -case.waits)
     with ThreadPoolExecutor(program.parallel) as pool:
-        futures = {one: pool.submit(run_until_sure, one, program, dialect, pace) for one in order}
+        futures = {
+            case: pool.submit(run_until_sure, case, program, dialect, pace) for case in order
+        }
         try:
             for done, future in enumerate(as_completed(futures.values()), 1):
                 future.result()
@@ -265,7 +269,7 @@ def _run_all(
             cancelled.set()
             pool.shutdown(cancel_futures=True)
             raise
-    return {one: futures[one].result() for one in situations}
+    return {case: futures[case].result() for case in situations}
 
 
 def run_until_sure(

@@ -26,11 +26,11 @@ Exchange = list[Event]
 def excerpt_of(transcript: Transcript) -> list[Event]:
     """Return the events up to the mistake that show something new, and then the last ones, which prove it."""
     end, tested = transcript.guilty_position + 1, transcript.tested
-    later = [one for one in transcript.events[end:] if one.server == tested]
-    later = [one for one in later if one.kind is not EventKind.LOSE]
-    later = [one for one in later if one.sends] or later
-    proofs = [*dict.fromkeys(_content(one) for one in reversed(later))][:_PROOFS]
-    proof = [one for one in later if _content(one) in proofs]
+    later = [event for event in transcript.events[end:] if event.server == tested]
+    later = [event for event in later if event.kind is not EventKind.LOSE]
+    later = [event for event in later if event.sends] or later
+    proofs = [*dict.fromkeys(_content(event) for event in reversed(later))][:_PROOFS]
+    proof = [event for event in later if _content(event) in proofs]
     return [
         *news_in(attrs.evolve(transcript, events=transcript.events[:end])),
         *proof[-transcript.size :],
@@ -55,7 +55,7 @@ def news_in(transcript: Transcript) -> list[Event]:
         for group in (*groups[:_FIRST], *groups[_FIRST:][-_LAST:]):
             is_plain = transcript.has_copies and not any(map(_is_setback, group[0]))
             examples = group[:1] if is_plain else _examples(group, transcript.tested)
-            kept.update(id(one[0]) for one in examples)
+            kept.update(id(example[0]) for example in examples)
     for exchange in _exchanges(transcript.events):
         if not kept.isdisjoint(map(id, exchange)):
             kept.update(map(id, exchange))
@@ -83,8 +83,12 @@ def _keys(exchange: Exchange) -> tuple[Hashable, Hashable]:
         return (first.kind, first.server, first.command, first.text), values
     request = messages[0]
     term = request.term if isinstance(request, AppendEntriesRequest) else None
-    results = [one.success for one in messages if isinstance(one, AppendEntriesResponse)]
-    results += [one.vote_granted for one in messages if isinstance(one, RequestVoteResponse)]
+    results = [
+        message.success for message in messages if isinstance(message, AppendEntriesResponse)
+    ]
+    results += [
+        message.vote_granted for message in messages if isinstance(message, RequestVoteResponse)
+    ]
     way = [(event.kind, event.server) for event in exchange]
     return (first.sends[0].receiver, term, *results, *way), tuple(messages)
 
@@ -92,7 +96,10 @@ def _keys(exchange: Exchange) -> tuple[Hashable, Hashable]:
 def _is_setback(event: Event) -> bool:
     """Among copies, the repetition of an exchange matters only if it gets no entries accepted."""
     responses = [sent.message for sent in event.sends if event.message]
-    return any(not (isinstance(one, AppendEntriesResponse) and one.success) for one in responses)
+    return any(
+        not (isinstance(message, AppendEntriesResponse) and message.success)
+        for message in responses
+    )
 
 
 def _examples(equal: Sequence[Exchange], tested: int) -> Sequence[Exchange]:

@@ -61,7 +61,7 @@ class Judgement:
     @property
     def has_faults(self) -> bool:
         """Whether a finding so far is worse than a note."""
-        return any(one.severity is not Severity.NOTE for one, _ in self._findings.values())
+        return any(finding.severity is not Severity.NOTE for finding, _ in self._findings.values())
 
     def omit(self, case: Case, reason: str, evidence: Evidence | None = None) -> None:
         """Note that a case was not judged. Without ``evidence``, that says nothing about its part."""
@@ -114,7 +114,7 @@ class Judgement:
         for case, runs in outcomes.items():
             last = runs[-1]
             if case in failures and (causes := _possible_causes(case, failures)):
-                is_due_to_note = all(one.severity is Severity.NOTE for one in causes)
+                is_due_to_note = all(case.severity is Severity.NOTE for case in causes)
                 self.omit(case, BLOCKED, Evidence.UNJUDGED if is_due_to_note else Evidence.SUSPECT)
             elif case in failures:
                 self.add_mistake(case, failures[case])
@@ -176,7 +176,7 @@ class Judgement:
 
     def report(self, mapping: str) -> Report:
         """End the judgement, and return the report."""
-        findings = tuple(sorted((one for one, _ in self._findings.values()), key=_rank))
+        findings = tuple(sorted((finding for finding, _ in self._findings.values()), key=_rank))
         problems = [*self._problems.values()]
         verdict = Verdict.CLEAN
         if self.has_faults:
@@ -187,9 +187,11 @@ class Judgement:
             verdict = Verdict.NOT_UNDERSTOOD
             problems.append(Problem(Trouble.NOT_UNDERSTOOD, _TOO_FEW))
         faulty = {
-            part for one, part in self._findings.values() if one.severity is not Severity.NOTE
+            part
+            for finding, part in self._findings.values()
+            if finding.severity is not Severity.NOTE
         }
-        shown = {one.situation for one in findings}
+        shown = {finding.situation for finding in findings}
         for case in self._faulted:
             if case.id not in shown:
                 self.omit(case, _SAME_RULE, Evidence.SUSPECT)

@@ -25,7 +25,9 @@ def message_text(message: AnyMessage) -> str:
     elif isinstance(message, RequestVoteRequest):
         values = f"last entry {message.last_log_index} of term {message.last_log_term}"
     elif isinstance(message, AppendEntriesRequest):
-        entries = [f"{one.text} of term {one.term}" for one in message.entries[:_MOST_ENTRIES]]
+        entries = [
+            f"{entry.text} of term {entry.term}" for entry in message.entries[:_MOST_ENTRIES]
+        ]
         entries += ["…"] if message.entries[_MOST_ENTRIES:] else []
         values = (
             f"previous entry {message.prev_log_index} of term {message.prev_log_term}, "

@@ -86,7 +86,8 @@ def _begin(transcript: Transcript, events: Sequence[Event], kept: Container[int]
     involved = (
         at
         for at in shown[-_MOST_EVENTS:]
-        if transcript.tested in (events[at].server, *(one.receiver for one in events[at].sends))
+        if transcript.tested
+        in (events[at].server, *(message.receiver for message in events[at].sends))
     )
     return next(involved, max(shown, default=0))
 
@@ -123,14 +124,14 @@ def _with_broadcasts(whole: Sequence[Event], kept: Container[int]) -> list[Timed
 def _install_of(event: Event, earlier: Sequence[TimedEvent]) -> TimedEvent | None:
     """If a server applies a snapshot directly after it has arrived, return the arrival, which then shows both."""
     for timed in reversed(earlier) if event.kind is EventKind.APPLY_SNAPSHOT else ():
-        one = timed.event
-        if one.server == event.server and one.kind is not EventKind.LOSE:
-            request = one.message.message if one.message and one.sends else None
+        happened = timed.event
+        if happened.server == event.server and happened.kind is not EventKind.LOSE:
+            request = happened.message.message if happened.message and happened.sends else None
             if isinstance(request, InstallSnapshotRequest):
                 is_install = request.last_included_index == event.index
             else:
                 is_install = request is not None and is_about_snapshot(request)
-            return timed if is_install and not one.index else None
+            return timed if is_install and not happened.index else None
     return None
 
 
@@ -141,7 +142,7 @@ def _belongs_to(start: Event, event: Event, *, is_next: bool) -> bool:
         return bool(event.sends) and is_next and start.state == event.state
     first, sent = start.sends[0].message, event.sends[0]
     is_similar = type(first) is type(sent.message) and first.term == sent.message.term
-    is_new_receiver = all(one.receiver != sent.receiver for one in start.sends)
+    is_new_receiver = all(message.receiver != sent.receiver for message in start.sends)
     return is_new_receiver and (first == sent.message or (is_next and is_similar))
 
 

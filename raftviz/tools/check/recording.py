@@ -58,13 +58,17 @@ def _with_guilty_event(finding: Finding) -> Transcript:
     transcript, last = finding.transcript, finding.transcript.guilty_position
     if not (transcript.has_copies and finding.proves_rule):
         return transcript
-    own = {at: one for at, one in enumerate(transcript.events) if one.server == transcript.tested}
-    sent = {at: one.sends[0].message for at, one in own.items() if one.sends}
-    installs = [at for at, one in own.items() if one.kind is EventKind.APPLY_SNAPSHOT]
+    own = {
+        at: event for at, event in enumerate(transcript.events) if event.server == transcript.tested
+    }
+    sent = {at: event.sends[0].message for at, event in own.items() if event.sends}
+    installs = [at for at, event in own.items() if event.kind is EventKind.APPLY_SNAPSHOT]
     if finding.rule == "install" and installs and isinstance(sent.get(last), RequestVoteRequest):
         return attrs.evolve(transcript, guilty=installs[-1], probe=last)
     rejections = [
-        at for at, one in sent.items() if isinstance(one, AppendEntriesResponse) and not one.success
+        at
+        for at, message in sent.items()
+        if isinstance(message, AppendEntriesResponse) and not message.success
     ]
     if finding.rule == "entries-match" and rejections and finding.severity is Severity.LIVENESS:
         return attrs.evolve(transcript, guilty=rejections[-1])
@@ -101,9 +105,11 @@ class _TranscriptWriter:
         self._shown = {id_: ShownState(id_, terms) for id_ in programs}
         self._ids: dict[SentMessage, str] = {}
         self._earlier, self._events = timed_events(transcript)
-        self._responses = {sent for one in transcript.events if one.message for sent in one.sends}
-        self._ended = {one.event.message for one in self._events}
-        self._end_us = max((one.time_us for one in self._events), default=0) + FLIGHT_US // 2
+        self._responses = {
+            sent for event in transcript.events if event.message for sent in event.sends
+        }
+        self._ended = {event.event.message for event in self._events}
+        self._end_us = max((event.time_us for event in self._events), default=0) + FLIGHT_US // 2
 
     def lines(self, finding: Finding) -> Iterator[Told]:
         name, has_copies = self._names.of(self._tested), self._transcript.has_copies
@@ -124,8 +130,10 @@ class _TranscriptWriter:
         ]
         last = self._note(self._end_us, for_display(finding.sentence))
         last["reasons"][0] |= {"id": MISTAKE, "section": RULES[finding.rule].section}
-        own = [one for one in self._events if one.event.kind is not EventKind.LOSE]
-        guilty = next((one for one in reversed(own) if one.event.server == self._tested), None)
+        own = [event for event in self._events if event.event.kind is not EventKind.LOSE]
+        guilty = next(
+            (event for event in reversed(own) if event.event.server == self._tested), None
+        )
         for timed in self._events:
             lines += self._lines_of(timed, finding.rule if timed is guilty else "")
             if timed is guilty:
@@ -188,7 +196,9 @@ class _TranscriptWriter:
                 is_notable = event.server == self._tested or event.kind is EventKind.CALL
                 line["reasons"] = [{"sentence": for_display(sentence), "notable": is_notable}]
         yield line | {
-            "sends": [self._departure(one) for one in event.sends if is_known(one.message)]
+            "sends": [
+                self._departure(message) for message in event.sends if is_known(message.message)
+            ]
         }
 
     def _kind_fields(self, event: Event) -> Told:
@@ -217,8 +227,10 @@ class _TranscriptWriter:
         shown.follow(event)
         if broken_rule:
             probe = () if transcript.probe is None else transcript.events[transcript.probe :]
-            own = (one for one in probe if one.server == event.server)
-            unchanged = takewhile(lambda one: one.kind is not EventKind.DELIVER, own)
+            own = (other_event for other_event in probe if other_event.server == event.server)
+            unchanged = takewhile(
+                lambda other_event: other_event.kind is not EventKind.DELIVER, own
+            )
             shown.reveal(before, transcript.lost, unchanged)
         return self._shown_state(event.server)
 
@@ -300,7 +312,7 @@ def _is_valid(number: int) -> bool:
 
 
 def _is_valid_log(log: Log) -> bool:
-    return all(map(_is_valid, (log.last_index, log.snapshot_term, *(one.term for one in log))))
+    return all(map(_is_valid, (log.last_index, log.snapshot_term, *(entry.term for entry in log))))
 
 
 def _with_valid_numbers(told: Told) -> Told:

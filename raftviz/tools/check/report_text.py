@@ -82,10 +82,10 @@ def summary(report: Report) -> str:
 
 def legend(report: Report) -> str:
     """Return how to read the findings, or an empty text if none of them has messages."""
-    transcripts = [one.transcript for one in report.findings if one.transcript.events]
+    transcripts = [finding.transcript for finding in report.findings if finding.transcript.events]
     if not transcripts:
         return ""
-    copies = [one.has_copies for one in transcripts]
+    copies = [transcript.has_copies for transcript in transcripts]
     condition = "Unless a finding says otherwise, " if any(copies) else ""
     return _COUNTING if all(copies) else f"{condition}{_ROLES} {_COUNTING}"
 
@@ -114,9 +114,9 @@ def shown_problems(report: Report) -> list[Problem]:
     """Return the problems, without an unfinished part that the omissions already explain."""
     reasons = {omission.reason for omission in report.omissions}
     return [
-        one
-        for one in report.problems
-        if one.trouble is not Trouble.UNFINISHED or one.sentence not in reasons
+        problem
+        for problem in report.problems
+        if problem.trouble is not Trouble.UNFINISHED or problem.sentence not in reasons
     ]
 
 
@@ -170,7 +170,7 @@ def last_messages(finding: Finding) -> list[str]:
     """Return what the tested server received, sent and did before the mistake, without repetitions."""
     rows: list[_Row] = []
     transcript = finding.transcript
-    lost = {one.message for one in transcript.events if one.kind is EventKind.LOSE}
+    lost = {event.message for event in transcript.events if event.kind is EventKind.LOSE}
     for event in excerpt_of(transcript):
         is_own = event.server == transcript.tested and event.kind is not EventKind.LOSE
         for row in _rows(event, lost if transcript.has_copies else ()) if is_own else ():
@@ -223,13 +223,13 @@ def _block(title: str, lines: list[str]) -> list[str]:
 def report_text(report: Report, hints: Callable[[Finding], Iterable[str]] = lambda _: ()) -> str:
     """Return the whole report. ``hints`` returns further lines for a finding."""
     parts = [*filter(None, [legend(report)])]
-    parts += ("\n  ".join([finding_text(one), *hints(one)]) for one in report.findings)
+    parts += ("\n  ".join([finding_text(finding), *hints(finding)]) for finding in report.findings)
     parts += map(problem_text, shown_problems(report))
     if omissions := shown_omissions(report):
         parts.append("\n".join(["Not judged:", *map(_omission_text, omissions)]))
     end = [summary(report)]
     if was_judged(report):
-        end += (f"  {part.title():<13}{state_text(one)}" for part, one in report.parts.items())
+        end += (f"  {part.title():<13}{state_text(state)}" for part, state in report.parts.items())
         end += [LIMITS] if report.verdict is Verdict.CLEAN else []
     return "\n\n".join([*parts, "\n".join(end)])
 

@@ -83,15 +83,19 @@ class ShownState:
 
     def reveal(self, before: Log | None, lost: Sequence[Entry], probe: Iterable[Event]) -> None:
         """Show the log as the probe has found it. ``before`` is the log before the guilty event."""
-        logs = [one for one in (self._confirmed, before) if one is not None]
+        logs = [log for log in (self._confirmed, before) if log is not None]
         if before and before.snapshot_index < (end := logs[0].snapshot_index) < before.last_index:
-            logs[1] = Log([one for one in before if one.index > end], end, logs[0].snapshot_term)
+            logs[1] = Log(
+                [entry for entry in before if entry.index > end], end, logs[0].snapshot_term
+            )
         requests = (sent.message for event in probe for sent in event.sends)
-        if claim := next((one for one in requests if isinstance(one, RequestVoteRequest)), None):
+        if claim := next(
+            (message for message in requests if isinstance(message, RequestVoteRequest)), None
+        ):
             index, term = claim.last_log_index, claim.last_log_term
-            self._confirmed = next((one for one in logs if one.term_at(index) == term), logs[0])
+            self._confirmed = next((log for log in logs if log.term_at(index) == term), logs[0])
             self._claim(index, term)
-        elif lost and (first := min(one.index for one in lost)) > logs[0].snapshot_index:
+        elif lost and (first := min(entry.index for entry in lost)) > logs[0].snapshot_index:
             self.log = self._confirmed = logs[0].truncate_from(first)
         self._commit_snapshot()
         if self.log is not None and self.log.last_index < (self.commit_index or 0):
@@ -146,7 +150,7 @@ class ShownState:
                 return False
         elif log.snapshot_index not in self.snapshot_terms:
             return False
-        entries = tuple(one for one in request.entries if one.index > log.snapshot_index)
+        entries = tuple(entry for entry in request.entries if entry.index > log.snapshot_index)
         self._confirmed = merge_entries(log, entries)
         if self.log is not None or request.last_new_index == self._confirmed.last_index:
             self.log = self._confirmed
@@ -155,7 +159,7 @@ class ShownState:
     def _add_unseen(self, index: int, term: int) -> None:
         unseen = range(self._confirmed.last_index + 1, index + 1)
         if term == self._led_term > 0 and index <= self._confirmed.last_index + MOST_UNSEEN:
-            entries = [Entry(one, term, UNKNOWN_COMMAND) for one in unseen]
+            entries = [Entry(index, term, UNKNOWN_COMMAND) for index in unseen]
             self._confirmed = self._confirmed.append(entries)
 
     def _claim(self, index: int, term: int) -> None:
@@ -198,7 +202,7 @@ class ShownState:
         first = max(event.index - event.count + 1, 1)
         has_gap = bool(self.served) and first > self._last_served + 1
         self.served += [range(first, event.index + 1)] if event.index > 0 else []
-        indexes = [one.index for one in self.log or () if one.command == event.command] or [0]
+        indexes = [entry.index for entry in self.log or () if entry.command == event.command] or [0]
         index = event.index if event.index in indexes else indexes[0]
         self.has_positions &= 0 in (index, event.index) or index == event.index
         if index and self._commit(index) and not has_gap:

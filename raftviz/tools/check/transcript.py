@@ -123,8 +123,8 @@ class Transcript:
         before = self.events[: self.probe]
         own: Iterable[int] = (
             at
-            for at, one in enumerate(before)
-            if one.server == self.tested and one.kind is not EventKind.LOSE
+            for at, event in enumerate(before)
+            if event.server == self.tested and event.kind is not EventKind.LOSE
         )
         if self.has_copies:
             own = _without_routine(before, own)
@@ -136,7 +136,7 @@ def _without_routine(events: Sequence[Event], positions: Iterable[int]) -> Itera
     commit_index, is_silent = 0, False
     for at in positions:
         event = events[at]
-        messages = [one.message for one in (event.message, *event.sends) if one]
+        messages = [message.message for message in (event.message, *event.sends) if message]
         is_routine = bool(messages) and all(map(_is_routine, messages))
         if event.message and isinstance(request := event.message.message, AppendEntriesRequest):
             is_routine &= request.leader_commit <= commit_index

@@ -92,7 +92,7 @@ class Future:
 
     def note_harm(self) -> None:
         """Set ``harm`` if the events so far contain one."""
-        harms = (one for one in self._checker.violations if one.property in HARMS)
+        harms = (violation for violation in self._checker.violations if violation.property in HARMS)
         self.harm = self.harm or next(harms, None)
 
 

@@ -65,7 +65,9 @@ def find_harm(
 
 def _executed(world: World) -> _Entries:
     servers = (host.server for host in world.hosts.values())
-    return frozenset((one.commit_index, one.log.term_at(one.commit_index)) for one in servers)
+    return frozenset(
+        (server.commit_index, server.log.term_at(server.commit_index)) for server in servers
+    )
 
 
 def _distance(world: World, executed: _Entries) -> int:
@@ -79,7 +81,9 @@ def _distance(world: World, executed: _Entries) -> int:
     if any(map(_leads, lacking)):
         return 0
     return (
-        2 if any(_has_quorum(world, one, _voters(world, one)) for one in lacking) else MOST_ACTIONS
+        2
+        if any(_has_quorum(world, host, _voters(world, host)) for host in lacking)
+        else MOST_ACTIONS
     )
 
 
@@ -146,7 +150,7 @@ def _elect(candidate: int, future: Future) -> None:
             voters.discard(other.id)
     if must_heal:
         future.play(acts.Heal())
-    for server in sorted(voters, key=lambda one: one != candidate):
+    for server in sorted(voters, key=lambda voter: voter != candidate):
         is_enough = _has_quorum(world, host, voters & _reached(world, candidate))
         if world.hosts[server].status is CRASHED and (server == candidate or not is_enough):
             future.play(acts.Restart(server))

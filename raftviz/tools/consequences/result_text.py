@@ -47,7 +47,9 @@ def of_harm(me: int, harm: Violation, start: World, yours: World, rafts: World) 
             f"With Raft's answer, term {term} has at most one leader.",
         )
     index = harm.index
-    first, second = (one.server.log.slice_with_compacted(index, index) for one in (earlier, later))
+    first, second = (
+        host.server.log.slice_with_compacted(index, index) for host in (earlier, later)
+    )
     if not (first and second):
         return unknown
     (old,), (new,) = first, second
@@ -143,7 +145,9 @@ def of_delay(decision: OpenDecision, delay: Delay, start: World) -> Results:
 def of_stale_leaders(me: int, world: World) -> str:
     """If a correct run ends with several leaders, return why this is safe, after a space."""
     running = (host.server for host in world.hosts.values() if host.is_up)
-    leaders = sorted((one.current_term, one.id) for one in running if isinstance(one.role, Leader))
+    leaders = sorted(
+        (server.current_term, server.id) for server in running if isinstance(server.role, Leader)
+    )
     if len(leaders) < 2:
         return ""
     term, stale = leaders[0]

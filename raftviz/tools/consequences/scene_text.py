@@ -55,7 +55,7 @@ class SceneText:
             return "The response waits until your disk has written what it already had."
         if not effects:
             return "Time passes."
-        beats = any(one.reason is why.SEND_HEARTBEAT for one in records[0].because)
+        beats = any(explanation.reason is why.SEND_HEARTBEAT for explanation in records[0].because)
         waits = beats and self._decision.name in (d.ACCEPT, d.DELETE)
         return "The leader waits for its next heartbeats. " * waits + " ".join(
             effects[-_MOST_EFFECTS:]
@@ -111,7 +111,7 @@ class SceneText:
                 yield f"{self._names(new.leader_id)} overwrites {entries_words(lost[:1])} on {servers}."
             yield from self._of_retry(record, old, new)
             yield from self._of_commit(record, old, new)
-            if any(one.reason is why.SEND_TO_LEADER for one in record.because):
+            if any(explanation.reason is why.SEND_TO_LEADER for explanation in record.because):
                 yield f"{self._names(new.id)} is not the leader, so it refuses."
 
     def _failure(
@@ -238,7 +238,9 @@ class SceneText:
             deed = (
                 f"{who} commits {entries_words(entries)}{' and tells the client “ok”' * responds}."
             )
-            holders = [one for one, at in new.role.match_index.items() if at >= new.commit_index]
+            holders = [
+                server for server, at in new.role.match_index.items() if at >= new.commit_index
+            ]
             basis = (
                 f"{self._names(*holders or [new.id])} have confirmed entry {new.commit_index}, so "
             )
@@ -279,7 +281,7 @@ def _loss(before: Server, after: Server) -> str:
     if lost := _lost(before, after):
         verb = "was" if len(lost) == 1 else "were"
         return f" and loses {entries_words(lost)}, which {verb} not on its disk yet"
-    votes = {(one.current_term, one.voted_for) for one in (before, after)}
+    votes = {(server.current_term, server.voted_for) for server in (before, after)}
     if before.voted_for and len(votes) == 2:
         return f" and forgets its vote for {name(before.voted_for)}, which was not on its disk yet"
     return ""

@@ -66,7 +66,7 @@ GRAPHS = (
 In the second graph, the longest timeout of each range is twice the shortest timeout.
 """
 
-RANGES = tuple(dict.fromkeys(one for graph in GRAPHS for one in graph.ranges))
+RANGES = tuple(dict.fromkeys(timeout_range for graph in GRAPHS for timeout_range in graph.ranges))
 """All ranges of election timeouts in Figure 16 of the Raft paper."""
 
 

@@ -33,7 +33,10 @@ def fate_of(world: World, followed: Followed, entries: set[FollowedEntry]) -> Fa
     fates = {_fate_of_entry(world, entry) for entry in entries}
     if isinstance(followed, FollowedCommand):
         operations = (client.operation for client in world.clients.values())
-        if any(one is not None and _is_followed(one.command, followed) for one in operations):
+        if any(
+            operation is not None and _is_followed(operation.command, followed)
+            for operation in operations
+        ):
             fates.add(Fate.UNDECIDED)  # the client repeats its request
         elif not entries and world.branch.committed(len(world.branch)).has_command(followed.text):
             fates.add(Fate.COMMITTED)  # a snapshot has replaced the entry

@@ -62,7 +62,10 @@ def report_lines(summary: Summary, block: str = "█") -> Iterator[str]:
 
 def _sections(summary: Summary) -> Iterator[tuple[str, dict[str, FutureGroup]]]:
     name = summary.naming.name
-    yield "First new leader", {name(one or 0): group for one, group in summary.leaders.items()}
+    yield (
+        "First new leader",
+        {name(leader or 0): group for leader, group in summary.leaders.items()},
+    )
     if summary.terms:
         shown = list(summary.terms.items())[:_TERMS]
         more = f" (up to {max(summary.terms):,})" if len(summary.terms) > _TERMS else ""
@@ -73,8 +76,8 @@ def _sections(summary: Summary) -> Iterator[tuple[str, dict[str, FutureGroup]]]:
     yield (
         f"Time without a leader: median {median}, 95th percentile {p95}",
         {
-            f"{one.from_us // US_PER_MS:,}–{ms_words(one.to_us)}": one.group
-            for one in summary.histogram
+            f"{histogram_bin.from_us // US_PER_MS:,}–{ms_words(histogram_bin.to_us)}": histogram_bin.group
+            for histogram_bin in summary.histogram
         },
     )
     if summary.condition_ever and summary.condition_at_end:
@@ -85,5 +88,5 @@ def _sections(summary: Summary) -> Iterator[tuple[str, dict[str, FutureGroup]]]:
         else:
             yield heading, {"becomes true": summary.condition_ever, **at_end}
     if summary.violations:
-        titles = {one.name: one.title for one in PROPERTIES}
+        titles = {raft_property.name: raft_property.title for raft_property in PROPERTIES}
         yield "Violated properties", {titles[n]: group for n, group in summary.violations.items()}

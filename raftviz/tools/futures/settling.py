@@ -33,14 +33,14 @@ def longest_silence_us(moment: Moment) -> int | None:
     is_plain = not (
         history.needs_own_rules or settings.variants or settings.start or settings.drift
     )
-    is_reliable = not (network.cuts or network.groups or any(one.loss for one in qualities))
+    is_reliable = not (network.cuts or network.groups or any(quality.loss for quality in qualities))
     if not (is_plain and is_reliable and settings.options.reads in ("log", "index")):
         return None
     events = (record.event for record in moment.branch.acts(0, moment.count))
     if any(isinstance(event, Acted) and type(event.act) not in _TOLERATED for event in events):
         return None
     # The time includes the response, which CheckQuorum waits for.
-    round_trip_us = 2 * max(one.slowest_us for one in qualities) + 4 * settings.disk_us[1]
+    round_trip_us = 2 * max(quality.slowest_us for quality in qualities) + 4 * settings.disk_us[1]
     silence_us = settings.heartbeat_us + round_trip_us
     return (
         silence_us if silence_us < settings.election_timeout_us[0] - settings.heartbeat_us else None

@@ -99,7 +99,7 @@ class Summary:
     ) -> tuple[HistogramBin, ...]:
         """Return a histogram of at most ``bins`` bars that covers these times. Only they decide its bins."""
         widths = (step * 10**power * US_PER_MS for power in count() for step in (1, 2, 5))
-        width = next(one for one in widths if high_us // one - low_us // one < bins)
+        width = next(width for width in widths if high_us // width - low_us // width < bins)
         return tuple(
             HistogramBin(from_us, from_us + width, self._between(from_us, from_us + width))
             for from_us in range(low_us // width * width, high_us + 1, width)
@@ -107,7 +107,7 @@ class Summary:
 
     def _between(self, from_us: int, to_us: int) -> FutureGroup:
         first, end = (
-            bisect_left(self.outcomes, time_us, key=lambda one: one.without_leader_us)
+            bisect_left(self.outcomes, time_us, key=lambda outcome: outcome.without_leader_us)
             for time_us in (from_us, to_us)
         )
         typical = self.outcomes[(first + end - 1) // 2] if first < end else None

@@ -142,13 +142,17 @@ class ClusterLog:
 
     def _doubles(self, distinct: Sequence[int]) -> list[str]:
         """Return one sentence about all names that may only be other names of the distinct servers."""
-        doubles = [one for one in range(1, len(self.servers) + 1) if one not in distinct]
-        same = [one for one in distinct if any(self.may_be_same(one, other) for other in doubles)]
+        doubles = [server for server in range(1, len(self.servers) + 1) if server not in distinct]
+        same = [
+            server
+            for server in distinct
+            if any(self.may_be_same(server, other) for other in doubles)
+        ]
         form = MAY_BE_DOUBLES if doubles[1:] else MAY_BE_DOUBLE
-        names = ", ".join(self.servers[one - 1] for one in doubles)
-        return [form.format(names, " or ".join(self.servers[one - 1] for one in same))] * bool(
-            doubles
-        )
+        names = ", ".join(self.servers[double - 1] for double in doubles)
+        return [
+            form.format(names, " or ".join(self.servers[server - 1] for server in same))
+        ] * bool(doubles)
 
     def has_own_log(self, server: int) -> bool:
         """Return whether a server wrote some of the lines. Other servers are only mentioned."""
@@ -158,9 +162,9 @@ class ClusterLog:
         """Return whether the lines of a server are among those of others, so that some can be unassigned."""
         return any(not part.is_alone for part in self._parts.get(server, ()))
 
-    def may_be_same(self, one: int, other: int) -> bool:
+    def may_be_same(self, server: int, other: int) -> bool:
         """Return whether two numbers can mean one server, such as an id and an address that no line joins."""
-        return self._list.may_be_same(one, other)
+        return self._list.may_be_same(server, other)
 
     def covered_us(self, server: int) -> list[tuple[int, int]]:
         """Return the first and the last time of each continuous log of a server."""
@@ -238,7 +242,7 @@ class ClusterLog:
             if number % STEP == 0:
                 yield
         spans = {
-            server: (own[0].start_us, max(one.end_us for one in own))
+            server: (own[0].start_us, max(part.end_us for part in own))
             for server, own in timed.items()
         }
         have_zones = all(part.log.utc_offset_us is not None for part in parts)
@@ -258,13 +262,13 @@ class ClusterLog:
             )
             self.notes.append(UNRELATED_CLOCKS.format(names, why))
 
-    def clock_error_us(self, one: int, other: int) -> int | None:
+    def clock_error_us(self, server: int, other: int) -> int | None:
         """Return how wrong the times of two servers can be relative to each other, or None if nothing limits this."""
-        return self._clocks.error_us(one, other)
+        return self._clocks.error_us(server, other)
 
-    def are_clocks_checked(self, one: int, other: int) -> bool:
+    def are_clocks_checked(self, server: int, other: int) -> bool:
         """Return whether lines prove ``clock_error_us``. Otherwise, nothing speaks against equal clocks."""
-        return self._clocks.are_checked(one, other)
+        return self._clocks.are_checked(server, other)
 
     @property
     def shifted_clocks(self) -> dict[str, int]:
@@ -274,7 +278,9 @@ class ClusterLog:
     @property
     def shift_errors_us(self) -> dict[str, int | None]:
         """How wrong each of the ``shifted_clocks`` can be. None means that the true shift can be any larger one."""
-        return {name: self._clocks.shift_error_us(one) for name, one in self._corrected().items()}
+        return {
+            name: self._clocks.shift_error_us(server) for name, server in self._corrected().items()
+        }
 
     def _corrected(self) -> dict[str, int]:
         writers: dict[int, set[int]] = defaultdict(set)
@@ -316,21 +322,26 @@ class ClusterLog:
             for part in parts
         ]
         steps = [-1 if file.is_reversed else 1 for file in self.files]
-        return merge(*found, key=lambda one: (one.time_us, one.file, steps[one.file] * one.line))
+        return merge(
+            *found, key=lambda sight: (sight.time_us, sight.file, steps[sight.file] * sight.line)
+        )
 
     def stray_sights(self) -> Iterator[Sight]:
         """Yield what the lines without a known writer say, in the order of time. Their server is 0."""
         found = (self._sights_in(part.in_order(), 0, None) for part in self.strays)
-        return merge(*found, key=lambda one: one.time_us)
+        return merge(*found, key=lambda sight: sight.time_us)
 
     def _sights_in(
         self, part: LogPart, server: int, keys: frozenset[str] | None
     ) -> Iterator[Sight]:
         offset_us, file = self._offset_us(server), part.stream.file
-        for one in part.log.observations.chosen(part.numbers, keys):
-            time_us, facts = one.time_us - offset_us, self._facts(one.facts, one.time_us)
-            is_timed = one.is_timed and self._is_set(time_us)
-            yield Sight(time_us, server, file, one.line, facts, is_timed, part.is_certain)
+        for observation in part.log.observations.chosen(part.numbers, keys):
+            time_us, facts = (
+                observation.time_us - offset_us,
+                self._facts(observation.facts, observation.time_us),
+            )
+            is_timed = observation.is_timed and self._is_set(time_us)
+            yield Sight(time_us, server, file, observation.line, facts, is_timed, part.is_certain)
 
     def _facts(self, told: Mapping[str, str], time_us: int) -> dict[str, Any]:
         """Return what a line says, with servers and other numbers as integers."""
@@ -372,11 +383,11 @@ def _signs(parts: Sequence[LogPart]) -> list[_SignsOfLife]:
     for part in (part for part in parts if part.is_timed):
         if part.is_alone:
             end = len(part.signs) if part.last_sign is None else part.last_sign
-            one = _SignsOfLife(part.signs, part.first_sign, end)
-            if found and found[-1].times is one.times and found[-1].end >= one.first:
+            signs = _SignsOfLife(part.signs, part.first_sign, end)
+            if found and found[-1].times is signs.times and found[-1].end >= signs.first:
                 before = found.pop()
-                one = _SignsOfLife(one.times, before.first, max(before.end, end))
-            found += [one] if one.first < one.end else []
+                signs = _SignsOfLife(signs.times, before.first, max(before.end, end))
+            found += [signs] if signs.first < signs.end else []
         elif part.is_certain:
             found.append(_SignsOfLife(part.times, 0, len(part)))
     return found

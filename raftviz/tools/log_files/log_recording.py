@@ -84,9 +84,11 @@ class _EventWriter:
         log, states = self._story.log, LogStates(self._story)
         texts = [quoted_lines(file) for file in log.files]
         proved: dict[tuple[int, int], list[Finding]] = defaultdict(list)
-        for one in self._story.violations:
-            proved[one.second.file, one.second.line].append(one)
-        numbers = {(one.first.file, one.first.line): -1 for one in self._story.violations}
+        for finding in self._story.violations:
+            proved[finding.second.file, finding.second.line].append(finding)
+        numbers = {
+            (finding.first.file, finding.first.line): -1 for finding in self._story.violations
+        }
         count = 0
         for sight in log.sights():
             place = sight.file, sight.line
@@ -94,10 +96,10 @@ class _EventWriter:
                 numbers[place] = count
             events = [self._event(sight, texts[sight.file][sight.line], states.state_in(sight))]
             events += [
-                self._violation(one, numbers[one.first.file, one.first.line])
-                for one in proved.pop(place, ())
+                self._violation(finding, numbers[finding.first.file, finding.first.line])
+                for finding in proved.pop(place, ())
             ]
-            events += [self._change(one, sight) for one in states.changes_after(sight)]
+            events += [self._change(change, sight) for change in states.changes_after(sight)]
             count += len(events)
             yield from events
 
@@ -105,13 +107,16 @@ class _EventWriter:
         time_us = max(0, sight.time_us - self._story.zero_us)  # a first line can lack its time
         return {"kind": "note", "part": self._name(server), "time_us": time_us, "text": text}
 
-    def _violation(self, one: Finding, earlier: int) -> Told:
-        told = self._note(one.second.server, one.second, one.explanation)
-        return told | {"violates": one.property.name, "cause": earlier if earlier >= 0 else None}
+    def _violation(self, finding: Finding, earlier: int) -> Told:
+        told = self._note(finding.second.server, finding.second, finding.explanation)
+        return told | {
+            "violates": finding.property.name,
+            "cause": earlier if earlier >= 0 else None,
+        }
 
-    def _change(self, one: StateChange, sight: Sight) -> Told:
-        told = self._note(one.server, sight, one.text)
-        return told | {"state": one.state, "reasons": [_reason(one.why)]}
+    def _change(self, change: StateChange, sight: Sight) -> Told:
+        told = self._note(change.server, sight, change.text)
+        return told | {"state": change.state, "reasons": [_reason(change.why)]}
 
     def _event(self, sight: Sight, text: str, state: Told) -> Told:
         told = self._note(sight.server, sight, for_display(text))
@@ -123,7 +128,7 @@ class _EventWriter:
             del told["text"]
         if state:
             told["state"] = state
-        if sends := [self._message(one, sight) for one in self._messages.sent(sight)]:
+        if sends := [self._message(message, sight) for message in self._messages.sent(sight)]:
             told["sends"] = sends
         start = quote_start(self._story.log.files[sight.file].source.name, sight.line)
         return told | {"reasons": [_reason(f"{start}“{for_display(text)}”")]}

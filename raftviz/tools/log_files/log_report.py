@@ -62,9 +62,9 @@ _MOST_PRINTED = 60
 SHORTENED = "The window and the option --json also show earlier statements."
 
 
-def marked(one: Statement) -> str:
+def marked(statement: Statement) -> str:
     """Return the text of a statement, with a mark if it is a guess."""
-    return f"{GUESS}{one.text}" if one.basis == "guess" else one.text
+    return f"{GUESS}{statement.text}" if statement.basis == "guess" else statement.text
 
 
 class LogReport:
@@ -81,14 +81,16 @@ class LogReport:
         files = (note for file in story.log.files for note in file.notes)
         names = [file.source.name for file in story.log.files]
         self.notes = _once([*notes, *files, *story.log.notes], names)
-        self.violations = [one for report in (self, *earlier) for one in report.story.violations]
+        self.violations = [
+            finding for report in (self, *earlier) for finding in report.story.violations
+        ]
         """The violations that the lines prove, in all clusters."""
         self._words = Wording(story)
         self._leaders = LeaderSentences(self._words)
         self._proofs = ProofSentences(story)
         self._lines = LineSentences(self._words)
         is_eventful = (
-            story.outages or story.elections or any(one.kind in _GRAVE for one in story.events)
+            story.outages or story.elections or any(event.kind in _GRAVE for event in story.events)
         )
         self._leading_topics = 0 if is_eventful else _LEADING_TOPICS
         """If nothing else happened, the topics are what the logs are about."""
@@ -100,7 +102,8 @@ class LogReport:
         for other in self.earlier:
             story = other.story
             yield from (
-                ProofSentences(story).violation(one, story.log.title) for one in story.violations
+                ProofSentences(story).violation(finding, story.log.title)
+                for finding in story.violations
             )
 
     def suspicions(self) -> list[Statement]:
@@ -111,15 +114,15 @@ class LogReport:
         """Return a time as the logs write it: the time of day, or the time since the start."""
         return self._words.clock(time_us)
 
-    def time_of(self, one: Statement) -> str:
+    def time_of(self, statement: Statement) -> str:
         """Return the time of a statement, or "" if it is unknown."""
-        return self._words.time_of(one.lines[0])
+        return self._words.time_of(statement.lines[0])
 
     def headlines(self) -> list[Statement]:
         """Return the most important statements: violations, the state at the end, and the longest outages."""
-        ended = [one for one in self.story.outages if one.end]
+        ended = [outage for outage in self.story.outages if outage.end]
         longest = sorted(ended, key=_weight, reverse=True)[:_HEADLINES]
-        longest.sort(key=lambda one: one.first.time_us)
+        longest.sort(key=lambda outage: outage.first.time_us)
         return [
             *islice(self._violations(), _HEADLINES),
             *islice(self._lines.strays(), self._leading_strays),
@@ -133,21 +136,21 @@ class LogReport:
         topics = islice(self._lines.topics(), self._leading_topics, None)
         strays = islice(self._lines.strays(), self._leading_strays, None)
         kinds = problems(self._words), circumstances(self._words), strays, topics
-        return [one for kind in kinds for one in islice(kind, _MOST_PROBLEMS)]
+        return [statement for kind in kinds for statement in islice(kind, _MOST_PROBLEMS)]
 
     def sentences(self) -> list[Statement]:
         """Return what happened, in the order of time."""
         found = list(self._leaders.elections(self.story.elections))
-        termless = [one for one in self.story.leaderships if not one.term]
+        termless = [leadership for leadership in self.story.leaderships if not leadership.term]
         found += map(self._leaders.victory, termless[-_MOST_SENTENCES:])
         found += self._leaders.step_downs(termless[-_MOST_SENTENCES:])
         found += self._leaders.resignations()
         found += self._leaders.lost_roles()
         found += self._leaders.group_victories()
         found += history(self._words)
-        found = sorted(found, key=lambda one: one.time_us)[-_MOST_SENTENCES:]
+        found = sorted(found, key=lambda statement: statement.time_us)[-_MOST_SENTENCES:]
         found += map(self._proofs.violation, self.story.violations)
-        return sorted(found, key=lambda one: one.time_us)
+        return sorted(found, key=lambda statement: statement.time_us)
 
     def unexplained(self) -> list[Quotation]:
         """Return the lines about Raft that the report does not explain, for all clusters."""
@@ -169,8 +172,8 @@ class LogReport:
         if not len(log):
             return ["The logs contain no line about Raft."]
         servers = names_text([*map(spoken_name, log.distinct_servers)])
-        won = sum(one.outcome == "won" for one in story.elections)
-        elections = sum(not one.is_doubtful for one in story.elections)
+        won = sum(election.outcome == "won" for election in story.elections)
+        elections = sum(not election.is_doubtful for election in story.elections)
         found = [
             f"The logs of {counted(len(log.files), 'file')} are about {servers}{self._span()}."
         ]
@@ -183,7 +186,7 @@ class LogReport:
                 f"raftviz found {counted(doubtful, 'attempt')} that can be an election or a pre-vote."
             )
         found += self._leaders.unknowns()
-        if (ended := sum(one.end is not None for one in story.outages)) > _HEADLINES:
+        if (ended := sum(outage.end is not None for outage in story.outages)) > _HEADLINES:
             found.append(
                 f"raftviz found {ended:,} times without a leader. The longest ones are above."
             )
@@ -239,8 +242,10 @@ class LogReport:
             return WRITE_A_PATTERN
         if self.story.mixed_lines:
             return "raftviz can check Raft only in the lines of one group and one run."
-        elections = (one for report in (self, *self.earlier) for one in report.story.elections)
-        if not self.violations and not any(one.victory for one in elections):
+        elections = (
+            election for report in (self, *self.earlier) for election in report.story.elections
+        )
+        if not self.violations and not any(election.victory for election in elections):
             return (
                 "raftviz found no won election with a known term, so it could check little of Raft."
             )
@@ -265,7 +270,10 @@ class LogReport:
     def own_text(self, unexplained: Sequence[Quotation] = ()) -> Iterator[str]:
         """Yield the lines about this cluster, without the caveats."""
         yield from self._with_zone([*map(_with_lines, self.headlines())]) or [UNKNOWN_STATE]
-        timed = [f"{self.time_of(one)}  {_with_lines(one)}".lstrip() for one in self.sentences()]
+        timed = [
+            f"{self.time_of(statement)}  {_with_lines(statement)}".lstrip()
+            for statement in self.sentences()
+        ]
         if len(timed) > _MOST_PRINTED:
             timed = [SHORTENED, *timed[-_MOST_PRINTED:]]
         quoted = [f"{quote.similar.quoted}  [{quote.place}]" for quote in unexplained[:MOST_SHOWN]]
@@ -289,9 +297,9 @@ class LogReport:
         return lines
 
     def _suspicious_text(self) -> Iterator[str]:
-        for one in self._proofs.suspicious:
-            yield self._proofs.suspicion(one).text
-            yield from (f"    {quote}" for quote in self._proofs.quotes(one))
+        for finding in self._proofs.suspicious:
+            yield self._proofs.suspicion(finding).text
+            yield from (f"    {quote}" for quote in self._proofs.quotes(finding))
 
     def _draft_text(self) -> list[str]:
         draft = self._proofs.draft
@@ -308,9 +316,9 @@ class LogReport:
         if not self.earlier:
             return whole
         clusters = [*(other.own_json() for other in self.earlier), own]
-        violations = [one for cluster in clusters for one in cluster["violations"]]
+        violations = [violation for cluster in clusters for violation in cluster["violations"]]
         # Each test has its own terms. A guess about the last test is no result for the whole file.
-        elections = [one for one in own["elections"] if one["basis"] != "guess"]
+        elections = [election for election in own["elections"] if election["basis"] != "guess"]
         return whole | {"elections": elections, "violations": violations, "clusters": clusters}
 
     def own_json(self) -> dict[str, Any]:
@@ -318,24 +326,26 @@ class LogReport:
         writer = JsonWriter(self.story)
         statements = [*self.headlines(), *self.problems(), *self.sentences()]
         return writer.story() | {
-            "violations": [self._finding_json(writer, one) for one in self.story.violations],
+            "violations": [
+                self._finding_json(writer, finding) for finding in self.story.violations
+            ],
             "suspicions": [
-                self._finding_json(writer, one) | {"doubt": one.doubt}
-                for one in self.story.suspicions
+                self._finding_json(writer, finding) | {"doubt": finding.doubt}
+                for finding in self.story.suspicions
             ],
             "pattern_draft": self._proofs.draft or None,
-            "statements": [writer.statement(one) for one in dict.fromkeys(statements)],
+            "statements": [writer.statement(statement) for statement in dict.fromkeys(statements)],
             "fetch": self.advice(),
             "notes": self.notes,
             "title": self.story.log.title,
         }
 
-    def _finding_json(self, writer: JsonWriter, one: Finding) -> dict[str, Any]:
-        first, second = map(self.story.evidence, (one.first, one.second))
+    def _finding_json(self, writer: JsonWriter, finding: Finding) -> dict[str, Any]:
+        first, second = map(self.story.evidence, (finding.first, finding.second))
         return {
-            "property": one.property.name,
+            "property": finding.property.name,
             "time": writer.time(second),
-            "explanation": one.explanation,
+            "explanation": finding.explanation,
             "lines": lines_json([first, second]),
         }
 
@@ -344,7 +354,7 @@ def _once(notes: Sequence[str], files: Sequence[str]) -> list[str]:
     """Join the notes that differ only in the name of their file."""
     groups: dict[tuple[str, str], list[str]] = defaultdict(list)
     for note in dict.fromkeys(notes):
-        name = max((one for one in files if f" {one}" in note), key=len, default="")
+        name = max((file for file in files if f" {file}" in note), key=len, default="")
         before, found, after = note.partition(f" {name}") if name else (note, "", "")
         groups[before, after].append(found[1:])
     return [
@@ -353,10 +363,10 @@ def _once(notes: Sequence[str], files: Sequence[str]) -> list[str]:
     ]
 
 
-def _with_lines(one: Statement) -> str:
-    return f"{marked(one)}  [{lines_text(one.lines)}]"
+def _with_lines(statement: Statement) -> str:
+    return f"{marked(statement)}  [{lines_text(statement.lines)}]"
 
 
-def _weight(one: Outage) -> int:
+def _weight(outage: Outage) -> int:
     """Return about how long an outage lasted."""
-    return (one.end or one.first).time_us - one.first.time_us
+    return (outage.end or outage.first).time_us - outage.first.time_us

@@ -65,9 +65,11 @@ class LogStates:
         """For each server, the times of its lines, and whether each one belongs to a start."""
         for sight in story.log.sights():
             self._lines[sight.server].append((sight.time_us, sight.facts.get("event") == "start"))
-        self._step_downs = {one.end for one in story.leaderships if one.why == "follower"}
+        self._step_downs = {
+            leadership.end for leadership in story.leaderships if leadership.why == "follower"
+        }
         self._crashes = [
-            one for one in story.events if one.kind == "crashed" and one.basis != "guess"
+            event for event in story.events if event.kind == "crashed" and event.basis != "guess"
         ]
 
     def state_in(self, sight: Sight) -> Told:
@@ -157,8 +159,8 @@ class LogStates:
             self._story.name(server),
         )
         has_crashed = any(
-            one.server == server and one.first.time_us <= sight.time_us < one.last.time_us
-            for one in self._crashes
+            event.server == server and event.first.time_us <= sight.time_us < event.last.time_us
+            for event in self._crashes
         )
         if is_closed and has_crashed and shown.status == "":
             why = f"raftviz concludes that {name} has crashed, because it starts again without a shutdown."

@@ -86,8 +86,11 @@ class Observations:
         self, numbers: Iterable[int] | None = None, keys: frozenset[str] | None = None
     ) -> Iterator[Observation]:
         """Yield the observations with these numbers, or all. With ``keys``: only those with such a fact."""
-        known = [one if keys is None or not keys.isdisjoint(one) else None for one in self._keys]
-        if all(one is None for one in known):
+        known = [
+            line_keys if keys is None or not keys.isdisjoint(line_keys) else None
+            for line_keys in self._keys
+        ]
+        if all(line_keys is None for line_keys in known):
             return
         writers = list(self._writers)
         for at in (self._by_time or self.in_order()) if numbers is None else numbers:
@@ -125,14 +128,14 @@ class Observations:
         for at, told in enumerate(times):
             self._times[at], self._are_timed[at], self._sections[at] = told
         self._order = order
-        is_sorted = all(self._times[one] <= self._times[two] for one, two in pairwise(order))
+        is_sorted = all(self._times[row] <= self._times[two] for row, two in pairwise(order))
         self._by_time = (
             order if is_sorted else array("Q", sorted(order, key=self._times.__getitem__))
         )
 
     def shift(self, shift_us: int) -> None:
         """Move all times."""
-        self._times = array("q", (one + shift_us for one in self._times))
+        self._times = array("q", (time + shift_us for time in self._times))
 
     def span_us(self) -> Iterator[tuple[int, int]]:
         """Yield the first and the last time, if there is an observation."""

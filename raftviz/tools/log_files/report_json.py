@@ -47,12 +47,14 @@ class JsonWriter:
         return {
             "servers": list(story.log.distinct_servers),
             "state": self._state(),
-            "outages": [self._outage(one) for one in story.outages],
+            "outages": [self._outage(outage) for outage in story.outages],
             "elections": self._elections(),
-            "events": [self._event(one) for one in self._events()],
+            "events": [self._event(event) for event in self._events()],
             "date_is_guessed": story.has_dates and any(file.time_kind != "date" for file in files),
             "clocks": {name: _ms(offset) for name, offset in story.log.shifted_clocks.items()},
-            "clock_errors_ms": {name: _ms(one) for name, one in story.log.shift_errors_us.items()},
+            "clock_errors_ms": {
+                name: _ms(error_us) for name, error_us in story.log.shift_errors_us.items()
+            },
             "lines": {"read": read, "recognised": recognized, "ignored": read - recognized},
         }
 
@@ -69,13 +71,13 @@ class JsonWriter:
         zone = "Z" if self._words.is_utc else ""
         return f"{moment(line.time_us):%Y-%m-%d}T{clock_text(line.time_us, precision_us)}{zone}"
 
-    def statement(self, one: Statement) -> Json:
+    def statement(self, statement: Statement) -> Json:
         """Return a statement with its basis and its lines."""
         return {
-            "time": self.time(one.lines[0]),
-            "text": one.text,
-            "basis": one.basis,
-            "lines": lines_json(one.lines),
+            "time": self.time(statement.lines[0]),
+            "text": statement.text,
+            "basis": statement.basis,
+            "lines": lines_json(statement.lines),
         }
 
     def _state(self) -> Json:
@@ -89,50 +91,52 @@ class JsonWriter:
             "scope": "server" if outage and outage.view else "cluster" if state.is_known else None,
             "time": self.time(leader.last if leader else outage.last if outage else None),
             "since": self.time(outage.first if outage else leader.first if leader else None),
-            "without_leader": [self._names[one.server] for one in state.views],
-            "basis": basis_of([*lines, *(one.last for one in state.views)], "concluded"),
+            "without_leader": [self._names[view.server] for view in state.views],
+            "basis": basis_of([*lines, *(view.last for view in state.views)], "concluded"),
             "lines": lines_json(lines),
         }
 
-    def _outage(self, one: Outage) -> Json:
-        least, most = (one.duration.min_us, one.duration.max_us) if one.duration else (None, None)
+    def _outage(self, outage: Outage) -> Json:
+        least, most = (
+            (outage.duration.min_us, outage.duration.max_us) if outage.duration else (None, None)
+        )
         return {
-            "from": self.time(one.first),
-            "to": self.time(one.end),
+            "from": self.time(outage.first),
+            "to": self.time(outage.end),
             "min_ms": _ms(least),
             "max_ms": _ms(most),
-            "lasts": one.end is None,
-            "scope": "server" if one.view else "cluster",
-            "server": self._names[one.view.server] if one.view else None,
-            "basis": one.basis,
-            "lines": lines_json(one.lines),
+            "lasts": outage.end is None,
+            "scope": "server" if outage.view else "cluster",
+            "server": self._names[outage.view.server] if outage.view else None,
+            "basis": outage.basis,
+            "lines": lines_json(outage.lines),
         }
 
     def _elections(self) -> list[Json]:
         story = self._story
-        ended = {one.next.term: one for one in story.outages if one.next}
+        ended = {outage.next.term: outage for outage in story.outages if outage.next}
         found, outage = [], story.state.outage
-        for one in reversed(story.elections):
-            outage = ended.get(one.term) if one.victory else outage
-            found.append(self._election(one, outage))
+        for election in reversed(story.elections):
+            outage = ended.get(election.term) if election.victory else outage
+            found.append(self._election(election, outage))
         return found[::-1]
 
-    def _election(self, one: Election, outage: Outage | None) -> Json:
-        cause, reasons = self._causes.election(one)
-        if one.basis != "guess" and basis_of([*filter(None, reasons)], "concluded") == "guess":
+    def _election(self, election: Election, outage: Outage | None) -> Json:
+        cause, reasons = self._causes.election(election)
+        if election.basis != "guess" and basis_of([*filter(None, reasons)], "concluded") == "guess":
             cause += " This cause is a guess."
         return {
-            "term": one.term,
-            "time": self.time(one.first),
-            "leader": self._names[one.leader],
-            "votes": [self._names[server] for server in one.voters],
+            "term": election.term,
+            "time": self.time(election.first),
+            "leader": self._names[election.leader],
+            "votes": [self._names[server] for server in election.voters],
             "cause": cause,
             "without_leader_ms": _ms(self._without_leader_us(outage)),
             **({"at_least": True} if outage and outage.end is None else {}),
-            "outcome": one.outcome,
-            "kind": one.kind,
-            "basis": one.basis,
-            "lines": lines_json([*one.lines, *filter(None, reasons)]),
+            "outcome": election.outcome,
+            "kind": election.kind,
+            "basis": election.basis,
+            "lines": lines_json([*election.lines, *filter(None, reasons)]),
         }
 
     def _without_leader_us(self, outage: Outage | None) -> int | None:
@@ -158,33 +162,36 @@ class JsonWriter:
     def _events(self) -> Iterable[ServerEvent]:
         """Yield the events that are no guesses. A panic is a crash, which the next start does not repeat."""
         panicked: set[int] = set()
-        for one in self._story.events:
-            is_repeated = one.kind == "crashed" and one.server in panicked
-            if one.kind == "panic":
-                panicked.add(one.server)
-            elif one.kind == "started":
-                panicked.discard(one.server)
-            if one.kind in (*_KINDS, "panic") and one.basis != "guess" and not is_repeated:
-                yield one
+        for event in self._story.events:
+            is_repeated = event.kind == "crashed" and event.server in panicked
+            if event.kind == "panic":
+                panicked.add(event.server)
+            elif event.kind == "started":
+                panicked.discard(event.server)
+            if event.kind in (*_KINDS, "panic") and event.basis != "guess" and not is_repeated:
+                yield event
 
-    def _event(self, one: ServerEvent) -> Json:
+    def _event(self, event: ServerEvent) -> Json:
         found = {
-            "time": self.time(one.closing or one.first),
-            "after": self.time(one.first),
-            "until": self.time(one.last),
-            "server": self._names[one.server],
-            "kind": "crashed" if one.kind == "panic" else one.kind,
-            "basis": one.basis,
-            "lines": lines_json([one.first, one.closing or one.first, one.last]),
+            "time": self.time(event.closing or event.first),
+            "after": self.time(event.first),
+            "until": self.time(event.last),
+            "server": self._names[event.server],
+            "kind": "crashed" if event.kind == "panic" else event.kind,
+            "basis": event.basis,
+            "lines": lines_json([event.first, event.closing or event.first, event.last]),
         }
-        if one.kind == "unreachable":
-            return found | {"seen_by": self._names[one.first.server], "how": sorted(one.details)}
+        if event.kind == "unreachable":
+            return found | {
+                "seen_by": self._names[event.first.server],
+                "how": sorted(event.details),
+            }
         return found
 
 
 def lines_json(lines: Sequence[Evidence]) -> list[Json]:
     """Return where some lines are."""
-    places = dict.fromkeys((one.file, one.line) for one in lines)
+    places = dict.fromkeys((evidence.file, evidence.line) for evidence in lines)
     return [{"file": file, "line": line} for file, line in places]
 
 

@@ -31,18 +31,22 @@ class Silences:
         """Note what a line says."""
         other = facts.get("unreachable")
         if other and (length_us := read_duration(facts.get("duration", ""))):
-            found, one = self._found[line.server, other], Silence(line, length_us)
-            if found and found[-1].length_us <= length_us and one.start_us < found[-1].line.time_us:
+            found, silence = self._found[line.server, other], Silence(line, length_us)
+            if (
+                found
+                and found[-1].length_us <= length_us
+                and silence.start_us < found[-1].line.time_us
+            ):
                 found.pop()
-            found.append(one)
+            found.append(silence)
 
     def longest(self, events: Iterable[ServerEvent]) -> Silence | None:
         """Return the longest time without a response that the lines of some events state."""
         found = (
-            one
+            silence
             for event in events
             if event.kind == "unreachable"
-            for one in self._found.get((event.first.server, event.server), ())
-            if event.first.time_us <= one.line.time_us <= event.last.time_us
+            for silence in self._found.get((event.first.server, event.server), ())
+            if event.first.time_us <= silence.line.time_us <= event.last.time_us
         )
-        return max(found, key=lambda one: one.length_us, default=None)
+        return max(found, key=lambda silence: silence.length_us, default=None)

@@ -116,12 +116,12 @@ class Story:
         self.leaderships, self.views = leaders.finish()
         self.elections, self.members = elections.finish(self.leaderships), elections.members
         yield
-        by_term = {one.term: one for one in self.elections}
+        by_term = {election.term: election for election in self.elections}
         finder = OutageFinder(log, by_term, self.views, events, self.members)
         self.outages = list(finder.outages(self.leaderships))
         found = events.finish()
         self.causes.note_events(found)
-        self.events = sorted([*found, *self._pauses(found)], key=lambda one: one.first.time_us)
+        self.events = sorted([*found, *self._pauses(found)], key=lambda event: event.first.time_us)
         stray_losses = yield from self._read_strays()
         self.state = end_state(
             log, self.leaderships, self.elections, self.outages, self.views, found, stray_losses
@@ -189,7 +189,9 @@ class Story:
 
         The port of a paused server stays open. So a server that refused connections probably did not run.
         """
-        refusals = [one for one in events if one.kind == "unreachable" and "refused" in one.details]
+        refusals = [
+            event for event in events if event.kind == "unreachable" and "refused" in event.details
+        ]
         for outage in self.outages:
             old, win = outage.previous, outage.end
             if not (old and old.is_own and old.end and win and outage.next and win.is_timed):
@@ -200,9 +202,10 @@ class Story:
                 first = line_at(self.log, old.last, last_us or old.last.time_us)
                 last = line_at(self.log, old.end, next_us or 0)
                 during = (
-                    one.first
-                    for one in refusals
-                    if one.server == old.leader and first.time_us < one.first.time_us < last.time_us
+                    event.first
+                    for event in refusals
+                    if event.server == old.leader
+                    and first.time_us < event.first.time_us < last.time_us
                 )
                 pause = ServerEvent("paused", old.leader, first, last, "guess")
                 pause.closing, pause.raft_line = next(during, None), old.last

@@ -39,7 +39,7 @@ VARIANT_SEPARATOR = "+"
 ANY_PROPERTY = "any"
 """The name that means “any property” in the goal of a search."""
 
-PROPERTY_NAMES = (ANY_PROPERTY, *(one.name for one in PROPERTIES))
+PROPERTY_NAMES = (ANY_PROPERTY, *(raft_property.name for raft_property in PROPERTIES))
 """The names of all properties that a search can have as its goal."""
 
 _PROPERTY_ALIASES = {"panic": NO_PANIC.name}

@@ -99,7 +99,9 @@ def tab_index(window: QMainWindow, dock: QDockWidget) -> int:
 def area_size(window: QMainWindow, dock: QDockWidget) -> QSize:
     """Return the size of the area in which an open dock is, with the tabs."""
     # Qt gives the docks behind other tabs a negative position, and does not update their sizes.
-    front = next((one for one in window.tabifiedDockWidgets(dock) if one.x() >= 0), dock)
+    front = next(
+        (other_dock for other_dock in window.tabifiedDockWidgets(dock) if other_dock.x() >= 0), dock
+    )
     return front.size() + QSize(0, _tabs_height(window, dock))
 
 
@@ -109,7 +111,9 @@ def least_area_height(window: QMainWindow, dock: QDockWidget) -> int:
     Qt accepts a lower height, but the dock then covers what is below it.
     """
     docks = (dock, *window.tabifiedDockWidgets(dock))
-    heights = (one.minimumSizeHint().height() for one in docks if not one.isHidden())
+    heights = (
+        other_dock.minimumSizeHint().height() for other_dock in docks if not other_dock.isHidden()
+    )
     return max(heights, default=0) + _tabs_height(window, dock)
 
 

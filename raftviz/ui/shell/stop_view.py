@@ -59,7 +59,7 @@ class StopView(Overlay):
         stop = shown.current_stop if shown and not session.playback.playing else None
         self._say(stop.sentence if stop else "")
         # After an action of the teacher, the class must see its effects in the whole cluster.
-        is_on_slide = shown and any(one.cursor.branch is session.branch for one in shown.stops)
+        is_on_slide = shown and any(stop.cursor.branch is session.branch for stop in shown.stops)
         if shown and is_on_slide and shown.picture == "figure":
             self._columns, self._labels = longest_log(shown), shown.labels
             self.cover()
@@ -80,7 +80,7 @@ class StopView(Overlay):
         """Show the panel with the question only from the question to its answer."""
         stop, answered = (
             shown.current_stop,
-            (one for one in shown.stops if one.state and one.state.revealed),
+            (stop for stop in shown.stops if stop.state and stop.state.revealed),
         )
         assert shown.run is not None
         step = shown.run.current

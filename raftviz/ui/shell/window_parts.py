@@ -152,8 +152,8 @@ class WindowParts(QtWidgets.QMainWindow):
         self.beside_timeline = placeholder(self, BESIDE_TIMELINE)
         """An invisible dock beside the timeline. Other panels can be moved to this position."""
         self.beside_timeline.hide()
-        for one in (self.cluster_dock, self.beside_timeline, *self.docks.values()):
-            one.setAllowedAreas(AREA)
+        for any_dock in (self.cluster_dock, self.beside_timeline, *self.docks.values()):
+            any_dock.setAllowedAreas(AREA)
 
     def _dock(self, row: "PanelRow") -> "Dock":
         """Create the dock of a panel. The widget of most panels is created when it is first shown."""

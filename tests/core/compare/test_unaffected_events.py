@@ -96,7 +96,9 @@ def test_events_that_an_action_cannot_affect_are_the_same_in_both_branches(
         records = [record for record in comparison.records(index) if record is not None]
         for record in records:
             if index and record.part != NETWORK:
-                assert any(since.get(one, NEVER) <= record.time_us for one in addresses_of(record))
+                assert any(
+                    since.get(address, NEVER) <= record.time_us for address in addresses_of(record)
+                )
 
 
 @pytest.mark.parametrize("act", ACTS)

@@ -64,5 +64,8 @@ def test_a_loss_in_one_direction_counts_like_a_cut(link):
     sessions = (
         after(f"crash S3\n{fault}\nrun 100ms") for fault in (f"cut {link}", f"loss 100% on {link}")
     )
-    times = [LeaderlessTime(one.history, one.branch).between(ms(200), ms(300)) for one in sessions]
+    times = [
+        LeaderlessTime(session.history, session.branch).between(ms(200), ms(300))
+        for session in sessions
+    ]
     assert times == [ms(100), ms(100)]

@@ -95,7 +95,7 @@ def test_a_bug_that_stops_the_server_is_marked():
     world = World.at(new_history(Settings(variants=("next_index_is_len",))))
     world.run_until(ms(400))
     decisions = filter(None, map(decision_at, moments(world.history)))
-    assert {step.rule for one in decisions for step in one.steps if step.correct} == {
+    assert {step.rule for decision in decisions for step in decision.steps if step.correct} == {
         "next_index_at_start"
     }
 

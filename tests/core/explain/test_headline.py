@@ -49,7 +49,7 @@ def test_a_second_copy_of_a_request_names_its_entry() -> None:
     session.play_to(ms(400))
     session.dispatch(acts.Request("y=7"))
     assert session.step_to(
-        lambda record: any(getattr(one.message, "entries", ()) for one in record.flights)
+        lambda record: any(getattr(flight.message, "entries", ()) for flight in record.flights)
     )
     flight = session.moment.last.flights[0]
     session.dispatch(acts.Duplicate(acts.MessageSelector("message", id=flight.id)))

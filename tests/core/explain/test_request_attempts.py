@@ -21,7 +21,7 @@ def retried(*lines, wait_ms=0):
     while world.clients[-1].operation is not None:
         world.step()
     records = enumerate(world.branch.records())
-    return world, [number for number, one in records if one.part == -1 and one.flights]
+    return world, [number for number, record in records if record.part == -1 and record.flights]
 
 
 def causes(world, about):

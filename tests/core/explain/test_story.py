@@ -23,7 +23,8 @@ def lines(session):
 def last_moment(session, kind):
     milestones = session.milestones.between(session.branch, 0, session.count)
     return moment_after(
-        session.moment, [one for one in milestones if one.kind is kind][-1].number + 1
+        session.moment,
+        [milestone for milestone in milestones if milestone.kind is kind][-1].number + 1,
     )
 
 
@@ -79,7 +80,9 @@ def test_a_violation_has_a_line():
     session = shipped("lost-entry")
     session.switch_to_branch(
         next(
-            one for one in session.history.branches if session.checker.violations_at(one, len(one))
+            branch
+            for branch in session.history.branches
+            if session.checker.violations_at(branch, len(branch))
         )
     )
     session.go_to_end()
@@ -112,7 +115,9 @@ def test_the_reason_for_a_commit_includes_the_term_of_the_entry(command):
     commits = [
         moment_after(session.moment, number + 1)
         for number in range(session.count)
-        if any(one.reason is LEADER_COMMITS for one in session.branch[number].because)
+        if any(
+            explanation.reason is LEADER_COMMITS for explanation in session.branch[number].because
+        )
     ]
     assert commits
     assert all("current term" in sentence(moment) for moment in commits)

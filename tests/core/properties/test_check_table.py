@@ -17,22 +17,24 @@ from tests.random_runs import runs
 
 
 def test_each_property_has_a_check() -> None:
-    watched = {row.property for row in CHECK_TABLE} | {one for one, _ in CLIENT_CHECKS}
+    watched = {row.property for row in CHECK_TABLE} | {
+        raft_property for raft_property, _ in CLIENT_CHECKS
+    }
     assert watched | {LIVENESS} == set(PROPERTIES)
-    assert len({one.name for one in PROPERTIES}) == len(PROPERTIES)
+    assert len({raft_property.name for raft_property in PROPERTIES}) == len(PROPERTIES)
     assert PROPERTIES[: len(FIGURE_3)] == FIGURE_3
 
 
-@pytest.mark.parametrize("one", PROPERTIES, ids=lambda one: one.name)
-def test_each_property_has_a_check_with_its_name_and_a_definition(one: Property) -> None:
+@pytest.mark.parametrize("raft_property", PROPERTIES, ids=lambda raft_property: raft_property.name)
+def test_each_property_has_a_check_with_its_name_and_a_definition(raft_property: Property) -> None:
     checks = (
         *(row.check for row in CHECK_TABLE),
         *(check for _, check in CLIENT_CHECKS),
         check_liveness,
     )
     definitions = {check.__name__.removeprefix("check_"): check.__doc__ or "" for check in checks}
-    assert len(definitions[one.name]) > len("a sentence or more")
-    assert one.title.lower().replace(" ", "_").replace("-", "_") == one.name
+    assert len(definitions[raft_property.name]) > len("a sentence or more")
+    assert raft_property.title.lower().replace(" ", "_").replace("-", "_") == raft_property.name
 
 
 def test_each_kind_of_change_has_a_check() -> None:

@@ -30,7 +30,9 @@ def with_cut_off_follower(**options: Any) -> WatchedWorld:
 
 def found(it: WatchedWorld) -> list[Violation]:
     """Return the violations of linearizability."""
-    return [one for one in it.checker.violations if one.property is LINEARIZABILITY]
+    return [
+        violation for violation in it.checker.violations if violation.property is LINEARIZABILITY
+    ]
 
 
 def request(it: WatchedWorld, text: str, result: str | None = None) -> None:

@@ -56,7 +56,7 @@ def _repeat_a_command(rules: str) -> list[str]:
     do(it.world, "heal")
     run(it.world, 1500)
     commands = [entry.command for entry in it.world.hosts[1].server.log]
-    assert sum(one is not None and one.client == -5 for one in commands) > 1
+    assert sum(command is not None and command.client == -5 for command in commands) > 1
     return sorted(it.violated)
 
 

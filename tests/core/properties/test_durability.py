@@ -297,8 +297,10 @@ def test_a_committed_entry_counts_on_a_disk_that_lacks_later_committed_entries()
     _delete_log(it, 2)
     _delete_log(it, 3)
 
-    violations = [one for one in it.checker.violations if one.property is DURABLE_COMMITS]
-    assert [one.index for one in violations] == [3, 2]
+    violations = [
+        violation for violation in it.checker.violations if violation.property is DURABLE_COMMITS
+    ]
+    assert [violation.index for violation in violations] == [3, 2]
 
 
 def test_a_disk_may_lose_an_entry_that_differs_from_the_committed_entry() -> None:

@@ -330,8 +330,8 @@ def test_a_violation_belongs_to_its_branch() -> None:
     count = len(world.branch)
     twin = World.at(world.history, new_branch="two", cluster=world.cluster, watcher=checker)
     do(twin, "timeout S2")
-    for one in (world, twin):
-        run(one, 100)
+    for either_world in (world, twin):
+        run(either_world, 100)
     assert {v.branch for v in checker.violations} == {twin.branch.number}
     assert checker.violations_at(world.branch, len(world.branch)) == []
     assert checker.violations_at(twin.branch, len(twin.branch)) == checker.violations
@@ -355,9 +355,9 @@ def test_events_in_different_branches_do_not_contradict_each_other() -> None:
     world.watcher = checker
     do(world, "crash S1")
     other = World.at(world.history, new_branch="other", watcher=checker)
-    for one, server in ((world, 2), (other, 3)):
-        do(one, f"timeout S{server}", f"request who={server} to S{server}")
-        wait(one, f"leader == S{server} and S{server}.last_applied >= 2")
+    for either_world, server in ((world, 2), (other, 3)):
+        do(either_world, f"timeout S{server}", f"request who={server} to S{server}")
+        wait(either_world, f"leader == S{server} and S{server}.last_applied >= 2")
     assert checker.violations == []
 
 
@@ -379,15 +379,15 @@ def test_an_event_can_contradict_an_earlier_event_of_the_parent_branch() -> None
 # Texts
 
 
-@pytest.mark.parametrize("one", PROPERTIES, ids=lambda one: one.name)
-def test_a_property_is_stated_in_a_sentence_with_its_section(one: Property) -> None:
-    assert one.statement.endswith(".")
-    assert "§" in one.section or "Figure" in one.section
-    assert one.name == one.title.lower().replace(" ", "_").replace("-", "_")
+@pytest.mark.parametrize("raft_property", PROPERTIES, ids=lambda raft_property: raft_property.name)
+def test_a_property_is_stated_in_a_sentence_with_its_section(raft_property: Property) -> None:
+    assert raft_property.statement.endswith(".")
+    assert "§" in raft_property.section or "Figure" in raft_property.section
+    assert raft_property.name == raft_property.title.lower().replace(" ", "_").replace("-", "_")
 
 
 def test_the_properties_include_those_of_figure_3() -> None:
-    assert [one.title for one in PROPERTIES if one in FIGURE_3] == [
+    assert [raft_property.title for raft_property in PROPERTIES if raft_property in FIGURE_3] == [
         "Election Safety",
         "Leader Append-Only",
         "Log Matching",

@@ -114,7 +114,7 @@ def stale_read(*settings, **changes):
     do(it.world, "request get x to S1 from C3")
     run(it.world, 40)
     found = it.checker.violations
-    assert [one.property for one in found] == [CURRENT_READS, LINEARIZABILITY]
+    assert [violation.property for violation in found] == [CURRENT_READS, LINEARIZABILITY]
     return found
 
 

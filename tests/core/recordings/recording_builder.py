@@ -106,15 +106,15 @@ def events_of(data: bytes) -> list[JsonObject]:
     return [line for line in lines_of(data) if "time_us" in line and line["kind"] != "branch"]
 
 
-def assert_same_histories(one: History, other: History) -> None:
+def assert_same_histories(history: History, other: History) -> None:
     """Fail if the start, the branches or the records of two histories differ."""
-    assert one.start == other.start
-    assert [_shape(branch) for branch in one.branches] == [_shape(b) for b in other.branches]
-    for ours, theirs in zip(one.branches, other.branches, strict=True):
+    assert history.start == other.start
+    assert [_shape(branch) for branch in history.branches] == [_shape(b) for b in other.branches]
+    for ours, theirs in zip(history.branches, other.branches, strict=True):
         for number in range(ours.fork, len(ours)):
             mine, its = (_as_recorded(branch[number]) for branch in (ours, theirs))
             assert mine == its, f"{ours.name}: event {number} differs"
-    assert trace_hash(one) == trace_hash(other)
+    assert trace_hash(history) == trace_hash(other)
 
 
 def _as_recorded(record):

@@ -81,7 +81,9 @@ def recordings(histories: dict[str, History]) -> dict[str, bytes]:
 
 def servers_of(history: History) -> Iterator[Server]:
     """Yield the state of a server after each of its events."""
-    return (one.after.server for one in history.root.records() if isinstance(one.after, Host))
+    return (
+        record.after.server for record in history.root.records() if isinstance(record.after, Host)
+    )
 
 
 # Round trips
@@ -99,7 +101,7 @@ def test_a_run_with_extensions_is_the_same_after_writing_and_reading(
 
 def test_the_example_runs_contain_each_type_of_message(histories: dict[str, History]) -> None:
     records = [record for history in histories.values() for record in history.root.records()]
-    assert {type(flight.message) for one in records for flight in one.flights} == {
+    assert {type(flight.message) for record in records for flight in record.flights} == {
         *MESSAGE_TYPES.values()
     }
 
@@ -110,8 +112,8 @@ def test_the_example_runs_contain_each_field_of_the_extensions(
     servers = [server for history in histories.values() for server in servers_of(history)]
     tasks = [server.role.tasks for server in servers if isinstance(server.role, Leader)]
     for field in attrs.fields(type(NO_TASKS)):
-        assert any(getattr(one, field.name) != getattr(NO_TASKS, field.name) for one in tasks)
-    assert any(one.transfer is not None and one.transfer.held for one in tasks)
+        assert any(getattr(tasks, field.name) != getattr(NO_TASKS, field.name) for tasks in tasks)
+    assert any(tasks.transfer is not None and tasks.transfer.held for tasks in tasks)
     assert any(isinstance(server.role, PreCandidate) for server in servers)
     assert any(isinstance(server.role, Follower) and server.role.reads for server in servers)
     assert any(server.snapshot and server.snapshot.configuration for server in servers)

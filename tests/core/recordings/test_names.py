@@ -74,14 +74,14 @@ def descriptions(found: ParsedRecording) -> Iterator[str]:
             event_sentence(record, moment.naming),
             headline(record, moment.naming),
             summary(moment),
-            [(picture.servers, picture.notes, [one.way.look.says for one in picture.messages])],
+            [(picture.servers, picture.notes, [sign.way.look.says for sign in picture.messages])],
             all_words(moment),
             build_page(causality, moment, selection.PickedEvent(number), []),
         ]
-        for one in picked:
-            shown += [inspect(moment, one), item_lines(moment, record.time_us, one)]
-            if not isinstance(one, selection.PickedLink | selection.PickedServer):
-                shown += [build_page(causality, moment, one, [])]
+        for link in picked:
+            shown += [inspect(moment, link), item_lines(moment, record.time_us, link)]
+            if not isinstance(link, selection.PickedLink | selection.PickedServer):
+                shown += [build_page(causality, moment, link, [])]
         yield repr(shown)
 
 
@@ -104,7 +104,7 @@ def test_two_recordings_that_are_read_in_turns_keep_their_names(monkeypatch):
     assert len(list(zip_longest(*(reader.read() for reader in readers)))) > 1
 
     north, south = (
-        " ".join(why.sentence for one in reader.history.root.records() for why in one.because)
+        " ".join(why.sentence for record in reader.history.root.records() for why in record.because)
         for reader in readers
     )
     assert set(re.findall(r"\b(S|north|south)\d", north)) == {"north"}

@@ -75,7 +75,11 @@ def wrong_citations(text: str) -> Iterator[str]:
         if not all(exists(number, DISSERTATION) for number in re.findall(_NUMBER, cited)):
             yield cited
     rest = _IN_DISSERTATION.sub("", text)
-    yield from (f"§{one}" for one in re.findall(rf"§({_NUMBER})", rest) if not exists(one, PAPER))
+    yield from (
+        f"§{section}"
+        for section in re.findall(rf"§({_NUMBER})", rest)
+        if not exists(section, PAPER)
+    )
     for number in re.findall(rf"\b[Ss]ection ({_NUMBER})", rest):
         if not exists(number, PAPER) and not exists(number, DISSERTATION):
             yield f"section {number}"

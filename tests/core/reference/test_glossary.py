@@ -75,5 +75,5 @@ def test_search_results_list_matching_terms_before_matching_explanations() -> No
 
 
 def test_the_statement_of_each_property_contains_a_glossary_term() -> None:
-    for one in PROPERTIES:
-        assert "<" in linked(one.statement, show), one.statement
+    for raft_property in PROPERTIES:
+        assert "<" in linked(raft_property.statement, show), raft_property.statement

@@ -80,7 +80,7 @@ def test_linked_lessons_exist_and_bug_lessons_link_back() -> None:
     for name, lesson in there.items():
         assert lesson is not None
         if lesson.part == "Find the bug" and not lesson.candidates:
-            variants = {one for one, about in lesson_of.items() if about == name}
+            variants = {variant for variant, about in lesson_of.items() if about == name}
             linked = {
                 link.partition("variant:")[2] for _, link in lesson.links if "variant:" in link
             }
@@ -109,13 +109,13 @@ def test_without_bugs_the_diagram_has_no_label() -> None:
 
 def test_the_bug_label_shows_the_title_of_a_single_bug_or_the_number_of_bugs() -> None:
     world = a_world(variants=("no_sessions",))
-    one = cluster_picture(still_frame(moment(world)), (1_100.0, 420.0)).rules
+    mark = cluster_picture(still_frame(moment(world)), (1_100.0, 420.0)).rules
     do(world, "variant-on commit_any_term")
     two = cluster_picture(still_frame(moment(world)), SIZE).rules
 
-    assert one is not None
+    assert mark is not None
     assert two is not None
-    assert title_of("no_sessions") in one.words
+    assert title_of("no_sessions") in mark.words
     assert "2" in two.words
 
 

@@ -191,8 +191,8 @@ def is_accepted(lines: str) -> bool:
 def test_a_setting_has_the_lower_limit_of_its_action(action: str) -> None:
     key = action.split(maxsplit=1)[0].replace("-", "_")
     values = ("0", "1us", "999us", "1ms", "0.5..9ms", "3600s")
-    assert [one for one in values if is_accepted(f"cluster 3 {key}={one}")] == [
-        one for one in values if is_accepted(f"cluster 3\n{action} {one}")
+    assert [value for value in values if is_accepted(f"cluster 3 {key}={value}")] == [
+        value for value in values if is_accepted(f"cluster 3\n{action} {value}")
     ]
 
 

@@ -125,10 +125,10 @@ def test_a_session_from_an_earlier_version_keeps_its_commands() -> None:
     assert scenario.warnings == ()
     session = Session.of_scenario(scenario)
     text = SessionWriter(session.history).write(outline_of(session))
-    for one in (scenario, parse_scenario(text)):
+    for either_scenario in (scenario, parse_scenario(text)):
         acts = [
             placed.statement.act
-            for placed in one.statements
+            for placed in either_scenario.statements
             if isinstance(placed.statement, ActionStatement)
         ]
         assert [act.command for act in acts] == [

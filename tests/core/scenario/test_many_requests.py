@@ -52,8 +52,10 @@ def test_a_request_uses_the_first_idle_client_and_the_first_known_leader() -> No
     do(world, "request a=1 from C4", "requests every 70ms")
     for number in range(200):
         clients = (world.clients.get(-n, Client(-n)) for n in range(1, 300))
-        idle = next(one for one in clients if one.operation is None and not one.every_us)
-        known = next((one.leader for one in world.clients.values() if one.leader), 0)
+        idle = next(
+            client for client in clients if client.operation is None and not client.every_us
+        )
+        known = next((client.leader for client in world.clients.values() if client.leader), 0)
         assert world.client_index.known_leader() == known
         assert do(world, f"request x={number}").part == idle.id
         run(world, number % 3 * 20)

@@ -10,7 +10,7 @@ from raftviz.system.input_errors import ScriptError
 
 
 def logs(*terms: str) -> str:
-    return "".join(f"server S{at} term=4 log={one}\n" for at, one in enumerate(terms, 1))
+    return "".join(f"server S{at} term=4 log={log}\n" for at, log in enumerate(terms, 1))
 
 
 FIGURE_8C = logs("1,2,4", "1,2", "1,2", "1", "1,3")

@@ -53,5 +53,5 @@ def test_the_text_of_a_server_contains_its_members() -> None:
 
 
 def test_the_text_of_a_pre_candidate_contains_the_servers_that_would_vote_for_it() -> None:
-    one, two = (Server(1, role=PreCandidate(frozenset(votes))) for votes in ({1}, {1, 2}))
-    assert server_text(one) != server_text(two)
+    server, two = (Server(1, role=PreCandidate(frozenset(votes))) for votes in ({1}, {1, 2}))
+    assert server_text(server) != server_text(two)

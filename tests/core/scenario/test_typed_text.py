@@ -105,8 +105,8 @@ note A “note” stays – as it is.
     ],
 )
 def test_settings_can_have_spaces_and_commas(typed: str, plain: str) -> None:
-    one, other = (parse_scenario(f"raft 1\ncluster 3 {text}") for text in (typed, plain))
-    assert one.settings == other.settings
+    scenario, other = (parse_scenario(f"raft 1\ncluster 3 {text}") for text in (typed, plain))
+    assert scenario.settings == other.settings
 
 
 @pytest.mark.parametrize(
@@ -134,9 +134,9 @@ def test_a_partition_with_unclear_sides_is_an_error(typed: str) -> None:
 def test_a_scenario_from_a_word_processor_has_the_same_meaning() -> None:
     typed, plain = map(parse_scenario, (TYPED, PLAIN))
     assert (typed.title, typed.settings) == (plain.title, plain.settings)
-    for one, other in zip(typed.statements, plain.statements, strict=True):
+    for statement, other in zip(typed.statements, plain.statements, strict=True):
         # The condition of an “until” statement contains functions, which cannot be compared.
-        assert one == other or isinstance(one.statement, RunUntilCondition)
+        assert statement == other or isinstance(statement.statement, RunUntilCondition)
 
 
 @pytest.mark.parametrize(

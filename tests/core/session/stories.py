@@ -35,4 +35,7 @@ def shipped(name):
 
 def told_kinds(session):
     """Return the kinds of all milestones that the sentence has told."""
-    return [one.kind for one in session.milestones.told_between(session.branch, 0, session.count)]
+    return [
+        milestone.kind
+        for milestone in session.milestones.told_between(session.branch, 0, session.count)
+    ]

@@ -268,10 +268,10 @@ def test_each_moment_of_a_story_takes_a_second(settings: str) -> None:
     branch, motion = session.branch, motion_us(session.history.settings)
     times = [*frame_times(session, 0, session.end_of(branch), FRAME_S)]
     periods: dict[object, list[tuple[float, float]]] = {}
-    for one in session.milestones.between(branch, 0, len(branch)):
-        if one.kind in (Topic.WIN, Topic.COMMIT, Topic.OVERWRITE, Topic.ACTION):
-            start_us = branch[one.number].time_us
-            periods.setdefault(one.kind, []).append((start_us, start_us + motion))
+    for milestone in session.milestones.between(branch, 0, len(branch)):
+        if milestone.kind in (Topic.WIN, Topic.COMMIT, Topic.OVERWRITE, Topic.ACTION):
+            start_us = branch[milestone.number].time_us
+            periods.setdefault(milestone.kind, []).append((start_us, start_us + motion))
     for record in branch.records():
         if isinstance(record.event, Delivered) and isinstance(record.after, Host):
             flight = record.event.flight
@@ -291,4 +291,6 @@ def test_the_entries_of_regular_requests_travel_faster() -> None:
     session = Session.of_settings(Settings(seed=4, requests_us=ms(100)))
     session.play_to(ms(900))
     limits = SpeedLimits(session).around(ms(600))
-    assert min(one.speed for one in limits if one.speed) >= motion_us(session.history.settings)
+    assert min(limit.speed for limit in limits if limit.speed) >= motion_us(
+        session.history.settings
+    )

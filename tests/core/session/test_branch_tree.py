@@ -219,4 +219,4 @@ def test_the_branch_tree_is_consistent_after_random_edits(
             assert elder.time_us <= track.time_us
             assert track.branch.shared_with(elder.branch) == track.count
             between = family.tracks[track.parent + 1 : at]
-            assert all(one.time_us >= track.time_us for one in between)
+            assert all(branch_track.time_us >= track.time_us for branch_track in between)

@@ -322,11 +322,11 @@ class TestEventsAtTheSameTime:
             session.step()
             instant = session.at_this_instant
             seen.append((session.time_us, instant.place, instant.all))
-        several = [one for one in seen if one[2] > 1]
+        several = [position for position in seen if position[2] > 1]
         assert several
         for time_us, place, of in several:
-            same = [one for one in seen if one[0] == time_us]
-            assert [one[1] for one in same] == list(range(1, len(same) + 1))
+            same = [position for position in seen if position[0] == time_us]
+            assert [position[1] for position in same] == list(range(1, len(same) + 1))
             assert of == len(same)
             assert place <= of
 

@@ -171,15 +171,15 @@ def test_swapping_the_sides_keeps_the_focus_on_the_same_side() -> None:
 
 
 def test_two_linked_sessions_show_the_same_time_and_keep_their_own_branches() -> None:
-    one, other = opened(seed=4), opened(seed=5)
-    beside = LinkedCursors(one, other.branch, other)
+    session, other = opened(seed=4), opened(seed=5)
+    beside = LinkedCursors(session, other.branch, other)
     assert not beside.is_one_history
     play(beside, 300)
     assert time_ms(beside) == 900
     beside.focus_side(Side.RIGHT)
     assert beside.session is other
     beside.session.dispatch(Crash(1))
-    assert len(one.history.branches) == 1
+    assert len(session.history.branches) == 1
     assert beside.comparison.settings_differ == ("seed",)
     beside.read(100_000)
     assert (beside.comparison[0].left, beside.comparison[0].right) == (0, 0)
@@ -255,8 +255,8 @@ class RandomComparison(RuleBasedStateMachine):
             session.open_branch()
         self.beside = LinkedCursors(session, other.branch if other else old, other)
         self.done: list[Edit] = []
-        for one in filter(None, (session, other)):
-            one.on_edit = lambda edit: self.done.append(self.beside.bind_to_side(edit))
+        for either_session in filter(None, (session, other)):
+            either_session.on_edit = lambda edit: self.done.append(self.beside.bind_to_side(edit))
 
     @rule(seed=st.integers(0, 1_000))
     def act(self, seed: int) -> None:

@@ -19,9 +19,9 @@ from tests.core.session.stories import ELECTED, OVERWRITTEN, TRAFFIC, played, sh
 
 def first(session, kind):
     return next(
-        one
-        for one in session.milestones.between(session.branch, 0, session.count)
-        if one.kind is kind
+        milestone
+        for milestone in session.milestones.between(session.branch, 0, session.count)
+        if milestone.kind is kind
     )
 
 
@@ -52,12 +52,13 @@ def test_an_own_command_is_followed_over_background_traffic():
     session = played(TRAFFIC + "request mine=1 to S1\nrun 120ms")
     asked, answered = first(session, Topic.REQUEST).number, first(session, Topic.RESPONSE).number
     told = session.milestones.told_between(session.branch, asked, session.count)
-    assert {one.request for one in told} == {asked}
-    assert [one.kind for one in told if one.is_stop] == [
+    assert {milestone.request for milestone in told} == {asked}
+    assert [milestone.kind for milestone in told if milestone.is_stop] == [
         Topic.REQUEST, Topic.APPEND, Topic.FIRST_COPY, Topic.MAJORITY, Topic.COMMIT, Topic.RESPONSE,
     ]  # fmt: skip
     assert any(
-        not one.weight for one in session.milestones.between(session.branch, asked, answered)
+        not milestone.weight
+        for milestone in session.milestones.between(session.branch, asked, answered)
     )
 
 
@@ -83,15 +84,15 @@ def test_a_branch_follows_the_command_that_was_sent_before_it_began():
     branch = session.open_branch()
     session.advance_to(session.time_us + ms(100))
     told = session.milestones.told_between(branch, branch.fork, session.count)
-    assert all(one.is_own for one in told)
+    assert all(milestone.is_own for milestone in told)
     assert told[-1].kind is Topic.RESPONSE
 
 
 def test_a_presentation_stops_at_the_tie_the_first_copy_the_majority_and_the_commit():
     session = shipped("split-vote")
     kinds = {
-        one.number + 1: one.kind
-        for one in session.milestones.between(session.branch, 0, session.count)
+        milestone.number + 1: milestone.kind
+        for milestone in session.milestones.between(session.branch, 0, session.count)
     }
     stops = {kinds[count] for count in session.milestones.stops(session.branch, 0, session.count)}
     assert {Topic.TIE, Topic.FIRST_COPY, Topic.MAJORITY, Topic.COMMIT} <= stops
@@ -116,9 +117,9 @@ def test_overwritten_entries_are_still_told_after_other_commits():
     overwrite = first(session, Topic.OVERWRITE).number
     session.seek(session.branch[overwrite].time_us + ms(90))
     later = session.milestones.between(session.branch, overwrite, session.count)
-    assert Topic.COMMIT in [one.kind for one in later if not one.is_own]
+    assert Topic.COMMIT in [milestone.kind for milestone in later if not milestone.is_own]
     told = session.milestones.told_between(session.branch, overwrite, session.count)
-    assert all(one.kind is Topic.OVERWRITE or one.is_own for one in told)
+    assert all(milestone.kind is Topic.OVERWRITE or milestone.is_own for milestone in told)
 
 
 def test_playback_holds_overwritten_entries_long_enough_to_be_read():
@@ -136,7 +137,9 @@ def test_playback_holds_overwritten_entries_long_enough_to_be_read():
 def test_auto_speed_is_slow_at_the_first_copy_of_an_own_command():
     session = played(ELECTED + "run 500ms\nrequest x=1 to S1\nrun 200ms")
     copy = [
-        one for one in session.milestones.between(session.branch, 0, session.count) if one.is_own
+        milestone
+        for milestone in session.milestones.between(session.branch, 0, session.count)
+        if milestone.is_own
     ][2]
     time_us = session.branch[copy.number].time_us
     slow = session.history.settings.heartbeat_us / HEARTBEAT_S / NOTABLE_SLOWDOWN

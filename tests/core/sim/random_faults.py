@@ -21,7 +21,7 @@ _PAIRS = (
 def random_settings(random: Random) -> str:
     """Return the line ``cluster`` of a scenario that has at least three servers."""
     options = "pre_vote=on", "check_quorum=on", "snapshot_every=3", "requests=70ms", "reads=index"
-    chosen = " ".join(one for one in options if random.random() < 0.4)
+    chosen = " ".join(option for option in options if random.random() < 0.4)
     return f"cluster {random.choice((3, 4, 5))} seed={random.randrange(1000)} {chosen}\n"
 
 

@@ -285,11 +285,11 @@ def test_a_watcher_sees_each_record_once_after_it_is_appended() -> None:
 
 def test_the_name_of_a_branch_does_not_change_its_random_numbers() -> None:
     world = led_by(1)
-    one, two = (World.at(world.history, count=20, new_branch=name) for name in ("one", "two"))
-    for branch in (one, two):
+    first, two = (World.at(world.history, count=20, new_branch=name) for name in ("one", "two"))
+    for branch in (first, two):
         do(branch, "crash S1")
         run(branch, 2_000)
-    assert list(one.branch.records()) == list(two.branch.records())
+    assert list(first.branch.records()) == list(two.branch.records())
 
 
 def test_a_world_uses_the_cluster_that_is_passed_to_it() -> None:

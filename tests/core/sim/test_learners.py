@@ -64,7 +64,7 @@ def test_a_restarted_learner_starts_no_election(voters):
 
 def test_learners_survive_snapshots_restarts_and_a_new_leader():
     it = with_learners(options=Options(snapshot_every=1))
-    do(it.world, *(f"{word} S{one}" for word in ("crash", "restart") for one in range(1, 6)))
+    do(it.world, *(f"{word} S{server}" for word in ("crash", "restart") for server in range(1, 6)))
     run(it.world, 1000)
     assert members(it.world) == WITH_LEARNERS
     assert it.world.hosts[4].server.current_term > 1

@@ -114,6 +114,8 @@ def test_a_repair_waits_for_the_next_heartbeat_so_that_it_cannot_repeat_without_
     do(world, "crash S3", "wipe S3", "restart S3")
     run(world, 200)
     records = world.branch.records(0)
-    repairs = [one for one in records if RESEND_LOST_ENTRIES in [it.reason for it in one.because]]
+    repairs = [
+        record for record in records if RESEND_LOST_ENTRIES in [it.reason for it in record.because]
+    ]
     assert repairs
-    assert not any(one.flights for one in repairs)
+    assert not any(record.flights for record in repairs)

@@ -25,7 +25,7 @@ def state_of(world: World) -> State:
 
 def kinds(world: World, who: int) -> list[PendingEventKind]:
     """Return the kinds of the pending events of a server or client, except messages."""
-    return [one.kind for one in list_of(world) if one.address == who and one.flight is None]
+    return [event.kind for event in list_of(world) if event.address == who and event.flight is None]
 
 
 def as_listed(record: Record) -> tuple[PendingEventKind, int]:
@@ -51,7 +51,7 @@ def test_the_first_pending_event_is_the_next_event_of_the_simulation(seed: int, 
         expected = list_of(world)
         record = world.step()
         if record is None:
-            assert all(one.due_us >= NEVER for one in expected)
+            assert all(event.due_us >= NEVER for event in expected)
             return
         first = expected[0]
         assert (first.key, first.due_us) == (as_listed(record), record.time_us)
@@ -62,8 +62,8 @@ def test_simultaneous_pending_events_are_sorted_by_kind() -> None:
     world = a_world(3, latency_us=ten, disk_us=ten, election_timeout_us=ten, requests_us=ms(10))
     run(world, 40)
     moments: dict[int, list[PendingEventKind]] = {}
-    for one in list_of(world):
-        moments.setdefault(one.due_us, []).append(one.kind)
+    for event in list_of(world):
+        moments.setdefault(event.due_us, []).append(event.kind)
     assert any(len(set(together)) > 1 for together in moments.values())
     assert all(together == sorted(together) for together in moments.values())
 
@@ -105,14 +105,14 @@ def test_only_a_client_that_waits_for_a_response_has_a_pending_timeout() -> None
 def test_each_message_in_flight_is_pending_and_held_messages_are_last() -> None:
     world = a_world(3, disk_us=(0, 0))
     do(world, "timeout S1", "hold RequestVote S1 -> S2")
-    messages = [one for one in list_of(world) if one.flight is not None]
-    assert {one.key[1] for one in messages} == set(world.flights)
-    assert [one.due_us == NEVER for one in messages] == [False, True]
+    messages = [event for event in list_of(world) if event.flight is not None]
+    assert {event.key[1] for event in messages} == set(world.flights)
+    assert [event.due_us == NEVER for event in messages] == [False, True]
     assert list_of(world)[-1] == messages[1]
 
 
 def test_a_message_belongs_to_its_sender_and_receiver() -> None:
     world = a_world(3, disk_us=(0, 0))
     do(world, "timeout S1", "drop RequestVote S1 -> S3")
-    (message,) = (one for one in list_of(world) if one.flight is not None)
+    (message,) = (event for event in list_of(world) if event.flight is not None)
     assert [message.concerns(server) for server in (1, 2, 3)] == [True, True, False]

@@ -151,7 +151,11 @@ def test_explanations_in_random_runs_agree_with_the_state_of_the_servers(seed: i
     facts = Facts(history)
     for record in history.root.records():
         facts.note(record)
-        untrue = [one.sentence for one in record.because if not is_true(facts, record, one)]
+        untrue = [
+            explanation.sentence
+            for explanation in record.because
+            if not is_true(facts, record, explanation)
+        ]
         assert untrue == []
 
 

@@ -25,7 +25,11 @@ def own(world, server):
 
 
 def reasons(world, first=0):
-    return [one.reason for record in world.branch.records(first) for one in record.because]
+    return [
+        explanation.reason
+        for record in world.branch.records(first)
+        for explanation in record.because
+    ]
 
 
 def test_a_running_timer_keeps_its_end_and_the_next_one_has_the_new_timeout():
@@ -67,7 +71,9 @@ def test_only_the_slow_disk_is_slow(usual_us):
 def test_a_setting_for_all_servers_removes_only_the_exceptions_of_this_setting():
     world = a_world(3)
     do(world, "disk 500ms for S2", "clock 120% for S2", "disk 1..2ms")
-    assert [one.setting for one in differences(world.settings, world.network, 2)] == ["clock"]
+    assert [difference.setting for difference in differences(world.settings, world.network, 2)] == [
+        "clock"
+    ]
 
 
 @pytest.mark.parametrize(
@@ -131,7 +137,7 @@ def test_a_server_without_campaign_votes_but_starts_no_election(pre_vote):
     world = a_world(2)
     do(world, f"option pre_vote {pre_vote}", "option campaign off for S2")
     record = do(world, "timeout S2")
-    assert [one.reason for one in record.because] == [extensions.DOES_NOT_CAMPAIGN]
+    assert [explanation.reason for explanation in record.because] == [extensions.DOES_NOT_CAMPAIGN]
     assert not record.flights
     wait(world, "leader == S1")
 
@@ -218,7 +224,7 @@ def test_a_branch_in_the_past_continues_with_the_same_events():
 def test_settings_that_break_the_timing_requirement_are_explained(line, server):
     world = a_world(3)
     assert not timing_warning(world.settings, world.network, server)
-    assert faults.BAD_TIMING in [one.reason for one in do(world, line).because]
+    assert faults.BAD_TIMING in [explanation.reason for explanation in do(world, line).because]
 
 
 def test_followers_time_out_if_the_heartbeat_is_longer_than_the_election_timeout():

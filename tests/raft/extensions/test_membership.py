@@ -190,7 +190,7 @@ def test_several_servers_change_through_joint_consensus() -> None:
     world = cluster_with(5, members=3)
     do(world, "members S1 S4 S5")
     run(world, 600)
-    used = [one.text for _, one in world.hosts[1].server.log.configurations]
+    used = [configuration.text for _, configuration in world.hosts[1].server.log.configurations]
     assert used == ["S1 S2 S3 + learner S4 S5", "S1 S2 S3 → S1 S4 S5", "S1 S4 S5"]
     assert violations(world) == []
 
@@ -308,17 +308,17 @@ def test_a_leader_can_transfer_its_role_before_it_is_removed() -> None:
 def test_a_removed_leader_does_not_count_its_own_log() -> None:
     """Dissertation §4.2.2; etcd: confchange_v1_remove_leader.txt."""
     removed = leader(1, changed_to(Configuration((2, 3))), commit=1)
-    one = receive(THREE, removed, 2, append_success(1, 2)).server
-    assert one.commit_index == 1
-    assert receive(THREE, one, 3, append_success(1, 2)).server.commit_index == 2
+    after_first = receive(THREE, removed, 2, append_success(1, 2)).server
+    assert after_first.commit_index == 1
+    assert receive(THREE, after_first, 3, append_success(1, 2)).server.commit_index == 2
 
 
 def test_a_removed_server_does_not_count_its_own_vote() -> None:
     """Dissertation §4.2.2: it can still start an election, because its removal is not committed."""
     removed = fire(THREE, server(1, changed_to(Configuration((2, 3))))).server
-    one = receive(THREE, removed, 2, vote(2)).server
-    assert isinstance(one.role, Candidate)
-    assert isinstance(receive(THREE, one, 3, vote(2)).server.role, Leader)
+    after_first = receive(THREE, removed, 2, vote(2)).server
+    assert isinstance(after_first.role, Candidate)
+    assert isinstance(receive(THREE, after_first, 3, vote(2)).server.role, Leader)
 
 
 def test_one_change_must_be_committed_before_the_next_one_begins() -> None:
@@ -352,7 +352,8 @@ def test_a_rejected_change_names_the_entry_that_must_be_committed_first() -> Non
     unfinished = leader(1, changed_to(Configuration((1, 2))), commit=1)
     elected = leader(2, (1,), commit=1)
     rejected = [
-        step(THREE, one, ChangeMembers((1, 2, 3, 4))).because for one in (unfinished, elected)
+        step(THREE, changing_leader, ChangeMembers((1, 2, 3, 4))).because
+        for changing_leader in (unfinished, elected)
     ]
     assert [because.reason for (because,) in rejected] == [why.CHANGE_TOO_EARLY] * 2
     assert rejected[0][0].sentence != rejected[1][0].sentence

@@ -114,9 +114,9 @@ def test_a_server_that_lost_its_leader_gives_pre_votes_at_once(
 def test_a_server_needs_pre_votes_from_a_majority() -> None:
     """§9.6: only then, it increments its term."""
     asking = fire(FIVE, server(1)).server
-    one = receive(FIVE, asking, 2, PreVoteResponse(2, vote_granted=True)).server
-    two = receive(FIVE, one, 3, PreVoteResponse(2, vote_granted=True)).server
-    assert [each.current_term for each in (asking, one, two)] == [1, 1, 2]
+    after_first = receive(FIVE, asking, 2, PreVoteResponse(2, vote_granted=True)).server
+    two = receive(FIVE, after_first, 3, PreVoteResponse(2, vote_granted=True)).server
+    assert [each.current_term for each in (asking, after_first, two)] == [1, 1, 2]
 
 
 def test_a_late_pre_vote_does_not_count_as_a_vote() -> None:

@@ -96,15 +96,15 @@ class InvariantChecker:
 
     def _log_matching(self, runner: ClusterState) -> None:
         logs = dict(_logs(runner))
-        for one in logs.values():
+        for log in logs.values():
             for two in logs.values():
-                low = max(one.snapshot_index, two.snapshot_index)
-                high = min(one.last_index, two.last_index)
+                low = max(log.snapshot_index, two.snapshot_index)
+                high = min(log.last_index, two.last_index)
                 equal_from_here_down = False
                 for index in range(high, low, -1):
-                    equal_from_here_down |= one[index].term == two[index].term
-                    if equal_from_here_down and one[index] != two[index]:
-                        self.note("LogMatching", f"{one[index]} and {two[index]}")
+                    equal_from_here_down |= log[index].term == two[index].term
+                    if equal_from_here_down and log[index] != two[index]:
+                        self.note("LogMatching", f"{log[index]} and {two[index]}")
 
     def _commits(self, runner: ClusterState, server: Server) -> None:
         for entry in server.log.slice(1, server.commit_index):

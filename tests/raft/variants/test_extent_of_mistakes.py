@@ -81,9 +81,9 @@ def test_only_the_term_at_the_end_of_the_snapshot_is_lost() -> None:
 
 
 def test_two_bugs_exclude_each_other_only_if_they_change_the_same_rule() -> None:
-    for one, other in permutations(VARIANTS, 2):
-        if VARIANTS[one].rule == VARIANTS[other].rule:
-            with pytest.raises(ValueError, match=one):
-                with_variant((one,), other)
+    for variant, other in permutations(VARIANTS, 2):
+        if VARIANTS[variant].rule == VARIANTS[other].rule:
+            with pytest.raises(ValueError, match=variant):
+                with_variant((variant,), other)
         else:
-            assert set(with_variant((one,), other)) == {one, other}
+            assert set(with_variant((variant,), other)) == {variant, other}

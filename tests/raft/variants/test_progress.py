@@ -321,7 +321,7 @@ def test_a_leader_without_an_own_entry_can_lose_a_committed_membership_change() 
 def test_a_variant_that_only_slows_the_cluster_down_violates_no_safety_property(case: Case) -> None:
     violated = {v.property.name for v in play(case, with_variant=True)[1].violations}
 
-    assert violated <= {"no_panic", *(one.name for one in OVER_TIME)}
+    assert violated <= {"no_panic", *(raft_property.name for raft_property in OVER_TIME)}
 
 
 def test_each_variant_that_slows_the_cluster_down_has_a_case() -> None:

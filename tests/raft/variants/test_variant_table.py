@@ -96,10 +96,10 @@ def test_without_a_variant_the_correct_rules_apply() -> None:
 
 
 def test_variants_of_different_rules_can_be_combined() -> None:
-    for one, two in combinations(VARIANTS.values(), 2):
-        if one.rule != two.rule:
-            rules = variant_rules(one.name, two.name)
-            assert replaced(rules) == {one.rule, two.rule, "keeps_committed"}
+    for variant, two in combinations(VARIANTS.values(), 2):
+        if variant.rule != two.rule:
+            rules = variant_rules(variant.name, two.name)
+            assert replaced(rules) == {variant.rule, two.rule, "keeps_committed"}
 
 
 def test_variants_of_the_same_rule_cannot_be_combined() -> None:

@@ -64,12 +64,12 @@ def own(tmp_path: Path) -> str:
 
 
 def test_each_slide_with_points_is_an_item() -> None:
-    lessons = [one.lesson for one in catalog.all_lessons()]
-    challenge = next(one for one in lessons if one.is_challenge)
-    step = next(one for one in lessons[0].steps if one.has_work)
+    lessons = [lesson_file.lesson for lesson_file in catalog.all_lessons()]
+    challenge = next(lesson for lesson in lessons if lesson.is_challenge)
+    step = next(step for step in lessons[0].steps if step.has_work)
     more = f"- 5 points: [C](lesson:{challenge.name})\n- 1 point: [S](lesson:{lessons[0].name}#{step.id})\n"
     found = read(f"{LESSON}- 5 min: Talk\n{TEST}{EXERCISE}{QUESTION}{more}")
-    assert [(one.kind, one.points) for one in found.items] == [
+    assert [(item.kind, item.points) for item in found.items] == [
         ("lesson", 3), ("test", 10), ("exercise", 1), ("question", 2), ("challenge", 5), ("step", 1),
     ]  # fmt: skip
 
@@ -197,7 +197,7 @@ def test_the_check_reports_an_own_lesson_that_is_only_beside_the_file(
 ) -> None:
     assert "{file} mine.md" in own
     (tmp_path / "week.plan.md").write_text(TOP + OWN, "utf-8")
-    assert [one.line for one in check_with_homework(tmp_path / "week.plan.md", set())] == [4]
+    assert [fault.line for fault in check_with_homework(tmp_path / "week.plan.md", set())] == [4]
 
 
 def test_a_written_question_is_read_as_it_was_typed() -> None:

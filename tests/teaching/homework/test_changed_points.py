@@ -70,7 +70,10 @@ def test_a_change_follows_its_file_to_the_id_in_a_roster_and_can_be_removed_ther
 def test_a_changed_item_is_listed_until_the_teacher_sets_points(changes, listed):
     file = graded("Ada", student_id="1", is_changed=True, is_checked=False)
     book = gradebook_of(file, changes=changes)
-    assert ([one.cause for one in book.problems], book.has_unchecked_code) == (listed, False)
+    assert ([problem.cause for problem in book.problems], book.has_unchecked_code) == (
+        listed,
+        False,
+    )
 
 
 def test_a_remark_stays_text_in_one_line():

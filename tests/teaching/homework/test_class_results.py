@@ -43,9 +43,11 @@ def test_the_total_is_the_sum_of_the_rounded_points():
 def test_each_sum_has_two_decimal_places():
     numbers = 0.1, 0.2, 1.014
     sums = (
-        Score(tuple(ItemScore("item", one, 1, 1) for one in numbers)).possible,
+        Score(tuple(ItemScore("item", number, 1, 1) for number in numbers)).possible,
         GradeRow("1", "Ada", numbers, "").total,
-        Gradebook("", tuple(GradeColumn("item", "", one) for one in numbers), (), (), ()).possible,
+        Gradebook(
+            "", tuple(GradeColumn("item", "", number) for number in numbers), (), (), ()
+        ).possible,
     )
     assert sums == (1.31, 1.31, 1.31)
 
@@ -57,14 +59,22 @@ def test_a_row_with_unchecked_code_has_a_sum_but_no_final_total():
 
 def test_each_student_is_counted_as_correct_wrong_or_unanswered():
     given = [*map(answer, ["right", "right", "a", "b", "b", ""]), answer("", is_shown=True)]
-    [one] = gradebook_of(*(graded(str(at), one) for at, one in enumerate(given))).questions
-    assert (one.asked, one.correct, one.wrong, one.unanswered, one.shown) == (7, 2, 3, 2, 1)
-    assert one.wrong_answers == (WrongAnswer("b", 2, ""), WrongAnswer("a", 1, ""))
+    [question] = gradebook_of(
+        *(graded(str(at), answers) for at, answers in enumerate(given))
+    ).questions
+    assert (
+        question.asked,
+        question.correct,
+        question.wrong,
+        question.unanswered,
+        question.shown,
+    ) == (7, 2, 3, 2, 1)
+    assert question.wrong_answers == (WrongAnswer("b", 2, ""), WrongAnswer("a", 1, ""))
 
 
 def test_the_question_with_the_most_wrong_answers_comes_first():
     book = gradebook_of(graded("Ada", answer("right"), answer("a", key="second")))
-    assert [one.question for one in book.questions] == ["second?", "first?"]
+    assert [question.question for question in book.questions] == ["second?", "first?"]
 
 
 def test_ids_that_differ_only_in_case_and_spaces_belong_to_one_student():
@@ -81,7 +91,7 @@ def test_of_two_files_the_one_that_can_have_more_points_counts(better):
 def test_all_files_of_a_student_are_listed_and_the_graded_one_is_last():
     files = [graded(name, student_id="x") for name in ("Ada", "Bob", "Cem")]
     problems = gradebook_of(*files).problems
-    assert [(one.file, one.cause, one.is_graded) for one in problems] == [
+    assert [(problem.file, problem.cause, problem.is_graded) for problem in problems] == [
         ("Bob.file", Cause.DUPLICATE, False),
         ("Cem.file", Cause.DUPLICATE, False),
         ("Ada.file", Cause.DUPLICATE, True),
@@ -103,14 +113,16 @@ def test_a_file_is_graded_whatever_the_check_of_its_code_says(verdict, points, c
         attrs.evolve(homework.items[0], id=id_) for id_ in ("empty", "checked", "correct")
     )
     results = ClassResults(attrs.evolve(homework, items=items))
-    score = Score(tuple(ItemScore(one.id, 6, 1, 0, is_checked=one.id == "empty") for one in items))
+    score = Score(
+        tuple(ItemScore(item.id, 6, 1, 0, is_checked=item.id == "empty") for item in items)
+    )
     codes = {id_: RuleCode("rule", id_) for id_ in ("checked", "correct")}
     results.add(GradedFile("file", "1", "Ada", score, codes, ()))
     results.add_check(codes["checked"], RuleResult("rule", verdict))
     results.add_check(codes["correct"], RuleResult("rule", SURVIVED))
     book = results.gradebook()
     assert book.rows[0].points == (0, points, 6)
-    assert [one.cause for one in book.problems if one.is_graded] == causes
+    assert [problem.cause for problem in book.problems if problem.is_graded] == causes
 
 
 def test_a_file_with_unchecked_code_is_not_said_to_have_fewer_points():
@@ -141,4 +153,6 @@ def test_equal_work_is_listed_only_if_chance_does_not_explain_it(answers, times_
         attrs.evolve(graded(name, *map(answer, answers)), submission=submission(evidence=work))
         for name in ("Ada", "Bob")
     )
-    assert [one.cause for one in gradebook_of(*files).problems] == [Cause.IDENTICAL] * 2 * is_listed
+    assert [problem.cause for problem in gradebook_of(*files).problems] == [
+        Cause.IDENTICAL
+    ] * 2 * is_listed

@@ -75,8 +75,8 @@ def saved(old: str, new: str) -> str:
 
 def points(text: str, file: Submission) -> list[float | None]:
     items = score(assignment(text), file).items
-    assert not any(one.fault for one in items)
-    return [None if one.is_changed else one.points for one in items]
+    assert not any(item_score.fault for item_score in items)
+    return [None if item_score.is_changed else item_score.points for item_score in items]
 
 
 def after_editing(old: str, new: str, store: ProgressStore) -> list[float | None]:
@@ -203,7 +203,7 @@ def test_an_earlier_release_and_a_text_editor_give_points_or_an_empty_cell(old, 
 
 def test_a_corrected_key_does_not_hide_a_differing_replay():
     file = file_of(QUESTION, answered(QUESTION, 1))
-    results = {id_: one._replace(correct_parts=1) for id_, one in file.results.items()}
+    results = {id_: result._replace(correct_parts=1) for id_, result in file.results.items()}
     (item,) = score(assignment(QUESTION.replace(*KEY)), attrs.evolve(file, results=results)).items
     assert item.fault
 
@@ -245,7 +245,7 @@ class TestSeeingTheWork:
 
     def test_a_question_has_the_given_and_the_correct_answer(self):
         parts = self.parts(assignment(LESSON), file_of(LESSON, answered(LESSON, 1)))
-        assert [(one.given, one.right) for one in parts] == [
+        assert [(part.given, part.right) for part in parts] == [
             ("No", "Yes"),
             ("", "No"),
             ("", "Left"),
@@ -258,5 +258,7 @@ class TestSeeingTheWork:
 
     @pytest.mark.slow
     def test_each_finished_task_has_a_run(self):
-        tasks = [one for one in self.parts(assignment(), submission()) if isinstance(one, TaskRun)]
-        assert {one.start.branch is one.end.branch and one.is_done for one in tasks} == {True}
+        tasks = [
+            part for part in self.parts(assignment(), submission()) if isinstance(part, TaskRun)
+        ]
+        assert {run.start.branch is run.end.branch and run.is_done for run in tasks} == {True}

@@ -59,7 +59,7 @@ def old_homework(tmp_path_factory):
     for name in ("handed-in.zip", "progress-5.zip"):
         with zipfile.ZipFile(OLD_FILES / name) as archive:
             archive.extractall(folder)
-    files = [read_submission(one.read_bytes()) for one in sorted(folder.glob("*-homework"))]
+    files = [read_submission(path.read_bytes()) for path in sorted(folder.glob("*-homework"))]
     stores = [ProgressStore(folder / "progress.sqlite", name) for name in STUDENTS]
     return read_assignment((OLD_FILES / "everything.plan.md").read_bytes()), files, stores
 
@@ -69,17 +69,21 @@ class TestOldFiles:
     @pytest.mark.slow
     def test_the_files_belong_to_the_assignment(self, old_homework):
         homework, files, _ = old_homework
-        assert {one.fingerprint for one in files} == {homework.fingerprint}
+        assert {file.fingerprint for file in files} == {homework.fingerprint}
 
     @pytest.mark.slow
     @pytest.mark.parametrize("item_id", POINTS)
     def test_files_and_stored_progress_keep_their_points(self, old_homework, item_id):
         homework, files, stores = old_homework
         item = homework.item(item_id)
-        handed_in = [(one.evidence.get(item_id, Evidence()), one.student_id) for one in files]
-        stored = [(evidence_of(one, item, one.student_id()), one.student_id()) for one in stores]
-        scores = [score_item(item, *one) for one in (*handed_in, *stored)]
-        assert [(one.points, one.fault) for one in scores] == [(n, "") for n in POINTS[item_id]] * 2
+        handed_in = [(file.evidence.get(item_id, Evidence()), file.student_id) for file in files]
+        stored = [
+            (evidence_of(store, item, store.student_id()), store.student_id()) for store in stores
+        ]
+        scores = [score_item(item, *other_work) for other_work in (*handed_in, *stored)]
+        assert [(item_score.points, item_score.fault) for item_score in scores] == [
+            (n, "") for n in POINTS[item_id]
+        ] * 2
 
     def test_the_first_editions_never_change(self):
         data = resources.asset_path("progress", "first-edition.zip").read_bytes()
@@ -190,7 +194,7 @@ class TestImpossibleReplays:
     def problems(self, tmp_path, made):
         book = grade(hand_in(tmp_path, made))
         return [row.points for row in book.rows], [
-            (one.cause, one.is_graded) for one in book.problems
+            (problem.cause, problem.is_graded) for problem in book.problems
         ]
 
     @pytest.mark.slow
@@ -204,7 +208,9 @@ class TestImpossibleReplays:
     @pytest.mark.parametrize("change", [{"edition": "0"}, {"correct_parts": 99}])
     def test_an_item_whose_student_saw_another_result_is_not_graded(self, tmp_path, change):
         made = submission_of(do_homework(PLAN), assignment(), "Ada", "1")
-        results = {id_: SeenResult(**one._asdict() | change) for id_, one in made.results.items()}
+        results = {
+            id_: SeenResult(**result._asdict() | change) for id_, result in made.results.items()
+        }
         found = self.problems(tmp_path, attrs.evolve(made, results=results))
         assert found == ([(None,)], [(Cause.REPLAY, True)])
 
@@ -212,7 +218,7 @@ class TestImpossibleReplays:
 class TestSecondTries:
     def causes(self, tmp_path, store):
         made = submission_of(do_homework(PLAN, store), assignment(), "Ada", "1")
-        return [one.cause for one in grade(hand_in(tmp_path, made)).problems]
+        return [problem.cause for problem in grade(hand_in(tmp_path, made)).problems]
 
     def after_show_me(self) -> Student:
         student = Student(assignment().items[0].lesson_for("1"))

@@ -24,7 +24,7 @@ def archive(path, members):
 
 
 def causes(book):
-    return [(one.cause, one.is_graded) for one in book.problems]
+    return [(problem.cause, problem.is_graded) for problem in book.problems]
 
 
 @pytest.mark.parametrize(
@@ -59,7 +59,9 @@ def test_a_bad_file_is_listed_and_the_others_are_graded(tmp_path, name):
     data, cause = BAD_FILES[name]
     book = grade(archive(tmp_path / "all.zip", {name: data, f"Bob-2{SUFFIX}": BOB}))
     assert [row.name for row in book.rows] == ["Bob"]
-    assert [(one.file, one.cause) for one in book.problems] == [(f"all.zip/{name}", cause)]
+    assert [(problem.file, problem.cause) for problem in book.problems] == [
+        (f"all.zip/{name}", cause)
+    ]
 
 
 @pytest.mark.parametrize("name", [f"Eve-3{SUFFIX}", "Bob-2.txt"])
@@ -115,7 +117,7 @@ def test_wrong_answers_are_counted_with_their_misconceptions(tmp_path):
         hand_in(tmp_path, submission(str(number), evidence=work(skill, text), text=text))
     questions = grade(tmp_path, text=text).questions
     assert (questions[0].asked, questions[0].correct, questions[0].wrong) == (3, 1, 2)
-    assert any(answer.misconception for one in questions for answer in one.wrong_answers)
+    assert any(answer.misconception for summary in questions for answer in summary.wrong_answers)
 
 
 @pytest.mark.slow

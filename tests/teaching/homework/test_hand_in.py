@@ -26,7 +26,7 @@ from raftviz.teaching.lessons.running.challenge import solution_text
 from tests.teaching.lessons.progress.test_evidence import Student, results
 from tests.teaching.lessons.sample_lessons import make_version_4
 
-CHALLENGE = next(one.name for one in shipped_summaries() if one.is_challenge)
+CHALLENGE = next(summary.name for summary in shipped_summaries() if summary.is_challenge)
 ASSIGNMENT = read_assignment(
     f"""---
 title: Week 1
@@ -68,7 +68,7 @@ class TestTheFile:
         assert name == f"Zoë-李-007{end}.raftviz-homework"
 
     def test_work_without_a_restart_is_one_attempt(self, submission) -> None:
-        assert [len(one.attempts) for one in submission.evidence.values()] == [1]
+        assert [len(evidence.attempts) for evidence in submission.evidence.values()] == [1]
 
     def test_other_line_ends_are_no_edit(self, submission) -> None:
         data = b"\xef\xbb\xbf" + submission_bytes(submission).replace(b"\n", b"\r\n")

@@ -38,7 +38,7 @@ def roster(tmp_path):
 
 
 def causes(book):
-    return sorted((one.student_id, one.cause) for one in book.problems)
+    return sorted((problem.student_id, problem.cause) for problem in book.problems)
 
 
 def lines(book, form):
@@ -51,7 +51,7 @@ def lines(book, form):
 def test_an_export_gives_its_students_and_no_other_rows(roster, text, platform):
     read = roster(text)
     assert (read.platform, read.ignored) == (platform, ())
-    assert [one.id for one in read.students] == ["007", "120"]
+    assert [student.id for student in read.students] == ["007", "120"]
 
 
 @pytest.mark.parametrize(

@@ -61,7 +61,7 @@ def test_claiming_tasks_and_questions_without_moves_gives_no_points():
 
 def test_only_the_assigned_step_counts():
     lesson = assignment().items[0].lesson_for("1")
-    step = next(one for one in lesson.steps if one.predictions)
+    step = next(step for step in lesson.steps if step.predictions)
     text = f"{HEAD}- 1 point: [Step](lesson:a-leader-falls#{step.id})\n"
     result = points(work(), text)
     assert (result.points, result.parts) == (1, len(step.tasks) + len(step.predictions))
@@ -78,7 +78,10 @@ def test_unanswered_questions_of_a_test_count_as_asked():
     attempt = work(1, TEST).attempts[0]
     first = next(at for at, move in enumerate(attempt.moves) if move.kind == "answer")
     begun = attrs.evolve(attempt, moves=attempt.moves[: first + 1])
-    assert [points(one, TEST).points for one in (Evidence(), Evidence((begun,)))] == [0, 2]
+    assert [points(evidence, TEST).points for evidence in (Evidence(), Evidence((begun,)))] == [
+        0,
+        2,
+    ]
 
 
 @pytest.mark.parametrize(("code", "is_checked"), [("", True), (CORRECT, False)])
@@ -123,8 +126,8 @@ def test_a_lesson_that_was_not_begun_has_all_its_parts():
 
 def test_a_solution_that_was_seen_is_noted_only_if_the_student_has_not_answered_before():
     seen = ((points(work()).answers[0].key, Forfeit.VOTE),)
-    results = [points(attrs.evolve(one, forfeits=seen)) for one in (work(), Evidence())]
-    assert [(one.effort, one.forfeits, one.answers[0].is_shown) for one in results] == [
+    results = [points(attrs.evolve(evidence, forfeits=seen)) for evidence in (work(), Evidence())]
+    assert [(result.effort, result.forfeits, result.answers[0].is_shown) for result in results] == [
         (Effort.OWN, (), False),
         (Effort.SHOWN, (Forfeit.VOTE,), True),
     ]
@@ -132,7 +135,9 @@ def test_a_solution_that_was_seen_is_noted_only_if_the_student_has_not_answered_
 
 def a_question(**changes):
     steps = assignment().items[0].lesson_for("1").steps
-    return attrs.evolve(next(one for step in steps for one in step.predictions), **changes)
+    return attrs.evolve(
+        next(question for step in steps for question in step.predictions), **changes
+    )
 
 
 def test_a_question_without_a_topic_keeps_its_text_in_a_personal_test():
@@ -217,7 +222,7 @@ def test_code_whose_worker_dies_once_is_checked_again(tmp_path, monkeypatch):
 def test_code_whose_workers_always_die_is_listed_and_has_no_points(tmp_path, monkeypatch):
     book = graded_with_killed_workers(tmp_path, monkeypatch, 99)
     assert book.rows[0].points == (None,)
-    assert [one.cause for one in book.problems] == [Cause.UNCHECKED_CODE]
+    assert [problem.cause for problem in book.problems] == [Cause.UNCHECKED_CODE]
 
 
 @pytest.mark.slow
@@ -226,7 +231,7 @@ def test_code_that_fails_only_for_the_teacher_is_listed(tmp_path):
     code = "def may_vote(voted_for, candidate_id):\n    import os\n    os._exit(0)\n"
     hand_in(tmp_path, submission(evidence=Evidence(code=code), text=EXERCISE))
     book = grade(tmp_path, text=EXERCISE, runs_code=True)
-    assert (book.rows[0].points, [one.cause for one in book.problems]) == (
+    assert (book.rows[0].points, [problem.cause for problem in book.problems]) == (
         (0,),
         [Cause.FAILED_CODE],
     )

@@ -247,7 +247,7 @@ class TestRun:
 
     def test_each_bug_brings_the_rule_that_is_easily_confused_with_it(self) -> None:
         bugs = ("corrupt_state_ignored", "stale_term_accepted")
-        first, second = ([one.text for one in rule_options(bugs, bug, 1)] for bug in bugs)
+        first, second = ([option.text for option in rule_options(bugs, bug, 1)] for bug in bugs)
         assert first == second
         assert len({*first}) == 4
 
@@ -267,7 +267,11 @@ class TestRun:
 
 def causes_in_hunt(bug: str, reason: Reason, server: int) -> str:
     """Return the causes of a server's events with this reason, after the solution of a hunt."""
-    found = next(one for one in SHIPPED if one.lesson and bug in one.lesson.candidates)
+    found = next(
+        lesson_file
+        for lesson_file in SHIPPED
+        if lesson_file.lesson and bug in lesson_file.lesson.candidates
+    )
     draw = found.lesson.candidates.index(bug) if found.lesson else 0
     run = LessonRun(decode_lesson(read_bytes(found.path), "hunt", draw=draw))
     for step in run.lesson.steps[:2]:

@@ -107,7 +107,9 @@ def test_a_slide_changes_the_details_of_its_window_and_its_page():
 
 
 def test_the_pictures_of_a_slide_can_show_only_the_logs():
-    assert {one.picture for one in result(stop_pages("", slide_with("picture: logs")))} == {"logs"}
+    assert {page.picture for page in result(stop_pages("", slide_with("picture: logs")))} == {
+        "logs"
+    }
 
 
 @pytest.mark.parametrize("setting", ["show: disk", "picture: ring"])

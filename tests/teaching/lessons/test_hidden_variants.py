@@ -78,7 +78,7 @@ until any_leader within 2s
 ```
 """
     run = start_lesson(body, head)
-    reported = {one.property for one in run.session.checker.violations}
+    reported = {violation.property for violation in run.session.checker.violations}
     assert reported == {LEADER_COMPLETENESS}
 
 

@@ -100,7 +100,7 @@ def test_the_sentence_does_not_deny_the_commit_of_an_earlier_leader(
     number = max(
         number
         for number in range(session.count)
-        if any(one.reason is HOLD_COMMIT for one in session.branch[number].because)
+        if any(explanation.reason is HOLD_COMMIT for explanation in session.branch[number].because)
     )
     moment = moment_after(session.moment, number + 1)
     own_view = headline(session.branch[number], moment.naming)
@@ -111,8 +111,8 @@ def test_a_late_response_names_its_command() -> None:
     run = step_of("what-is-committed", "the-rule")
     run.solve(run.current.step)
     moment = run.session.moment
-    words = [message_words(moment, one) for one in moment.state.flights.values()]
-    assert any(one and "new=4" in one.text for one in words)
+    words = [message_words(moment, flight) for flight in moment.state.flights.values()]
+    assert any(words and "new=4" in words.text for words in words)
 
 
 @pytest.mark.parametrize(
@@ -136,7 +136,7 @@ def test_the_sentence_tells_that_a_follower_rejects_the_own_command_and_then_cat
     run.solve(run.current.step)
     session = run.session
     told = session.milestones.told_between(session.branch, 0, session.count)
-    last = [(session.branch[one.number].part, one.kind) for one in told[-2:]]
+    last = [(session.branch[milestone.number].part, milestone.kind) for milestone in told[-2:]]
     assert last == [(4, Topic.REPAIR), (4, Topic.CATCH_UP)]
 
 
@@ -146,7 +146,7 @@ def test_no_headline_of_the_first_lesson_names_a_term_or_a_property() -> None:
     for step in run.lesson.steps:
         run.solve(step)
         violations = run.session.violations
-        words = ["term", *(one.property.title for one in violations)]
+        words = ["term", *(violation.property.title for violation in violations)]
         for count in range(1, run.session.count + 1):
             moment = moment_after(run.session.moment, count)
             sentence = without_terms(moment_headline(moment, violations), moment).sentence

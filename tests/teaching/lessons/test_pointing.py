@@ -104,7 +104,7 @@ def test_paper_and_pages_hide_commits_if_they_are_asked() -> None:
 def test_a_replay_for_homework_accepts_only_the_whole_set(marks: int, is_right: bool) -> None:
     student = Student(lesson(SERVERS, HEAD))
     student.answer(marks)
-    assert [one.is_right for one in student.replayed().answers.values()] == [is_right]
+    assert [answer.is_right for answer in student.replayed().answers.values()] == [is_right]
 
 
 @pytest.mark.parametrize("marks", [-1, 0.5, 32, 1e300])
@@ -131,7 +131,7 @@ def test_a_resumed_lesson_has_the_marks_of_the_answer() -> None:
     run = start_lesson(SERVERS + MESSAGES, HEAD)
     run.questions.answer(0b10010)
     resumed = resumed_run(run.lesson, place_of(run))
-    assert [one.value for one in resumed.current.answers.values()] == [0b10010]
+    assert [answer.value for answer in resumed.current.answers.values()] == [0b10010]
 
 
 def test_the_objects_belong_to_the_edition_but_the_question_does_not() -> None:

@@ -40,7 +40,9 @@ def test_the_lesson_checker_finds_no_errors_in_the_included_lessons(found: Lesso
 
 def _lessons(*, challenges: bool) -> list[LessonFile]:
     return [
-        one for one in SHIPPED if one.lesson is not None and one.lesson.is_challenge is challenges
+        lesson_file
+        for lesson_file in SHIPPED
+        if lesson_file.lesson is not None and lesson_file.lesson.is_challenge is challenges
     ]
 
 
@@ -116,17 +118,23 @@ def test_a_solution_reveals_the_answer_when_the_server_is_in_the_correct_term() 
 
 
 def test_the_twelve_basic_lessons_take_at_most_137_minutes() -> None:
-    assert sum(one.lesson.minutes for one in SHIPPED[:12]) <= 137
+    assert sum(lesson_file.lesson.minutes for lesson_file in SHIPPED[:12]) <= 137
 
 
 @pytest.mark.parametrize("found", SHIPPED[:18], ids=_name)
 def test_a_lesson_about_raft_has_two_answers_on_the_picture(found: LessonFile) -> None:
-    questions = (one for step in found.lesson.steps for one in step.predictions)
-    assert sum(isinstance(one, DecisionQuestion | PointQuestion) for one in questions) >= 2
+    questions = (question for step in found.lesson.steps for question in step.predictions)
+    assert (
+        sum(isinstance(question, DecisionQuestion | PointQuestion) for question in questions) >= 2
+    )
 
 
 def test_the_lessons_have_the_same_order_as_their_files() -> None:
-    orders = [one.lesson.order for one in sorted(SHIPPED, key=lambda one: one.path) if one.lesson]
+    orders = [
+        lesson_file.lesson.order
+        for lesson_file in sorted(SHIPPED, key=lambda lesson_file: lesson_file.path)
+        if lesson_file.lesson
+    ]
     assert orders == sorted(orders)
     assert len(set(orders)) == len(orders)
 
@@ -147,8 +155,8 @@ def test_the_summary_of_each_lesson_matches_the_lesson() -> None:
     ]
     there = [
         (
-            one.name,
-            one.path,
+            lesson_file.name,
+            lesson_file.path,
             of.title,
             of.order,
             of.ids.steps,
@@ -156,7 +164,7 @@ def test_the_summary_of_each_lesson_matches_the_lesson() -> None:
             of.ids.former_steps,
             of.is_challenge,
         )
-        for one in SHIPPED
-        if (of := one.lesson) is not None
+        for lesson_file in SHIPPED
+        if (of := lesson_file.lesson) is not None
     ]
     assert seen == there

@@ -87,7 +87,7 @@ def test_the_name_without_a_week_means_the_current_week(monkeypatch: pytest.Monk
         assert catalog.find_lesson(name) == source
     result = CliRunner().invoke(lessons, ["check", "--json", "bug-of-the-week"])
     assert result.exit_code == 0
-    assert [(one["file"], one["faults"]) for one in json.loads(result.stdout)] == [
+    assert [(load["file"], load["faults"]) for load in json.loads(result.stdout)] == [
         (source.name, [])
     ]
 

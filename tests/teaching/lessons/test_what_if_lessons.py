@@ -78,9 +78,9 @@ def test_with_fresh_timers_three_servers_win_about_equally_often():
 def test_only_the_committed_entry_survives_in_all_futures():
     text, committed, uncommitted = futures_in("which-entries-survive")
     assert committed.fates[Fate.COMMITTED].share.count == 100
-    survivors = [one for one in uncommitted.outcomes if one.fate is Fate.COMMITTED]
+    survivors = [outcome for outcome in uncommitted.outcomes if outcome.fate is Fate.COMMITTED]
     assert f" {len(survivors)} " in text
-    assert (len(survivors), sum(one.leader == 2 for one in survivors)) == (38, 36)
+    assert (len(survivors), sum(survivor.leader == 2 for survivor in survivors)) == (38, 36)
 
 
 @pytest.mark.slow
@@ -123,8 +123,11 @@ def test_only_the_fast_follower_causes_a_stale_read_whenever_the_student_acts(pl
     assert holds(safe, "waiting == 1")
     assert not violations(safe)
     stale = violations(solved("a-fast-clock-on-a-follower", f"run {played_ms}ms"))
-    assert {one.property.name for one in stale} == {"current_reads", "linearizability"}
-    assert all(one.assumption.name == CLOCKS and "S3" in one.assumption.cause for one in stale)
+    assert {violation.property.name for violation in stale} == {"current_reads", "linearizability"}
+    assert all(
+        violation.assumption.name == CLOCKS and "S3" in violation.assumption.cause
+        for violation in stale
+    )
 
 
 @pytest.mark.parametrize(

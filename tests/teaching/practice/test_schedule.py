@@ -66,7 +66,13 @@ def test_a_rule_is_mastered_only_on_a_later_day(store: ProgressStore) -> None:
     seen += [on_day(store, 0).mastery, on_day(store, 3).mastery]
     answer(store, 3)
     seen.append(on_day(store, 3).mastery)
-    assert [one.name for one in seen] == ["NOT_LEARNED", "DUE", "LEARNING", "DUE", "MASTERED"]
+    assert [mastery.name for mastery in seen] == [
+        "NOT_LEARNED",
+        "DUE",
+        "LEARNING",
+        "DUE",
+        "MASTERED",
+    ]
 
 
 def test_a_rule_that_went_wrong_is_due_sooner(store: ProgressStore) -> None:

@@ -50,7 +50,9 @@ def check_round(drawn: Round) -> dict[int, Consequence]:
     session.seek(session.time_us + ms(1000))
     again = reopened(session)
     for branch in again.history.visible:
-        violated = {one.property for one in again.checker.violations_at(branch, len(branch))}
+        violated = {
+            violation.property for violation in again.checker.violations_at(branch, len(branch))
+        }
         if branch.name.startswith("harm"):
             assert violated & {*HARMS}, f"no harm in “{branch.name}”"
         elif not branch.name.startswith(("delay", "none")):

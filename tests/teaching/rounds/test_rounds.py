@@ -12,7 +12,7 @@ from raftviz.teaching.rounds.topics import TOPICS
 from tests.teaching.rounds.campaign import check_round
 
 RECIPES = [
-    *dict.fromkeys(one for topic in TOPICS.values() for one in topic.acts + topic.holds_back)
+    *dict.fromkeys(recipe for topic in TOPICS.values() for recipe in topic.acts + topic.holds_back)
 ]
 
 

@@ -11,7 +11,9 @@ from raftviz.teaching.write_raft.exercises import EXERCISES, Exercise
 from raftviz.teaching.write_raft.rule_file import find_rules
 from raftviz.teaching.write_raft.starting_code import starting_file
 
-each_exercise = pytest.mark.parametrize("exercise", EXERCISES.values(), ids=lambda one: one.rule)
+each_exercise = pytest.mark.parametrize(
+    "exercise", EXERCISES.values(), ids=lambda exercise: exercise.rule
+)
 
 
 @each_exercise

@@ -69,7 +69,7 @@ def test_a_correct_solution_violates_no_property(solution: StudentCode) -> None:
 @pytest.mark.slow
 def test_the_search_prefers_a_counterexample_with_few_actions_and_servers() -> None:
     # The first violation that this search finds needs many more actions, even in its shortest version.
-    mistake = next(one for one in TYPICAL_MISTAKES if one.name == LATE_MESSAGE)
+    mistake = next(code for code in TYPICAL_MISTAKES if code.name == LATE_MESSAGE)
     finding, _ = run_to_end(search_randomly(mistake.goal(), seed=3, clock=stopped_clock))
     assert finding.acts <= 6
     assert finding.servers <= 3

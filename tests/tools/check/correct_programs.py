@@ -60,7 +60,9 @@ def _with_requests(turn, change):
     """``change`` takes the leader after the turn, a follower, and the request to this follower."""
     leader = turn.usual().server
     return turn.sending(
-        lambda to, one: change(leader, to, one) if isinstance(one, AppendEntriesRequest) else one
+        lambda to, message: (
+            change(leader, to, message) if isinstance(message, AppendEntriesRequest) else message
+        )
     )
 
 

@@ -55,7 +55,7 @@ def _overwrites(log, entries):
 def _compares_first_entry_only(log, entries):
     if first_conflict(log, entries[:1]):
         return RULES.merge_entries(log, entries)
-    return log.append([one for one in entries if one.index > log.last_index])
+    return log.append([entry for entry in entries if entry.index > log.last_index])
 
 
 def _appends_all(log, entries):
@@ -192,7 +192,7 @@ MUTANTS = {
     "entries-after-rejection": program_with(_deletes_conflicting_term),
     "conflict": program_with(
         merge_entries=lambda log, new: log.append(
-            [one for one in new if one.index > log.last_index]
+            [entry for entry in new if entry.index > log.last_index]
         )
     ),
     "conflict-with-later-entries": program_with(merge_entries=_overwrites),

@@ -47,16 +47,21 @@ class _ForeignGroup:
     def wait(self, seconds):
         outputs = self.group.wait(seconds)
         for layer in self.layers:
-            outputs = [layer.outward(one) if isinstance(one, Envelope) else one for one in outputs]
-        return [one for one in outputs if one is not None]
+            outputs = [
+                layer.outward(output) if isinstance(output, Envelope) else output
+                for output in outputs
+            ]
+        return [output for output in outputs if output is not None]
 
 
 def bodies(outward, inward=dict, types=None):
     """Return words that change the bodies of all messages, or of the messages with these types."""
 
     def changing(change):
-        return lambda one: (
-            attrs.evolve(one, body=change(one.body)) if types is None or one.type in types else one
+        return lambda envelope: (
+            attrs.evolve(envelope, body=change(envelope.body))
+            if types is None or envelope.type in types
+            else envelope
         )
 
     return Words(changing(outward), changing(inward))
@@ -67,14 +72,19 @@ def renamed(**names):
 
     def rename(value, table):
         if isinstance(value, list):
-            return [rename(one, table) for one in value]
+            return [rename(item, table) for item in value]
         if isinstance(value, dict):
-            return {table.get(key, key): rename(one, table) for key, one in value.items()}
+            return {
+                table.get(key, key): rename(field_value, table)
+                for key, field_value in value.items()
+            }
         return value
 
     def changing(table):
-        return lambda one: attrs.evolve(
-            one, type=table.get(one.type, one.type), body=rename(one.body, table)
+        return lambda envelope: attrs.evolve(
+            envelope,
+            type=table.get(envelope.type, envelope.type),
+            body=rename(envelope.body, table),
         )
 
     return Words(changing(names), changing({new: old for old, new in names.items()}))
@@ -85,7 +95,8 @@ def converted(keys, outward, inward):
 
     def changing(change):
         return lambda body: {
-            key: change(one) if key in keys.split() else one for key, one in body.items()
+            key: change(field_value) if key in keys.split() else field_value
+            for key, field_value in body.items()
         }
 
     return bodies(changing(outward), changing(inward))
@@ -95,8 +106,8 @@ def shifted(keys, offset, nothing=...):
     nothing = offset if nothing is ... else nothing
     return converted(
         keys,
-        lambda one: one + offset if one else nothing,
-        lambda one: 0 if one == nothing else one - offset,
+        lambda number: number + offset if number else nothing,
+        lambda number: 0 if number == nothing else number - offset,
     )
 
 
@@ -109,18 +120,18 @@ def added(type_, key, value_for):
 
     def without(body):
         assert key in body
-        return {other: one for other, one in body.items() if other != key}
+        return {other: field_value for other, field_value in body.items() if other != key}
 
     return bodies(lambda body: {**body, key: value_for(body)}, without, [type_])
 
 
 def nested(type_, key, *inner):
     def outward(body):
-        rest = {name: one for name, one in body.items() if name not in inner}
+        rest = {name: field_value for name, field_value in body.items() if name not in inner}
         return {**rest, key: {name: body[name] for name in inner}}
 
     def inward(body):
-        return {name: one for name, one in body.items() if name != key} | body[key]
+        return {name: field_value for name, field_value in body.items() if name != key} | body[key]
 
     return bodies(outward, inward, [type_])
 
@@ -133,13 +144,13 @@ def counted(type_, key):
 def tagged(outer_type):
     """Move the type of each message into its body."""
 
-    def inward(one):
-        body = dict(one.body)
-        return attrs.evolve(one, type=body.pop("tag"), body=body)
+    def inward(envelope):
+        body = dict(envelope.body)
+        return attrs.evolve(envelope, type=body.pop("tag"), body=body)
 
     return Words(
-        lambda one: attrs.evolve(
-            one, type=outer_type(one.type), body={**one.body, "tag": one.type}
+        lambda envelope: attrs.evolve(
+            envelope, type=outer_type(envelope.type), body={**envelope.body, "tag": envelope.type}
         ),
         inward,
     )
@@ -153,22 +164,26 @@ def decoded(text):
     return json.loads(base64.b64decode(text))
 
 
-def _flag_pre_votes(one):
-    if "Vote" not in one.type:
-        return one
-    body = {**one.body, "trial": one.type.startswith("Pre")}
-    return attrs.evolve(one, type=one.type.replace("PreVote", "RequestVote"), body=body)
+def _flag_pre_votes(envelope):
+    if "Vote" not in envelope.type:
+        return envelope
+    body = {**envelope.body, "trial": envelope.type.startswith("Pre")}
+    return attrs.evolve(envelope, type=envelope.type.replace("PreVote", "RequestVote"), body=body)
 
 
-def _unflag_pre_votes(one):
-    body = dict(one.body)
-    type_ = one.type.replace("RequestVote", "PreVote") if body.pop("trial", False) else one.type
-    return attrs.evolve(one, type=type_, body=body)
+def _unflag_pre_votes(envelope):
+    body = dict(envelope.body)
+    type_ = (
+        envelope.type.replace("RequestVote", "PreVote")
+        if body.pop("trial", False)
+        else envelope.type
+    )
+    return attrs.evolve(envelope, type=type_, body=body)
 
 
-def _as_heartbeat(one):
-    is_heartbeat = one.type == "AppendEntries" and not one.body["entries"]
-    return attrs.evolve(one, type="Heartbeat") if is_heartbeat else one
+def _as_heartbeat(envelope):
+    is_heartbeat = envelope.type == "AppendEntries" and not envelope.body["entries"]
+    return attrs.evolve(envelope, type="Heartbeat") if is_heartbeat else envelope
 
 
 def _with_placeholder(body):
@@ -187,25 +202,29 @@ def _without_placeholder(body):
 PLACEHOLDER = bodies(_with_placeholder, _without_placeholder, ["AppendEntries"])
 _MARKER = [{"index": -1, "term": -1, "command": None}]
 HEARTBEAT_MARKER = converted(
-    "entries", lambda one: one or _MARKER, lambda one: [] if one[0] == _MARKER[0] else one
+    "entries",
+    lambda entries: entries or _MARKER,
+    lambda entries: [] if entries[0] == _MARKER[0] else entries,
 )
 PRE_VOTE_FLAG = Words(_flag_pre_votes, _unflag_pre_votes)
 HEARTBEAT_TYPE = Words(
     _as_heartbeat,
-    lambda one: attrs.evolve(one, type=one.type.replace("Heartbeat", "AppendEntries")),
+    lambda envelope: attrs.evolve(
+        envelope, type=envelope.type.replace("Heartbeat", "AppendEntries")
+    ),
 )
-WITHOUT_IDS = Words(lambda one: attrs.evolve(one, id=None, reply_to=None))
+WITHOUT_IDS = Words(lambda envelope: attrs.evolve(envelope, id=None, reply_to=None))
 ENTRY_ARRAYS = entries_as(
-    lambda one: [one["command"], one["term"], one["index"]],
-    lambda one: dict(zip(("command", "term", "index"), one, strict=True)),
+    lambda entry: [entry["command"], entry["term"], entry["index"]],
+    lambda fields: dict(zip(("command", "term", "index"), fields, strict=True)),
 )
 COMMAND_BYTES = entries_as(
-    lambda one: {**one, "command": [*json.dumps({"set": one["command"]}).encode()]},
-    lambda one: {**one, "command": json.loads(bytes(one["command"]))["set"]},
+    lambda entry: {**entry, "command": [*json.dumps({"set": entry["command"]}).encode()]},
+    lambda entry: {**entry, "command": json.loads(bytes(entry["command"]))["set"]},
 )
 ENCODED_COMMANDS = entries_as(
-    lambda one: {**one, "command": encoded(one["command"])},
-    lambda one: {**one, "command": decoded(one["command"])},
+    lambda entry: {**entry, "command": encoded(entry["command"])},
+    lambda entry: {**entry, "command": decoded(entry["command"])},
 )
 MEANINGLESS_NAMES = renamed(
     RequestVote="a", RequestVoteResponse="b", AppendEntries="c", AppendEntriesResponse="d",

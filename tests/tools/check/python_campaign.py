@@ -34,13 +34,13 @@ TROUBLES = {
 def is_expected(switches, report):
     """Return whether a report says what the switches do, and accuses a correct program of nothing."""
     name = switches.rpartition(" ")[2]
-    faults = [one for one in report.findings if one.severity is not Severity.NOTE]
+    faults = [finding for finding in report.findings if finding.severity is not Severity.NOTE]
     if name in python_raft.BUGS:
-        return python_raft.BUGS[name] in [one.rule for one in report.findings]
+        return python_raft.BUGS[name] in [finding.rule for finding in report.findings]
     if name in TROUBLES:
-        return TROUBLES[name] in [one.trouble for one in report.problems] and not faults
+        return TROUBLES[name] in [problem.trouble for problem in report.problems] and not faults
     if name == "crash-at-gap":
-        return any("IndexError" in one.sentence for one in faults)
+        return any("IndexError" in fault.sentence for fault in faults)
     return report.verdict is Verdict.CLEAN and not report.findings
 
 
@@ -53,8 +53,8 @@ def try_switches(switches, timeout):
         f"{'ok' if is_right else 'WRONG':5} {switches or '(no switch)'}: {report.verdict}, "
         f"{len(report.passed)} passed, {time.monotonic() - begun_s:.0f} s"
     )
-    for one in report.findings:
-        print(f"      {one.severity} {one.rule} ({one.situation}): {one.sentence}")
+    for finding in report.findings:
+        print(f"      {finding.severity} {finding.rule} ({finding.situation}): {finding.sentence}")
     for problem in report.problems:
         print(f"      {problem.trouble}: {problem.sentence}")
     sys.stdout.flush()

@@ -25,14 +25,14 @@ def _assert_messages_were_sent(transcript):
         if event.message is not None:
             assert event.message in sent
             assert event.message.receiver == event.server
-        assert all(one.sender == event.server for one in event.sends)
+        assert all(send.sender == event.server for send in event.sends)
         sent.update(event.sends)
 
 
 def _assert_requests_fit_senders(transcript):
     for event in transcript.events:
         state = event.state
-        for request in (one.message for one in event.sends if state is not None):
+        for request in (send.message for send in event.sends if state is not None):
             assert request.term == state.current_term
             if isinstance(request, RequestVoteRequest):
                 assert isinstance(state.role, Candidate)
@@ -51,7 +51,7 @@ def _assert_requests_fit_senders(transcript):
 
 def _assert_changes_have_causes(transcript):
     states = {}
-    for event in (one for one in transcript.events if one.state is not None):
+    for event in (event for event in transcript.events if event.state is not None):
         before = states.get(event.server, Server(event.server, transcript.first_term))
         after = states[event.server] = event.state
         message = event.message and event.message.message
@@ -102,5 +102,5 @@ def _assert_figure_3(states):
             assert known == entry, "State Machine Safety"
             committed[index] = entry, min(term, state.current_term)
     for index, ((entry_term, _), term) in committed.items():
-        for leader in (one for one in leaders.values() if one.current_term > term):
+        for leader in (leader for leader in leaders.values() if leader.current_term > term):
             assert leader.log.term_at(index) == entry_term, "Leader Completeness"

@@ -110,7 +110,7 @@ class SimulatedGroup:
     def wait(self, seconds):
         end_s = self.time_s + seconds
         while not self._outputs:
-            copy = min(self._copies.values(), key=lambda one: one.due_s, default=None)
+            copy = min(self._copies.values(), key=lambda running: running.due_s, default=None)
             if copy is None or copy.due_s > end_s:
                 self.time_s = end_s
                 break
@@ -192,6 +192,7 @@ def _message_of(envelope):
     body = dict(envelope.body)
     if "entries" in body:
         body["entries"] = tuple(
-            Entry(one["index"], one["term"], command_of(one["command"])) for one in body["entries"]
+            Entry(entry["index"], entry["term"], command_of(entry["command"]))
+            for entry in body["entries"]
         )
     return MESSAGE_TYPES[envelope.type](**body)

@@ -31,8 +31,8 @@ def outcomes_of(case, *switches):
 
 @pytest.mark.slow
 def test_a_correct_program_serves_the_clients_of_an_old_leader():
-    results = (one.result for one in outcomes_of(OLD_LEADER, "--no-op", "--one-way"))
-    assert next(one for one in results if one is not Result.NOT_REACHED) is Result.PASSED
+    results = (outcome.result for outcome in outcomes_of(OLD_LEADER, "--no-op", "--one-way"))
+    assert next(result for result in results if result is not Result.NOT_REACHED) is Result.PASSED
 
 
 @pytest.mark.slow
@@ -45,7 +45,9 @@ def test_a_correct_program_serves_the_clients_of_an_old_leader():
 )
 def test_the_clients_notice_a_bug(monkeypatch, bug, case, severity):
     monkeypatch.setattr(clients, "_TRYING_S", 0)
-    failure = next(one for one in outcomes_of(case, "--bug", bug) if one.result is Result.FAILED)
+    failure = next(
+        outcome for outcome in outcomes_of(case, "--bug", bug) if outcome.result is Result.FAILED
+    )
     assert (failure.rule, failure.severity) == (python_raft.BUGS[bug], severity)
 
 

@@ -69,9 +69,9 @@ def test_no_correct_program_fails_a_conversation():
 @pytest.mark.slow
 def test_the_conversations_find_a_mistake_that_no_situation_finds():
     setting = setting_of(OVERLAP_BUG)
-    results = {run_situation(one, *setting).result for one in all_situations()}
+    results = {run_situation(situation, *setting).result for situation in all_situations()}
     assert Result.FAILED not in results
-    assert [one.result for one in converse(*setting)[CONVERSATIONS]] == [Result.FAILED] * 2
+    assert [outcome.result for outcome in converse(*setting)[CONVERSATIONS]] == [Result.FAILED] * 2
 
 
 @pytest.mark.slow

@@ -75,19 +75,23 @@ DIALECTS = {
         shifted(INDEXES, -1),
         shifted("last_log_term prev_log_term", 0, nothing=-1),
         shifted("candidate_id leader_id", -1),
-        converted("entries", lambda one: one or None, lambda one: one or []),
+        converted("entries", lambda entries: entries or None, lambda entries: entries or []),
     ),
     "lengths and indexes": foreign(
         shifted("last_log_index", 1), shifted("prev_log_index", -1), words.ENTRY_ARRAYS
     ),
     "null for nothing": foreign(shifted("last_log_term prev_log_term prev_log_index", 0, None)),
     "enums": foreign(
-        converted("success", lambda one: 0 if one else 3, lambda one: one == 0),
-        converted("vote_granted", lambda one: "yes" if one else "no", lambda one: one == "yes"),
+        converted("success", lambda success: 0 if success else 3, lambda success: success == 0),
+        converted(
+            "vote_granted",
+            lambda granted: "yes" if granted else "no",
+            lambda granted: granted == "yes",
+        ),
         renamed(success="Err"),
     ),
     "inverted flag, bytes": foreign(
-        converted("success", lambda one: not one, lambda one: not one),
+        converted("success", lambda flag: not flag, lambda flag: not flag),
         renamed(success="conflict"),
         words.COMMAND_BYTES,
     ),
@@ -127,8 +131,8 @@ def essentials(dialect):
     """The hints of a response depend on what a program rejects."""
     return meanings(dialect) | {
         MessagePart.APPEND_RESPONSE: {
-            path: one
-            for path, one in dialect.layouts[MessagePart.APPEND_RESPONSE].fields.items()
+            path: field
+            for path, field in dialect.layouts[MessagePart.APPEND_RESPONSE].fields.items()
             if path in ("term", "success")
         }
     }
@@ -185,14 +189,16 @@ def crashes_at_gap(turn):
 
 BUGGY = {
     "last term is the current term": changing(
-        RequestVoteRequest, last_log_term=lambda one: one.term
+        RequestVoteRequest, last_log_term=lambda message: message.term
     ),
     "last index is always 0": changing(RequestVoteRequest, last_log_index=lambda _: 0),
     "commit index is always 0": changing(AppendEntriesRequest, leader_commit=lambda _: 0),
-    "commits at once": changing(AppendEntriesRequest, leader_commit=lambda one: one.last_new_index),
+    "commits at once": changing(
+        AppendEntriesRequest, leader_commit=lambda message: message.last_new_index
+    ),
     "never grants a vote": changing(RequestVoteResponse, vote_granted=lambda _: False),
     "no term in rejections": changing(
-        AppendEntriesResponse, term=lambda one: one.term * one.success
+        AppendEntriesResponse, term=lambda message: message.term * message.success
     ),
     "fixed timeouts": attrs.evolve(PLAIN, timeouts_s=(0.2, 0.2)),
     "leader times out": program_with(leader_times_out),
@@ -210,7 +216,9 @@ def test_run_that_ends_before_the_last_commit_does_not_shift_the_commit_index():
     program = foreign(
         shifted("last_log_index prev_log_index", 1),
         shifted("leader_commit", 1, nothing=0),
-        program=changing(AppendEntriesRequest, leader_commit=lambda one: min(one.leader_commit, 4)),
+        program=changing(
+            AppendEntriesRequest, leader_commit=lambda message: min(message.leader_commit, 4)
+        ),
     )
     assert meanings(learn(program))[MessagePart.APPEND_REQUEST]["leader_commit"].offset == 1
 
@@ -218,13 +226,15 @@ def test_run_that_ends_before_the_last_commit_does_not_shift_the_commit_index():
 def test_echo_of_the_term_is_not_the_term():
     asked = {}
 
-    def remember(one):
-        asked["term"] = one.body["term"]
-        return attrs.evolve(one, body={key: v for key, v in one.body.items() if key != "epoch"})
+    def remember(envelope):
+        asked["term"] = envelope.body["term"]
+        return attrs.evolve(
+            envelope, body={key: v for key, v in envelope.body.items() if key != "epoch"}
+        )
 
-    def echo(one):
-        body = {"epoch": asked.get("term"), **one.body}
-        return attrs.evolve(one, body=body) if one.type == RESPONSE else one
+    def echo(envelope):
+        body = {"epoch": asked.get("term"), **envelope.body}
+        return attrs.evolve(envelope, body=body) if envelope.type == RESPONSE else envelope
 
     program = foreign(words.Words(echo, remember), renamed(term="mine"))
     fields = learn(program).layouts[MessagePart.APPEND_RESPONSE].fields
@@ -242,7 +252,7 @@ def test_timeouts_span_the_range_of_the_program(program, at_start):
 def test_program_in_real_time_has_enough_timeouts():
     timeouts_s = learn(REAL_TIME).election_timeouts_s
     assert len(timeouts_s) >= 3
-    assert all(2 <= one <= 4 for one in timeouts_s)
+    assert all(2 <= timeout_s <= 4 for timeout_s in timeouts_s)
 
 
 @pytest.mark.slow
@@ -269,7 +279,7 @@ def grants_only_stale_requests(turn):
 
 
 INVERTED_VOTES = foreign(
-    converted("vote_granted", lambda one: not one, lambda one: not one),
+    converted("vote_granted", lambda flag: not flag, lambda flag: not flag),
     renamed(vote_granted="Err"),
     program=program_with(ignores_votes),
 )
@@ -308,7 +318,8 @@ def test_program_that_rejects_the_first_request_of_a_term_is_understood(behavior
     def flags(program):
         fields = meanings(learn(foreign(*layers, program=program))).values()
         return [
-            {at: one for at, one in some.items() if one.means is Meaning.SUCCESS} for some in fields
+            {at: field for at, field in some.items() if field.means is Meaning.SUCCESS}
+            for some in fields
         ]
 
     assert flags(program_with(behavior)) == flags(PLAIN)
@@ -318,8 +329,8 @@ def test_program_that_rejects_the_first_request_of_a_term_is_understood(behavior
 def test_program_that_leads_only_in_low_terms_is_not_called_unfinished():
     program = program_with(lambda turn: turn.server.current_term > 50 and ignores_votes(turn))
     report = check_program(program)
-    assert [one.trouble for one in report.problems] == [Trouble.NOT_UNDERSTOOD]
-    assert report.problems[0].sentence in {one.reason for one in report.omissions}
+    assert [problem.trouble for problem in report.problems] == [Trouble.NOT_UNDERSTOOD]
+    assert report.problems[0].sentence in {omission.reason for omission in report.omissions}
 
 
 def test_silent_program_is_unfinished():
@@ -353,7 +364,9 @@ def test_unexplained_field_of_a_vote_request_is_no_counter():
 
 def test_candidate_that_asks_only_one_voter_is_understood():
     asks_one = words.Words(
-        lambda one: None if one.type == "RequestVote" and one.receiver != 1 else one
+        lambda envelope: (
+            None if envelope.type == "RequestVote" and envelope.receiver != 1 else envelope
+        )
     )
     assert essentials(learn(foreign(asks_one))) == essentials(learn(PLAIN))
 
@@ -386,18 +399,20 @@ def test_heartbeat_without_previous_entry_is_not_understood():
 
 
 def test_entries_without_previous_entry_are_refused_with_both_types():
-    def outward(one):
-        if one.type != "AppendEntries":
-            return one
-        return attrs.evolve(one, body={k: v for k, v in one.body.items() if "prev" not in k})
+    def outward(envelope):
+        if envelope.type != "AppendEntries":
+            return envelope
+        return attrs.evolve(
+            envelope, body={k: v for k, v in envelope.body.items() if "prev" not in k}
+        )
 
-    def inward(one):
-        if one.type != "AppendEntries":
-            return one
-        first = one.body["entries"][0]
+    def inward(envelope):
+        if envelope.type != "AppendEntries":
+            return envelope
+        first = envelope.body["entries"][0]
         index = first["index"] - 1
         previous = {"prev_log_index": index, "prev_log_term": index and first["term"]}
-        return attrs.evolve(one, body=one.body | previous)
+        return attrs.evolve(envelope, body=envelope.body | previous)
 
     error = refusal_of(foreign(words.HEARTBEAT_TYPE, words.Words(outward, inward)))
     assert all(word in str(error) for word in ("Heartbeat", "AppendEntries", "prev_log_term"))
@@ -406,7 +421,7 @@ def test_entries_without_previous_entry_are_refused_with_both_types():
 
 UNREADABLE = {
     "one type for requests": foreign(
-        words.tagged(lambda one: "Reply" if "Response" in one else "Call")
+        words.tagged(lambda type_name: "Reply" if "Response" in type_name else "Call")
     ),
     "one type": foreign(words.tagged(lambda _: "Message")),
     "one type, one-way": foreign(words.tagged(lambda _: "Message"), words.WITHOUT_IDS),
@@ -415,8 +430,8 @@ UNREADABLE = {
     "encoded entries": foreign(
         converted(
             "entries",
-            lambda one: words.encoded(one) if one else "",
-            lambda one: words.decoded(one) if one else [],
+            lambda entries: words.encoded(entries) if entries else "",
+            lambda entries: words.decoded(entries) if entries else [],
         )
     ),
 }
@@ -426,15 +441,19 @@ UNREADABLE = {
 def test_unreadable_program_is_neither_unfinished_nor_judged(name):
     report = check_program(UNREADABLE[name])
     assert (report.verdict, report.findings, report.mapping) == (Verdict.NOT_UNDERSTOOD, (), "")
-    assert [one.trouble for one in report.problems] == [Trouble.NOT_UNDERSTOOD]
+    assert [problem.trouble for problem in report.problems] == [Trouble.NOT_UNDERSTOOD]
 
 
 def test_rejection_with_its_own_type_is_not_understood():
-    def outward(one):
-        return attrs.evolve(one, type="Nack") if one.body.get("success") is False else one
+    def outward(envelope):
+        return (
+            attrs.evolve(envelope, type="Nack")
+            if envelope.body.get("success") is False
+            else envelope
+        )
 
-    def inward(one):
-        return attrs.evolve(one, type=RESPONSE) if one.type == "Nack" else one
+    def inward(envelope):
+        return attrs.evolve(envelope, type=RESPONSE) if envelope.type == "Nack" else envelope
 
     assert "Nack" in str(refusal_of(foreign(words.Words(outward, inward))))
 
@@ -535,4 +554,4 @@ def test_a_repeated_previous_entry_with_its_own_index_is_not_read_as_a_new_one()
     entries = [{**body["entries"][0], "index": index, "term": index} for index in (1, 2)]
     body = {**body, "prev_log_index": 1, "prev_log_term": 1, "entries": entries}
     request = read_message(dialect, Envelope(1, 2, "AppendEntries", body))
-    assert [(one.index, one.term) for one in request.entries] == [(2, 2)]
+    assert [(entry.index, entry.term) for entry in request.entries] == [(2, 2)]

@@ -30,7 +30,7 @@ def test_the_folder_can_be_the_repository_or_src_or_the_package(tmp_path, year):
     package = copy_lab(tmp_path, year).resolve()
     (package / "raft_test.go").touch()
     expected = sorted(set(package.glob("*.go")) - {package / "raft_test.go"})
-    assert [source_files(one) for one in (tmp_path, package.parent, package)] == [expected] * 3
+    assert [source_files(path) for path in (tmp_path, package.parent, package)] == [expected] * 3
 
 
 def test_a_folder_without_a_lab_is_named(tmp_path):

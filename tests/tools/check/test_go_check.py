@@ -68,7 +68,7 @@ def test_a_lab_with_one_bug_has_one_finding(monkeypatch):
     monkeypatch.setenv(SWITCH, "commit-old-terms")
     report = check.check(GO_RAFT)
     assert report.verdict is Verdict.FAULTS
-    assert [(one.rule, one.severity) for one in report.findings] == [
+    assert [(finding.rule, finding.severity) for finding in report.findings] == [
         ("own-term-only", Severity.SAFETY)
     ]
 
@@ -96,9 +96,9 @@ def test_a_rare_bug_fails_its_situation(program, dialect_and_pace, monkeypatch, 
 def test_a_bug_fails_a_situation_of_its_rule(program, dialect_and_pace, monkeypatch, bug, rule):
     monkeypatch.setenv(SWITCH, bug)
     assert any(
-        sum(map(is_failure, check.run_until_sure(one, program, *dialect_and_pace))) > 1
-        for one in all_situations()
-        if one.rule == rule and one.severity is not Severity.NOTE
+        sum(map(is_failure, check.run_until_sure(situation, program, *dialect_and_pace))) > 1
+        for situation in all_situations()
+        if situation.rule == rule and situation.severity is not Severity.NOTE
     )
 
 
@@ -115,7 +115,7 @@ def test_a_panic_before_the_situations_is_no_finding_and_names_its_line(program,
 def test_a_deadlock_is_a_finding_that_names_its_line(program, monkeypatch):
     monkeypatch.setenv(SWITCH, "deadlock")
     report = check.check_program(program)
-    assert [place_of("deadlock") in one.sentence for one in report.findings] == [True]
+    assert [place_of("deadlock") in finding.sentence for finding in report.findings] == [True]
     assert report.problems == ()
 
 
@@ -125,7 +125,7 @@ def test_an_unfinished_lab_is_not_accused(program, monkeypatch, switch):
     monkeypatch.setenv(SWITCH, switch)
     report = check.check_program(program)
     assert report.findings == ()
-    assert [one.trouble for one in report.problems] == [Trouble.UNFINISHED]
+    assert [problem.trouble for problem in report.problems] == [Trouble.UNFINISHED]
 
 
 @pytest.mark.slow
@@ -149,7 +149,7 @@ def test_a_lab_with_encoded_commands_is_not_understood(program, monkeypatch):
     monkeypatch.setenv(SWITCH, "encoded-commands")
     report = check.check_program(program)
     assert (report.verdict, report.findings) == (Verdict.NOT_UNDERSTOOD, ())
-    assert [one.trouble for one in report.problems] == [Trouble.NOT_UNDERSTOOD]
+    assert [problem.trouble for problem in report.problems] == [Trouble.NOT_UNDERSTOOD]
 
 
 @pytest.mark.slow
@@ -157,5 +157,5 @@ def test_copies_show_a_fault_of_a_lab_that_is_not_understood(program, monkeypatc
     monkeypatch.setenv(SWITCH, "apply-twice")
     monkeypatch.setattr(all_cases, "snapshot_cases", lambda _: [])  # This saves time.
     report = check.check_program(program, '[append_request.fields]\nLeaderId = "unknown"')
-    assert [one.trouble for one in report.problems] == [Trouble.NOT_UNDERSTOOD]
+    assert [problem.trouble for problem in report.problems] == [Trouble.NOT_UNDERSTOOD]
     assert (report.verdict, report.findings[0].rule) == (Verdict.FAULTS, "apply")

@@ -83,7 +83,7 @@ def test_waiting_without_an_output_takes_exactly_its_time(group_with):
 def test_waiting_ends_at_the_first_outputs(group_with):
     group = group_with()
     requests = group.wait(60)
-    assert sorted(one.receiver for one in requests) == [2, 3]
+    assert sorted(request.receiver for request in requests) == [2, 3]
     assert 0.3 <= group.time_s <= 0.61
 
 
@@ -97,7 +97,7 @@ def test_a_reply_names_its_request_and_takes_no_time(group_with):
 
 def test_copies_that_take_their_seed_from_the_clock_have_different_timeouts(group_with):
     def first_candidates():
-        return {one.sender for one in group_with(servers=(1, 2, 3)).wait(1)}
+        return {envelope.sender for envelope in group_with(servers=(1, 2, 3)).wait(1)}
 
     assert any(len(first_candidates()) == 1 for _ in range(20))
 
@@ -143,7 +143,7 @@ def test_a_server_may_hold_its_mutex_while_its_reply_is_delayed(group_with):
     [request] = group.wait(1)
     assert group.wait(20) == []
     group.lose(request)
-    assert id_ in [one.reply_to for one in group.wait(1)]
+    assert id_ in [envelope.reply_to for envelope in group.wait(1)]
 
 
 def test_prints_become_the_last_lines(group_with):

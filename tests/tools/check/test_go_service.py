@@ -64,7 +64,7 @@ def test_a_wrong_stream_is_refused(events):
 def run_case():
     require_go()
     with built_lab(GO_RAFT, threading.Event()) as program:
-        dialect, cases = learn(program), {one.id: one for one in service_cases(program)}
+        dialect, cases = learn(program), {case.id: case for case in service_cases(program)}
         yield lambda name: cases[name].run(program, dialect, None)
 
 

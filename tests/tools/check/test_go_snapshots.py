@@ -73,7 +73,7 @@ def lab():
 def run(lab, monkeypatch):
     def run_case(switch, id_):
         monkeypatch.setenv(SWITCH, switch)
-        [case] = [one for one in cases_with_copies(lab[0]) if one.id == id_]
+        [case] = [case for case in cases_with_copies(lab[0]) if case.id == id_]
         return case, case.run(*lab)
 
     return run_case

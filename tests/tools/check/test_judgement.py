@@ -33,7 +33,9 @@ def troubled(trouble, **changes):
 
 def report_with(runs, abilities=(), traits=(), others=PASSED):
     judgement = Judgement(frozenset(abilities), frozenset(traits))
-    judgement.add_all({case_of(one): runs.get(one.id, [others]) for one in all_situations()})
+    judgement.add_all(
+        {case_of(situation): runs.get(situation.id, [others]) for situation in all_situations()}
+    )
     return judgement.report("")
 
 
@@ -169,7 +171,11 @@ def test_a_part_with_a_note_has_passed():
     [(troubled(Trouble.UNFINISHED), PartState.NOT_BEGUN), (NOT_REACHED, PartState.NOT_CHECKED)],
 )
 def test_a_part_without_judged_situations_has_not_passed(outcome, state):
-    restarts = {one.id: [outcome] for one in all_situations() if Ability.RESTART in one.needs}
+    restarts = {
+        situation.id: [outcome]
+        for situation in all_situations()
+        if Ability.RESTART in situation.needs
+    }
     assert report_with(restarts).parts[LabPart.PERSISTENCE] is state
 
 
@@ -212,7 +218,11 @@ def test_a_situation_is_repeated_only_while_the_result_is_in_doubt(outcomes, is_
 @pytest.mark.slow
 def test_raftviz_passes_each_situation_that_the_abilities_allow():
     report = check.check_program(attrs.evolve(PLAIN, abilities=MAELSTROM))
-    impossible = {one.id for one in all_situations() if one.needs & (set(Ability) - MAELSTROM)}
+    impossible = {
+        situation.id
+        for situation in all_situations()
+        if situation.needs & (set(Ability) - MAELSTROM)
+    }
     assert (report.verdict, report.findings, report.problems) == (Verdict.CLEAN, (), ())
     assert omitted(report) == impossible | {check.CONVERSATIONS.id}
 
@@ -220,7 +230,9 @@ def test_raftviz_passes_each_situation_that_the_abilities_allow():
 @pytest.mark.slow
 def test_a_program_without_entries_is_unfinished_but_its_votes_are_judged():
     dialect = learn(PLAIN)
-    layouts = {part: one for part, one in dialect.layouts.items() if part is not MessagePart.ENTRY}
+    layouts = {
+        part: layout for part, layout in dialect.layouts.items() if part is not MessagePart.ENTRY
+    }
     dialect = attrs.evolve(dialect, layouts=layouts)
     report = check.judge(program_with(may_vote=lambda *_: True), dialect)
     assert [problem.trouble for problem in report.problems] == [Trouble.UNFINISHED]

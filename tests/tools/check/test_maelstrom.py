@@ -155,7 +155,7 @@ def test_other_text_is_skipped_and_remarked():
     with running(raft("--misbehave", "other-text")) as (program, group):
         group.send(vote_request())
         assert group.wait(HANGS_S)[0].type == "request_vote_res"
-        remarks = [(one.trouble, one.lines) for one in program.remarks()]
+        remarks = [(remark.trouble, remark.lines) for remark in program.remarks()]
     assert remarks == [(Trouble.OTHER_TEXT, ("received a message",))]
 
 

@@ -60,13 +60,15 @@ def test_the_recording_begins_after_the_first_election():
 def test_the_probe_is_not_shown():
     moment = last_moment(finding_in("late-request"))
     sent = [
-        one.message for record in moment.branch.records(0, moment.count) for one in record.flights
+        flight.message
+        for record in moment.branch.records(0, moment.count)
+        for flight in record.flights
     ]
-    assert not any(isinstance(one, RequestVoteRequest) for one in sent)
+    assert not any(isinstance(message, RequestVoteRequest) for message in sent)
 
 
 def test_the_guilty_request_stands_on_its_lane(qapp):
-    looks = [one.way.look for one in last_picture(finding_in("late-request")).capsules]
+    looks = [capsule.way.look for capsule in last_picture(finding_in("late-request")).capsules]
     assert (2, 3) in [(look.source, look.target) for look in looks]
 
 
@@ -157,7 +159,7 @@ def heartbeat():
 )
 def test_a_mistake_on_apply_ch_marks_its_server_and_its_entries(qapp, last, marked):
     finding = finding_among_copies(*replicated(5), applied(1), applied(2), *last)
-    assert [one.index for one in subject_of(last_moment(finding)).entries] == marked
+    assert [entry.index for entry in subject_of(last_moment(finding)).entries] == marked
     assert [note.server for note in last_picture(finding).notes if note.server == 3] == [3]
 
 
@@ -167,7 +169,7 @@ def test_entries_that_a_snapshot_has_deleted_are_shown_with_this_snapshot(qapp):
     finding = finding_among_copies(*replicated(4), *installed(2), campaign, rule="install")
     moment, capsules = last_moment(finding), last_picture(finding).capsules
     assert focus_of(moment, subject_of(moment)).deletion.first == 3
-    assert (1, 3) in [(one.way.look.source, one.way.look.target) for one in capsules]
+    assert (1, 3) in [(capsule.way.look.source, capsule.way.look.target) for capsule in capsules]
 
 
 def test_heartbeats_after_a_mistake_are_not_guilty():

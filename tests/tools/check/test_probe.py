@@ -26,7 +26,9 @@ def run(name, program=None):
 
 
 def results(outcomes):
-    twice = {case_of(situation_named(name)): [one, one] for name, one in outcomes.items()}
+    twice = {
+        case_of(situation_named(name)): [outcome, outcome] for name, outcome in outcomes.items()
+    }
     return [runs[-1].result for runs in relevant(twice).values()]
 
 

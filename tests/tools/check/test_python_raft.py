@@ -71,4 +71,6 @@ def test_a_program_that_cannot_start_is_not_judged():
 
 def test_each_bug_breaks_a_rule_that_a_situation_tests():
     rules_of_clients = {"answer-committed", "read-index"}
-    assert {*python_raft.BUGS.values()} - rules_of_clients <= {one.rule for one in all_situations()}
+    assert {*python_raft.BUGS.values()} - rules_of_clients <= {
+        situation.rule for situation in all_situations()
+    }

@@ -35,7 +35,9 @@ def opened(finding):
     for _ in reader.read():
         pass
     [branch] = reader.history.branches
-    return [*branch.records(0, len(branch))], {one.property.name for one in checkers[0].violations}
+    return [*branch.records(0, len(branch))], {
+        violation.property.name for violation in checkers[0].violations
+    }
 
 
 def states_of_s3(name):
@@ -58,7 +60,7 @@ def test_a_correct_program_violates_no_property(number):
     situation, programs = SITUATIONS[number], [*correct_programs().values()]
     needs = {need for need in situation.needs if isinstance(need, Ability)}
     others = (programs * 2)[number % len(programs) :][: runs(1, len(programs))]
-    for program in (PLAIN, *(one for one in others if needs <= one.abilities)):
+    for program in (PLAIN, *(other for other in others if needs <= other.abilities)):
         assert opened(run_as_finding(situation, program))[1] == set()
 
 
@@ -82,14 +84,16 @@ def test_a_restart_makes_the_log_unknown():
 
 def test_messages_take_time():
     records, _ = opened(finding_in("late-request"))
-    flights = [one.event.flight for one in records if isinstance(one.event, Delivered)]
+    flights = [record.event.flight for record in records if isinstance(record.event, Delivered)]
     assert min(flight.arrives_us - flight.sent_us for flight in flights) == FLIGHT_US
 
 
 def test_a_late_request_still_arrives_after_the_later_one():
     records, _ = opened(finding_in("late-request"))
     arrived = [
-        one.event.flight for one in records if one.part == 3 and isinstance(one.event, Delivered)
+        record.event.flight
+        for record in records
+        if record.part == 3 and isinstance(record.event, Delivered)
     ]
     assert [len(flight.message.entries) for flight in arrived[-2:]] == [2, 1]
 
@@ -103,7 +107,7 @@ def test_the_title_names_the_situation_and_the_server():
 
 def with_requests(requests):
     sent = [SentMessage(3, 1, request) for request in requests]
-    events = tuple(Event(EventKind.TIMEOUT, 3, 0.0, sends=(one,)) for one in sent)
+    events = tuple(Event(EventKind.TIMEOUT, 3, 0.0, sends=(message,)) for message in sent)
     return attrs.evolve(finding_in("vote-twice"), transcript=Transcript(5, 3, 3, events))
 
 

@@ -32,7 +32,7 @@ SITUATIONS = all_situations()
 
 
 def each(situations):
-    return pytest.mark.parametrize("situation", situations, ids=lambda one: one.id)
+    return pytest.mark.parametrize("situation", situations, ids=lambda situation: situation.id)
 
 
 @cache
@@ -111,7 +111,9 @@ def test_no_correct_program_fails_the_situation(situation):
         earns_note = situation.id == "repair-long-conflict" and not program.options.skip_terms
         if is_possible(situation, program) and not earns_note:
             outcomes = run_until_sure(situation, program, dialect, pace)
-            failures = [one.sentence or one.error for one in outcomes if is_failure(one)]
+            failures = [
+                outcome.sentence or outcome.error for outcome in outcomes if is_failure(outcome)
+            ]
             # A busy computer may cause one failure, because a finding needs two.
             assert len(failures) <= name.startswith("stalling"), name
 
@@ -129,8 +131,8 @@ def causes_of(situation):
     return {situation}.union(*map(causes_of, direct))
 
 
-_WITH_VARIANT = [one for one in SITUATIONS if one.variant]
-_WITH_MUTANT = [one for one in SITUATIONS if not one.variant]
+_WITH_VARIANT = [situation for situation in SITUATIONS if situation.variant]
+_WITH_MUTANT = [situation for situation in SITUATIONS if not situation.variant]
 
 _FURTHER_RULES = {"stale_response_accepted": {"refuse-old-candidate"}}
 """This variant also accepts vote requests of a stale term."""
@@ -140,8 +142,12 @@ _FURTHER_RULES = {"stale_response_accepted": {"refuse-old-candidate"}}
 @each(_WITH_VARIANT[:: runs(3, 1)])
 def test_the_report_about_a_variant_names_only_related_rules(situation):
     named = {finding.rule for finding in report_of(wrong_program(situation)).findings}
-    alike = [one for one in SITUATIONS if one.variant == situation.variant]
-    related = {cause.rule for one in alike for cause in causes_of(one)}
+    alike = [
+        other_situation
+        for other_situation in SITUATIONS
+        if other_situation.variant == situation.variant
+    ]
+    related = {cause.rule for other_situation in alike for cause in causes_of(other_situation)}
     assert named & {cause.rule for cause in causes_of(situation)}
     assert named <= related | _FURTHER_RULES.get(situation.variant, set())
 
@@ -151,7 +157,7 @@ def test_the_report_about_a_variant_names_only_related_rules(situation):
 def test_the_report_about_a_mutant_names_its_situation_and_only_related_rules(situation):
     findings = report_of(wrong_program(situation)).findings
     assert situation.id in {finding.situation for finding in findings}
-    assert {finding.rule for finding in findings} <= {one.rule for one in causes_of(situation)}
+    assert {finding.rule for finding in findings} <= {cause.rule for cause in causes_of(situation)}
 
 
 @attrs.frozen
@@ -169,7 +175,7 @@ class Timed:
         return self.groups[-1]
 
 
-@each([one for one in SITUATIONS if is_possible(one, REAL_TIME)])
+@each([situation for situation in SITUATIONS if is_possible(situation, REAL_TIME)])
 def test_a_run_with_timeouts_of_up_to_4_s_takes_at_most_25_s(situation):
     _, dialect, pace = setting_of(REAL_TIME)
     wrong = wrong_program(situation)
@@ -199,11 +205,11 @@ def test_of_equal_requests_that_pile_up_in_real_time_only_the_last_arrives(monke
 
     def doubling_wait(group, seconds):
         outputs = wait(group, seconds)
-        return [*(one for one in outputs if getattr(one, "reply_to", 0) is None), *outputs]
+        return [*(output for output in outputs if getattr(output, "reply_to", 0) is None), *outputs]
 
     def deliveries():
         outcome = run_situation(situation_named("send-command"), REAL_TIME, dialect, pace)
-        return sum(one.kind is EventKind.DELIVER for one in outcome.transcript.events)
+        return sum(event.kind is EventKind.DELIVER for event in outcome.transcript.events)
 
     usual = deliveries()
     monkeypatch.setattr(SimulatedGroup, "wait", doubling_wait)
@@ -232,35 +238,41 @@ def test_a_leader_that_steps_down_without_any_heartbeat_fails():
 
 
 def test_each_situation_without_a_variant_has_a_mutant():
-    assert {*MUTANTS} == {one.id for one in _WITH_MUTANT}
+    assert {*MUTANTS} == {situation.id for situation in _WITH_MUTANT}
 
 
 def test_each_situation_names_a_rule_of_the_rule_book():
-    assert {one.rule for one in SITUATIONS} <= {*RULES}
+    assert {situation.rule for situation in SITUATIONS} <= {*RULES}
 
 
 def test_situations_rely_on_existing_situations_without_a_cycle():
-    order = TopologicalSorter({one.id: one.relies_on for one in SITUATIONS}).static_order()
-    assert sorted(order) == sorted(one.id for one in SITUATIONS)
+    order = TopologicalSorter(
+        {situation.id: situation.relies_on for situation in SITUATIONS}
+    ).static_order()
+    assert sorted(order) == sorted(situation.id for situation in SITUATIONS)
 
 
 def test_exactly_the_situations_that_can_give_a_note_have_a_remark():
     notes = [
-        one.id
-        for one in SITUATIONS
-        if one.severity is Severity.NOTE or one.harmless_with or one.harmless_without
+        situation.id
+        for situation in SITUATIONS
+        if situation.severity is Severity.NOTE
+        or situation.harmless_with
+        or situation.harmless_without
     ]
-    assert notes == [one.id for one in SITUATIONS if one.remark]
+    assert notes == [situation.id for situation in SITUATIONS if situation.remark]
 
 
 def test_each_sentence_names_the_tested_server():
-    for situation in (one for one in SITUATIONS if one.sentence):
+    for situation in (situation for situation in SITUATIONS if situation.sentence):
         assert "X" in {field for _, field, _, _ in Formatter().parse(situation.sentence)}
 
 
 def test_each_situation_has_an_expectation():
     for situation in SITUATIONS:
-        assert any(one.text.startswith("expect ") for one in situation.steps), situation.id
+        assert any(
+            situation_step.text.startswith("expect ") for situation_step in situation.steps
+        ), situation.id
 
 
 def test_an_unknown_step_is_named():

@@ -29,9 +29,9 @@ class _WaitingGroup(SimulatedGroup):
     def wait(self, seconds):
         outputs = super().wait(seconds)
         self._hanging |= {
-            one.id
-            for one in outputs
-            if isinstance(one, Envelope) and one.type == self._program.waits_for
+            output.id
+            for output in outputs
+            if isinstance(output, Envelope) and output.type == self._program.waits_for
         }
         return outputs
 

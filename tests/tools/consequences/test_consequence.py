@@ -19,7 +19,7 @@ def consequence(script: str, answer: int, voter: int = 2, most: int = 150, head:
     session = Session.of_scenario(parse_scenario(head + script))
     session.seek(session.end_of(session.branch))
     world = World.at(session.history)
-    (flight,) = (one for one in world.flights.values() if one.target == voter)
+    (flight,) = (flight for flight in world.flights.values() if flight.target == voter)
     decision = open_decisions(world, flight)["vote"]
     search = find_consequence(session.checker, session.cursor, decision, answer, most)
     return session, result_of(search)
@@ -33,7 +33,9 @@ def test_a_vote_for_an_outdated_log_loses_the_confirmed_command() -> None:
 
 def test_raft_s_answer_gets_the_same_actions() -> None:
     _, found = consequence(OUTDATED, YES)
-    yours, rafts = ([scene.act for scene in one.scenes] for one in (found.yours, found.rafts))
+    yours, rafts = (
+        [scene.act for scene in continuation.scenes] for continuation in (found.yours, found.rafts)
+    )
     assert yours[1:] == rafts[1:] != []
     assert (yours[0].answer, rafts[0].answer) == (YES, NO)
 

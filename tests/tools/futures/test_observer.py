@@ -51,7 +51,7 @@ def test_a_new_entry_with_the_followed_command_is_noted():
 
 
 def log_of(*commands):
-    return Log(Entry(index, 1, one) for index, one in enumerate(commands, 1))
+    return Log(Entry(index, 1, command) for index, command in enumerate(commands, 1))
 
 
 def test_entries_of_the_old_log_are_not_new():

@@ -83,7 +83,8 @@ def test_an_entry_of_the_past_is_lost_exactly_if_the_server_without_it_wins(foll
     start = start_of(session_at_end(FORGETFUL), followed=followed, **question)
     outcomes = map(start.outcome, range(1, 11))
     assert {
-        (one.leader, one.fate, "leader_completeness" in one.violations) for one in outcomes
+        (outcome.leader, outcome.fate, "leader_completeness" in outcome.violations)
+        for outcome in outcomes
     } == {
         (2, Fate.COMMITTED, False),
         (3, Fate.LOST, True),
@@ -143,7 +144,7 @@ def test_an_opened_future_has_the_outcome_that_was_counted(text, fresh_timers):
             and not isinstance(record.before.server.role, Leader)
         )
         without_us = LeaderlessTime(session.history, branch).between(moment.time_us, end_us)
-        violated = {one.property.name for one in session.violations}
+        violated = {violation.property.name for violation in session.violations}
         assert next(winners, None) == outcome.leader
         assert (without_us, violated) == (outcome.without_leader_us, {*outcome.violations})
 
@@ -222,6 +223,6 @@ def test_the_uncertainty_is_wilsons_interval(count, expected):
 
 def test_the_histogram_contains_each_future_once():
     histogram = summary_of(CRASH, fresh_timers=True).histogram
-    assert sum(one.group.share.count for one in histogram) == 20
-    typical = [(one, one.group.typical) for one in histogram if one.group.typical]
-    assert all(one.from_us <= run.without_leader_us < one.to_us for one, run in typical)
+    assert sum(bar.group.share.count for bar in histogram) == 20
+    typical = [(bar, bar.group.typical) for bar in histogram if bar.group.typical]
+    assert all(bar.from_us <= run.without_leader_us < bar.to_us for bar, run in typical)

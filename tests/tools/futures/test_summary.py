@@ -21,7 +21,7 @@ def summary_of_times(*times_ms, **question):
 
 
 def bars(histogram):
-    return [(one.from_us / 1000, one.to_us / 1000, one.group.share.count) for one in histogram]
+    return [(bar.from_us / 1000, bar.to_us / 1000, bar.group.share.count) for bar in histogram]
 
 
 @pytest.mark.parametrize(
@@ -39,12 +39,12 @@ def test_a_percentile_is_the_shortest_time_that_enough_futures_do_not_exceed(
 def test_the_typical_future_of_a_group_or_a_bar_has_the_lower_median(runs, typical_ms):
     summary = summary_of_times(*range(runs, 0, -1))
     groups = summary.leaders[None], summary.histogram_over(0, ms(9), bins=1)[0].group
-    assert [one.typical.without_leader_us for one in groups] == [ms(typical_ms)] * 2
+    assert [group.typical.without_leader_us for group in groups] == [ms(typical_ms)] * 2
 
 
 def test_an_empty_bar_has_no_typical_future():
-    typical = [one.group.typical for one in summary_of_times(1, 3).histogram]
-    assert [one and one.number for one in typical] == [1, None, 2]
+    typical = [bar.group.typical for bar in summary_of_times(1, 3).histogram]
+    assert [run and run.number for run in typical] == [1, None, 2]
 
 
 @pytest.mark.parametrize(

@@ -56,8 +56,8 @@ def etcd_lines(
     )
     for seconds, server, text in lines:
         if server == name:
-            for one, number in IDS.items():
-                text = text.replace(one, number)  # noqa: PLW2901
+            for other_server, number in IDS.items():
+                text = text.replace(other_server, number)  # noqa: PLW2901
             told.append(_etcd_line(seconds + shift_s, "raft/raft.go:1", f"{IDS[name]} {text}"))
     return "".join(told)
 
@@ -104,7 +104,7 @@ def read_file(path: Path, pattern: LogPattern | str) -> LogFile:
 
 @cache
 def _shipped() -> dict[str, LogPattern]:
-    return {one.name: one for one in shipped_patterns()}
+    return {pattern.name: pattern for pattern in shipped_patterns()}
 
 
 def cluster_logs(folder: Path, **texts: str) -> list[ClusterLog]:

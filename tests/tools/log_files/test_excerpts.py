@@ -34,7 +34,7 @@ def test_a_term_that_is_cut_off_is_not_used(story, lines):
 
 def test_a_duration_that_is_cut_off_is_not_used(story):
     text = "failed to send out heartbeat on time (exceeded the 100ms timeout for 31"
-    assert [one.longest_us for one in story(at(1, text, "etcdserver")).events] == [0]
+    assert [event.longest_us for event in story(at(1, text, "etcdserver")).events] == [0]
 
 
 @pytest.mark.parametrize(
@@ -104,7 +104,7 @@ def test_one_refusal_has_its_reason_if_no_leader_follows(report):
 def test_only_a_server_that_does_not_respond_is_unreachable(story, error, details):
     line = at(2, f"failed to dial b2 on stream Message ({error})", "etcd")
     events = story(at(1, "a1 became follower at term 3"), line).events
-    assert [set(one.details) for one in events] == details
+    assert [set(event.details) for event in events] == details
 
 
 def test_whole_seconds_among_exact_times_do_not_reverse_a_log(story):
@@ -137,10 +137,15 @@ def test_a_server_that_protects_its_leader_has_one(story):
 def test_an_election_at_the_moment_of_a_start_is_no_timeout(story):
     state = "newRaft a1 [peers: [a1], term: 3, commit: 5, applied: 0, lastindex: 5, lastterm: 3]"
     texts = state, "a1 is starting a new election at term 3", "a1 became candidate at term 4"
-    assert [one.kind for one in story(*(at(1, text) for text in texts)).elections] == ["unknown"]
+    assert [election.kind for election in story(*(at(1, text) for text in texts)).elections] == [
+        "unknown"
+    ]
 
 
 def test_a_start_that_fails_is_no_shutdown(story):
     line = '{{"level":"{}","ts":"2026-01-06T10:00:01.000Z","caller":"etcdmain/etcd.go:1","msg":"{}"}}'.format
     texts = ("info", "starting an etcd server"), ("info", "closing etcd server"), ("fatal", "no")
-    assert [one.kind for one in story(*(line(*it) for it in texts)).events] == ["started", "panic"]
+    assert [event.kind for event in story(*(line(*it) for it in texts)).events] == [
+        "started",
+        "panic",
+    ]

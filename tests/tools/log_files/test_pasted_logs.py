@@ -28,7 +28,7 @@ def problem(folder, *texts):
 
 
 def values(program, line, key):
-    return [one[key] for one in facts_of(_patterns()[program], line) if key in one]
+    return [fact[key] for fact in facts_of(_patterns()[program], line) if key in fact]
 
 
 def test_an_error_is_counted_only_for_its_own_lines(tmp_path):
@@ -78,7 +78,9 @@ def test_a_value_whose_end_is_missing_is_unknown(program, line, key):
 
 
 def test_the_first_digits_of_a_term_at_the_end_are_no_term(tmp_path):
-    assert [one.term for one in story(tmp_path, ASKS + "571", ASKS + "57").elections] == [571]
+    assert [election.term for election in story(tmp_path, ASKS + "571", ASKS + "57").elections] == [
+        571
+    ]
 
 
 @pytest.mark.parametrize("cut", ["bet", "10.0."])
@@ -96,7 +98,7 @@ def test_a_line_of_the_program_shows_that_its_leader_is_gone(tmp_path, text):
 
 def test_a_crash_in_an_excerpt_is_a_guess(tmp_path):
     events = story(tmp_path, *STARTS, LEADS, *STARTS).events
-    assert [one.basis for one in events if one.kind == "crashed"] == ["guess"]
+    assert [event.basis for event in events if event.kind == "crashed"] == ["guess"]
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,10 @@ def logs(tmp_path: Path) -> list[Path]:
 
 def test_each_term_with_a_candidate_has_an_election(logs):
     elections = report(*logs).as_json()["elections"]
-    assert [(one["term"], one["leader"]) for one in elections] == [(2, "n1"), (3, "n2")]
+    assert [(election["term"], election["leader"]) for election in elections] == [
+        (2, "n1"),
+        (3, "n2"),
+    ]
 
 
 def test_the_report_names_the_voters(logs):
@@ -47,7 +50,7 @@ def test_two_leaders_of_one_term_violate_raft(tmp_path):
     paths = write_etcd_logs(tmp_path)
     with paths[2].open("a") as file:
         file.write(paths[1].read_text().splitlines(keepends=True)[-1].replace("60002", "60003"))
-    assert [one["property"] for one in report(*paths).as_json()["violations"]] == [
+    assert [violation["property"] for violation in report(*paths).as_json()["violations"]] == [
         "election_safety"
     ]
 
@@ -101,4 +104,4 @@ def test_guessed_winners_of_several_tests_stay_in_their_clusters(tmp_path: Path)
     (path := tmp_path / "lab.log").write_text("".join(tests))
     told = report(path).as_json()
     assert told["elections"] == []
-    assert [one["elections"][0]["leader"] for one in told["clusters"]] == ["S1", "S2"]
+    assert [cluster["elections"][0]["leader"] for cluster in told["clusters"]] == ["S1", "S2"]

@@ -36,7 +36,7 @@ def test_a_state_of_kafka_without_a_leader_does_not_end_an_outage(tmp_path, stat
 def test_only_a_log_without_detailed_lines_can_have_the_wrong_level(tmp_path, level, hides):
     line = f"2026-01-06T10:00:01.000Z [{level}] raft: failed to contact: server-id=b time=2s"
     advice = LogReport(story_of(tmp_path, "hashicorp-raft", line)).advice()
-    assert any(one.startswith(LEVEL_HIDES.split("{}")[0]) for one in advice) == hides
+    assert any(sentence.startswith(LEVEL_HIDES.split("{}")[0]) for sentence in advice) == hides
 
 
 @pytest.mark.parametrize("error", ["no route to host", "network is unreachable"])

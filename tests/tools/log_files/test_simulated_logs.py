@@ -152,4 +152,4 @@ def test_the_oracle_rejects_a_planted_false_statement(failover, kind):
     oracle, report = failover[0], copy.deepcopy(failover[1])
     assert oracle.falsehoods(report) == []
     LIES[kind](report)
-    assert kind in {one.kind for one in oracle.falsehoods(report)}
+    assert kind in {falsehood.kind for falsehood in oracle.falsehoods(report)}

@@ -28,7 +28,7 @@ def test_a_campaign_accepts_the_violations_that_name_a_broken_assumption(
     monkeypatch.setattr(campaign, "random_settings", lambda seed: Settings(servers=3, seed=seed))
     runs = (run_seed(seed, 1_000) for seed in (0, 2, 4, 5, 11, 13))
     run = next(run for run in runs if run.checker.violations)
-    assert {one.assumption.name for one in run.checker.violations} == {assumption}
+    assert {violation.assumption.name for violation in run.checker.violations} == {assumption}
     assert run.violations == ()
 
 

@@ -74,7 +74,9 @@ def test_replaying_the_session_of_a_counterexample_shows_the_same_violation(vari
         assert check_liveness(player.worlds[root.number]) is not None
     else:
         assert finding.property in {
-            one.property.name for one in checker.violations if one.branch == root.number
+            violation.property.name
+            for violation in checker.violations
+            if violation.branch == root.number
         }
 
 
@@ -85,7 +87,9 @@ def test_the_second_branch_repeats_the_actions_without_the_variant_and_without_v
     player, checker = replayed(finding_of(variant))
     with_variant, without_variant = player.history.branches
     assert player.worlds[without_variant.number].network.variants == ()
-    assert not [one for one in checker.violations if one.branch == without_variant.number]
+    assert not [
+        violation for violation in checker.violations if violation.branch == without_variant.number
+    ]
     acts, same = (
         [r.event.act for r in branch.records() if isinstance(r.event, Acted)]
         for branch in (with_variant, without_variant)
@@ -101,7 +105,7 @@ def test_a_counterexample_opens_as_a_session_with_two_named_branches() -> None:
     for _ in opening.working():
         pass
     assert opening.has_cursor
-    assert [one.name for one in opening.session.history.branches] == [
+    assert [branch.name for branch in opening.session.history.branches] == [
         BROKEN,
         WHOLE,
     ]
@@ -130,9 +134,9 @@ def test_the_same_seed_gives_the_same_counterexample() -> None:
 
 @pytest.mark.slow
 def test_different_seeds_give_different_counterexamples() -> None:
-    one, other = search_for("no_log_check", seed=1), search_for("no_log_check", seed=2)
-    assert one.session != other.session
-    assert APART <= one.seed < 2 * APART <= other.seed
+    finding, other = search_for("no_log_check", seed=1), search_for("no_log_check", seed=2)
+    assert finding.session != other.session
+    assert APART <= finding.seed < 2 * APART <= other.seed
 
 
 @pytest.mark.slow
@@ -148,10 +152,10 @@ def test_replaying_a_generated_plan_gives_the_same_plan_and_a_violation(variant:
 
 def test_runs_differ_in_their_clusters_and_options() -> None:
     settings = [random_cluster(seed, SearchGoal(NO_VARIANT)) for seed in range(80)]
-    assert {one.servers for one in settings} == {1, 2, 3, 4, 5}
-    assert {one.options.no_op for one in settings} == {True, False}
-    assert {one.options.pipeline > 1 for one in settings} == {True, False}
-    assert {bool(one.options.snapshot_every) for one in settings} == {True, False}
+    assert {settings.servers for settings in settings} == {1, 2, 3, 4, 5}
+    assert {settings.options.no_op for settings in settings} == {True, False}
+    assert {settings.options.pipeline > 1 for settings in settings} == {True, False}
+    assert {bool(settings.options.snapshot_every) for settings in settings} == {True, False}
 
 
 def test_liveness_cases_use_default_timers_and_batching() -> None:
@@ -166,22 +170,24 @@ def test_a_search_reports_its_progress_while_searching_and_shrinking() -> None:
     finding, reports = run_to_end(
         search_randomly(SearchGoal.of("no_log_check"), seed=6, clock=stopped_clock)
     )
-    assert [one.phase for one in reports] == sorted((one.phase for one in reports), reverse=False)
-    assert {one.phase for one in reports} == {SEARCHING, SHRINKING}
+    assert [progress.phase for progress in reports] == sorted(
+        (progress.phase for progress in reports), reverse=False
+    )
+    assert {progress.phase for progress in reports} == {SEARCHING, SHRINKING}
     assert reports[0].runs > 0
-    acts = [one.acts for one in reports if one.phase == SHRINKING]
+    acts = [progress.acts for progress in reports if progress.phase == SHRINKING]
     assert acts == sorted(acts, reverse=True)
     assert acts[-1] == finding.acts < acts[0]
 
 
 def test_a_search_stopped_while_shrinking_still_has_a_counterexample() -> None:
     search = search_randomly(SearchGoal.of("caller_supplies_term"), clock=stopped_clock)
-    best = next(one.best for one in search if one.best is not None)
+    best = next(progress.best for progress in search if progress.best is not None)
     search.close()
     assert best.found
     assert not best.minimal
     _, checker = replayed(best)
-    assert best.property in {one.property.name for one in checker.violations}
+    assert best.property in {violation.property.name for violation in checker.violations}
 
 
 @pytest.mark.slow
@@ -218,7 +224,9 @@ def test_a_search_for_an_unknown_variant_is_rejected() -> None:
 def test_the_search_replaces_a_long_counterexample_by_a_shorter_one_from_later_runs() -> None:
     goal = SearchGoal.of("log_not_persisted")
     finding, reports = run_to_end(search_randomly(goal, seed=4, clock=stopped_clock))
-    first = next(one.best for one in reports if one.best is not None and one.best.minimal)
+    first = next(
+        progress.best for progress in reports if progress.best is not None and progress.best.minimal
+    )
     assert first.acts > finding.acts
     assert finding.seed > first.seed
     assert finding.minimal

@@ -117,11 +117,11 @@ def _room_for_text(box: QComboBox) -> int:
 def _misfits_of_diagram(window: MainWindow) -> Iterator[str]:
     picture = window.canvas.picture
     assert picture is not None
-    texts = [(" ".join(line.text for line in one.lines), one.box) for one in picture.notes]
-    texts += [(one.face.words, one.box) for one in picture.capsules if one.face.rows]
+    texts = [(" ".join(line.text for line in sign.lines), sign.box) for sign in picture.notes]
+    texts += [(sign.face.words, sign.box) for sign in picture.capsules if sign.face.rows]
     for text, box in texts:
         if not picture.plan.is_free(box):
             yield f"“{text}” leaves the diagram, or covers a server or a client"
-    for (one, box), (other, other_box) in combinations(texts, 2):
+    for (other_text, box), (other, other_box) in combinations(texts, 2):
         if box.touches(other_box):
-            yield f"“{one}” overlaps “{other}”"
+            yield f"“{other_text}” overlaps “{other}”"

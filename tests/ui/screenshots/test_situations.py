@@ -89,8 +89,8 @@ def test_the_tolerance_distinguishes_different_reference_images() -> None:
         name: QImage(str(REFERENCE / file_name(name, LIGHT)))
         for name in ("partition", "presenter", "first-start")
     }
-    for one, other in combinations(images.values(), 2):
-        assert changed_share(one, other) > 2 * _BLOCKS
+    for image, other in combinations(images.values(), 2):
+        assert changed_share(image, other) > 2 * _BLOCKS
 
 
 def changed_share(image: QImage, reference: QImage) -> float:

@@ -37,7 +37,7 @@ class TestDetail:
         person.window.controller.open(Session.of_settings(Settings()))
         person.window.compare.compare_with_file("new-leader")
         cursors = person.window.controller.comparing.beside.cursors
-        assert [one.moment.secrecy.details for one in cursors] == [LEVELS[0]] * 2
+        assert [cursor.moment.secrecy.details for cursor in cursors] == [LEVELS[0]] * 2
 
 
 class TestThemes:

@@ -45,7 +45,7 @@ def opened_dialog(window: MainWindow, command: str) -> QDialog:
     window.update_actions()
     window.command_actions[command].trigger()
     QApplication.processEvents()
-    (dialog,) = (one for one in window.findChildren(QDialog) if one.isVisible())
+    (dialog,) = (dialog for dialog in window.findChildren(QDialog) if dialog.isVisible())
     return dialog
 
 

@@ -185,9 +185,9 @@ def test_the_widgets_of_the_toolbar_do_not_overlap(person: Person) -> None:
         person.window.resize(width, 900)
         QApplication.processEvents()
         shown = [child for child in transport.findChildren(QWidget) if child.isVisible()]
-        leaves = [one for one in shown if one.parentWidget() is transport]
-        for one, other in combinations(leaves, 2):
-            assert not one.geometry().intersects(other.geometry()), (width, one, other)
+        leaves = [widget for widget in shown if widget.parentWidget() is transport]
+        for widget, other in combinations(leaves, 2):
+            assert not widget.geometry().intersects(other.geometry()), (width, widget, other)
 
 
 def is_beside_timeline(person: Person, panel: str) -> bool:

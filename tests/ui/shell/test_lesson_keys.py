@@ -50,7 +50,7 @@ def test_the_first_tab_reaches_the_tool_of_the_task(person: Person) -> None:
 def test_the_focus_changes_the_look_of_play_and_of_text_with_links(person: Person) -> None:
     view = view_of(person, "why-agree", 1)
     labels = person.window.panels["lessons"].view._page.findChildren(QLabel)
-    for widget in (view.time_row.play, next(one for one in labels if one.property("links"))):
+    for widget in (view.time_row.play, next(label for label in labels if label.property("links"))):
         before = widget.grab().toImage()
         widget.setFocus(Qt.FocusReason.TabFocusReason)
         assert widget.grab().toImage() != before

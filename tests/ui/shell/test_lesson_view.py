@@ -140,19 +140,25 @@ def test_the_slider_does_not_lead_past_an_open_question(person: Person, tmp_path
 
 
 def test_a_step_gets_a_button_for_an_action_of_its_solution() -> None:
-    one = lesson(CRASH.replace("\ncrash S1\n", "\ncrash S1\nheal\n"))
-    assert tools_of(one, one.steps[0]) == ("heal",)
+    parsed = lesson(CRASH.replace("\ncrash S1\n", "\ncrash S1\nheal\n"))
+    assert tools_of(parsed, parsed.steps[0]) == ("heal",)
 
 
 def test_a_read_in_the_solution_gets_a_button_that_needs_no_typing() -> None:
-    one = lesson(CRASH.replace("\ncrash S1\n", "\ncrash S1\nrequest get x to S2\n"))
-    assert tools_of(one, one.steps[0]) == ("read-from",)
+    parsed = lesson(CRASH.replace("\ncrash S1\n", "\ncrash S1\nrequest get x to S2\n"))
+    assert tools_of(parsed, parsed.steps[0]) == ("read-from",)
 
 
 @slow
 def test_the_tools_of_a_challenge_do_not_depend_on_its_solution() -> None:
-    challenges = [one.lesson for one in all_lessons() if one.lesson and one.lesson.is_challenge]
-    assert all({"partition", "heal"} <= {*tools_of(one, one.steps[0])} for one in challenges)
+    challenges = [
+        lesson_file.lesson
+        for lesson_file in all_lessons()
+        if lesson_file.lesson and lesson_file.lesson.is_challenge
+    ]
+    assert all(
+        {"partition", "heal"} <= {*tools_of(parsed, parsed.steps[0])} for parsed in challenges
+    )
 
 
 @slow
@@ -165,8 +171,8 @@ def test_a_long_step_opens_at_its_top_with_its_task_in_view(person: Person, tmp_
 
 
 def test_the_check_reports_only_the_step_that_needs_scrolling() -> None:
-    one = lesson(LONG + PREDICTION)
-    assert [fault.line for fault in find_long_steps(one)] == [one.steps[0].line]
+    parsed = lesson(LONG + PREDICTION)
+    assert [fault.line for fault in find_long_steps(parsed)] == [parsed.steps[0].line]
 
 
 @slow
@@ -178,7 +184,7 @@ def test_the_end_of_a_lesson_has_the_correct_answer_to_a_mistake_and_leads_back(
     person.window.controller.select(PickedServer(1))
     person.press("K")
     lessons.steps.next()
-    next(one for one in panel._page.pinned.choices if one.text() == "Yes").click()
+    next(choice for choice in panel._page.pinned.choices if choice.text() == "Yes").click()
     while not lessons.run.current.is_done:
         person.wait(5)
     lessons.steps.next()

@@ -263,9 +263,9 @@ class TestMouse:
     def test_dragging_a_line_through_the_cluster_creates_a_partition(self, person: Person) -> None:
         canvas = person.window.canvas
         # This line separates S2 and S3 from the other servers.
-        one, two = person.server_at(1), person.server_at(2)
+        point, two = person.server_at(1), person.server_at(2)
         three, four = person.server_at(3), person.server_at(4)
-        start = QPoint((one.x() + two.x()) // 2 + 20, 8)
+        start = QPoint((point.x() + two.x()) // 2 + 20, 8)
         stop = QPoint((three.x() + four.x()) // 2, canvas.height() - 8)
         QTest.mousePress(canvas, Qt.MouseButton.LeftButton, pos=start)
         for part in range(1, 11):

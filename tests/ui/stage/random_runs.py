@@ -27,21 +27,21 @@ def random_run(servers: int, random: Random, actions: int = 8) -> World:
 
 
 def _actions(world: World, random: Random) -> list[str]:
-    one, other, *rest = names = random.sample([f"S{at}" for at in world.hosts], len(world.hosts))
+    server, other, *rest = names = random.sample([f"S{at}" for at in world.hosts], len(world.hosts))
     down = [f"S{host.id}" for host in world.hosts.values() if not host.is_up]
     write = [f"request {random.choice('xyz')}={random.randint(1, 20)}"]
     return random.choice(
         (
             write,
             write,
-            [f"{write[0]} to {one}"],
-            [f'request "get x" to {one}'],
-            [f"timeout {one}", f"timeout {other}"],
+            [f"{write[0]} to {server}"],
+            [f'request "get x" to {server}'],
+            [f"timeout {server}", f"timeout {other}"],
             [f"partition {' '.join(names[: random.randint(1, len(names) // 2)])}"],
-            [f"partition {one} | {other} | {' '.join(rest)}"],
-            [f"cut {one} -> {other}"],
+            [f"partition {server} | {other} | {' '.join(rest)}"],
+            [f"cut {server} -> {other}"],
             ["heal"],
-            [f"{random.choice(('crash', 'crash', 'pause'))} {one}"],
+            [f"{random.choice(('crash', 'crash', 'pause'))} {server}"],
             [f"{verb} {name}" for name in down for verb in ("restart", "resume")] or write,
         )
     )

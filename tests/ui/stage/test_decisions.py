@@ -45,7 +45,7 @@ def person(shared_window):
 
 def ask_for_entry(person: Person, answers: list) -> list[PickedEntry]:
     me = drawn("conflicts").decision.server
-    entries = [PickedEntry(me.id, one.index, one.term) for one in me.log]
+    entries = [PickedEntry(me.id, entry.index, entry.term) for entry in me.log]
     question = PictureQuestion(frozenset(entries), answers.append, reach="from")
     person.window.controller.ask_on_picture(question)
     return entries
@@ -59,10 +59,10 @@ def place_of(person: Person, entry: PickedEntry) -> QPoint:
 def test_the_stage_and_its_texts_do_not_depend_on_another_server(person: Person) -> None:
     def shown():
         parts = person.window.canvas, person.window.logs
-        texts = [one.words for part in parts for one in part.accessible_things()]
+        texts = [thing.words for part in parts for thing in part.accessible_things()]
         return (
             texts,
-            [one.accessibleDescription() for one in parts],
+            [part.accessibleDescription() for part in parts],
             person.window.stage.grab().toImage(),
         )
 
@@ -152,7 +152,7 @@ def test_a_button_beside_the_server_answers(person: Person) -> None:
 
 
 def test_after_the_answer_the_marks_are_verdicts() -> None:
-    one, two, three, four = map(PickedServer, range(1, 5))
-    asked = PictureQuestion(frozenset({one, two, three, four}), marked=frozenset({one, two}))
-    judged = attrs.evolve(asked, correct=frozenset({one, three}))
-    assert [*map(judged.verdict, (one, two, three, four))] == ["right", "wrong", "missed", None]
+    server, two, three, four = map(PickedServer, range(1, 5))
+    asked = PictureQuestion(frozenset({server, two, three, four}), marked=frozenset({server, two}))
+    judged = attrs.evolve(asked, correct=frozenset({server, three}))
+    assert [*map(judged.verdict, (server, two, three, four))] == ["right", "wrong", "missed", None]

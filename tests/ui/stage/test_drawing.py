@@ -101,15 +101,15 @@ def random_moments(servers: int, seed: int, count: int, details: Details) -> Ite
 
 def overlaps(seen: Recorder) -> Iterator[str]:
     """Describe each text that overlaps another text, or a tile or a server to which it does not belong."""
-    for one, other in combinations(seen.texts, 2):
-        if one.box.touches(other.box):
-            yield f"“{one.text}” overlaps “{other.text}”"
-    for one, tile in product(seen.texts, seen.tiles):
-        if one.owner is not tile and one.box.touches(tile):
-            yield f"“{one.text}” overlaps a tile"
-    for one, server in product(seen.texts, seen.diagram.servers):
-        if one.owner != server.face and covers(one.box, server):
-            yield f"“{one.text}” overlaps {server.face.name}"
+    for text, other in combinations(seen.texts, 2):
+        if text.box.touches(other.box):
+            yield f"“{text.text}” overlaps “{other.text}”"
+    for text, tile in product(seen.texts, seen.tiles):
+        if text.owner is not tile and text.box.touches(tile):
+            yield f"“{text.text}” overlaps a tile"
+    for text, server in product(seen.texts, seen.diagram.servers):
+        if text.owner != server.face and covers(text.box, server):
+            yield f"“{text.text}” overlaps {server.face.name}"
 
 
 def covers(box: Box, server) -> bool:
@@ -121,8 +121,10 @@ def misplaced_capsules(diagram: ClusterPicture) -> Iterator[str]:
     plan = diagram.plan
     for sign in diagram.capsules:
         look, lane = sign.way.look, sign.lane
-        start = min((*plan.servers, *plan.clients), key=lambda one: gap(plan, one, *lane[:2]))
-        is_drawn = any(one.lane == lane for one in diagram.lanes)
+        start = min(
+            (*plan.servers, *plan.clients), key=lambda address: gap(plan, address, *lane[:2])
+        )
+        is_drawn = any(sign.lane == lane for sign in diagram.lanes)
         if (
             min(dist(point, (sign.x, sign.y)) for point in lane.points(400)) > 2
             or start != look.source
@@ -147,7 +149,7 @@ def has_short_logs(moment: Moment) -> bool:
 @pytest.mark.slow
 def test_a_stage_without_the_other_servers_draws_only_s1() -> None:
     for moment in random_moments(3, 1, 20, USUAL_DETAILS - {"other_servers"}):
-        assert [one.id for one in Recorder(moment, LIGHT).diagram.servers] == [1]
+        assert [sign.id for sign in Recorder(moment, LIGHT).diagram.servers] == [1]
 
 
 @pytest.mark.parametrize("servers", range(3, 10))
@@ -166,7 +168,9 @@ def test_no_text_covers_anything_and_each_capsule_lies_on_its_lane(servers: int)
     ("theme", "least_px"), [(LIGHT, 12), (PROJECTOR, 18)], ids=["light", "projector"]
 )
 def test_a_picture_has_few_texts_and_no_small_ones(theme: Theme, least_px: int) -> None:
-    every = (one for servers in range(3, 8) for one in random_moments(servers, 3, 6, USUAL_DETAILS))
+    every = (
+        moment for servers in range(3, 8) for moment in random_moments(servers, 3, 6, USUAL_DETAILS)
+    )
     pictures = [Recorder(moment, theme).texts for moment in every if has_short_logs(moment)]
     assert 15 < median(map(len, pictures)) <= 70
-    assert [one.text for texts in pictures for one in texts if one.size < least_px] == []
+    assert [text.text for texts in pictures for text in texts if text.size < least_px] == []

@@ -82,7 +82,9 @@ FACT_SIGNS = {
 
 def own_plan() -> bytes:
     """Return a plan with a teacher's question about part (c) of Figure 8."""
-    time_us = next(one.time_us for one in played("figure-8").bookmarks if "(c)" in one.name)
+    time_us = next(
+        bookmark.time_us for bookmark in played("figure-8").bookmarks if "(c)" in bookmark.name
+    )
     return OWN_QUESTION.replace("TIME", f"{time_us / 1000:.3f}ms").encode()
 
 
@@ -97,24 +99,28 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
     told = session.milestones.told_moment(moment)
     frame = still_frame(moment, violations, subject_of(told, violations))
     state, ring = frame.state, cluster_picture(frame, (500, 400), 1.0)
-    yield from (one for one in ring.islands if one.island.can_commit is not None)
-    yield from (one for one in state.servers if one.is_broken)
-    yield from (one.way.look.says for one in ring.messages if one.way.look.says.startswith("no:"))
+    yield from (sign for sign in ring.islands if sign.island.can_commit is not None)
+    yield from (state for state in state.servers if state.is_broken)
+    yield from (
+        sign.way.look.says for sign in ring.messages if sign.way.look.says.startswith("no:")
+    )
     table = logs_table(state, frame.subject)
-    looks = [one.look for one in logs_pieces(table, grid_for(table, LogsRoom(600, 400, 13, 13)))]
-    texts = [one.text for one in looks if isinstance(one, TextLook)]
-    texts += [moment_headline(one, violations).sentence for one in (told, moment)]
+    looks = [
+        piece.look for piece in logs_pieces(table, grid_for(table, LogsRoom(600, 400, 13, 13)))
+    ]
+    texts = [look.text for look in looks if isinstance(look, TextLook)]
+    texts += [moment_headline(other_moment, violations).sentence for other_moment in (told, moment)]
     texts += [summary(moment), table_words(state, table)]
     if (
         not moment.secrecy.viewpoint
     ):  # A deciding server has a halo, and knows its own commit index.
         yield from ring.halos
-        yield from (one for one in looks if isinstance(one, BandLook))
-        yield from (one for one in looks if isinstance(one, TileLook) and one.is_dashed)
+        yield from (look for look in looks if isinstance(look, BandLook))
+        yield from (look for look in looks if isinstance(look, TileLook) and look.is_dashed)
         yield from (
-            one for one in looks if isinstance(one, SignLook) and one.shape not in FACT_SIGNS
+            look for look in looks if isinstance(look, SignLook) and look.shape not in FACT_SIGNS
         )
-        texts += [one.text for one in Story(session.milestones, moment.branch).lines(moment)]
+        texts += [line.text for line in Story(session.milestones, moment.branch).lines(moment)]
         texts += tooltips(moment)
         texts += [
             cell_words(state, table, row, index)
@@ -133,7 +139,7 @@ def tooltips(moment: Moment) -> list[str]:
         *map(PickedMessage, cluster.flights),
     ]
     rows = [text_without_terms(row_words(state, row), moment) for row in table.rows]
-    return [*rows, *(item_lines(moment, moment.time_us, one) for one in picked)]
+    return [*rows, *(item_lines(moment, moment.time_us, item) for item in picked)]
 
 
 def run_conclusions(run: LessonRun) -> list[object]:
@@ -141,11 +147,14 @@ def run_conclusions(run: LessonRun) -> list[object]:
     question, session = run.current.question, run.session
     if question is None or question.about_bug or run.current.block_index in run.current.answers:
         return []
-    if any("commits" in one.details.shown for one in run.current.step.all(ViewDirective)):
+    if any(
+        "commits" in directive.details.shown for directive in run.current.step.all(ViewDirective)
+    ):
         return []
     shown = *session.violations, *session.known_violations, *session.known_bookmarks
     return [
-        (question.question, one) for one in (*shown, *stage_conclusions(session, session.moment))
+        (question.question, conclusion)
+        for conclusion in (*shown, *stage_conclusions(session, session.moment))
     ]
 
 
@@ -166,12 +175,14 @@ def lesson_conclusions(lesson: Lesson) -> list[object]:
 
 def slides_of(plan: bytes, folder: Path | None = None) -> list[PreparedSlide]:
     return [
-        *filter(None, (result_of(preparing(one, folder, ())) for one in read_plan(plan).slides))
+        *filter(None, (result_of(preparing(slide, folder, ())) for slide in read_plan(plan).slides))
     ]
 
 
 def test_the_lessons_ask_without_conclusions() -> None:
-    found = [one for file in shipped_lessons() for one in lesson_conclusions(file.lesson)]
+    found = [
+        conclusion for file in shipped_lessons() for conclusion in lesson_conclusions(file.lesson)
+    ]
     assert not found, "\n".join(map(str, found))
 
 
@@ -221,9 +232,9 @@ def test_a_page_asks_without_conclusions(tmp_path: Path) -> None:
 def test_a_question_leaves_each_entry_with_its_term() -> None:
     (slide,) = slides_of(own_plan())
     moment = slide.session.moment
-    tiles = [one.look for one in drawn_logs(moment) if isinstance(one.look, TileLook)]
+    tiles = [piece.look for piece in drawn_logs(moment) if isinstance(piece.look, TileLook)]
     entries = sum(host.server.log.last_index for host in moment.state.hosts.values())
-    assert sum(one.has_term for one in tiles) == entries > 0
+    assert sum(look.has_term for look in tiles) == entries > 0
 
 
 def test_the_conclusions_return_with_the_answer() -> None:
@@ -237,12 +248,14 @@ def test_a_step_can_keep_the_commits_for_its_question() -> None:
     run = LessonRun(lesson)
     run.go(lesson.ids.step_index("committed"))
     assert run.secrecy.shows_only_facts
-    assert any(isinstance(one.look, BandLook) for one in drawn_logs(run.session.moment))
+    assert any(isinstance(piece.look, BandLook) for piece in drawn_logs(run.session.moment))
 
 
 def test_no_text_names_a_server_that_the_stage_hides() -> None:
     moment = LessonRun(read_file(find_lesson("why-agree"))).session.moment
     assert "other_servers" not in moment.secrecy.details
     with_terms = attrs.evolve(moment, secrecy=attrs.evolve(moment.secrecy, hides_terms=False))
-    texts = [text for one in (moment, with_terms) for text in (summary(one), *tooltips(one))]
+    texts = [
+        text for moment in (moment, with_terms) for text in (summary(moment), *tooltips(moment))
+    ]
     assert not re.findall(r"S[2-9]|\d servers", " ".join(texts))

@@ -44,10 +44,10 @@ def setting_causes(past: EventFacts, number: int) -> list[Cause]:
     history, found = past.history, {}
     for server, settings, event in _suspects(past, number):
         network = history.network_at(past.branch, event)
-        for one in shown_differences(history, network, server) if server > 0 else ():
-            if one.setting in settings and (server, one) not in found:
-                words = f"{history.naming.name(server)} differs: {one.words}"
-                found[server, one] = Cause(_origin(past, server, one, event), words)
+        for difference in shown_differences(history, network, server) if server > 0 else ():
+            if difference.setting in settings and (server, difference) not in found:
+                words = f"{history.naming.name(server)} differs: {difference.words}"
+                found[server, difference] = Cause(_origin(past, server, difference, event), words)
     return list(found.values())
 
 

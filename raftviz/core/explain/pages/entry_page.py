@@ -113,8 +113,8 @@ class _EntryEvents:
         if command is not None and command.client:
             sent = attempts_before(self.causality, branch[appended]) if appended >= 0 else []
             until = self.stored if self.stored >= 0 else self.end
-            for one in sent or attempts(self.causality, command.client, command.serial, until):
-                yield link_to_cause(branch, one, self.moment.history)
+            for cause in sent or attempts(self.causality, command.client, command.serial, until):
+                yield link_to_cause(branch, cause, self.moment.history)
         if appended >= 0:
             words = f"{self.moment.naming.name(self.leader)} appended the entry as the leader of term {entry.term}"
             yield link_to_event(branch, appended, words, history=self.moment.history)

@@ -163,13 +163,15 @@ def with_quality(
     if server is not None:
         me = resolve(scene, server)
         ends: list[tuple[Target, Target]] = [(me, other) for other in scene.hosts if other != me]
-        changed = {one for pair in (*ends, link) if pair for one in _directions(scene, pair)}
+        changed = {
+            direction for pair in (*ends, link) if pair for direction in _directions(scene, pair)
+        }
         quality = network.quality
     elif link is None:
         changed, quality = {*network.links}, attrs.evolve(network.quality, **changes)
     else:
         changed, quality = _directions(scene, link), network.quality
-    links = {one: attrs.evolve(network.quality_of(*one), **changes) for one in changed}
+    links = {link: attrs.evolve(network.quality_of(*link), **changes) for link in changed}
     return attrs.evolve(network, quality=quality, links={**network.links, **links})
 
 

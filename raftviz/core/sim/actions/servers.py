@@ -171,7 +171,10 @@ class Resume(ServerAction):
             batch_us=max(host.batch_us, now),
             disk=attrs.evolve(host.disk, writes=resume_writes(host, now)),
             backlog=(),
-            applies=tuple(attrs.evolve(one, due_us=max(one.due_us, now)) for one in host.applies),
+            applies=tuple(
+                attrs.evolve(pending_apply, due_us=max(pending_apply.due_us, now))
+                for pending_apply in host.applies
+            ),
         )
         # The server could not read these messages while it was paused. So it receives them now.
         for flight in host.backlog:

@@ -49,9 +49,9 @@ def network_with(
     """
     usual = settings_of(settings, network)
     is_usual = new == getattr(usual if setting in TIMING else usual.options, setting)
-    before, overrides = network, {one: dict(own) for one, own in network.overrides.items()}
-    for one in (server,) if server else overrides:
-        overrides.get(one, {}).pop(setting, None)
+    before, overrides = network, {server: dict(own) for server, own in network.overrides.items()}
+    for changed_server in (server,) if server else overrides:
+        overrides.get(changed_server, {}).pop(setting, None)
     if not is_usual:
         if server:
             overrides.setdefault(server, {})[setting] = new
@@ -60,7 +60,9 @@ def network_with(
         else:
             assert isinstance(new, int | str)
             network = attrs.evolve(network, options={**network.options, setting: new})
-    network = attrs.evolve(network, overrides={one: own for one, own in overrides.items() if own})
+    network = attrs.evolve(
+        network, overrides={server: own for server, own in overrides.items() if own}
+    )
     return None if network == before else network
 
 

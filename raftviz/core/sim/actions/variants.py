@@ -63,7 +63,7 @@ class VariantAction(Action):
         before, server = scene.network, chosen_server(self, scene)
         if server:
             own = {**before.server_variants, server: self._changed(before.variants_of(server))}
-            own = {one: on for one, on in sorted(own.items()) if on != before.variants}
+            own = {server: on for server, on in sorted(own.items()) if on != before.variants}
             after = attrs.evolve(before, server_variants=own)
         else:
             after = before.with_variants(self._changed)
@@ -107,4 +107,4 @@ class DisableVariant(VariantAction):
     unchanged = "not enabled"
 
     def _changed(self, on: tuple[str, ...]) -> tuple[str, ...]:
-        return tuple(one for one in on if one != self.variant)
+        return tuple(variant for variant in on if variant != self.variant)

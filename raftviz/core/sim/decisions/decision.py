@@ -60,7 +60,7 @@ OWN_TERM_ON_TOP = Case("own-term-on-top", "figure-8", "own-term-only")
 UNSAVED = Case("unsaved", "saving", "persist-first")
 ALL_SAVED = Case("all-saved", "saving", "persist-first")
 
-CASES = {one.id: one for one in [*vars().values()] if isinstance(one, Case)}
+CASES = {member.id: member for member in [*vars().values()] if isinstance(member, Case)}
 
 
 @value

@@ -41,7 +41,7 @@ def open_decisions(world: World, flight: Flight) -> dict[str, OpenDecision]:
         arrival = _Arrival(cluster, host, flight, heard=world.heard_recently(host))
     except VARIANT_ERRORS:  # An earlier mistake has left a state that the correct rules reject.
         return {}
-    return {one.name: one for one in arrival.decisions()}
+    return {decision.name: decision for decision in arrival.decisions()}
 
 
 class _Arrival:
@@ -51,7 +51,7 @@ class _Arrival:
         self._cluster, self._host, self._flight, self._me = cluster, host, flight, host.server
         self._sender, self._term = name(flight.source), host.server.current_term
         self._raft = receive(cluster, self._me, flight.source, flight.message, heard_recently=heard)
-        self._reasons = {one.reason for one in self._raft.because}
+        self._reasons = {explanation.reason for explanation in self._raft.because}
 
     def decisions(self) -> Iterator[OpenDecision]:
         message, leads = self._flight.message, isinstance(self._me.role, Leader)

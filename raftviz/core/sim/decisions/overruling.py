@@ -106,7 +106,9 @@ def _overruled(cluster: Cluster, decision: OpenDecision, answer: int) -> Transit
     if isinstance(before.role, Leader):
         timer = KEEP if isinstance(after.role, Leader) else ELECTION
     true = _TRUE_ANYWAY[decision.name]
-    because = tuple(one.with_text("fact") for one in done.because if one.reason in true)
+    because = tuple(
+        explanation.with_text("fact") for explanation in done.because if explanation.reason in true
+    )
     persist = after.persistent if must_persist(before, after) else None
     return Transition(after, because, sent, timer, persist)
 
@@ -155,7 +157,9 @@ def _append_missing(log: Log, entries: tuple[Entry, ...]) -> Log:
 def _merge_without_gap(log: Log, entries: tuple[Entry, ...]) -> Log:
     """Store entries. A log cannot have a gap, so entries after a gap directly follow the last entry."""
     gap = max(0, entries[0].index - log.last_index - 1)
-    return merge_entries(log, tuple(attrs.evolve(one, index=one.index - gap) for one in entries))
+    return merge_entries(
+        log, tuple(attrs.evolve(entry, index=entry.index - gap) for entry in entries)
+    )
 
 
 def _commit_within_log(request: AppendEntriesRequest, log: Log, commit_index: int) -> int:

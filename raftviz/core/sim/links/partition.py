@@ -102,8 +102,8 @@ def _separate_groups(
     return tuple(found) if len(found) > 1 else ()
 
 
-def _is_connected(network: Network, one: int, other: int) -> bool:
-    return not (network.is_cut(one, other) or network.is_cut(other, one))
+def _is_connected(network: Network, server: int, other: int) -> bool:
+    return not (network.is_cut(server, other) or network.is_cut(other, server))
 
 
 def _can_commit(
@@ -115,7 +115,7 @@ def _can_commit(
     Often, it does not vote for other servers either (``_may_vote``).
     """
     running = [hosts[server].server for server in servers if hosts[server].is_up]
-    own = {one: _with_own_options(cluster, network, one) for one in hosts}
+    own = {server: _with_own_options(cluster, network, server) for server in hosts}
     heard = _heard_leaders(hosts, network, running, own)
     return any(
         can_lead(

@@ -364,7 +364,7 @@ def _check_answers(run: LessonRun) -> Iterator[LessonFault]:
         question, value = answer.question, answer.correct.value
         if isinstance(question, PointQuestion):
             asked = StateCursor(run.session.history, answer.branch, answer.asked_at.count)
-            for missing in [one for one in question.targets if not one.picked(asked)][:1]:
+            for missing in [target for target in question.targets if not target.picked(asked)][:1]:
                 message = f"“{missing.text()}” does not exist when the question is asked"
                 yield LessonFault(question.line, message)
         if isinstance(question, model.DecisionQuestion):
@@ -508,7 +508,7 @@ def estimated_minutes(lesson: model.Lesson) -> float:
 def _text_s(step: model.LessonStep) -> float:
     words = words_of(step)
     for question in step.predictions:
-        texts = (question.question, question.because, *(one.text for one in question.options))
+        texts = (question.question, question.because, *(option.text for option in question.options))
         words += sum(len(text.split()) for text in texts)
     return words / _WORDS_PER_S + _TASK_S * len(step.tasks) + _QUESTION_S * len(step.predictions)
 

@@ -19,7 +19,7 @@ def why_not_posed(session: Session, question: DecisionQuestion, answer: Answer) 
             f"the {words} does not arrive{f' {nth} times' * (nth > 1)} within "
             f"{duration_text(question.within_us)}; cause it with {{do}}, or change “message” or “within”"
         )
-    names = ", ".join(dict.fromkeys(name for one in found for name in one.decisions))
+    names = ", ".join(dict.fromkeys(name for arrival in found for name in arrival.decisions))
     if not names:
         return f"the receiver makes no decision about the {words}; choose another message"
     return f"the decision does not fit the {words}; after “decision:”, write one of: {names}"
@@ -30,7 +30,9 @@ def missing_consequence(session: Session, answer: Answer) -> str:
     decision = answer.decision
     if decision is None:
         return ""
-    wrong = [one for one in decision.answers if not decision.is_right(one)]
+    wrong = [
+        other_answer for other_answer in decision.answers if not decision.is_right(other_answer)
+    ]
     if not wrong:
         return "every answer to this decision is right; ask about another message"
     given = tempting if (tempting := tempting_answer(decision)) in wrong else wrong[0]

@@ -43,7 +43,7 @@ def copies_for_plan(plan: ClassPlan, folders: Sequence[Path], target: Path) -> l
 
     ``folders`` are the folder of the plan, and then other folders with lessons.
     """
-    scenarios = (own_scenario(one.directives, folders[0]) for one in plan.slides if folders)
+    scenarios = (own_scenario(slide.directives, folders[0]) for slide in plan.slides if folders)
     links = [link for slide in plan.slides for link in slide.links]
     return _lacking(
         *(FileCopy(path, target / path.name) for path in scenarios if path),
@@ -58,17 +58,20 @@ def copies_for_text(text: str, folder: Path, target: Path) -> list[FileCopy]:
 
 def names_text(copies: Iterable[FileCopy]) -> str:
     """Return the names of the first files, for a sentence."""
-    names = [one.target.name for one in copies]
+    names = [copy.target.name for copy in copies]
     return ", ".join(names[:5]) + (f" and {len(names) - 5} more" if names[5:] else "")
 
 
 def _linked_lessons(links: list[str], folders: Sequence[Path], target: Path) -> Iterator[FileCopy]:
     """Yield the lessons to which the links lead, also through other lessons, and their pictures."""
     own: dict[str, catalog.LessonFile] = {}
-    for one in catalog.all_lessons(folders):
-        if not catalog.is_bundled(one.path):
-            for name in (one.name, *(one.lesson.former_names if one.lesson else ())):
-                own.setdefault(name, one)
+    for lesson_file in catalog.all_lessons(folders):
+        if not catalog.is_bundled(lesson_file.path):
+            for name in (
+                lesson_file.name,
+                *(lesson_file.lesson.former_names if lesson_file.lesson else ()),
+            ):
+                own.setdefault(name, lesson_file)
     # Two files with different numbers, such as 01-votes.md and 02-votes.md, are the same lesson.
     taken = {name_of(path): path for path in reversed([*catalog.lessons_in(target)])}
     while links:
@@ -101,7 +104,7 @@ def picture_paths(text: str, folder: Path) -> Iterator[tuple[str, Path]]:
 
 
 def _lacking(*copies: FileCopy) -> list[FileCopy]:
-    return [one for one in dict.fromkeys(copies) if not _is_done(one)]
+    return [copy for copy in dict.fromkeys(copies) if not _is_done(copy)]
 
 
 def _is_done(copy: FileCopy) -> bool:

@@ -587,7 +587,7 @@ def _kind(number: int, place: int) -> tuple[_Kind, int]:
         return (_ROUNDS if number in WITH_ROUNDS else {}).get(place, _KINDS[place]), number
     turn, topic = divmod(place, len(chosen.topics))
     kinds = _KINDS_OF_EDITIONS[chosen.edition][chosen.topics[topic]]
-    kinds = tuple(one for one in kinds if isinstance(one, str) or not chosen.is_practice)
+    kinds = tuple(kind for kind in kinds if isinstance(kind, str) or not chosen.is_practice)
     return kinds[turn % len(kinds)], 100 * number + place
 
 

@@ -123,7 +123,10 @@ class GeneratedQuestion:
             start, answer = run.session.cursor, run.questions.answer(-1.0, by_lesson=True)
             if run.blocks.failures or answer is None or answer.correct.is_visible:
                 return False
-            others = {_answer_after(run, answer.question, start, one) for one in self.alternatives}
+            others = {
+                _answer_after(run, answer.question, start, alternative)
+                for alternative in self.alternatives
+            }
             if answer.correct.value != self.expected or not all(map(self._allows, others)):
                 return False
         return True
@@ -336,7 +339,9 @@ class ScenarioBuilder:
 
     def wait_for_write(self, command: str, servers: Iterable[int]) -> None:
         """Wait until these servers have a command on disk."""
-        stored = (f'has({name(one)}, "{command}") and durable({name(one)})' for one in servers)
+        stored = (
+            f'has({name(server)}, "{command}") and durable({name(server)})' for server in servers
+        )
         self.run(f"until {' and '.join(stored)} within 200ms")
 
     def start_cluster(self, commands: int = 1) -> int:

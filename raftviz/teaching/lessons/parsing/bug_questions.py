@@ -299,7 +299,7 @@ def rule_options(candidates: Sequence[str], hidden: str, line: int) -> list[Opti
     confused with them. If there are too few answers, add similar rules. The added rules are the same
     for each hidden bug.
     """
-    confused = (name for one in candidates for name in _EASILY_CONFUSED.get(one, ()))
+    confused = (name for candidate in candidates for name in _EASILY_CONFUSED.get(candidate, ()))
     names = [*dict.fromkeys((*candidates, *confused))]
     names += islice(_similar(names), max(0, _FEWEST_RULES - len(names)))
     return [

@@ -23,7 +23,7 @@ def read_details(
         for word in (word for word, found in words.items() if found is None):
             hint = did_you_mean(word, known) or f". Choose from {', '.join(known)}"
             raise error(f"unknown detail “{word}” in “{key}”{hint}", at)
-        return frozenset(one for one in DETAIL_TITLES if one in words.values())
+        return frozenset(title for title in DETAIL_TITLES if title in words.values())
 
     change = DetailChange(named("show", DETAIL_TITLES), named("hide", (*can_hide, *DETAIL_TITLES)))
     if both := change.shown & change.hidden:

@@ -168,7 +168,7 @@ def references(text: str) -> Iterator[tuple[str, str, int]]:
 def without_markup(text: str) -> str:
     """Return sentences without the marks for emphasis, code and links."""
     children = markdown().parseInline(text)[0].children or []
-    return "".join(" " if one.type.endswith("break") else one.content for one in children)
+    return "".join(" " if token.type.endswith("break") else token.content for token in children)
 
 
 def words_in(text: str) -> int:

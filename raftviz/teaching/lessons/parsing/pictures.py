@@ -102,7 +102,7 @@ def _refusal(lesson: Lesson, source: str, reason: object) -> ScriptError:
 def picture_files(lesson: Lesson) -> list[Path]:
     """Return the paths of the pictures that a lesson shows."""
     folder = Path(lesson.folder or ".")
-    return [file_in(folder, one) for one in _shown(lesson) if is_safe_picture(one)]
+    return [file_in(folder, picture) for picture in _shown(lesson) if is_safe_picture(picture)]
 
 
 def _shown(lesson: Lesson) -> Iterator[str]:

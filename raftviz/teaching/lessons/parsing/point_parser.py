@@ -82,10 +82,10 @@ def _targets(
         found = [*_read(key, item.strip(), directive.line_at(at), servers)]
         if not found:
             raise directive.error(f"cannot read “{item.strip()}”; write {_FORMS[key]}", at)
-        for one in found:
-            if one in targets:
-                raise directive.error(f"“{one.text()}” is listed twice", at)
-            targets.append(one)
+        for target in found:
+            if target in targets:
+                raise directive.error(f"“{target.text()}” is listed twice", at)
+            targets.append(target)
         if len(targets) > MOST_TARGETS:
             break
     if not 2 <= len(targets) <= MOST_TARGETS:
@@ -113,4 +113,6 @@ def _read(key: str, item: str, number: int, servers: int) -> Iterator[Target]:
             yield pointing.ServerTarget(server)
         else:
             indexes = range(int(found[2]), int(found[3] or found[2]) + 1)
-            yield from (pointing.EntryTarget(server, one) for one in indexes[: MOST_TARGETS + 1])
+            yield from (
+                pointing.EntryTarget(server, index) for index in indexes[: MOST_TARGETS + 1]
+            )

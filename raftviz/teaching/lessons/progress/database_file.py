@@ -217,7 +217,9 @@ def _converted_copy(base: "sqlite3.Connection") -> "sqlite3.Connection":
 
 def _check_folder(path: Path) -> None:
     """Raise OSError if a file cannot be created. This check creates nothing."""
-    folder = next((one for one in path.absolute().parents if one.exists()), None)
+    folder = next(
+        (other_path for other_path in path.absolute().parents if other_path.exists()), None
+    )
     if folder is None:  # on Windows, a drive or a network folder can be missing
         raise OSError(errno.ENOENT, os.strerror(errno.ENOENT), path.absolute().anchor)
     if not folder.is_dir() or not os.access(folder, os.W_OK):

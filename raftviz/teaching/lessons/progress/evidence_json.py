@@ -19,7 +19,10 @@ _LARGEST = 2**53
 
 def evidence_to_json(evidence: Evidence) -> dict[str, object]:
     """Return the evidence as a JSON object, without its empty parts."""
-    attempts = [{"ids": one.ids, "draw": one.draw, "moves": one.moves} for one in evidence.attempts]
+    attempts = [
+        {"ids": attempt.ids, "draw": attempt.draw, "moves": attempt.moves}
+        for attempt in evidence.attempts
+    ]
     parts = {
         "attempts": attempts,
         "chosen": evidence.chosen,
@@ -73,7 +76,9 @@ def _move(found: object) -> Move:
         raise ValueError("the value of a move is not a number")
     timed = tuple(
         TimedAction(_count(before), _count(at_us), text_from_json(text, "actions"))
-        for before, at_us, text in (_list(one, "actions", 3) for one in _list(actions, "actions"))
+        for before, at_us, text in (
+            _list(stored, "actions", 3) for stored in _list(actions, "actions")
+        )
     )
     return Move(kind, value, _count(last), _count(kept), timed, _count(events), _count(time_us))
 

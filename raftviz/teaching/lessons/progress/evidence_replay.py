@@ -162,7 +162,9 @@ def _value_of(question: Question, text: str) -> float | None:
         values = range(len(question.options))
         return next((at for at in values if answer_words(question, at) == text), None)
     if question.kind == "several":
-        value = sum(one for one, name in question.choices(0).items() if name in text.split(", "))
+        value = sum(
+            choice for choice, name in question.choices(0).items() if name in text.split(", ")
+        )
         return value if answer_words(question, value) == text else None
     with suppress(ValueError):
         if abs(value := float(text.removeprefix("S"))) < 1e308:

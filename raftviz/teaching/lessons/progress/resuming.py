@@ -51,8 +51,8 @@ def place_of(run: LessonRun) -> LessonPlace | None:
         hints=current.hints,
         solved=tuple(at for at, step in steps.items() if step.is_solved_by_lesson),
         skipped=tuple(at for at, step in steps.items() if step.is_skipped),
-        not_own=tuple(one.question.id for one in answers if not one.is_own),
-        warned=tuple(one.question.id for one in answers if one.was_warned),
+        not_own=tuple(answer.question.id for answer in answers if not answer.is_own),
+        warned=tuple(answer.question.id for answer in answers if answer.was_warned),
     )
 
 

@@ -94,7 +94,7 @@ class ProgressStore:
 
     def all_evidence(self) -> list[EvidenceStore]:
         """Return the evidence of each student on this computer, also of the student without a name."""
-        return [EvidenceStore(self._file.execute, one) for one in {"", *self.students()}]
+        return [EvidenceStore(self._file.execute, student) for student in {"", *self.students()}]
 
     def opened_version(self, assignment_id: str) -> str:
         """Return the text that describes the version of an assignment that was opened last, if any."""
@@ -352,7 +352,7 @@ class ProgressStore:
         name, student_id = " ".join(name.split()), normal_id(student_id)
         if fault := name_fault(name) or id_fault(student_id):
             raise StudentNameError(fault)
-        for other in (one for one in self.students() if one != self.student):
+        for other in (student for student in self.students() if student != self.student):
             advice = "; to continue this student's work, choose the student in “Students…”"
             if other.casefold() == name.casefold():
                 raise StudentNameError(f"a student with the name “{other}” already exists{advice}")

@@ -32,8 +32,8 @@ def record_work(store: ProgressStore, run: LessonRun) -> None:
     counts = step.is_done or not lesson.is_challenge
     tasks = (id_ for id_ in step.done_task_ids if counts and id_ not in stored)
     tries = {id_: (FirstTry(), step.log.moves) for id_ in tasks}
-    answers = [(one.answer, one.moves) for one in step.wrong_tries]
-    answers += [(one, step.log.moves) for one in step.answers.values()]
+    answers = [(wrong_try.answer, wrong_try.moves) for wrong_try in step.wrong_tries]
+    answers += [(answer, step.log.moves) for answer in step.answers.values()]
     for answer, moves in answers:
         if (id_ := answer.question.id) in stored or id_ in tries:
             continue
@@ -78,4 +78,7 @@ def record_solved(store: ProgressStore, run: LessonRun, steps: Iterable[StepProg
 def has_seen_solution(store: ProgressStore, challenge: Lesson) -> bool:
     """Return whether the student saw the solution of a challenge before solving it for the first time."""
     stored = store.evidence.stored(work_keys(challenge))
-    return any(one.forfeit for one in stored.values()) and not store.standing(challenge.ids).best
+    return (
+        any(first_try.forfeit for first_try in stored.values())
+        and not store.standing(challenge.ids).best
+    )

@@ -95,9 +95,11 @@ def decided(
         return CorrectAnswer(None, now_us, 0)
     flight, right = decision.flight, float(decision.right)
     exact = attrs.evolve(question, message=selector_of(flight))
-    arrival = next(one for one in arrivals(history, start, exact) if one.flight.id == flight.id)
+    arrival = next(
+        arrival for arrival in arrivals(history, start, exact) if arrival.flight.id == flight.id
+    )
     following = next(
-        (one for one in later if isinstance(one, Question | Task | LessonAction)), None
+        (block for block in later if isinstance(block, Question | Task | LessonAction)), None
     )
     remaining = {*d.DECISIONS[d.DECISIONS.index(decision.name) + 1 :]} & arrival.decisions.keys()
     if (

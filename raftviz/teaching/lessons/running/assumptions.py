@@ -92,7 +92,7 @@ class Situation:
     def leaders(self) -> set[int]:
         """The running servers that act as leaders."""
         hosts = self.state.hosts
-        return {one for one in self.running if isinstance(hosts[one].server.role, Leader)}
+        return {server for server in self.running if isinstance(hosts[server].server.role, Leader)}
 
     @property
     def term(self) -> int:

@@ -81,14 +81,16 @@ def _facts(scene: StateView, unmet: str) -> Iterator[str]:
     hosts, leader = scene.hosts, leader_of(scene.hosts)
     members = members_of(hosts.values(), scene.settings.cluster.configuration).configuration
     running = {server for server, host in hosts.items() if host.is_up}
-    groups = [running & one for one in separate_groups(tuple(hosts), scene.network)] or [running]
+    groups = [running & group for group in separate_groups(tuple(hosts), scene.network)] or [
+        running
+    ]
     named = numbers_in(SERVER, unmet) & hosts.keys()
     yield from _faults(scene, named)
     if not is_quorum(running, members):
         yield "Too few servers run to form a majority."
     elif not any(is_quorum(group, members) for group in groups):
         yield "No group of running servers is a majority."
-    elif leader and not any(leader.id in one and is_quorum(one, members) for one in groups):
+    elif leader and not any(leader.id in group and is_quorum(group, members) for group in groups):
         yield f"The leader {name(leader.id)} cannot reach a majority."
     elif leader and _NEEDS_ELECTION.search(unmet):
         yield f"The leader {name(leader.id)} reaches a majority, so no other server is elected."

@@ -25,15 +25,17 @@ def secrecy_of(progress: StepProgress, servers: int, level: Details) -> Secrecy:
     # A step can also hide what would answer a later question, or what students have not learned yet.
     change, directives = progress.step.details, [*progress.step.all(ViewDirective)]
     secrecy = Secrecy(
-        bool(questions) or any(one.hides_conclusions for one in directives),
+        bool(questions) or any(directive.hides_conclusions for directive in directives),
         hides_terms="terms" in change.hidden,
         details=change.applied_to(level),
-        given=frozenset(detail for one in directives for detail in one.details.shown),
+        given=frozenset(detail for directive in directives for detail in directive.details.shown),
     )
     if not questions:
         return secrecy
     secrecy = without_answers(secrecy, questions.values())
-    unmarked = frozenset[int]().union(*(_servers_of(one, servers) for one in questions.values()))
+    unmarked = frozenset[int]().union(
+        *(_servers_of(question, servers) for question in questions.values())
+    )
     asked = questions.get(progress.block_index)
     # To find a bug, students experiment and move freely in time.
     if asked is None or asked.about_bug:
@@ -53,7 +55,7 @@ def secrecy_of(progress: StepProgress, servers: int, level: Details) -> Secrecy:
 def _servers_of(question: Question, servers: int) -> frozenset[int]:
     """Return the servers between which a question lets students choose, unless its own text names them."""
     if targets := targets_of(question, servers).values():
-        clicked = frozenset(one.server for one in targets if isinstance(one, ServerTarget))
+        clicked = frozenset(target.server for target in targets if isinstance(target, ServerTarget))
         return clicked - _named_in(question.question)
     named = [_named_in(option.text) for option in question.options]
     if len({*filter(None, named)}) < 2:

@@ -72,7 +72,9 @@ class LookAhead:
         branch, by_lesson = end.branch, self._blocks.lesson_events
         numbers = sorted(branch.act_numbers(shared_events(since, branch), end.count))
         events = {at: branch[at].event for at in numbers if not is_in(at, branch, by_lesson)}
-        return {at: one for at, one in events.items() if isinstance(one, Acted) and not one.note}
+        return {
+            at: event for at, event in events.items() if isinstance(event, Acted) and not event.note
+        }
 
     def looking(self, step: StepProgress, at: Cursor) -> Generator[int | None, None, Outlook]:
         """Calculate the outlook at a position. Yield every few milliseconds, and ``stop_count`` early."""
@@ -150,12 +152,14 @@ class LookAhead:
         """Yield the ways to continue the solution. The student can repeat an action, unless its task is done."""
         solution = _solution(step)
         actions = self.actions(step.student_start, at)
-        yield from rests_of(solution, [one.act.word for one in actions.values()])
+        yield from rests_of(solution, [event.act.word for event in actions.values()])
         ticked = {
             max((number for number in actions if number < done.count), default=-1)
             for done in step.done_tasks.values()
         }
-        for rest in rests_of(solution, [actions[one].act.word for one in sorted(ticked - {-1})]):
+        for rest in rests_of(
+            solution, [actions[position].act.word for position in sorted(ticked - {-1})]
+        ):
             yield rest
             yield from (rest[start:] for start, placed in enumerate(rest) if word_of(placed))
 
@@ -186,8 +190,8 @@ class LookAhead:
         """Return statements that restart the servers and heal the network, if they worked at the step's start."""
         history = self._session.history
         was, now = (
-            history.state_at(one.branch, one.count, int(one.time_us))
-            for one in (step.student_start, at)
+            history.state_at(cursor.branch, cursor.count, int(cursor.time_us))
+            for cursor in (step.student_start, at)
         )
         acts: list[Action] = [
             (Resume if host.status is Status.PAUSED else Restart)(server)
@@ -204,9 +208,11 @@ class LookAhead:
         If the student has crashed a wrong server and then the right one, the mistake is the first crash.
         """
         statements = (placed.statement for placed in _solution(step))
-        planned = [one.act for one in statements if isinstance(one, ActionStatement)]
+        planned = [
+            statement.act for statement in statements if isinstance(statement, ActionStatement)
+        ]
         actions = self.actions(step.position, at)
-        varied = {one.act.word for one in actions.values() if one.act not in planned}
+        varied = {event.act.word for event in actions.values() if event.act not in planned}
         for number, event in reversed(actions.items()):
             if event.act not in planned or event.act.word not in varied:
                 yield number, event
@@ -233,4 +239,4 @@ class LookAhead:
 
 
 def _solution(step: StepProgress) -> Plan:
-    return tuple(chain(*(one.statements for one in step.step.all(model.Solution))))
+    return tuple(chain(*(solution.statements for solution in step.step.all(model.Solution))))

@@ -249,7 +249,7 @@ class StepProgress:
         """Whether the step must begin with another cluster, so that its text is true."""
         of_answers = (answer.departure for answer in self.answers.values())
         departures = (self.start_departure, self.question_departure, *of_answers)
-        return any(one.is_inherited for one in departures if one)
+        return any(departure.is_inherited for departure in departures if departure)
 
     def block_at(self, at: int) -> Block:
         """Return the block with this index. A decision that the step has reached has its answers."""
@@ -264,7 +264,9 @@ class StepProgress:
     def tried(self, question: Question) -> list[float]:
         """Return the wrong answers after which this question stayed open, in order."""
         return [
-            one.answer.value for one in self.wrong_tries if one.answer.question.id == question.id
+            wrong_try.answer.value
+            for wrong_try in self.wrong_tries
+            if wrong_try.answer.question.id == question.id
         ]
 
     def is_revealed(self, at: int) -> bool:

@@ -48,7 +48,9 @@ class Trial:
         world.since = shared_events(step.student_start, start.branch)
         self._names, self._waiting = dict(session.server_aliases), [*step.waiting_actions]
         self._last = start.count + MAX_EVENTS
-        self.open = {at: one for at, one in step.current_tasks.items() if at not in step.done_tasks}
+        self.open = {
+            at: task for at, task in step.current_tasks.items() if at not in step.done_tasks
+        }
         self.finished: dict[int, int] = {}
 
     def running(self, plan: Plan) -> Generator[None, None, bool | None]:
@@ -148,7 +150,10 @@ class Trial:
 
 def _essentials(world: World) -> list[object]:
     servers = (host.server for host in world.hosts.values())
-    return [(one.current_term, type(one.role), one.log, one.commit_index) for one in servers]
+    return [
+        (server.current_term, type(server.role), server.log, server.commit_index)
+        for server in servers
+    ]
 
 
 def word_of(placed: NumberedStatement) -> str:
@@ -165,13 +170,15 @@ def rests_of(solution: Plan, performed: Sequence[str]) -> Iterator[Plan]:
     choices = [
         combinations(places, min(count, len(places)))
         for word, count in Counter(performed).items()
-        if (places := [at for at, one in enumerate(words) if one == word])
+        if (places := [at for at, other_word in enumerate(words) if other_word == word])
     ]
     for choice in product(*choices):
         used = {*chain(*choice)}
         first_left = next(
-            (at for at, one in enumerate(words) if one and at not in used), len(words)
+            (at for at, word in enumerate(words) if word and at not in used), len(words)
         )
         # The student has already waited for the actions before the first one that is left.
         start = max((at for at in used if at < first_left), default=0)
-        yield tuple(one for at, one in enumerate(solution) if at >= start and at not in used)
+        yield tuple(
+            statement for at, statement in enumerate(solution) if at >= start and at not in used
+        )

@@ -16,13 +16,13 @@ def key_moments(stretches: Sequence[Stretch]) -> list[Moment]:
     If nothing important happens, return the start, which the teacher has chosen.
     """
     found = [
-        (one, stretch)
+        (milestone, stretch)
         for stretch in stretches
-        for one in stretch.cursor.milestones.between(
+        for milestone in stretch.cursor.milestones.between(
             stretch.branch, stretch.start.count, stretch.end.count
         )
     ]
-    at_start = {topic for one in stretches for topic in _topics_at_start(one)}
+    at_start = {topic for stretch in stretches for topic in _topics_at_start(stretch)}
     for topic in _TOPICS:
         if topic in at_start:  # The teacher has paused there.
             return start_moments(stretches)
@@ -32,7 +32,8 @@ def key_moments(stretches: Sequence[Stretch]) -> list[Moment]:
     if not found:
         return start_moments(stretches)
     return [
-        Moment(one.history, one.branch, one.end.count, int(one.end.time_us)) for one in stretches
+        Moment(stretch.history, stretch.branch, stretch.end.count, int(stretch.end.time_us))
+        for stretch in stretches
     ]
 
 
@@ -46,14 +47,14 @@ def _topics_at_start(stretch: Stretch) -> set[Topic]:
     milestones, branch, count = stretch.cursor.milestones, stretch.branch, stretch.start.count
     told = milestones.told(branch, count)
     first = branch.count_at(branch[told.number].time_us - 1) if told else count
-    return {one.kind for one in milestones.between(branch, first, count)}
+    return {milestone.kind for milestone in milestones.between(branch, first, count)}
 
 
 def _beside(moment: Moment, stretches: Sequence[Stretch]) -> list[Moment]:
     time_us = moment.time_us
     return [
         moment
-        if one.branch is moment.branch
-        else Moment(one.history, one.branch, one.branch.count_at(time_us), time_us)
-        for one in stretches
+        if stretch.branch is moment.branch
+        else Moment(stretch.history, stretch.branch, stretch.branch.count_at(time_us), time_us)
+        for stretch in stretches
     ]

@@ -49,22 +49,28 @@ def with_choices(run: SharedRun, faults_at: Cursor | None = None) -> SharedRun:
     stretch = run.stretches[0]
     if faults_at is not None:
         _check_faults(run, faults_at)
-    others = [one for one in stretch.history.visible if run.is_whole and one is not stretch.branch]
+    others = [
+        branch
+        for branch in stretch.history.visible
+        if run.is_whole and branch is not stretch.branch
+    ]
     if len(run.stretches) > 1 or not (others or faults_at):
         return run
     tree = _ChoiceTree(stretch.cursor, stretch.start)
-    ends = [Cursor(one, len(one), stretch.cursor.end_of(one)) for one in others]
+    ends = [Cursor(branch, len(branch), stretch.cursor.end_of(branch)) for branch in others]
     if faults_at is not None:
         ends = [*tree.faults(faults_at, [stretch.branch, *others]), *ends]
         stretch = tree.continued(stretch.start, stretch.end, faults_at.time_us)
-    last_us = max((one[1] for end in ends if (one := _divergence(stretch, end))), default=-NEVER)
+    last_us = max(
+        (divergence[1] for end in ends if (divergence := _divergence(stretch, end))), default=-NEVER
+    )
     if stretch.end.time_us - last_us < stretch.history.settings.election_timeout_us[1]:
         stretch = tree.continued(stretch.start, stretch.end, last_us)
     passages = tuple(
-        attrs.evolve(one, known=attrs.evolve(one.known, branch=stretch.branch))
-        if isinstance(one, Prediction)
-        else one
-        for one in run.passages
+        attrs.evolve(passage, known=attrs.evolve(passage.known, branch=stretch.branch))
+        if isinstance(passage, Prediction)
+        else passage
+        for passage in run.passages
     )
     played = Choice("", stretch, tuple(tree.forks(stretch, ends)))
     return attrs.evolve(run, passages=passages, played=played, omitted_choices=tree.omitted)
@@ -122,8 +128,8 @@ class _ChoiceTree:
         """Yield the end of a new branch for each possible fault that none of ``branches`` has."""
         count, time_us = position.count, int(position.time_us)
         state = self._history.state_at(position.branch, count, time_us)
-        near = [one for one in branches if one.shared_with(position.branch) >= count]
-        known = [_action_at(one, count, time_us) for one in near]
+        near = [branch for branch in branches if branch.shared_with(position.branch) >= count]
+        known = [_action_at(branch, count, time_us) for branch in near]
         for server in sorted(state.hosts):
             for act in (Crash(server), _isolation(state, server)):
                 if act is not None and act not in known and not act.why_not(state):
@@ -159,7 +165,7 @@ class _ChoiceTree:
             if place := _divergence(stretch, end):
                 places[place].setdefault(_action_at(end.branch, *place), []).append(end)
         choices = {
-            place: [one for group in groups.values() if (one := self._choice(place, group))]
+            place: [choice for group in groups.values() if (choice := self._choice(place, group))]
             for place, groups in places.items()
         }
         for place in sorted(filter(choices.get, choices)):
@@ -171,14 +177,14 @@ class _ChoiceTree:
         if not self._choices_left:
             self.omitted += len(ends)
             return None
-        end = max(ends, key=lambda one: one.time_us)
+        end = max(ends, key=lambda cursor: cursor.time_us)
         stretch = self.continued(Cursor(end.branch, *place), end, place[1])
         if len(stretch) > self._events_left:
             self.omitted += len(ends)
             return None
         self._choices_left -= 1
         self._events_left -= len(stretch)
-        forks = self.forks(stretch, [one for one in ends if one is not end])
+        forks = self.forks(stretch, [cursor for cursor in ends if cursor is not end])
         return Choice(self._label(stretch.start), stretch, tuple(forks))
 
     def _label(self, position: Cursor) -> str:
@@ -203,7 +209,7 @@ def _isolation(state: State, server: int) -> Partition | None:
     A partition replaces the existing one, so the action repeats the other groups.
     """
     network, others = state.network, state.hosts.keys() - {server}
-    if all(network.is_cut(server, one) and network.is_cut(one, server) for one in others):
+    if all(network.is_cut(server, other) and network.is_cut(other, server) for other in others):
         return None
     kept = (tuple(sorted(group - {server})) for group in network.groups)
     return Partition((*filter(None, kept), (server,)))
@@ -224,12 +230,14 @@ def _divergence(stretch: Stretch, end: Cursor) -> tuple[int, int] | None:
     """
     ends = stretch.end, end
     count = max(stretch.start.count, min(stretch.branch.shared_with(end.branch), stretch.end.count))
-    last = min(one.count for one in ends)
+    last = min(cursor.count for cursor in ends)
     while count < last and _outline(stretch.branch[count]) == _outline(end.branch[count]):
         count += 1
-    records = [one.branch[count] for one in ends if count < one.count]
-    time_us = min((one.time_us for one in records if isinstance(one.event, Acted)), default=NEVER)
-    return (count, time_us) if time_us <= min(one.time_us for one in ends) else None
+    records = [cursor.branch[count] for cursor in ends if count < cursor.count]
+    time_us = min(
+        (record.time_us for record in records if isinstance(record.event, Acted)), default=NEVER
+    )
+    return (count, time_us) if time_us <= min(cursor.time_us for cursor in ends) else None
 
 
 def _outline(record: Record) -> object:

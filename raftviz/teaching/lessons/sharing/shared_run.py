@@ -117,14 +117,18 @@ class SharedRun:
 
     def moments(self, stretch: Stretch) -> Iterator[Moment]:
         """Yield the moments of a stretch. Those that readers can see before an answer keep it secret."""
-        questions = [one for one in self.passages if isinstance(one, Prediction)]
+        questions = [passage for passage in self.passages if isinstance(passage, Prediction)]
         asking, playing = self.secrecy.with_open_question, self.secrecy.before_answer
         for moment in stretch.moments(self.secrecy):
-            unanswered = [one for one in questions if one.is_open_at(moment)]
-            views = (one.viewpoint for one in unanswered if one.asked.count == moment.count)
+            unanswered = [prediction for prediction in questions if prediction.is_open_at(moment)]
+            views = (
+                prediction.viewpoint
+                for prediction in unanswered
+                if prediction.asked.count == moment.count
+            )
             if viewpoint := next(filter(None, views), None):
                 yield attrs.evolve(moment, secrecy=asking.seen_from(viewpoint))
-            elif any(one.is_asked_after(moment) for one in unanswered):
+            elif any(prediction.is_asked_after(moment) for prediction in unanswered):
                 yield attrs.evolve(moment, secrecy=asking)
             else:
                 yield attrs.evolve(moment, secrecy=playing) if unanswered else moment
@@ -292,8 +296,8 @@ def predicted(cursor: HistoryCursor, asked: Cursor, question: model.Question) ->
     because = f"This has not happened by {ms_text(int(known.time_us), 0)} ms." if until else ""
     if record is not None:
         found = cursor.checker.violations_at(branch, known.count)
-        violated = [one for one in found if one.event == known.count - 1]
-        sentences = [one.sentence for one in record.because] or [
+        violated = [violation for violation in found if violation.event == known.count - 1]
+        sentences = [explanation.sentence for explanation in record.because] or [
             headline(record, cursor.history.naming).sentence
         ]
         because = violated[0].explanation if violated else " ".join(sentences)

@@ -76,7 +76,10 @@ class Slide:
     @property
     def content(self) -> tuple[str, ...]:
         """A value that is equal for slides that differ only in their minutes, titles and notes."""
-        return (self.lesson, *(f"{one.name} {one.whole_text}" for one in self._all_directives))
+        return (
+            self.lesson,
+            *(f"{directive.name} {directive.whole_text}" for directive in self._all_directives),
+        )
 
     @property
     def _all_directives(self) -> tuple[Directive, ...]:
@@ -87,7 +90,7 @@ class Slide:
     def links(self) -> list[str]:
         """The targets of the links, such as ``lesson:split-votes#summary``, except an embedded lesson."""
         in_note = [target for kind, target, _ in references(self.note) if kind == "link"]
-        is_linked = self.lesson and all(one.name != "file" for one in self.directives)
+        is_linked = self.lesson and all(directive.name != "file" for directive in self.directives)
         return [f"lesson:{self.lesson}", *in_note] if is_linked else in_note
 
     @property
@@ -100,7 +103,10 @@ class Slide:
             title = f"[{title.replace('[', '(').replace(']', ')')}]({target})"
         else:
             title = f"**{title.replace('*', '∗').replace('](', '] (')}**"
-        blocks = [directive_text(one.name, one.lines, one.rest) for one in self._all_directives]
+        blocks = [
+            directive_text(directive.name, directive.lines, directive.rest)
+            for directive in self._all_directives
+        ]
         lines = (
             f"  {line}".rstrip()
             for block in filter(None, (self.note.replace("```", "~~~").strip(), *blocks))
@@ -200,10 +206,10 @@ def _slide(lines: Sequence[str], line: int) -> Slide:
         title = found[1]
         rest = whole if found.start() else whole[found.end() :].lstrip(",.:; ")
     blocks = [*_blocks(enumerate(lines[1:], line + 1))]
-    note = "\n".join((rest, *(one for one in blocks if isinstance(one, str)))).strip()
-    written = [one for one in blocks if isinstance(one, Directive)]
-    directives = tuple(one for one in written if one.name != STOPS)
-    stops = next((one for one in written if one.name == STOPS), None)
+    note = "\n".join((rest, *(block for block in blocks if isinstance(block, str)))).strip()
+    written = [block for block in blocks if isinstance(block, Directive)]
+    directives = tuple(directive for directive in written if directive.name != STOPS)
+    stops = next((directive for directive in written if directive.name == STOPS), None)
     source = "\n".join(lines).rstrip()
     minutes, points = int(match["minutes"] or 0), int(match["points"] or 0)
     lesson, target = link[2] if link else "", activity[2] if activity else ""

@@ -24,12 +24,21 @@ def file_directives(name: str, text: str, pictures: Mapping[str, bytes]) -> tupl
     """Return the directives that contain the lesson with this name, and its pictures."""
     lesson = Directive(FILE, f"{name}.md", [f"| {line}".rstrip() for line in text.splitlines()], 0)
     encoded = {source: base64.encodebytes(data).decode() for source, data in pictures.items()}
-    return lesson, *(Directive(FILE, one, encoded[one].splitlines(), 0) for one in encoded)
+    return lesson, *(
+        Directive(FILE, file_name, encoded[file_name].splitlines(), 0) for file_name in encoded
+    )
 
 
 def lesson_directive(directives: Sequence[Directive], name: str) -> Directive | None:
     """Return the directive that contains the lesson with this name, or None."""
-    return next((one for one in directives if (one.name, one.rest) == (FILE, f"{name}.md")), None)
+    return next(
+        (
+            directive
+            for directive in directives
+            if (directive.name, directive.rest) == (FILE, f"{name}.md")
+        ),
+        None,
+    )
 
 
 def homework_lesson(slide: Slide, prefix: str = "") -> GeneratedLesson | None:
@@ -40,7 +49,9 @@ def homework_lesson(slide: Slide, prefix: str = "") -> GeneratedLesson | None:
     name, _, step = slide.lesson.partition("#")
     first = first_edition(name, step)
     if embedded := embedded_lesson(slide.directives, name):
-        if (first and first[0] == name) or name in (one.name for one in shipped_summaries()):
+        if (first and first[0] == name) or name in (
+            summary.name for summary in shipped_summaries()
+        ):
             return attrs.evolve(embedded, embedded_name=prefix and prefix + name)
         return attrs.evolve(embedded, name=prefix + name)
     if number := number_of_test(name):
@@ -58,7 +69,9 @@ def embedded_lesson(directives: Sequence[Directive], name: str) -> GeneratedLess
             raise lesson.error("each line of a lesson in “{file}” must begin with “|”", at)
     text = "".join(f"{line[1:].removeprefix(' ')}\n" for line in lesson.lines)
     pictures = {
-        one.rest: _picture(one) for one in directives if one.name == FILE and one is not lesson
+        directive.rest: _picture(directive)
+        for directive in directives
+        if directive.name == FILE and directive is not lesson
     }
     return GeneratedLesson(name, lambda: text, pictures)
 

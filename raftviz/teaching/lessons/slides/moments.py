@@ -90,7 +90,10 @@ class ShownMoment:
 
 def question_in(directives: Sequence[Directive]) -> Directive | None:
     """Return the directive with the question of a slide, or None."""
-    return next((one for one in reversed(directives) if one.name in ("predict", "point")), None)
+    return next(
+        (directive for directive in reversed(directives) if directive.name in ("predict", "point")),
+        None,
+    )
 
 
 def parse_slide_question(directive: Directive, servers: int) -> Question:
@@ -106,10 +109,10 @@ def reading_moment(
     directives: Sequence[Directive], folder: Path | None
 ) -> Generator[None, None, ShownMoment]:
     """Open the run of a slide in small steps. Raises ScriptError. ``folder`` contains the class plan."""
-    for one in directives:
-        if one.name not in (known := ("moment", "predict", "point", *RUNS)):
-            raise one.unknown("directive", one.name, known)
-    named = {one.name: one for one in directives}
+    for directive in directives:
+        if directive.name not in (known := ("moment", "predict", "point", *RUNS)):
+            raise directive.unknown("directive", directive.name, known)
+    named = {directive.name: directive for directive in directives}
     moment = named.get("moment") or Directive("moment", "", [], directives[0].line)
     settings = moment.settings(SETTINGS)
     session = yield from _opening(directives, moment, folder)
@@ -141,9 +144,9 @@ def reading_moment(
             prediction = predicted(session, _asked_at(session, moment), question)
             if question.is_marked and not question.is_simulated:
                 # The class first watches the whole slide.
-                last = max(end, prediction.asked, key=lambda one: (one.count, one.time_us))
+                last = max(end, prediction.asked, key=lambda cursor: (cursor.count, cursor.time_us))
                 prediction = attrs.evolve(prediction, known=last)
-            end = max(end, prediction.known, key=lambda one: (one.count, one.time_us))
+            end = max(end, prediction.known, key=lambda cursor: (cursor.count, cursor.time_us))
     except ShareError as error:
         raise asking.error(str(error)) from error
     play, at = settings.get("play", ("steps", 0))
@@ -162,7 +165,7 @@ def reading_moment(
 
 def picture_of(directives: Sequence[Directive]) -> str:
     """Return which of the ``PICTURES`` a slide shows. Raises ScriptError."""
-    for moment in (one for one in directives if one.name == "moment"):
+    for moment in (directive for directive in directives if directive.name == "moment"):
         text, at = moment.settings(SETTINGS).get("picture", ("stage", 0))
         if keyword(text) not in PICTURES:
             raise moment.error("“picture” must be stage, logs or figure", at)
@@ -174,17 +177,18 @@ def later_bookmarks(session: Session) -> list[Bookmark]:
     """Return the bookmarks from the cursor on: those of its branch, and then those of other continuations."""
     here = Bookmark(session.branch, session.count, int(session.time_us), "")
     found = [
-        one
-        for one in session.bookmarks
-        if here.is_on(one.branch) and (one.count, one.time_us) >= (here.count, here.time_us)
+        bookmark
+        for bookmark in session.bookmarks
+        if here.is_on(bookmark.branch)
+        and (bookmark.count, bookmark.time_us) >= (here.count, here.time_us)
     ]
-    branches = [one.branch for one in found]
+    branches = [bookmark.branch for bookmark in found]
     return sorted(
         found,
-        key=lambda one: (
-            -1 if one.is_on(here.branch) else branches.index(one.branch),
-            one.count,
-            one.time_us,
+        key=lambda bookmark: (
+            -1 if bookmark.is_on(here.branch) else branches.index(bookmark.branch),
+            bookmark.count,
+            bookmark.time_us,
         ),
     )
 
@@ -194,7 +198,11 @@ def _asked_at(session: Session, moment: Directive) -> Cursor:
     name, at = moment.settings(SETTINGS).get("ask", ("", 0))
     if not name:
         return session.cursor
-    marks = {one.name: one for one in later_bookmarks(session) if one.is_on(session.branch)}
+    marks = {
+        bookmark.name: bookmark
+        for bookmark in later_bookmarks(session)
+        if bookmark.is_on(session.branch)
+    }
     if name not in marks:
         raise moment.unknown("bookmark", name, marks, at)
     return Cursor(session.branch, marks[name].count, marks[name].time_us)
@@ -228,12 +236,18 @@ def _seek_start(session: Session, moment: Directive) -> None:
 def _opening(
     directives: Sequence[Directive], moment: Directive, folder: Path | None
 ) -> Generator[None, None, Session]:
-    runs = [(one.text, [0] * RUNS.index(one.name)) for one in directives if one.name in RUNS]
+    runs = [
+        (directive.text, [0] * RUNS.index(directive.name))
+        for directive in directives
+        if directive.name in RUNS
+    ]
     name, at = moment.settings(SETTINGS).get("scenario", ("", -1))
     try:
         if name:
             runs = [(scenario_files.read_text(str(_scenario_path(name, folder))), [])]
-        if all(one.name == "predict" for one in directives):  # a question about no special moment
+        if all(
+            directive.name == "predict" for directive in directives
+        ):  # a question about no special moment
             return Session.of_settings(Settings())
         if not runs:
             raise moment.error("a moment needs the line “scenario: NAME”, or a “{session}”")
@@ -248,7 +262,7 @@ def _opening(
 
 def own_scenario(directives: Sequence[Directive], folder: Path) -> Path | None:
     """Return the scenario of a slide if its file is in ``folder``, beside the class plan."""
-    for moment in (one for one in directives if one.name == "moment"):
+    for moment in (directive for directive in directives if directive.name == "moment"):
         with contextlib.suppress(ScriptError, scenario_files.UnreadableError):
             path = _scenario_path(moment.settings(SETTINGS).get("scenario", ("", -1))[0], folder)
             return path if path.parent == folder else None
@@ -314,7 +328,7 @@ def run_directives(session: Session) -> Generator[None, None, list[Directive]]:
     If raftviz cannot repeat the events, the directives contain the recorded events around the moment.
     """
     stretches = [_around(side, session.time_us) for side in sides_of(session)]
-    is_whole = all(one.history.is_repeatable for one in stretches)
+    is_whole = all(stretch.history.is_repeatable for stretch in stretches)
     whole, parts = page_file.whole_runs(stretches), page_file.excerpts(stretches, session.title)
     runs = yield from (whole if is_whole else parts)
     return [Directive(RUNS[not is_whole], "", run["text"].splitlines(), 0) for run in runs]
@@ -363,12 +377,12 @@ def question_directive(question: Question) -> Directive:
 
 def _marked_lines(question: Question) -> list[str]:
     lines = []
-    for one in question.options:
-        about = {"believes": one.belief, "because": one.because}
+    for option in question.options:
+        about = {"believes": option.belief, "because": option.because}
         more = "".join(f" `{key}: {value}`" for key, value in about.items() if value)
         # With backticks, the end of an answer could be read as a condition.
-        text = one.text.replace("`", "'")
-        lines.append(f"- [{'x' if one.condition is ALWAYS else ' '}] {text}{more}")
+        text = option.text.replace("`", "'")
+        lines.append(f"- [{'x' if option.condition is ALWAYS else ' '}] {text}{more}")
     settings = {
         # After a normal space, “#” would begin a comment.
         "because": question.because.replace(" #", "\N{NO-BREAK SPACE}#"),

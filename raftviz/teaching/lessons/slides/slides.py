@@ -99,9 +99,13 @@ class PreparedSlide:
     def current_stop(self) -> Stop | None:
         """The stop at which the session is, or None."""
         cursor, run = self.session.cursor, self.run
-        here = (one for one in self.stops if one.cursor == cursor)
+        here = (stop for stop in self.stops if stop.cursor == cursor)
         return next(
-            (one for one in here if not (run and one.state) or one.state.place == run.state.place),
+            (
+                stop
+                for stop in here
+                if not (run and stop.state) or stop.state.place == run.state.place
+            ),
             None,
         )
 
@@ -190,7 +194,7 @@ class PreparedSlide:
                 shared_step(lesson, number, self.session.spoilers.level) for number in self.steps
             ]
         start, end, prediction = self.moment.start, self.moment.end, self.moment.prediction
-        asking = [one.sentence for one in self.stops if one.state and one.state.is_asking]
+        asking = [stop.sentence for stop in self.stops if stop.state and stop.state.is_asking]
         stretches = tuple(
             Stretch(side, start, end)
             if side is self.session
@@ -199,7 +203,7 @@ class PreparedSlide:
         )
         questions = tuple(filter(None, [prediction]))
         secrecy = Secrecy(details=self.session.spoilers.details)
-        secrecy = without_answers(secrecy, (one.question for one in questions))
+        secrecy = without_answers(secrecy, (prediction.question for prediction in questions))
         passages: tuple[str | Prediction, ...] = (*filter(None, asking), *questions)
         shared = SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)
         return [attrs.evolve(shared, has_cluster=self.has_cluster)]
@@ -274,8 +278,8 @@ def _lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, None, Prep
         run.is_slide = True
         if steps.start:
             run.go(steps.start)
-    ids = "|".join(re.escape(one.id) for one in lesson.steps)
-    check_names(slide.stops, [f"{one.id} 1" for one in lesson.steps], rf"(?:{ids}) \d+")
+    ids = "|".join(re.escape(step.id) for step in lesson.steps)
+    check_names(slide.stops, [f"{step.id} 1" for step in lesson.steps], rf"(?:{ids}) \d+")
     coming = _named(_lesson_stops(run, steps))
     prepared = PreparedSlide(run.session, read_choices(slide.stops), run, None, text, steps, coming)
     prepared.add(next(coming))
@@ -350,7 +354,7 @@ def _stops_of(session: Session, passed: Sequence[Stop]) -> list[Stop]:
         # After a question, do not stop at the actions with which the lesson begins to answer it.
         is_setup = cursor.time_us == start.time_us and begin and begin.is_asking
         if cursor.time_us < end.time_us and not (is_setup or awaits_decision):
-            earlier = (one for one in reversed(passed[1:]) if one.cursor.count <= count)
+            earlier = (stop for stop in reversed(passed[1:]) if stop.cursor.count <= count)
             state = next(earlier, passed[0]).state
             stops.append(Stop(cursor, state))
     stops.append(passed[-1])
@@ -367,7 +371,7 @@ def _moment(slide: Slide, moment: ShownMoment) -> PreparedSlide:
     for side in sides_of(session):
         side.spoilers = session.spoilers
     marked = _bookmark_stops(session)
-    check_names(slide.stops, [one.name for one in marked], r"[\d.]+ms|start|question|answer")
+    check_names(slide.stops, [stop.name for stop in marked], r"[\d.]+ms|start|question|answer")
     if slide.stops and choices.only_bookmarks and not marked:
         raise slide.stops.error("the run has no bookmark after the start of the slide")
     stops = marked if choices.only_bookmarks else _event_stops(moment)
@@ -378,7 +382,7 @@ def _moment(slide: Slide, moment: ShownMoment) -> PreparedSlide:
         step = model.LessonStep("", 0, (prediction.question,), "")
         settings, has_cluster = (
             session.history.settings,
-            any(one.name != "predict" for one in slide.directives),
+            any(directive.name != "predict" for directive in slide.directives),
         )
         lesson = model.Lesson(
             "",
@@ -426,12 +430,13 @@ def _event_stops(moment: ShownMoment) -> list[Stop]:
                 Cursor(branch, count if side is session else branch.count_at(time_us), time_us)
             )
     by_time = {
-        one.time_us: one for one in sorted(positions, key=lambda one: (one.time_us, one.count))
+        cursor.time_us: cursor
+        for cursor in sorted(positions, key=lambda cursor: (cursor.time_us, cursor.count))
     }
-    later = (one for one in by_time.values() if one != start)
+    later = (cursor for cursor in by_time.values() if cursor != start)
     return [
         Stop(start, name="start"),
-        *(Stop(one, name=instant_text(int(one.time_us))) for one in later),
+        *(Stop(cursor, name=instant_text(int(cursor.time_us))) for cursor in later),
     ]
 
 
@@ -451,25 +456,25 @@ def _with_question(
     revealed = run.state
 
     def is_before(stop: Stop, position: Cursor) -> bool:
-        one = stop.cursor
-        return one.branch is position.branch and (one.count, one.time_us) < (
+        cursor = stop.cursor
+        return cursor.branch is position.branch and (cursor.count, cursor.time_us) < (
             position.count,
             position.time_us,
         )
 
-    earlier = [attrs.evolve(one, state=before) for one in stops if is_before(one, asked)]
+    earlier = [attrs.evolve(stop, state=before) for stop in stops if is_before(stop, asked)]
     rest = [*stops[len(earlier) :]]
     question = rest.pop(0) if rest and rest[0].cursor == asked else Stop(asked, name="question")
     if known == asked and not choices.only_bookmarks:  # Show the answer in the question's picture.
         rest.insert(0, Stop(known, name="answer"))
-    elif all(is_before(one, known) or one.name in choices.removed for one in rest):
+    elif all(is_before(stop, known) or stop.name in choices.removed for stop in rest):
         rest.append(Stop(known, name="answer"))
     # Until the answer, the note of a bookmark could give it away.
     later = [
-        attrs.evolve(one, state=waiting, sentence="")
-        if is_before(one, known)
-        else attrs.evolve(one, state=revealed)
-        for one in rest
+        attrs.evolve(stop, state=waiting, sentence="")
+        if is_before(stop, known)
+        else attrs.evolve(stop, state=revealed)
+        for stop in rest
     ]
     later[0] = attrs.evolve(later[0], approach=waiting)
     return [*earlier, attrs.evolve(question, state=asking, sentence=""), *later]

@@ -99,10 +99,10 @@ def stop_pages(title: str, slide: PreparedSlide | None) -> Generator[None, None,
     last: list[StopPage] = []
     before = None
     for stop, own in (yield from pages_by_stop(title, slide)):
-        if all(stop is not one for one in slide.stops):
+        if all(stop is not chosen_stop for chosen_stop in slide.stops):
             continue
         look, last = _look(own[0].sides), own
-        is_told = stop.sentence or any(one.question or one.answer for one in own)
+        is_told = stop.sentence or any(page.question or page.answer for page in own)
         is_new = stop.is_main and own[0].text.strip() if slide.text else look != before
         if is_told or is_new:
             pages, before = [*pages, *own], look
@@ -134,7 +134,7 @@ def pages_by_stop(
             if step.step.title not in ("", title):
                 page = attrs.evolve(page, title=f"{title}  ·  {step.step.title}")
             own = [*_of_step(page, step, told.get(run.number, 0), servers)]
-            answered = (at + 1 for at, one in step.answers.items() if one.is_revealed)
+            answered = (at + 1 for at, answer in step.answers.items() if answer.is_revealed)
             told[run.number] = max((step.block_index, *answered))
         if stop.sentence:
             first = own[0] if own else page
@@ -152,7 +152,7 @@ def _with_fitting_picture(page: StopPage) -> StopPage:
     """Remove the ring or the logs from a lesson's page if it is not about them. A decision needs both."""
     if len(page.sides) != 1 or page.sides[0].moment.secrecy.viewpoint:
         return page
-    logs = [one.server.log for one in page.sides[0].moment.state.hosts.values()]
+    logs = [host.server.log for host in page.sides[0].moment.state.hosts.values()]
     if any(log.last_index for log in logs) and _ABOUT_LOGS.search(page.question or page.text):
         return page.without_ring
     differ = any(log != logs[0] for log in logs)
@@ -172,8 +172,8 @@ def _look(sides: PicturePage) -> list[object]:
             len(side.violations),
             side.moment.network,
             [
-                (one.status, type(one.server.role), one.server.log, one.server.commit_index)
-                for one in side.moment.state.hosts.values()
+                (host.status, type(host.server.role), host.server.log, host.server.commit_index)
+                for host in side.moment.state.hosts.values()
             ],
         )
         for side in sides
@@ -202,11 +202,11 @@ def _of_step(page: StopPage, step: StepProgress, told: int, servers: int) -> Ite
 
 def _timers(sides: PicturePage) -> Iterator[str]:
     """Yield the election timers as numbers, because a class cannot compare their arcs from afar."""
-    for moment in (one.moment for one in sides if not one.moment.secrecy.viewpoint):
+    for moment in (side.moment for side in sides if not side.moment.secrecy.viewpoint):
         left = [
-            f"{moment.naming.name(one.id)} in {(one.timer_us - moment.time_us) / 1000:.0f}\xa0ms"
-            for one in moment.state.hosts.values()
-            if one.is_up and one.timer_us < NEVER and not isinstance(one.server.role, Leader)
+            f"{moment.naming.name(host.id)} in {(host.timer_us - moment.time_us) / 1000:.0f}\xa0ms"
+            for host in moment.state.hosts.values()
+            if host.is_up and host.timer_us < NEVER and not isinstance(host.server.role, Leader)
         ]
         if left and "timers" in moment.secrecy.details:
             yield f"The timers will run out: {', '.join(left)}."
@@ -218,20 +218,22 @@ def _answer_page(
     """Return the page with an answer. If the answer is a set of servers or entries, highlight them."""
     words = lettered_choices(question, servers).get(value) or answer_words(question, value) or NONE
     right = [
-        one for at, one in targets_of(question, servers).items() if question.is_part_of(at, value)
+        target
+        for at, target in targets_of(question, servers).items()
+        if question.is_part_of(at, value)
     ]
     sides, because = page.sides, without_markup(question.because)
     if right and sides:
         hosts = sides[0].moment.state.hosts
-        actors = tuple(one.server for one in right if not isinstance(one, MessageTarget))
+        actors = tuple(target.server for target in right if not isinstance(target, MessageTarget))
         entries = (
-            hosts[one.server].server.log.slice_with_compacted(one.index, one.index)
-            for one in right
-            if isinstance(one, EntryTarget)
+            hosts[target.server].server.log.slice_with_compacted(target.index, target.index)
+            for target in right
+            if isinstance(target, EntryTarget)
         )
         if not question.is_simulated:
             subject = SentenceSubject(actors=actors, entries=tuple(chain(*entries)))
-        elif any(isinstance(one, (EntryTarget, MessageTarget)) for one in right):
+        elif any(isinstance(target, (EntryTarget, MessageTarget)) for target in right):
             subject = sides[0].subject
         else:
             subject = attrs.evolve(sides[0].subject, actors=actors)
@@ -257,6 +259,6 @@ def _asked(question: model.Question) -> str:
 
 def _paragraphs(blocks: Sequence[model.Block]) -> tuple[str, ...]:
     """Return the paragraphs of a lesson's texts, without instructions for the window."""
-    texts = (on_paper(one.text, {}) for one in blocks if isinstance(one, model.Prose))
+    texts = (on_paper(block.text, {}) for block in blocks if isinstance(block, model.Prose))
     tokens = (token for text in texts for token in markdown().parse(text))
-    return tuple(filter(None, (without_markup(one.content).strip() for one in tokens)))
+    return tuple(filter(None, (without_markup(token.content).strip() for token in tokens)))

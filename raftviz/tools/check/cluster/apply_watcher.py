@@ -56,7 +56,9 @@ class ApplyWatcher:
 
     def has(self, server: int, value: int) -> bool:
         """Return whether a service has received a value, as an entry or in a snapshot."""
-        return any(at <= self.last[server] and one == value for at, one in self.values.items())
+        return any(
+            at <= self.last[server] and applied == value for at, applied in self.values.items()
+        )
 
     def see(self, event: ServiceEvent) -> None:
         """Note an event."""

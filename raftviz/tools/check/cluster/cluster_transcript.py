@@ -74,42 +74,48 @@ def events_of(recorded: Sequence[Event | MessageEvent], dialect: Dialect) -> tup
     messages: dict[int, SentMessage] = {}
     arrivals: dict[int | None, int] = {}
     snapshots = {
-        one.index for one in recorded if isinstance(one, Event) and one.kind is EventKind.SNAPSHOT
+        event.index
+        for event in recorded
+        if isinstance(event, Event) and event.kind is EventKind.SNAPSHOT
     }
-    for one in recorded:
-        if isinstance(one, Event):
-            if events and one is not recorded[-1] and _continues(events[-1], one):
-                events[-1] = attrs.evolve(one, count=events[-1].count + 1)
+    for event in recorded:
+        if isinstance(event, Event):
+            if events and event is not recorded[-1] and _continues(events[-1], event):
+                events[-1] = attrs.evolve(event, count=events[-1].count + 1)
             else:
-                events.append(one)
+                events.append(event)
             continue
-        envelope = one.envelope
+        envelope = event.envelope
         sent = messages.get(id(envelope)) or SentMessage(
             envelope.sender, envelope.receiver, _shown_message(dialect, envelope, snapshots)
         )
-        if one.kind is not EventKind.TIMEOUT:
+        if event.kind is not EventKind.TIMEOUT:
             arrivals[envelope.id] = len(events)
-            events.append(Event(one.kind, envelope.receiver, one.time_s, sent))
+            events.append(Event(event.kind, envelope.receiver, event.time_s, sent))
         elif envelope.reply_to is not None and envelope.reply_to in arrivals:
             at = arrivals[envelope.reply_to]
             sent = _with_match_index(sent, events[at].message)
             events[at] = attrs.evolve(events[at], sends=(sent,))
         else:
-            events.append(Event(one.kind, envelope.sender, one.time_s, sends=(sent,)))
+            events.append(Event(event.kind, envelope.sender, event.time_s, sends=(sent,)))
         messages[id(envelope)] = sent
     # A request that arrives after its call has failed was only late.
-    arrived = {one.message for one in events if one.kind is EventKind.DELIVER}
+    arrived = {event.message for event in events if event.kind is EventKind.DELIVER}
     return tuple(
-        one for one in events if one.kind is not EventKind.LOSE or one.message not in arrived
+        event
+        for event in events
+        if event.kind is not EventKind.LOSE or event.message not in arrived
     )
 
 
 def with_stopped_server(transcript: Transcript) -> Transcript:
     """A crash or a hang names no server. Blame one that no longer responds, or else the last one that acted."""
     events = [
-        (at, one) for at, one in enumerate(transcript.events) if one.kind is not EventKind.LOSE
+        (at, event)
+        for at, event in enumerate(transcript.events)
+        if event.kind is not EventKind.LOSE
     ]
-    is_silent = {one.server: one.is_unanswered for _, one in events if one.message}
+    is_silent = {event.server: event.is_unanswered for _, event in events if event.message}
     if is_silent.get(transcript.tested) or not events:
         return transcript
     if silent := [server for server in is_silent if is_silent[server]]:

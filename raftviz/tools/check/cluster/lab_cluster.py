@@ -79,7 +79,7 @@ class LabCluster:
     @property
     def connected(self) -> list[int]:
         """The servers that are not isolated."""
-        return [one for one in self.servers if one not in self.isolated]
+        return [server for server in self.servers if server not in self.isolated]
 
     def serve(self, service: Service, *servers: int) -> None:
         """Change the service of these servers, or of all."""
@@ -99,13 +99,17 @@ class LabCluster:
 
     def deliver(self, envelope: Envelope) -> None:
         """Deliver a message now."""
-        self.held = [one for one in self.held if one is not envelope]
+        self.held = [
+            other_envelope for other_envelope in self.held if other_envelope is not envelope
+        ]
         self.events.append(MessageEvent(EventKind.DELIVER, self.group.time_s, envelope))
         self.group.send(envelope)
 
     def drop(self, envelope: Envelope) -> None:
         """Lose a request or a response, so that its call returns false."""
-        self.held = [one for one in self.held if one is not envelope]
+        self.held = [
+            other_envelope for other_envelope in self.held if other_envelope is not envelope
+        ]
         self.events.append(MessageEvent(EventKind.LOSE, self.group.time_s, envelope))
         self.group.lose(envelope)
 
@@ -183,7 +187,7 @@ class LabCluster:
         """Like ``write``, in several goroutines. A message that is delivered next runs beside them."""
         values, now_s = [self.new_value() for _ in range(count)], self.group.time_s
         self.events += [
-            Event(EventKind.WRITE, server, now_s, command=command_of(one)) for one in values
+            Event(EventKind.WRITE, server, now_s, command=command_of(value)) for value in values
         ]
         self.group.write_together(server, values)
         return values
@@ -200,8 +204,8 @@ class LabCluster:
         count = len(self.seen)
 
         def results() -> list[StateReturned]:
-            states = [one for one in self.seen[count:] if isinstance(one, StateReturned)]
-            return [one for one in states if one.server == server]
+            states = [event for event in self.seen[count:] if isinstance(event, StateReturned)]
+            return [result for result in states if result.server == server]
 
         self.group.get_state(server)
         if not self.run(WAIT_LIMIT_S, results):
@@ -212,9 +216,16 @@ class LabCluster:
         """Wait until one of these servers, or of the connected ones, leads their highest term."""
         end_s = self.group.time_s + WAIT_LIMIT_S
         while self.group.time_s < end_s:
-            states = [self.state(one) for one in among or self.connected]
-            term = max(one.term for one in states)
-            if len(leaders := [one for one in states if one.is_leader and one.term == term]) == 1:
+            states = [self.state(server) for server in among or self.connected]
+            term = max(result.term for result in states)
+            if (
+                len(
+                    leaders := [
+                        result for result in states if result.is_leader and result.term == term
+                    ]
+                )
+                == 1
+            ):
                 return leaders[0].server
             self.run(_POLL_S)
         raise NotReachedError("elected no leader among its copies")
@@ -228,7 +239,9 @@ class LabCluster:
         end_s = self.group.time_s + WAIT_LIMIT_S
 
         def is_applied() -> bool:
-            return any(all(self.applied.has(one, value) for one in servers) for value in values)
+            return any(
+                all(self.applied.has(server, value) for server in servers) for value in values
+            )
 
         while self.group.time_s < end_s:
             leader = self.leader(servers)

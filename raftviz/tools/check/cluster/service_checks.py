@@ -44,8 +44,12 @@ class _Leadership:
 
     def lasts(self, cluster: LabCluster) -> bool:
         """Return whether no message has shown a later term."""
-        sent = (one for one in cluster.sent[self.since :] if one.sender in cluster.connected)
-        return all(message_in(cluster.dialect, one).term <= self.term for one in sent)
+        sent = (
+            envelope
+            for envelope in cluster.sent[self.since :]
+            if envelope.sender in cluster.connected
+        )
+        return all(message_in(cluster.dialect, envelope).term <= self.term for envelope in sent)
 
 
 def _stable_leadership(cluster: LabCluster) -> _Leadership:
@@ -54,15 +58,23 @@ def _stable_leadership(cluster: LabCluster) -> _Leadership:
     while cluster.group.time_s < end_s:
         since = len(cluster.sent)
         cluster.run(_CALM_S)
-        sent = [one for one in cluster.sent[since:] if one.sender in cluster.connected]
-        read = [(one, message_in(cluster.dialect, one)) for one in sent]
-        requests = [(one, it.term) for one, it in read if isinstance(it, AppendEntriesRequest)]
-        leaders = {(one.sender, term) for one, term in requests}
+        sent = [
+            envelope for envelope in cluster.sent[since:] if envelope.sender in cluster.connected
+        ]
+        read = [(envelope, message_in(cluster.dialect, envelope)) for envelope in sent]
+        requests = [
+            (envelope, it.term) for envelope, it in read if isinstance(it, AppendEntriesRequest)
+        ]
+        leaders = {(envelope.sender, term) for envelope, term in requests}
         if len(leaders) == 1 and not any(isinstance(it, RequestVoteRequest) for _, it in read):
             [(leader, term)] = leaders
-            followers = tuple(one for one in cluster.connected if one != leader)
-            answered = {one.reply_to for one in sent}
-            reached = {one.receiver for one, _ in requests if one.id is None or one.id in answered}
+            followers = tuple(server for server in cluster.connected if server != leader)
+            answered = {envelope.reply_to for envelope in sent}
+            reached = {
+                envelope.receiver
+                for envelope, _ in requests
+                if envelope.id is None or envelope.id in answered
+            }
             current = _Leadership(leader, term, followers, since)
             if reached >= set(followers) and current.lasts(cluster):
                 return current
@@ -88,17 +100,19 @@ def _check_roles(cluster: LabCluster, *, starts: bool) -> _Leadership:
     for _ in range(_ATTEMPTS):
         current = _stable_leadership(cluster)
         call = cluster.start if starts else cluster.state
-        results = [call(one) for one in cluster.connected]
+        results = [call(server) for server in cluster.connected]
         cluster.run(_CALM_S / 2)
         if not current.lasts(cluster):
             continue
-        for one in results:
-            leads = one.server == current.leader
-            if one.is_leader != leads or (one.term != current.term and (leads or not starts)):
+        for returned in results:
+            leads = returned.server == current.leader
+            if returned.is_leader != leads or (
+                returned.term != current.term and (leads or not starts)
+            ):
                 method = "Start" if starts else "GetState"
-                result = f"returned term {one.term} and {str(one.is_leader).lower()} from {method}"
+                result = f"returned term {returned.term} and {str(returned.is_leader).lower()} from {method}"
                 fact = f"it was {'the leader' if leads else 'a follower'} in term {current.term}"
-                raise _wrong_result(cluster, one.server, result, fact, stands_alone=False)
+                raise _wrong_result(cluster, returned.server, result, fact, stands_alone=False)
         return current
     raise NotReachedError("kept no leader among its copies")
 
@@ -117,8 +131,12 @@ def _check_candidate(cluster: LabCluster, current: _Leadership, *, starts: bool)
 
 
 def _requests(cluster: LabCluster, server: int, since: int) -> set[type]:
-    own = (one for one in cluster.sent[since:] if one.sender == server and one.reply_to is None)
-    return {type(message_in(cluster.dialect, one)) for one in own}
+    own = (
+        envelope
+        for envelope in cluster.sent[since:]
+        if envelope.sender == server and envelope.reply_to is None
+    )
+    return {type(message_in(cluster.dialect, envelope)) for envelope in own}
 
 
 def _results(cluster: LabCluster, *, starts: bool) -> None:
@@ -166,7 +184,9 @@ def _expect_everywhere(cluster: LabCluster, current: _Leadership, values: Sequen
 
     if not cluster.run(WAIT_LIMIT_S, lambda: not missing()) and current.lasts(cluster):
         server, value = missing()[0]
-        if other := next((one for one in cluster.servers if cluster.applied.has(one, value)), 0):
+        if other := next(
+            (server for server in cluster.servers if cluster.applied.has(server, value)), 0
+        ):
             raise DivergenceError(
                 server,
                 f"S{server} did not send {value_text(value)} on applyCh, although S{other} had "
@@ -194,9 +214,9 @@ def _slow_reader(cluster: LabCluster) -> None:
 
 def _accepted(cluster: LabCluster, values: Sequence[int]) -> list[int]:
     started = cluster.applied.started
-    if not cluster.run(WAIT_LIMIT_S, lambda: all(one in started for one in values)):
+    if not cluster.run(WAIT_LIMIT_S, lambda: all(value in started for value in values)):
         raise NotReachedError("did not return from Start")
-    return [one for one in values if started[one].is_leader]
+    return [value for value in values if started[value].is_leader]
 
 
 def _concurrent_starts(cluster: LabCluster) -> None:
@@ -205,11 +225,15 @@ def _concurrent_starts(cluster: LabCluster) -> None:
         cluster.begin()
         values = _accepted(cluster, cluster.write_together(current.leader, 6))
         promised: dict[tuple[int, int], int] = {}
-        for one in (cluster.applied.started[value] for value in values):
-            if (first := promised.setdefault((one.term, one.index), one.value)) != one.value:
-                result = f"returned the index {one.index} from Start for {value_text(one.value)}"
+        for started_entry in (cluster.applied.started[value] for value in values):
+            if (
+                first := promised.setdefault(
+                    (started_entry.term, started_entry.index), started_entry.value
+                )
+            ) != started_entry.value:
+                result = f"returned the index {started_entry.index} from Start for {value_text(started_entry.value)}"
                 fact = f"it had returned this index for {value_text(first)} in the same term"
-                raise _wrong_result(cluster, one.server, result, fact)
+                raise _wrong_result(cluster, started_entry.server, result, fact)
         _expect_everywhere(cluster, current, values)
 
 
@@ -220,11 +244,11 @@ def _calls_during_step_down(cluster: LabCluster) -> None:
     new = _stable_leadership(cluster)
     cluster.begin()
     cluster.isolated = set()
-    cluster.route = lambda one: (
+    cluster.route = lambda envelope: (
         Fate.DELIVER
-        if old.leader not in (one.sender, one.receiver)
+        if old.leader not in (envelope.sender, envelope.receiver)
         else Fate.HOLD
-        if (one.sender, one.reply_to) == (new.leader, None)
+        if (envelope.sender, envelope.reply_to) == (new.leader, None)
         else Fate.DROP
     )
     if not cluster.run(WAIT_LIMIT_S, lambda: cluster.held):
@@ -233,11 +257,15 @@ def _calls_during_step_down(cluster: LabCluster) -> None:
     values = cluster.write_together(old.leader, 1)
     cluster.deliver(cluster.held[0])
     _accepted(cluster, values)
-    for one in cluster.seen[count:]:
-        if isinstance(one, Started | StateReturned) and one.is_leader and one.term == new.term:
-            method = "Start" if isinstance(one, Started) else "GetState"
-            result = f"returned term {one.term} and true from {method} while it stepped down"
-            raise _wrong_result(cluster, one.server, result, f"S{new.leader} led this term")
+    for event in cluster.seen[count:]:
+        if (
+            isinstance(event, Started | StateReturned)
+            and event.is_leader
+            and event.term == new.term
+        ):
+            method = "Start" if isinstance(event, Started) else "GetState"
+            result = f"returned term {event.term} and true from {method} while it stepped down"
+            raise _wrong_result(cluster, event.server, result, f"S{new.leader} led this term")
     for request in cluster.held:
         cluster.deliver(request)
     cluster.heal()
@@ -275,7 +303,9 @@ def _case(
     id_: str, title: str, rule: str, script: Callable[[LabCluster], None], *explanations: str
 ) -> Case:
     """Return a case. A fault in one of the rules ``explanations`` can be the cause of its failure."""
-    faults = (one for one in all_situations() if one.severity is not Severity.NOTE)
+    faults = (
+        situation for situation in all_situations() if situation.severity is not Severity.NOTE
+    )
     return Case(
         id_,
         title,
@@ -286,7 +316,9 @@ def _case(
         frozenset({*Part, Ability.EXACT_TIME}),
         waits=4,
         relies_on=[
-            one.id for one in faults if one.rule in explanations and not one.harmless_without
+            situation.id
+            for situation in faults
+            if situation.rule in explanations and not situation.harmless_without
         ],
     )
 

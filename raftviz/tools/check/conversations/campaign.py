@@ -48,8 +48,8 @@ class Run:
 
     def fails_like(self, other: "Run") -> bool:
         """Return whether both runs break the same rule, or end with the same error."""
-        one, another = self.outcome, other.outcome
-        return (one.rule, str(one.error)) == (another.rule, str(another.error))
+        outcome, another = self.outcome, other.outcome
+        return (outcome.rule, str(outcome.error)) == (another.rule, str(another.error))
 
 
 Player = Callable[[Sequence[Move]], Run]

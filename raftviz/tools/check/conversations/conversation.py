@@ -89,7 +89,9 @@ class Conversation:
         others = self._others
         term = max(others.highest_term, self._trial.seen.term) + (move.kind is MoveKind.ELECTION)
         able = [
-            one for one in OTHERS if not others.is_leader(one) and others[one].current_term < term
+            other
+            for other in OTHERS
+            if not others.is_leader(other) and others[other].current_term < term
         ]
         if not able:
             return
@@ -184,7 +186,8 @@ class Conversation:
         self._wait(
             trial.pace.shortest_timeout_s,
             lambda: (
-                not self._leads or all(requests[term, one] > before[term, one] for one in OTHERS)
+                not self._leads
+                or all(requests[term, other] > before[term, other] for other in OTHERS)
             ),
         )
 

@@ -244,7 +244,7 @@ class SafetyRules:
 
 def common_length(first: Entries, second: Entries) -> int:
     """Return the number of entries with which both logs begin."""
-    return sum(one.term == other.term for one, other in zip(first, second, strict=False))
+    return sum(entry.term == other.term for entry, other in zip(first, second, strict=False))
 
 
 def _last(entries: Entries) -> tuple[int, int]:

@@ -58,14 +58,14 @@ class Copy:
         while (left_s := end_s - group.time_s) > 1e-6:
             messages = self._wait(left_s)
             self.unread += messages
-            for one in messages:
-                has_id = one.reply_to is not None
-                if one.receiver == request.sender and (
-                    one.reply_to == id_ if has_id else is_response(one)
+            for envelope in messages:
+                has_id = envelope.reply_to is not None
+                if envelope.receiver == request.sender and (
+                    envelope.reply_to == id_ if has_id else is_response(envelope)
                 ):
-                    self.unread.remove(one)
-                    return attrs.evolve(one, id=None, reply_to=request.id if has_id else None)
+                    self.unread.remove(envelope)
+                    return attrs.evolve(envelope, id=None, reply_to=request.id if has_id else None)
         return None
 
     def _wait(self, seconds: float) -> list[Envelope]:
-        return [one for one in self.group.wait(seconds) if isinstance(one, Envelope)]
+        return [output for output in self.group.wait(seconds) if isinstance(output, Envelope)]

@@ -45,8 +45,10 @@ class CopyNetwork:
         group = sender.group
         end_s = group.time_s + seconds
         while not until() and (left_s := end_s - group.time_s) > 1e-6:
-            requests = [one for one in sender.messages(left_s) if one.reply_to is None]
-            latest = {(one.receiver, one.type): one for one in requests}
+            requests = [
+                envelope for envelope in sender.messages(left_s) if envelope.reply_to is None
+            ]
+            latest = {(envelope.receiver, envelope.type): envelope for envelope in requests}
             for request in requests:
                 if not self._seen.first_types:
                     self._seen.first_types.add(request.type)
@@ -76,9 +78,11 @@ class CopyNetwork:
         response = self.ask(receiver, request)
         if self._has_campaigned(receiver):
             receiver.close()
-            response = [self.ask(receiver, one) for one in (*received, request)][-1]
-        has_entries = any(one and isinstance(one, list) for one in leaves(request.body).values())
-        if has_entries and all(request.body != one.body for one in received):
+            response = [self.ask(receiver, envelope) for envelope in (*received, request)][-1]
+        has_entries = any(
+            leave and isinstance(leave, list) for leave in leaves(request.body).values()
+        )
+        if has_entries and all(request.body != envelope.body for envelope in received):
             received.append(request)
         return None if self._has_campaigned(receiver) else response
 
@@ -105,7 +109,7 @@ class CopyNetwork:
 
     def _has_campaigned(self, follower: Copy) -> bool:
         votes = filter(self._seen.vote.matches, follower.unread)
-        return any(self._seen.term_of(one) > self.term for one in votes)
+        return any(self._seen.term_of(envelope) > self.term for envelope in votes)
 
     def exchange(self, receiver: Copy, request: Envelope) -> Exchange:
         """Deliver a request, and return it with its response."""
@@ -117,7 +121,7 @@ class CopyNetwork:
             return None
         own = {*self._seen.first_types, request.type}
         try:
-            return receiver.ask(request, lambda one: one.type not in own)
+            return receiver.ask(request, lambda envelope: envelope.type not in own)
         except ProgramError as error:
             self.failed.add(receiver)
             self._seen.errors.append(error)

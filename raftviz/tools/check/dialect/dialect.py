@@ -109,13 +109,13 @@ class Layout:
 
     def path_of(self, meaning: Meaning) -> str | None:
         """Return the path of the first field with this meaning."""
-        return next((path for path, one in self.fields.items() if one.means is meaning), None)
+        return next((path for path, field in self.fields.items() if field.means is meaning), None)
 
     def matches(self, envelope: Envelope) -> bool:
         """Return whether an envelope contains this message."""
         return (
             envelope.type in (self.type, self.heartbeat_type or self.type)
-            and all(is_same(value_at(envelope.body, at), one) for at, one in self.when.items())
+            and all(is_same(value_at(envelope.body, at), field_value) for at, field_value in self.when.items())
         )  # fmt: skip
 
 
@@ -151,7 +151,9 @@ class Dialect:
             return attrs.evolve(field, offset=field.offset + self.term_offset) if is_term else field
 
         layouts = {
-            part: attrs.evolve(one, fields={at: raised(field) for at, field in one.fields.items()})
-            for part, one in self.layouts.items()
+            part: attrs.evolve(
+                layout, fields={at: raised(field) for at, field in layout.fields.items()}
+            )
+            for part, layout in self.layouts.items()
         }
         return attrs.evolve(self, layouts=layouts, term_offset=0)

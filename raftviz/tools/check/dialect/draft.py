@@ -47,10 +47,12 @@ class Draft:
                     f"Its fields are {', '.join(fitting.paths)}.",
                 )
         for path, field in stated.layout.fields.items():
-            if field.of and not any(field.of in one.request for one in samples):
+            if field.of and not any(field.of in sample.request for sample in samples):
                 place = stated.place_of(path)
                 self.problems.insert(0, f"{place}: the request has no field {field.of}.")
-        fitting.state({at: one for at, one in stated.fields.items() if at in fitting.paths})
+        fitting.state(
+            {at: stated_field for at, stated_field in stated.fields.items() if at in fitting.paths}
+        )
         return fitting
 
     def require(self, layout: Layout, subject: str, needed: Sequence[Meaning]) -> None:

@@ -54,10 +54,10 @@ class Fitting:
 
     def __init__(self, samples: Sequence[Sample], address: Callable[[int], int | str]) -> None:
         self._all = samples
-        self._samples = [*{repr(one): one for one in samples}.values()]
+        self._samples = [*{repr(sample): sample for sample in samples}.values()]
         self._address = address
-        paths = dict.fromkeys(path for one in samples for path in one.values)
-        self.paths = [at for at in paths if not any(one.startswith(at + ".") for one in paths)]
+        paths = dict.fromkeys(path for sample in samples for path in sample.values)
+        self.paths = [at for at in paths if not any(path.startswith(at + ".") for path in paths)]
         self.fields: dict[str, Field] = {}
 
     @property
@@ -67,7 +67,7 @@ class Fitting:
 
     def values(self, path: str) -> list[Any]:
         """Return the values of a field in all samples."""
-        return [one.values.get(path) for one in self._all]
+        return [sample.values.get(path) for sample in self._all]
 
     def varies(self, path: str) -> bool:
         """Return whether a field has several values."""
@@ -95,14 +95,16 @@ class Fitting:
                     pairs.append((share + _NAME_WEIGHT * (has_name + is_certain), path, field))
         for _, path, field in sorted(pairs, key=lambda pair: -pair[0]):
             if path not in self.fields and all(
-                one.means != field.means for one in self.fields.values()
+                known_field.means != field.means for known_field in self.fields.values()
             ):
                 self.fields[path] = field
 
     def explain(self, *meanings: Meaning, least: float = 1.0) -> None:
         """Give each other field that varies the meaning that fits best, or the first of these."""
         for path in filter(self.varies, self.open_paths):
-            share, field = max((self.fit(path, one) for one in meanings), key=lambda fit: fit[0])
+            share, field = max(
+                (self.fit(path, meaning) for meaning in meanings), key=lambda fit: fit[0]
+            )
             if share >= least:
                 self.fields[path] = field
 
@@ -123,8 +125,8 @@ class Fitting:
         }
         if meaning in special:
             return special[meaning](path)
-        known = [one for one in self._samples if meaning in one.truth]
-        pairs = [(one.values.get(path), one.truth[meaning]) for one in known]
+        known = [sample for sample in self._samples if meaning in sample.truth]
+        pairs = [(sample.values.get(path), sample.truth[meaning]) for sample in known]
         if meaning in (Meaning.SUCCESS, Meaning.NO_ENTRIES):
             return _fit_flag(meaning, pairs)
         if meaning in (Meaning.SENDER, Meaning.RECEIVER):
@@ -157,10 +159,10 @@ class Fitting:
     def _fit_echo(self, path: str) -> Fit:
         def share(of: str) -> float:
             return _share(
-                is_same(one.values.get(path), one.request.get(of)) for one in self._samples
+                is_same(sample.values.get(path), sample.request.get(of)) for sample in self._samples
             )
 
-        paths = dict.fromkeys(of for one in self._samples for of in one.request)
+        paths = dict.fromkeys(of for sample in self._samples for of in sample.request)
         best = max(paths, key=lambda of: (share(of), of == path), default="")
         return share(best), Field(Meaning.ECHO, of=best)
 
@@ -169,8 +171,8 @@ class Fitting:
         values = self.values(path)
         is_plain = all(type(value) in (int, float, str) for value in values)
         keys = {
-            (repr(value), one.truth.get(Meaning.SENDER), one.truth.get(Meaning.RECEIVER))
-            for value, one in zip(values, self._all, strict=True)
+            (repr(value), sample.truth.get(Meaning.SENDER), sample.truth.get(Meaning.RECEIVER))
+            for value, sample in zip(values, self._all, strict=True)
         }
         is_new = len(keys) >= 0.9 * len(values) or is_named(path, Meaning.COUNTER)
         return float(is_plain and is_new), Field(Meaning.COUNTER)
@@ -181,13 +183,13 @@ class Fitting:
 
     def _fit_commit_index(self, path: str) -> Fit:
         """A leader can commit too early or too late, so only the range of the values is known."""
-        last = max((one.truth.get(Meaning.LAST_NEW_INDEX, 0) for one in self._all), default=0)
+        last = max((sample.truth.get(Meaning.LAST_NEW_INDEX, 0) for sample in self._all), default=0)
         values = self.values(path)
         numbers = [value for value in values if type(value) is int]
         if not numbers:
             return 0.0, Field(Meaning.COMMIT_INDEX)
         nothing = None if None in values else min(numbers)
-        previous = (one for one in self.fields.values() if one.means is Meaning.PREV_INDEX)
+        previous = (field for field in self.fields.values() if field.means is Meaning.PREV_INDEX)
         offset = next(previous, Field(Meaning.PREV_INDEX)).offset
         # It may count the entries, unlike the other index. Or the run has ended before the last commit.
         counted = max(numbers) - last
@@ -201,8 +203,8 @@ class Fitting:
     def _is_early(self, path: str, offset: int) -> bool:
         """Return whether, with this offset, the leader has committed an entry before it first sent it."""
         newest = 0
-        for one in self._all:
-            last, value = one.truth.get(Meaning.LAST_NEW_INDEX, 0), one.values.get(path)
+        for sample in self._all:
+            last, value = sample.truth.get(Meaning.LAST_NEW_INDEX, 0), sample.values.get(path)
             if last > newest > 0 and type(value) is int and value - offset > newest:
                 return True
             newest = max(newest, last)
@@ -221,7 +223,7 @@ def _fit_flag(meaning: Meaning, pairs: Sequence[tuple[Any, bool]]) -> Fit:
     else:
         no = next((value for value in others if not is_same(value, yes)), None)
         # A rejection can have several codes, but a flag has only two values.
-        weight = 0.9 if meaning is Meaning.SUCCESS else _share(one == no for one in others)
+        weight = 0.9 if meaning is Meaning.SUCCESS else _share(other == no for other in others)
     hits = _share(is_same(value, yes) for value, truth in pairs if truth)
     misses = [not is_same(value, yes) for value, truth in pairs if not truth]
     share = hits * (max(_share(misses), 0.8 * any(misses)) if misses else 0.75 * (yes is True))
@@ -250,8 +252,8 @@ def _fit_index(meaning: Meaning, pairs: Sequence[tuple[Any, int]]) -> Fit:
 
     empty = [value for value, truth in pairs if not truth]
     offsets = [value - truth if type(value) is int else None for value, truth in pairs if truth]
-    offset = most_common((one for one in offsets if one in _OFFSETS), 0)
-    share = _share(one == offset for one in offsets)
+    offset = most_common((offset for offset in offsets if offset in _OFFSETS), 0)
+    share = _share(found_offset == offset for found_offset in offsets)
     # A leader that repeats the previous entry seems to write the first index for an empty log.
     nothing = offset if offset in empty else most_common(filter(is_nothing, empty), offset)
     if share < 0.5 and empty:

@@ -45,26 +45,29 @@ class _Requests:
 
     def learn_append_request(self) -> None:
         seen, stated = self._seen, self._draft.stated[MessagePart.APPEND_REQUEST]
-        sent = [one.request for one in seen.leaderships[-1]]
-        carriers = [one for one in sent if any(commands_in(one.body))]
-        type_ = stated.type or most_common((one.type for one in carriers), seen.heartbeat_type)
+        sent = [exchange.request for exchange in seen.leaderships[-1]]
+        carriers = [envelope for envelope in sent if any(commands_in(envelope.body))]
+        type_ = stated.type or most_common(
+            (envelope.type for envelope in carriers), seen.heartbeat_type
+        )
         other = stated.heartbeat_type or (
             "" if type_ == seen.heartbeat_type else seen.heartbeat_type
         )
         layout = Layout(type_, when=stated.when, heartbeat_type=other)
-        if carriers := [one for one in carriers if layout.matches(one)]:
+        if carriers := [envelope for envelope in carriers if layout.matches(envelope)]:
             self._learn_entries(
-                carriers[0], [one for one in seen.leaderships[-1] if layout.matches(one.request)]
+                carriers[0],
+                [exchange for exchange in seen.leaderships[-1] if layout.matches(exchange.request)],
             )
         samples, bodies = [], []
         for votes, led in zip(seen.elections, seen.leaderships, strict=True):
-            for one in filter(lambda one: layout.matches(one.request), led):
-                term = one.term or seen.term_of(votes[0].request)
+            for exchange in filter(lambda exchange: layout.matches(exchange.request), led):
+                term = exchange.term or seen.term_of(votes[0].request)
                 samples.append(
-                    self._append_sample(one.request, term, is_last=led is seen.leaderships[-1])
+                    self._append_sample(exchange.request, term, is_last=led is seen.leaderships[-1])
                 )
-                bodies.append(one.request.body)
-        if not any(one.request.type == type_ for led in seen.leaderships for one in led):
+                bodies.append(exchange.request.body)
+        if not any(exchange.request.type == type_ for led in seen.leaderships for exchange in led):
             self._draft.problems.append(
                 f"The leaders of the program send no {type_} as in the mapping."
             )
@@ -78,7 +81,7 @@ class _Requests:
         fitting.assign(*needed[:3], *IDS)
         if self._log:
             # A leader that commits at once sends the last new index as its commit index.
-            if not any(is_named(one, Meaning.COMMIT_INDEX) for one in fitting.open_paths):
+            if not any(is_named(path, Meaning.COMMIT_INDEX) for path in fitting.open_paths):
                 fitting.explain(*ABOUT_ENTRIES)
             fitting.assign(Meaning.COMMIT_INDEX)
             fitting.explain(*ABOUT_ENTRIES)
@@ -98,9 +101,14 @@ class _Requests:
 
     def _check_heartbeats(self, layout: Layout, needed: Sequence[Meaning]) -> None:
         """Heartbeats can have their own type if both types have the fields of AppendEntries."""
-        sent = [one.request for led in self._seen.leaderships for one in led]
+        sent = [exchange.request for led in self._seen.leaderships for exchange in led]
         paths = {
-            type_: {path for one in sent if one.type == type_ for path in leaves(one.body)}
+            type_: {
+                path
+                for envelope in sent
+                if envelope.type == type_
+                for path in leaves(envelope.body)
+            }
             for type_ in (layout.type, layout.heartbeat_type)
         }
         if not all(paths.values()):
@@ -124,7 +132,7 @@ class _Requests:
         lists = (
             path
             for path, value in leaves(carrier.body).items()
-            if isinstance(value, list) and any(isinstance(one, dict | list) for one in value)
+            if isinstance(value, list) and any(isinstance(item, dict | list) for item in value)
             and any(commands_in(value))
         )  # fmt: skip
         path = self._draft.stated[MessagePart.APPEND_REQUEST].layout.path_of(
@@ -137,10 +145,10 @@ class _Requests:
             )
             return
         self._draft.entries_path = path
-        self._marker = _marker_in([value_at(one.request.body, path) for one in sent])
-        for one in sent:
-            term = one.term or self._draft.term
-            for entry in self._entries_in(one.request):
+        self._marker = _marker_in([value_at(exchange.request.body, path) for exchange in sent])
+        for exchange in sent:
+            term = exchange.term or self._draft.term
+            for entry in self._entries_in(exchange.request):
                 terms, values = range(self._draft.term, term + 1), leaves(entry).values()
                 is_real = any(commands_in(entry)) or any(value in terms for value in values)
                 if is_real and _identity(entry) not in self._terms:
@@ -174,9 +182,13 @@ class _Requests:
 
     def _learn_entry_fields(self) -> None:
         samples: list[Sample] = []
-        commands = [(at, one) for at, one in enumerate(self._log, 1) if any(commands_in(one))]
+        commands = [(at, entry) for at, entry in enumerate(self._log, 1) if any(commands_in(entry))]
         for number, (index, entry) in enumerate(commands, 1):
-            values = {at: one for at, one in leaves(entry).items() if not any(commands_in(one))}
+            values = {
+                at: field_value
+                for at, field_value in leaves(entry).items()
+                if not any(commands_in(field_value))
+            }
             truth = {
                 Meaning.TERM: self._term_at(index),
                 Meaning.INDEX: index,
@@ -204,11 +216,13 @@ class _Requests:
 
     def learn_vote_request(self) -> None:
         seen = self._seen
-        early = [one.request for votes in seen.elections for one in votes]
-        samples = [self._vote_sample(one, 0) for one in early]
+        early = [exchange.request for votes in seen.elections for exchange in votes]
+        samples = [self._vote_sample(envelope, 0) for envelope in early]
         self._draft.last_term = self._term_at(self._draft.last_index)
         if self._draft.last_index:
-            samples += [self._vote_sample(one, self._draft.last_index) for one in seen.late_votes]
+            samples += [
+                self._vote_sample(envelope, self._draft.last_index) for envelope in seen.late_votes
+            ]
         fitting = self._draft.fitting(MessagePart.VOTE_REQUEST, seen.vote.type, samples)
         if seen.term_path:
             fitting.fields.setdefault(seen.term_path, Field(Meaning.TERM))
@@ -217,7 +231,7 @@ class _Requests:
         fitting.explain(*needed, *IDS)
         for path in filter(fitting.varies, fitting.open_paths):
             differs_by_voter = any(
-                len({repr(value_at(one.request.body, path)) for one in votes}) > 1
+                len({repr(value_at(exchange.request.body, path)) for exchange in votes}) > 1
                 for votes in seen.elections
             )
             is_number = type(fitting.values(path)[0]) in (int, bool)
@@ -265,8 +279,8 @@ class _Requests:
 
 def _marker_in(lists: Sequence[Any]) -> Any:
     """Return the entries of a leader's heartbeats if it sends no empty list, even after its commands."""
-    later = dropwhile(lambda one: not any(commands_in(one)), lists)
-    usual = most_common(one for one in later if not any(commands_in(one)))
+    later = dropwhile(lambda entries: not any(commands_in(entries)), lists)
+    usual = most_common(entries for entries in later if not any(commands_in(entries)))
     return usual if all(lists) and usual == lists[-1] else None
 
 
@@ -275,4 +289,4 @@ def _identity(entry: Any) -> str:
     command = next(commands_in(entry), None)
     if command:
         return command.text
-    return json.dumps([one for one in leaves(entry).values() if type(one) is int])
+    return json.dumps([leave for leave in leaves(entry).values() if type(leave) is int])

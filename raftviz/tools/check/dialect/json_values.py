@@ -38,7 +38,7 @@ def _items(value: Any) -> list[tuple[str, Any]]:
 
 
 def _is_numbers(value: Any) -> bool:
-    return isinstance(value, list) and bool(value) and all(type(one) is int for one in value)
+    return isinstance(value, list) and bool(value) and all(type(item) is int for item in value)
 
 
 def value_at(value: Any, path: str) -> Any:
@@ -62,7 +62,8 @@ def _with_value(value: Any, keys: list[str], new: Any) -> Any:
     key, *rest = keys
     if isinstance(value, list):
         return [
-            _with_value(one, rest, new) if str(at) == key else one for at, one in enumerate(value)
+            _with_value(item, rest, new) if str(at) == key else item
+            for at, item in enumerate(value)
         ]
     members = value if isinstance(value, Mapping) else {}
     return {**members, key: _with_value(members.get(key), rest, new)}
@@ -72,9 +73,9 @@ def _keys(path: str) -> list[str]:
     return [key.replace(r"\.", ".") for key in re.split(r"(?<!\\)\.", path)]
 
 
-def is_same(one: Any, other: Any) -> bool:
+def is_same(left: Any, other: Any) -> bool:
     """Return whether two values are equal in JSON, where true is not 1."""
-    return bool(one == other) and isinstance(one, bool) == isinstance(other, bool)
+    return bool(left == other) and isinstance(left, bool) == isinstance(other, bool)
 
 
 def commands_in(value: Any) -> Iterator[Command]:
@@ -101,6 +102,6 @@ def with_command(value: Any, number: int) -> Any:
 
 
 def _text_of(value: Any) -> str | None:
-    if _is_numbers(value) and all(0 <= one < 256 for one in value):
+    if _is_numbers(value) and all(0 <= number < 256 for number in value):
         return bytes(value).decode("latin-1")
     return value if isinstance(value, str) else None

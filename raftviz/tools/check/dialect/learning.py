@@ -41,7 +41,9 @@ def learn(program: Program, mapping: str = "") -> Dialect:
     except ProgramError as error:
         raise DialectError(error, mapping) from None
     lone = LoneServers(program)
-    seen = _observe(program, {part: one.layout for part, one in stated.items()}, lone)
+    seen = _observe(
+        program, {part: stated_part.layout for part, stated_part in stated.items()}, lone
+    )
     if not seen.elections:
         raise _explained(seen.errors[-1], mapping)
     draft = Draft(program, seen, stated)
@@ -96,7 +98,9 @@ def _observe(
 
 def _plausible(followers_s: list[float], candidates_s: list[float]) -> list[float]:
     """If a heartbeat does not reset the timer, a follower can campaign at once. That is no timeout."""
-    return [one for one in followers_s if one > min(candidates_s, default=0.0) / 4]
+    return [
+        timeout_s for timeout_s in followers_s if timeout_s > min(candidates_s, default=0.0) / 4
+    ]
 
 
 def _explained(error: ProgramError, mapping: str, guess: Dialect | None = None) -> ProgramError:

@@ -79,19 +79,23 @@ def mapping_text(dialect: Dialect) -> str:
         if layout.when:
             lines.append(f"when = {_toml(layout.when)}")
         lines += [f"[{part}.fields]", f"# {', '.join(_choices(part))}"]
-        lines += [f"{_key(path)} = {_toml(_details(one))}" for path, one in layout.fields.items()]
+        lines += [
+            f"{_key(path)} = {_toml(_details(field))}" for path, field in layout.fields.items()
+        ]
         lines.append("")
     return "\n".join(lines)
 
 
 def _choices(part: MessagePart) -> list[str]:
-    return [one for one in MEANINGS[part] if one is not Meaning.UNKNOWN]
+    return [meaning for meaning in MEANINGS[part] if meaning is not Meaning.UNKNOWN]
 
 
 def _details(field: Field) -> Any:
     usual = attrs.asdict(Field(field.means, field.offset)) | {"offset": 0}
     details = {
-        key: one for key, one in attrs.asdict(field).items() if repr(one) != repr(usual[key])
+        key: field_value
+        for key, field_value in attrs.asdict(field).items()
+        if repr(field_value) != repr(usual[key])
     }
     return {"means": field.means, **details} if details else field.means
 
@@ -102,7 +106,7 @@ def _key(key: str) -> str:
 
 def _toml(value: Any) -> str:
     if isinstance(value, Mapping):
-        return f"{{ {', '.join(f'{_key(key)} = {_toml(one)}' for key, one in value.items())} }}"
+        return f"{{ {', '.join(f'{_key(key)} = {_toml(field_value)}' for key, field_value in value.items())} }}"
     return json.dumps(_NULL if value is None else value, ensure_ascii=False)
 
 
@@ -128,11 +132,16 @@ class _Reader:
     def part(self, part: MessagePart, table: Mapping[str, Any]) -> StatedPart:
         self.check(table, {"fields": (dict,)} if part is MessagePart.ENTRY else _KEYS, (part,))
         stated = table.get("fields", {})
-        fields = {path: self._field(part, path, one) for path, one in stated.items()}
+        fields = {
+            path: self._field(part, path, stated_field) for path, stated_field in stated.items()
+        }
         return StatedPart(
             table.get("type", ""),
             table.get("heartbeat_type", ""),
-            {path: None if one == _NULL else one for path, one in table.get("when", {}).items()},
+            {
+                path: None if field_value == _NULL else field_value
+                for path, field_value in table.get("when", {}).items()
+            },
             fields,
             {path: self._place((part, path)) for path in fields},
         )
@@ -148,7 +157,8 @@ class _Reader:
         if isinstance(details.get("nothing"), str) and details["nothing"] != _NULL:
             raise self._error(keys, f'"nothing" must be a whole number or "{_NULL}"')
         details = {
-            key: None if one == _NULL and key != "of" else one for key, one in details.items()
+            key: None if field_value == _NULL and key != "of" else field_value
+            for key, field_value in details.items()
         }
         return details | {"means": Meaning(details["means"])}
 
@@ -159,7 +169,7 @@ class _Reader:
             if key not in types:
                 raise self._unknown((*keys, key), "key", key, types)
             if type(value) not in types[key]:
-                expected = " or ".join(_TYPE_NAMES[one] for one in types[key])
+                expected = " or ".join(_TYPE_NAMES[kind] for kind in types[key])
                 raise self._error((*keys, key), f'"{key}" must be {expected}')
 
     def _unknown(

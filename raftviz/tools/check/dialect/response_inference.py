@@ -20,13 +20,19 @@ _CONFIRMATIONS = (*ABOUT_ENTRIES, Meaning.LOG_LENGTH, Meaning.ECHO)
 def learn_vote_response(draft: Draft) -> None:
     """Learn the vote response. The voters of the elections had no reason to refuse."""
     seen = draft.seen
-    granted = _answered([one for votes in seen.elections for one in votes])
+    granted = _answered([exchange for votes in seen.elections for exchange in votes])
     if not granted:
         sentence = f"The program is unfinished: it does not respond to {seen.vote.type}."
         raise ProgramError(Trouble.UNFINISHED, sentence)
-    refused = [one for one in _answered(seen.stale_votes) if one[1].type == granted[-1][1].type]
-    samples = [_sample(draft, one, seen.term_of(one[0]), success=True) for one in granted]
-    samples += [_sample(draft, one, draft.term, success=False) for one in refused]
+    refused = [
+        exchange
+        for exchange in _answered(seen.stale_votes)
+        if exchange[1].type == granted[-1][1].type
+    ]
+    samples = [
+        _sample(draft, exchange, seen.term_of(exchange[0]), success=True) for exchange in granted
+    ]
+    samples += [_sample(draft, exchange, draft.term, success=False) for exchange in refused]
     layout = _response_layout(draft, MessagePart.VOTE_RESPONSE, granted[-1][1])
     fitting = draft.fitting(MessagePart.VOTE_RESPONSE, layout.type, samples)
     fitting.assign(Meaning.TERM, Meaning.SUCCESS, *IDS)
@@ -49,19 +55,29 @@ def learn_append_response(draft: Draft) -> None:
     """Learn the AppendEntries response. A follower must accept a request that begins at the start of the log."""
     seen = draft.seen
     matches = draft.layouts[MessagePart.APPEND_REQUEST].matches
-    led = [one for one in _answered([*seen.leaderships[-1], *seen.repeats]) if matches(one[0])]
-    earlier = [one for one in _answered(seen.leaderships[0]) if matches(one[0])]
+    led = [
+        exchange
+        for exchange in _answered([*seen.leaderships[-1], *seen.repeats])
+        if matches(exchange[0])
+    ]
+    earlier = [exchange for exchange in _answered(seen.leaderships[0]) if matches(exchange[0])]
     if not (led := led or earlier):
         return
     # Another response to a stale request, such as an error, counts as no response.
     types = {response.type for _, response in led}
     refused = _answered([*seen.stale_appends, *seen.gaps])
-    refused = [one for one in refused if matches(one[0]) and one[1].type in types]
-    first = [one for one in led if _read(draft, one[0]).prev_log_index <= 0] or led
-    first = [one for one in first if _read(draft, one[0]).entries] or first
-    samples = [_sample(draft, one, _read(draft, one[0]).term, success=True) for one in first]
-    samples += [_sample(draft, one, draft.term, success=False) for one in refused]
-    samples += [_sample(draft, one, _read(draft, one[0]).term) for one in (*earlier, *led)]
+    refused = [
+        exchange for exchange in refused if matches(exchange[0]) and exchange[1].type in types
+    ]
+    first = [exchange for exchange in led if _read(draft, exchange[0]).prev_log_index <= 0] or led
+    first = [exchange for exchange in first if _read(draft, exchange[0]).entries] or first
+    samples = [
+        _sample(draft, exchange, _read(draft, exchange[0]).term, success=True) for exchange in first
+    ]
+    samples += [_sample(draft, exchange, draft.term, success=False) for exchange in refused]
+    samples += [
+        _sample(draft, exchange, _read(draft, exchange[0]).term) for exchange in (*earlier, *led)
+    ]
     layout = _response_layout(draft, MessagePart.APPEND_RESPONSE, first[-1][1])
     layout = _with_other_types(draft, layout, [*led, *_answered(seen.gaps)])
     fitting = draft.fitting(MessagePart.APPEND_RESPONSE, layout.type, samples)
@@ -109,11 +125,17 @@ def _learn_confirmations(draft: Draft, led: Sequence[tuple[Envelope, Envelope]])
     fitting = Fitting(samples, draft.program.address)
     stated = draft.stated[MessagePart.APPEND_RESPONSE].fields
     fitting.fields = {
-        at: one
-        for at, one in layout.fields.items()
-        if one.means is not Meaning.HINT or at in stated
+        at: field
+        for at, field in layout.fields.items()
+        if field.means is not Meaning.HINT or at in stated
     }
-    fitting.state({at: one for at, one in stated.items() if one["means"] in _CONFIRMATIONS})
+    fitting.state(
+        {
+            at: stated_field
+            for at, stated_field in stated.items()
+            if stated_field["means"] in _CONFIRMATIONS
+        }
+    )
     fitting.explain(*_CONFIRMATIONS, least=0.75)
     fitting.explain(Meaning.COUNTER)
     fields = {**layout.fields, **fitting.finish(Meaning.HINT, Meaning.UNKNOWN)}
@@ -166,11 +188,15 @@ def _finish_response(
         return False
     yes = layout.fields[path].yes
     bodies = [response.body for _, response in (*reversed(positive), *negative)]
-    sample = next((one for one in bodies if value_at(one, path) == yes), bodies[0])
-    refusals = (one.body for _, one in negative if value_at(one.body, path) != yes)
+    sample = next((body for body in bodies if value_at(body, path) == yes), bodies[0])
+    refusals = (envelope.body for _, envelope in negative if value_at(envelope.body, path) != yes)
     draft.layouts[part] = attrs.evolve(layout, sample=sample, refusal=next(refusals, None))
     return True
 
 
 def _answered(exchanges: Sequence[Exchange]) -> list[tuple[Envelope, Envelope]]:
-    return [(one.request, one.response) for one in exchanges if one.response is not None]
+    return [
+        (exchange.request, exchange.response)
+        for exchange in exchanges
+        if exchange.response is not None
+    ]

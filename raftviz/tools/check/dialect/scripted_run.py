@@ -54,7 +54,7 @@ class _Run:
     def perform(self) -> None:
         seen = self.seen
         self._first_election()
-        if not any(one.response for one in seen.elections[0]) and not seen.heartbeat_type:
+        if not any(exchange.response for exchange in seen.elections[0]) and not seen.heartbeat_type:
             return
         seen.term_path = self._find_term()
         leader = self._network.copy(3)
@@ -80,7 +80,7 @@ class _Run:
         has_commands = any(map(_commands, sent))
         if not has_commands:
             # A later election can add a no-op.
-            later = [one for one in sent[count:] if one.term == sent[0].term]
+            later = [exchange for exchange in sent[count:] if exchange.term == sent[0].term]
             unreadable.refuse_hidden_commands(sent[:count], later)
         if has_commands:
             self._raise_term(followers[1], self._network.term + _TERM_STEP)
@@ -98,11 +98,13 @@ class _Run:
             raise ProgramError(Trouble.UNFINISHED, sentence, candidate.group.last_lines())
 
         def has_led() -> bool:
-            return any(not self.seen.is_campaign(one.request) for one in sent)
+            return any(not self.seen.is_campaign(exchange.request) for exchange in sent)
 
         def is_over() -> bool:
             has_failed = self._network.failed.issuperset(voters.values())
-            is_mute = len(sent) >= _MOST_UNANSWERED and not any(one.response for one in sent)
+            is_mute = len(sent) >= _MOST_UNANSWERED and not any(
+                exchange.response for exchange in sent
+            )
             return has_led() or has_failed or is_mute
 
         try:
@@ -116,7 +118,11 @@ class _Run:
         except ProgramError as error:
             seen.errors.append(error)
         if has_led():
-            types = [one.request.type for one in sent if not self.seen.is_campaign(one.request)]
+            types = [
+                exchange.request.type
+                for exchange in sent
+                if not self.seen.is_campaign(exchange.request)
+            ]
             seen.heartbeat_type = types[-1]
         else:
             unreadable.refuse_one_request_type(sent)
@@ -129,8 +135,8 @@ class _Run:
 
     def _recognize_votes(self, sent: list[Exchange]) -> None:
         """The vote request is the last request before a heartbeat. A PreVote request comes earlier."""
-        requests = [one.request for one in sent]
-        types = [one.type for one in requests]
+        requests = [exchange.request for exchange in sent]
+        types = [envelope.type for envelope in requests]
         heartbeat_type = self.seen.heartbeat_type
         end = types.index(heartbeat_type) if heartbeat_type else len(types)
         first, last = requests[0], requests[end - 1]
@@ -153,10 +159,12 @@ class _Run:
 
     def _note_election(self, sent: list[Exchange]) -> list[Exchange]:
         """Store the last vote requests before the first heartbeat, and return the leader's requests."""
-        led = [one for one in sent if not self.seen.is_campaign(one.request)]
-        campaigns = takewhile(lambda one: self.seen.is_campaign(one.request), sent)
+        led = [exchange for exchange in sent if not self.seen.is_campaign(exchange.request)]
+        campaigns = takewhile(lambda exchange: self.seen.is_campaign(exchange.request), sent)
         votes = {
-            one.request.receiver: one for one in campaigns if self.seen.vote.matches(one.request)
+            exchange.request.receiver: exchange
+            for exchange in campaigns
+            if self.seen.vote.matches(exchange.request)
         }
         if votes:
             self.seen.elections.append([*reversed(votes.values())])
@@ -192,7 +200,11 @@ class _Run:
             return
         old = _to(copy.server, seen.leaderships[0])
         for request in old[-1:] if term == _TERM_STEP else ():
-            paths = [at for at, one in leaves(request.body).items() if one == seen.term_of(vote)]
+            paths = [
+                at
+                for at, field_value in leaves(request.body).items()
+                if field_value == seen.term_of(vote)
+            ]
             for path in sorted(paths, key=lambda at: not is_named(at, Meaning.TERM))[:1]:
                 self._adopts(copy, request, path, term)
 
@@ -204,11 +216,11 @@ class _Run:
 
         def is_over() -> bool:
             if seen.heartbeat_type:
-                return any(not self.seen.is_campaign(one.request) for one in sent)
-            return sum(seen.vote.matches(one.request) for one in sent) >= SIZE - 1
+                return any(not self.seen.is_campaign(exchange.request) for exchange in sent)
+            return sum(seen.vote.matches(exchange.request) for exchange in sent) >= SIZE - 1
 
         def has_lost() -> bool:
-            return len({one.term for one in sent if one.term}) > 2
+            return len({exchange.term for exchange in sent if exchange.term}) > 2
 
         # A program can start slowly. Meanwhile, a leader would step down for lack of responses.
         for voter in voters.values():
@@ -224,7 +236,7 @@ class _Run:
     def _replicate(self, leader: Copy, followers: Mapping[int, Copy], sent: list[Exchange]) -> None:
         for numbers, reached in (([1], [1, 2]), ([2], [1]), ([3], [1]), ([4, 5], [1, 2])):
             connected = {server: followers[server] for server in reached}
-            self._write(leader, connected, sent, [Command(f"x={one}") for one in numbers])
+            self._write(leader, connected, sent, [Command(f"x={number}") for number in numbers])
             if not any(map(_commands, sent)):
                 return
             self._network.connect(leader, connected, sent, self._moment_s)
@@ -237,8 +249,12 @@ class _Run:
         """If the leader has stepped down, write the commands again after its next election."""
 
         def has_arrived() -> bool:
-            carried = (one for one in sent[count:] if one.response and new[-1] in _commands(one))
-            return {one.request.receiver for one in carried} >= set(followers)
+            carried = (
+                exchange
+                for exchange in sent[count:]
+                if exchange.response and new[-1] in _commands(exchange)
+            )
+            return {exchange.request.receiver for exchange in carried} >= set(followers)
 
         def leads() -> bool:
             return len(sent) > count and not self.seen.is_campaign(sent[-1].request)
@@ -248,7 +264,7 @@ class _Run:
             for command in new:
                 leader.group.write(leader.server, command)
             self._network.connect(leader, followers, sent, _REPLICATION_S, has_arrived)
-            if any(new[-1] in _commands(one) for one in sent[count:]):
+            if any(new[-1] in _commands(exchange) for exchange in sent[count:]):
                 return
             if leads() and term == self._network.term:
                 return
@@ -257,14 +273,20 @@ class _Run:
     def _provoke_refusals(self, follower: Copy, sent: list[Exchange]) -> None:
         """The old requests of S2 go to S1, so a new S1 gets them. The gap is last, as it may crash S1."""
         seen, first = self.seen, Command("x=1")
-        for request in _to(follower.server, (one for one in sent if _commands(one) == {first}))[:1]:
+        for request in _to(
+            follower.server, (exchange for exchange in sent if _commands(exchange) == {first})
+        )[:1]:
             if sent[-1].term == sent[0].term:
                 seen.repeats.append(self._network.exchange(follower, request))
         follower.close()
         if len(seen.elections) < 2:
             return
-        late = (one for one in sent if _commands(one) and first not in _commands(one))
-        heartbeats = (one for one in sent[:4] if not _commands(one))
+        late = (
+            exchange
+            for exchange in sent
+            if _commands(exchange) and first not in _commands(exchange)
+        )
+        heartbeats = (exchange for exchange in sent[:4] if not _commands(exchange))
         old_vote, new_vote = (Exchange(_vote_to(1, votes)) for votes in seen.elections)
         with closing(self._network.copy(1)) as copy:
             for new, old, refusals in (
@@ -285,15 +307,15 @@ class _Run:
         voters = {2: self._network.copy(2), 3: self._network.copy(3)} if has_pre_vote else {}
 
         def note_votes() -> list[Envelope]:
-            votes = filter(seen.vote.matches, (one.request for one in sent))
-            seen.late_votes = [one for one in votes if seen.term_of(one) > term]
+            votes = filter(seen.vote.matches, (exchange.request for exchange in sent))
+            seen.late_votes = [envelope for envelope in votes if seen.term_of(envelope) > term]
             return seen.late_votes
 
         self._network.connect(candidate, voters, sent, LONGEST_TIMEOUT_S, note_votes)
 
 
 def _to(server: int, exchanges: Iterable[Exchange]) -> list[Envelope]:
-    return [one.request for one in exchanges if one.request.receiver == server]
+    return [exchange.request for exchange in exchanges if exchange.request.receiver == server]
 
 
 def _vote_to(server: int, election: list[Exchange]) -> Envelope:

@@ -73,7 +73,11 @@ class LoneServers:
         if Ability.EXACT_TIME not in self._program.abilities and between:
             # On a busy computer, a late message makes the next time too short.
             middle_s = sorted(between)[len(between) // 2]
-            between = [one for one in between if middle_s / 2 <= one <= 2 * middle_s]
+            between = [
+                timeout_s for timeout_s in between if middle_s / 2 <= timeout_s <= 2 * middle_s
+            ]
         if not between:
             return firsts
-        return between + [one for one in firsts if 0.7 * min(between) <= one <= 2 * max(between)]
+        return between + [
+            first for first in firsts if 0.7 * min(between) <= first <= 2 * max(between)
+        ]

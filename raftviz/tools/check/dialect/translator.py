@@ -119,7 +119,7 @@ class Translator:
     def _ask_copy(self, to: Envelope, before: Sequence[AppendEntriesRequest]) -> Envelope | None:
         key = json.dumps([to.sender, to.receiver, to.type, to.body, repr(before)])
         if key not in self._responses:
-            requests = [*(self.request(to.sender, to.receiver, one) for one in before), to]
+            requests = [*(self.request(to.sender, to.receiver, request) for request in before), to]
             self._responses[key] = self._last_response(requests)
         response = self._responses[key]
         if response is None or response.reply_to is None:
@@ -131,7 +131,9 @@ class Translator:
         own = (self._layouts[MessagePart.VOTE_REQUEST].type, requests[-1].type)
         with closing(Copy(self._program, self._size, requests[-1].receiver)) as copy:
             try:
-                return [copy.ask(one, lambda sent: sent.type not in own) for one in requests][-1]
+                return [
+                    copy.ask(envelope, lambda sent: sent.type not in own) for envelope in requests
+                ][-1]
             except ProgramError:
                 return None
 
@@ -141,9 +143,11 @@ class Translator:
         layout = self._layouts[MessagePart.ENTRY]
         number = value_of(entry.command) if entry.command else FIRST_VALUE
         no_ops = {
-            one.index
-            for one in self._entries
-            if not one.command and one.index < entry.index and one.term <= entry.term
+            other_entry.index
+            for other_entry in self._entries
+            if not other_entry.command
+            and other_entry.index < entry.index
+            and other_entry.term <= entry.term
         }
         values = {
             Meaning.TERM: entry.term,

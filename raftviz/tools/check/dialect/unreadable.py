@@ -25,9 +25,9 @@ def refuse_hidden_commands(before: Sequence[Exchange], after: Sequence[Exchange]
 
     Numbers and new texts prove nothing, because ids and timestamps change, too.
     """
-    old = [pair for one in before for pair in leaves(one.request.body).items() if pair[1]]
+    old = [pair for exchange in before for pair in leaves(exchange.request.body).items() if pair[1]]
     used = {path for path, _ in old}
-    for request in (one.request for one in after):
+    for request in (exchange.request for exchange in after):
         for path, value in leaves(request.body).items():
             is_new_list = isinstance(value, list) and (path, value) not in old
             if value and (is_new_list or (isinstance(value, str) and path not in used)):
@@ -42,15 +42,16 @@ def refuse_one_request_type(sent: Sequence[Exchange]) -> None:
     """Fail if a candidate that seems never to lead has changed to other requests of the same type."""
     first = sent[0].request
     bodies = [
-        leaves(one.request.body)
-        for one in sent
-        if one.response and (one.request.type, one.request.receiver) == (first.type, first.receiver)
+        leaves(exchange.request.body)
+        for exchange in sent
+        if exchange.response
+        and (exchange.request.type, exchange.request.receiver) == (first.type, first.receiver)
     ]
     if len(bodies) < 2 * _STEADY_REQUESTS:
         return
     late = bodies[len(bodies) // 2 :]
     for path, value in late[-1].items():
-        if bodies[0].get(path) != value and all(one.get(path) == value for one in late):
+        if bodies[0].get(path) != value and all(body.get(path) == value for body in late):
             raise _one_type(first.type, "vote requests and for heartbeats")
 
 
@@ -62,10 +63,10 @@ def refuse_one_message_type(sent: Sequence[Exchange], voters: Iterable[Copy]) ->
     first = sent[0].request
 
     def has_responded(voter: Copy) -> bool:
-        receivers = [one.receiver for one in voter.unread if one.type == first.type]
+        receivers = [envelope.receiver for envelope in voter.unread if envelope.type == first.type]
         return 2 * receivers.count(first.sender) > len(receivers)
 
-    if not any(one.response for one in sent) and all(map(has_responded, voters)):
+    if not any(exchange.response for exchange in sent) and all(map(has_responded, voters)):
         raise _one_type(first.type, "requests and for responses")
 
 

@@ -40,12 +40,12 @@ class Verification:
     def check_translations(self) -> None:
         """Read all observed messages. In each field, most requests must have the value that raftviz writes."""
         seen = self._seen
-        exchanges = [one for some in (*seen.elections, *seen.leaderships) for one in some]
+        exchanges = [exchange for some in (*seen.elections, *seen.leaderships) for exchange in some]
         exchanges += [*seen.stale_votes, *seen.stale_appends, *seen.gaps]
         balance: Counter[tuple[str, str]] = Counter()
-        for response in filter(None, (one.response for one in exchanges)):
+        for response in filter(None, (exchange.response for exchange in exchanges)):
             self._translator.read(response)
-        for raw in [*(one.request for one in exchanges), *seen.late_votes]:
+        for raw in [*(exchange.request for exchange in exchanges), *seen.late_votes]:
             request = self._translator.read(raw)
             if not isinstance(request, RaftRequest):
                 continue
@@ -69,9 +69,14 @@ class Verification:
     def check_elections(self) -> None:
         """Check that a leader has got a vote, and that no term was taken for an index or the reverse."""
         seen, read = self._seen, self._translator.read
-        votes = [read(one.response) for some in seen.elections for one in some if one.response]
+        votes = [
+            read(exchange.response)
+            for some in seen.elections
+            for exchange in some
+            if exchange.response
+        ]
         if self._dialect.has_heartbeats and not any(
-            isinstance(one, RequestVoteResponse) and one.vote_granted for one in votes
+            isinstance(message, RequestVoteResponse) and message.vote_granted for message in votes
         ):
             raise _misunderstanding(
                 f"A server became the leader, but raftviz reads no "
@@ -112,9 +117,9 @@ class Verification:
             first = None
             with suppress(ProgramError):  # The situations report a crash.
                 first = self._campaigns(copy, timeouts_s)
-        late = [self._translator.read(one) for one in self._seen.late_votes]
+        late = [self._translator.read(envelope) for envelope in self._seen.late_votes]
         if (
-            any(_names(one, last_index, term) for one in late)
+            any(_names(message, last_index, term) for message in late)
             and self._has_accepted_later_entries()
             and isinstance(first, RequestVoteRequest)
             and not _names(first, len(entries), _TERM)
@@ -126,10 +131,14 @@ class Verification:
         return timeouts_s
 
     def _has_accepted_later_entries(self) -> bool:
-        for one in self._seen.leaderships[-1]:
-            request = self._translator.read(one.request)
+        for exchange in self._seen.leaderships[-1]:
+            request = self._translator.read(exchange.request)
             is_later = isinstance(request, AppendEntriesRequest) and request.prev_log_index > 0
-            if is_later and any(commands_in(one.request.body)) and self._is_accepted(one.response):
+            if (
+                is_later
+                and any(commands_in(exchange.request.body))
+                and self._is_accepted(exchange.response)
+            ):
                 return True
         return False
 
@@ -139,7 +148,7 @@ class Verification:
         for _ in range(3):  # Some programs reject the first request of a term.
             if self._is_accepted(self._ask(copy, request)):
                 return
-            if any(self._seen.term_of(one) > _TERM for one in copy.unread):
+            if any(self._seen.term_of(envelope) > _TERM for envelope in copy.unread):
                 copy.close()  # On a busy computer, the copy has timed out.
                 request = AppendEntriesRequest(_TERM, _LEADER, 0, 0, _ENTRIES[:last], last)
         raise _misunderstanding(
@@ -167,7 +176,7 @@ class Verification:
     def _next_campaign(self, copy: Copy, term: int) -> Envelope | None:
         seen, end_s = self._seen, copy.group.time_s + LONGEST_TIMEOUT_S
         while (left_s := end_s - copy.group.time_s) > 1e-6:
-            requests = [one for one in copy.messages(left_s) if one.reply_to is None]
+            requests = [envelope for envelope in copy.messages(left_s) if envelope.reply_to is None]
             for request in requests:
                 copy.group.lose(request)
             for request in requests:

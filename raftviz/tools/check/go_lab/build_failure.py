@@ -65,7 +65,9 @@ def _how_to_get(layout: LabLayout, missing: list[str]) -> str:
         start = f"go mod init {layout.root_import}"
         return f"{need} Run “{start}” and “{get}” in {layout.root}, and check again."
     required = _REQUIREMENT.findall(read_source(layout.module / "go.mod"))
-    is_required = all(any(f"{path}/".startswith(f"{one}/") for one in required) for path in missing)
+    is_required = all(
+        any(f"{path}/".startswith(f"{module}/") for module in required) for path in missing
+    )
     # "go mod tidy" would fail if another lab of the course has a wrong import.
     command = "go mod download" if is_required else get
     return f"{need} Run “{command}” in {layout.module}, and check again."

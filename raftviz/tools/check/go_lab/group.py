@@ -167,7 +167,7 @@ class LabGroup:
         """Return the outputs as soon as there is one. After ``seconds``, return none."""
         end_s = self.time_s + seconds
         while seen := self.observe(end_s - self.time_s):
-            if outputs := [output for one in seen if (output := _plain(one))]:
+            if outputs := [output for other_output in seen if (output := _plain(other_output))]:
                 return outputs
         return []
 
@@ -256,16 +256,22 @@ class LabGroup:
         if progress != stall.progress:
             stall.progress, stall.processor_s, stall.idle_looks = progress, processor_s, 0
             return
-        in_bubble = [one for one in goroutines if one.is_in_bubble]
-        active = [one for one in goroutines[1:] if one.is_active]
+        in_bubble = [goroutine for goroutine in goroutines if goroutine.is_in_bubble]
+        active = [goroutine for goroutine in goroutines[1:] if goroutine.is_active]
         stall.idle_looks = 0 if active or not in_bubble else stall.idle_looks + 1
         if stall.idle_looks >= _IDLE_LOOKS:
             cause = "no goroutine can continue"
             raise StoppedTimeError(stacks.hang_error(cause, in_bubble, self.last_lines()))
         known = self._lab.endless_loops
-        limit_s = _BUSY_AGAIN_S if any(one.entry in known for one in active) else _BUSY_S
+        limit_s = (
+            _BUSY_AGAIN_S if any(goroutine.entry in known for goroutine in active) else _BUSY_S
+        )
         if processor_s - stall.processor_s > limit_s:
-            loops = [known.setdefault(one.entry, one) for one in active if one.entry]
+            loops = [
+                known.setdefault(goroutine.entry, goroutine)
+                for goroutine in active
+                if goroutine.entry
+            ]
             raise StoppedTimeError(stacks.busy_error(loops, self.last_lines()))
 
 

@@ -137,14 +137,16 @@ def _layout(package: Path, name: str) -> LabLayout:
             + _OTHER_PROGRAMS,
         )
     folders = [package, *package.parents]
-    root = next((one for one in folders if (one / "labrpc").is_dir()), None)
+    root = next((path for path in folders if (path / "labrpc").is_dir()), None)
     if root is None:
         raise ProgramError(
             Trouble.MISSING,
             f"The lab imports labrpc, but {package.parent} has no such folder. "
             "Copy it there from the code of your course.",
         )
-    settings = {one: read_source(one / "go.mod") for one in folders if (one / "go.mod").is_file()}
+    settings = {
+        path: read_source(path / "go.mod") for path in folders if (path / "go.mod").is_file()
+    }
     version = _GO_VERSION.search(next(iter(settings.values()), ""))
     if labrpc == "labrpc" or labrpc.startswith("."):
         # Without modules, Go compiles the language of 1.21.

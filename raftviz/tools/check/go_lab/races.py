@@ -60,7 +60,7 @@ def find_races(folder: Path, cancelled: threading.Event) -> dict[Case, list[Outc
                 _run_cluster(group)
         except ProgramError as error:
             obstacle = f"The run with the race detector ended early. {error}"
-        reports = [one.read_text("utf-8", "replace") for one in scratch.glob("*/race.*")]
+        reports = [path.read_text("utf-8", "replace") for path in scratch.glob("*/race.*")]
     if races := sorted(set(races_in("".join(reports), layout.package))):
         sentence = f"The program has a data race: {races[0]}, and no lock orders the two."
         lines = tuple(f"Another data race: {race}." for race in races[1:_SHOWN_RACES])

@@ -60,7 +60,7 @@ class Deadlock:
 
     def cause(self, goroutines: Sequence[Goroutine], package: Path) -> str:
         """Return the lines that wait for each other, in words."""
-        own = {one.number: one for one in goroutines if one.place}
+        own = {goroutine.number: goroutine for goroutine in goroutines if goroutine.place}
         holder, caller, parts = own.get(self.holder), own.get(self.caller), []
         # After sync.Cond's Wait, only the caller's line names the mutex.
         mutex = _mutex_name(package, self.lock, caller.place if caller else "")
@@ -68,9 +68,9 @@ class Deadlock:
             then = f"keeps it while it waits {holder.wait}" if holder else "does not unlock it"
             parts.append(f"a goroutine locks {mutex} at {self.lock} and {then}")
         elif waits := {
-            one.wait
-            for one in own.values()
-            if one.state.startswith("chan send") and one is not caller
+            goroutine.wait
+            for goroutine in own.values()
+            if goroutine.state.startswith("chan send") and goroutine is not caller
         }:
             parts.append(f"a goroutine waits {min(waits)}")
         # The same deadlock has the same sentence, whichever call runs into it.
@@ -147,12 +147,12 @@ def reported_error(
 
 def hang_error(cause: str, goroutines: Sequence[Goroutine], lines: Sequence[str]) -> ProgramError:
     """Describe goroutines that wait for ever. The lines list where they wait, unless they sleep."""
-    own = [one for one in goroutines if one.place]
+    own = [goroutine for goroutine in goroutines if goroutine.place]
     sentence = f"The program hangs: {cause}."
     waits = {
-        f"{one.place}: a goroutine waits ({'mutex' if one.is_locking else one.state.removesuffix(' (durable)')})"
-        for one in own
-        if not one.state.startswith("sleep")
+        f"{goroutine.place}: a goroutine waits ({'mutex' if goroutine.is_locking else goroutine.state.removesuffix(' (durable)')})"
+        for goroutine in own
+        if not goroutine.state.startswith("sleep")
     }
     return ProgramError(
         Trouble.HANG,
@@ -169,5 +169,7 @@ def busy_error(goroutines: Sequence[Goroutine], lines: Sequence[str]) -> Program
 
 
 def _at(goroutines: Sequence[Goroutine]) -> str:
-    places = sorted({one.place for one in goroutines if one.place})[:_SHOWN_PLACES]
+    places = sorted({goroutine.place for goroutine in goroutines if goroutine.place})[
+        :_SHOWN_PLACES
+    ]
     return f" at {', '.join(places)}" if places else ""

@@ -52,16 +52,16 @@ class _Clients:
     def write(self, servers: Sequence[int]) -> list[ClientRequest]:
         """Send a write request for a new key to each of these servers."""
         id_ = next(self._ids)
-        return [self.cluster.ask("write", next(self._numbers), one, id_) for one in servers]
+        return [self.cluster.ask("write", next(self._numbers), server, id_) for server in servers]
 
     def read(self, writes: Sequence[ClientRequest], servers: Sequence[int]) -> list[ClientRequest]:
         """Ask each of these servers for the key of each confirmed write."""
-        id_, numbers = next(self._ids), [one.number for one in writes if one.is_done]
-        return [self.cluster.ask("read", key, one, id_) for key in numbers for one in servers]
+        id_, numbers = next(self._ids), [request.number for request in writes if request.is_done]
+        return [self.cluster.ask("read", key, server, id_) for key in numbers for server in servers]
 
     def wait(self, requests: Sequence[ClientRequest]) -> None:
         """Wait for the responses, and check those of all clients."""
-        self.cluster.run(_RESPONSE_S, lambda: all(one.response for one in requests))
+        self.cluster.run(_RESPONSE_S, lambda: all(request.response for request in requests))
         for request in self.cluster.clients.values():
             self._check(request)
 
@@ -80,9 +80,9 @@ class _Clients:
         while len(writes) < _ATTEMPTS or self.cluster.fair_s < end_s:
             writes += self.write([leader])
             self.wait(writes[-1:])
-            if not any(one.is_done for one in writes):
+            if not any(request.is_done for request in writes):
                 leader = self.leader(among)
-            if done := [one for one in writes if one.is_done]:
+            if done := [request for request in writes if request.is_done]:
                 return done[-1]
         return None
 

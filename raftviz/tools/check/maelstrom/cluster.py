@@ -140,7 +140,7 @@ class Cluster(MaelstromGroup):
         if body["type"] not in ("read", "write"):
             self._count(sender, receiver, is_request=not body.get("in_reply_to"))
             if not is_lost:
-                self.carried.update((receiver, _number(one)) for one in commands_in(body))
+                self.carried.update((receiver, _number(command)) for command in commands_in(body))
         self._record(sender, receiver, body, is_lost=is_lost)
         if target is not None and not is_lost:
             source = message.src if isinstance(message.src, str) else wire.address_of(sender)

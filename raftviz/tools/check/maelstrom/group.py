@@ -143,7 +143,7 @@ class MaelstromGroup:
                 self._deliver(copy, "c0", {**body, "msg_id": 1})
             self._clock.advance()
             end_s = self._clock.time_s + wait_limit_s
-            while starting := [one for one in self._copies.values() if not one.is_ready]:
+            while starting := [copy for copy in self._copies.values() if not copy.is_ready]:
                 copy = starting[0]
                 if self._error is not None:
                     raise self._error

@@ -105,4 +105,4 @@ def all_situations() -> tuple[Situation, ...]:
 
 def situation_named(id_: str) -> Situation:
     """Return the situation with this id. Raises KeyError."""
-    return {one.id: one for one in all_situations()}[id_]
+    return {situation.id: situation for situation in all_situations()}[id_]

@@ -36,7 +36,10 @@ def _answered(trial: Trial) -> Question:
 
 
 def _require_prompt_responses(trial: Trial) -> None:
-    if any(one.response_s - one.time_s > 2 * trial.pace.moment_s for one in trial.questions):
+    if any(
+        question.response_s - question.time_s > 2 * trial.pace.moment_s
+        for question in trial.questions
+    ):
         raise NotReachedError("responded too late")
 
 
@@ -104,8 +107,8 @@ def require_no_extension(trial: Trial, unknown_requests: int) -> None:
 
 def _has_handled_all(trial: Trial) -> bool:
     """Return whether the server has responded to the last message that it received."""
-    received = (one for one in reversed(trial.events) if one.kind is EventKind.DELIVER)
-    return next((bool(one.sends) for one in received if one.server == TESTED), True)
+    received = (event for event in reversed(trial.events) if event.kind is EventKind.DELIVER)
+    return next((bool(event.sends) for event in received if event.server == TESTED), True)
 
 
 @form("an election")
@@ -334,8 +337,8 @@ def _rejected_indexes(trial: Trial, server: int) -> set[int]:
         and event.message is not None
         and isinstance(event.message.message, AppendEntriesRequest)
         and any(
-            isinstance(one.message, AppendEntriesResponse) and not one.message.success
-            for one in event.sends
+            isinstance(message.message, AppendEntriesResponse) and not message.message.success
+            for message in event.sends
         )
     }
 

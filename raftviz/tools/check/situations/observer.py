@@ -193,7 +193,7 @@ class Observer:
                 f"has {own.text} of term {own.term} there."
             )
         elif own != entry:  # The server has not sent this entry before.
-            self.log = Log(entry if one is own else one for one in self.log)
+            self.log = Log(entry if other_entry is own else other_entry for other_entry in self.log)
 
     def _read_commit_index(self, receiver: int, request: AppendEntriesRequest) -> None:
         index = request.leader_commit

@@ -126,7 +126,7 @@ class OtherServers:
         if isinstance(after.role, Leader):
             self.leader_logs[after.current_term] = after.log
             if after.commit_index > len(self.committed):
-                self.committed = [one.command for one in after.log.slice(1, after.commit_index)]
+                self.committed = [entry.command for entry in after.log.slice(1, after.commit_index)]
         return transition
 
     def _record(

@@ -45,13 +45,15 @@ def lost_entries(trial: Trial) -> tuple[Entry, ...]:
 def loss(trial: Trial, lost: tuple[Entry, ...]) -> MistakeError:
     """Return the mistake, and blame the last restart, or else the last rejection."""
     events = [
-        (at, one) for at, one in enumerate(trial.events[: trial.probe]) if one.server == TESTED
+        (at, event)
+        for at, event in enumerate(trial.events[: trial.probe])
+        if event.server == TESTED
     ]
-    restarts = [at for at, one in events if one.kind is EventKind.RESTART]
+    restarts = [at for at, event in events if event.kind is EventKind.RESTART]
     rejections = [
         at
-        for at, one in events
-        for sent in one.sends
+        for at, event in events
+        for sent in event.sends
         if isinstance(sent.message, AppendEntriesResponse) and not sent.message.success
     ]
     rule, when = "store-entries", "later"

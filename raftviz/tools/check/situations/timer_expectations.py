@@ -44,7 +44,7 @@ def _stays_follower(trial: Trial, steps: Sequence[Step]) -> None:
         ][-4:]
         # The server has handled each request between its delivery and its response.
         ends_s = [*(question.response_s for question in handled[1:]), now_s]
-        gaps_s = [end_s - one.time_s for one, end_s in zip(handled, ends_s, strict=False)]
+        gaps_s = [end_s - question.time_s for question, end_s in zip(handled, ends_s, strict=False)]
         if len(gaps_s) < 2 or max(gaps_s) > 2 * pace.moment_s:
             raise NotReachedError("received the requests too late")
         raise MistakeError(ms=round(gaps_s[-1] * 1000))

@@ -27,7 +27,9 @@ def last_included_term(trial: SnapshotTrial) -> None:
     trial.snapshot(index)
     request, term = trial.intercept(), trial.positions.term_at(index)
     trial.step(_INSTALLED)
-    terms = [one for path, one in leaves(request.body).items() if "term" in path.lower()]
+    terms = [
+        field_value for path, field_value in leaves(request.body).items() if "term" in path.lower()
+    ]
     if terms and term and term not in terms:
         trial.step(f"After S{trial.leader} sent InstallSnapshot without the term of entry {index}")
     trial.install(request)
@@ -103,7 +105,9 @@ def applied_snapshot(trial: SnapshotTrial) -> None:
 def _install_unasked(trial: SnapshotTrial, context: str) -> None:
     """A leader that asks the follower first learns that it needs no snapshot."""
     trial.fate = lambda _: None
-    request = trial.next_sent(lambda one: is_install(one) and one.receiver == trial.follower, 1)
+    request = trial.next_sent(
+        lambda envelope: is_install(envelope) and envelope.receiver == trial.follower, 1
+    )
     if request is None:
         raise NotReachedError(_NOT_SENT)
     trial.step(context)
@@ -117,9 +121,9 @@ def keep_later_entries(trial: SnapshotTrial) -> None:
     trial.mute(follower)
     started = trial.start(5)
     sent = trial.next_sent(
-        lambda one: one.receiver == follower and _contains(one, started.value), 1
+        lambda envelope: envelope.receiver == follower and _contains(envelope, started.value), 1
     )
-    response = sent and trial.next_sent(lambda one: one.reply_to == sent.id, 1)
+    response = sent and trial.next_sent(lambda envelope: envelope.reply_to == sent.id, 1)
     message = response and trial.read(response)
     if not (isinstance(message, AppendEntriesResponse) and message.success):
         raise NotReachedError("sent too few entries at a time for this situation")
@@ -178,14 +182,16 @@ def snapshot_confirms_no_entries(trial: SnapshotTrial) -> None:
     """Only the leader has an entry. A late response of the third server makes it count the copies."""
     trial.leave_behind()
     cluster, leader, third = trial.cluster, trial.leader, trial.third
-    trial.fate = lambda one: Fate.HOLD if one.sender == third and one.reply_to else None
+    trial.fate = lambda envelope: (
+        Fate.HOLD if envelope.sender == third and envelope.reply_to else None
+    )
     cluster.run(trial.pace.shortest_timeout_s, lambda: cluster.held)
     trial.fate = lambda _: None
     trial.hold_back(third)
     started = trial.start(1)
     trial.step("After the response to InstallSnapshot")
     trial.connect(trial.follower)
-    trial.fate = lambda one: Fate.DROP if _contains(one, started.value) else None
+    trial.fate = lambda envelope: Fate.DROP if _contains(envelope, started.value) else None
     cluster.run(trial.pace.shortest_timeout_s, lambda: trial.installed(trial.follower))
     trial.pause()
     for response in cluster.held:
@@ -219,8 +225,10 @@ def _stale_request(trial: SnapshotTrial) -> tuple[Envelope, int]:
     follower = trial.follower
     trial.cluster.drop(trial.intercept())
     trial.campaign_of(follower)
-    trial.fate = lambda one: Fate.HOLD if is_install(one) else None
-    request = trial.next_sent(lambda one: is_install(one) and one.receiver == follower, 1)
+    trial.fate = lambda envelope: Fate.HOLD if is_install(envelope) else None
+    request = trial.next_sent(
+        lambda envelope: is_install(envelope) and envelope.receiver == follower, 1
+    )
     term = trial.cluster.state(follower).term
     if not request or term <= trial.cluster.state(trial.leader).term or trial.installed(follower):
         raise NotReachedError(_NOT_SENT)
@@ -242,12 +250,14 @@ def snapshot_of_old_leader(trial: SnapshotTrial) -> None:
 def term_in_snapshot_response(trial: SnapshotTrial) -> None:
     """The leader learns of a higher term only from the response."""
     request, term = _stale_request(trial)
-    trial.fate = lambda one: Fate.DELIVER if one.reply_to == request.id else None
+    trial.fate = lambda envelope: Fate.DELIVER if envelope.reply_to == request.id else None
     trial.cluster.deliver(request)
-    response = trial.next_sent(lambda one: one.reply_to == request.id, 0.1)
+    response = trial.next_sent(lambda envelope: envelope.reply_to == request.id, 0.1)
     trial.pause()
     if response and trial.cluster.state(trial.leader).term < term:
-        if not any(type(one) is int and one >= term for one in leaves(response.body).values()):
+        if not any(
+            type(leave) is int and leave >= term for leave in leaves(response.body).values()
+        ):
             trial.fail(trial.follower, f"responded without its term {term}", severity=Severity.NOTE)
         text = f"ignored the higher term {term} in the response"
         trial.fail(trial.leader, text, severity=Severity.NOTE)
@@ -259,16 +269,16 @@ def timer_after_snapshot(trial: SnapshotTrial) -> None:
     cluster, pace, follower = trial.cluster, trial.pace, trial.follower
     requests, arrived_s, campaigns_s = [trial.intercept()], [cluster.group.time_s], list[float]()
 
-    def fate(one: Envelope) -> Fate | None:
-        if one.sender == follower and isinstance(trial.read(one), RequestVoteRequest):
+    def fate(envelope: Envelope) -> Fate | None:
+        if envelope.sender == follower and isinstance(trial.read(envelope), RequestVoteRequest):
             campaigns_s.append(cluster.group.time_s)
         elif (
-            one.receiver == follower
-            and is_install(one)
-            and one.body != requests[-1].body
+            envelope.receiver == follower
+            and is_install(envelope)
+            and envelope.body != requests[-1].body
             and not campaigns_s
         ):
-            requests.append(one)
+            requests.append(envelope)
             arrived_s.append(cluster.group.time_s)
             return Fate.DELIVER
         return None
@@ -287,8 +297,12 @@ def timer_after_snapshot(trial: SnapshotTrial) -> None:
         campaigns_s
         and 0.002 < (after_s := campaigns_s[0] - arrived_s[-1]) < pace.shortest_timeout_s / 3
     ):
-        sent = (trial.read(one) for one in cluster.sent[since:] if one.receiver == follower)
-        has_heartbeats = any(isinstance(one, AppendEntriesRequest) for one in sent)
+        sent = (
+            trial.read(envelope)
+            for envelope in cluster.sent[since:]
+            if envelope.receiver == follower
+        )
+        has_heartbeats = any(isinstance(message, AppendEntriesRequest) for message in sent)
         text = f"started an election only {after_s * 1000:.0f} ms after InstallSnapshot"
         trial.fail(follower, text, severity=Severity.NOTE if has_heartbeats else Severity.LIVENESS)
 

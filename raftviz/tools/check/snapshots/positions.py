@@ -34,7 +34,7 @@ class PositionWatcher:
         if index == last and self.term_at(index) not in (None, term):
             return f"{sent} and the last term {term}, but this entry has the term {self.term_at(index)}"
         started = self._applied.started.values()
-        if started and not self._has_no_ops and index > max(one.index for one in started):
+        if started and not self._has_no_ops and index > max(result.index for result in started):
             return f"{sent}, but no log has this entry"
         return ""
 

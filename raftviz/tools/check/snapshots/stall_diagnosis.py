@@ -38,12 +38,14 @@ def diagnose(
 ) -> Diagnosis:
     """``base`` is the index of the leader's snapshot, and ``sent`` are the messages of the stall."""
     last, answers = cluster.applied.last[server], _answers(cluster, server)
-    to_server = (one for one in sent if (one.sender, one.receiver) == (leader, server))
+    to_server = (
+        envelope for envelope in sent if (envelope.sender, envelope.receiver) == (leader, server)
+    )
     installs = [*filter(is_install, to_server)]
     if installs and not any("$gob" in path for path in leaves(installs[-1].body)):
         return Diagnosis(leader, f"sent InstallSnapshot to S{server} without data", "send-chunks")
     accepted = (request for request, is_accepted, _ in answers if is_accepted and request.entries)
-    confirmed = max((one.last_new_index for one in accepted), default=0)
+    confirmed = max((request.last_new_index for request in accepted), default=0)
     if max(last, confirmed) < base and not installs:
         text = f"sent no InstallSnapshot to S{server}, which needs entries from its snapshot"
         return Diagnosis(leader, text, "send-chunks")
@@ -95,11 +97,15 @@ def _answers(cluster: LabCluster, server: int) -> list[_Answer]:
     """Return the requests of the latest term to which a server has responded, and whether it accepted."""
     requests: dict[int | None, AppendEntriesRequest] = {}
     answers = []
-    for one in cluster.sent:
-        message = message_in(cluster.dialect, one) if server in (one.sender, one.receiver) else None
-        if isinstance(message, AppendEntriesRequest) and one.receiver == server:
-            requests[one.id] = message
-        elif isinstance(message, AppendEntriesResponse) and one.reply_to in requests:
-            answers.append(_Answer(requests[one.reply_to], message.success, one))
+    for envelope in cluster.sent:
+        message = (
+            message_in(cluster.dialect, envelope)
+            if server in (envelope.sender, envelope.receiver)
+            else None
+        )
+        if isinstance(message, AppendEntriesRequest) and envelope.receiver == server:
+            requests[envelope.id] = message
+        elif isinstance(message, AppendEntriesResponse) and envelope.reply_to in requests:
+            answers.append(_Answer(requests[envelope.reply_to], message.success, envelope))
     term = max((answer.request.term for answer in answers), default=0)
     return [answer for answer in answers if answer.request.term == term]

@@ -48,7 +48,7 @@ class SnapshotTrial:
         self._requests: dict[int, Envelope] = {}
         self._waiting_s: dict[int, float] = {}
         self._has_slow_service = False
-        self._failures_s = {one: list[float]() for one in cluster.servers}
+        self._failures_s = {server: list[float]() for server in cluster.servers}
         self._ids = itertools.count(_FIRST_ID)
         cluster.route = self._route
 
@@ -139,9 +139,9 @@ class SnapshotTrial:
     def mute(self, server: int) -> None:
         """Let a server receive AppendEntries, but lose its responses."""
         self.isolate(server)
-        self.fate = lambda one: (
+        self.fate = lambda envelope: (
             Fate.DELIVER
-            if one.receiver == server and isinstance(self.read(one), AppendEntriesRequest)
+            if envelope.receiver == server and isinstance(self.read(envelope), AppendEntriesRequest)
             else None
         )
 
@@ -176,7 +176,10 @@ class SnapshotTrial:
         self.fate = lambda _: None
         self.isolate(server)
         sent = self.next_sent(
-            lambda one: one.sender == server and isinstance(self.read(one), RequestVoteRequest), 3
+            lambda envelope: (
+                envelope.sender == server and isinstance(self.read(envelope), RequestVoteRequest)
+            ),
+            3,
         )
         request = sent and self.read(sent)
         return request if isinstance(request, RequestVoteRequest) else None
@@ -258,7 +261,9 @@ class SnapshotTrial:
             return
         self._checked_starts = len(self.applied.started)
         *earlier, started = self.applied.started.values()
-        indexes = (one.index for one in earlier if one.is_leader and one.term == started.term)
+        indexes = (
+            result.index for result in earlier if result.is_leader and result.term == started.term
+        )
         last = max([self.taken[started.server], *indexes])
         if started.is_leader and started.index <= last:
             text = f"returned the index {started.index} from Start, but its log had reached {last}"
@@ -280,7 +285,9 @@ class SnapshotTrial:
         if attempts > 1:
             return self.write(count, attempts - 1)
         # A follower that gets no snapshot times out, and so deposes each leader.
-        if any(self.applied.last[one] < self.taken[self.leader] for one in self._lacking(started)):
+        if any(
+            self.applied.last[server] < self.taken[self.leader] for server in self._lacking(started)
+        ):
             self._fail_to_apply(started, self.cluster.sent[since:])
         raise NotReachedError("changed its leader too often")
 
@@ -291,7 +298,9 @@ class SnapshotTrial:
             self.cluster.group.snapshot(server, index)
 
             def results(since: int = count) -> list[SnapshotTaken]:
-                return [one for one in self.cluster.seen[since:] if isinstance(one, SnapshotTaken)]
+                return [
+                    event for event in self.cluster.seen[since:] if isinstance(event, SnapshotTaken)
+                ]
 
             if not self.cluster.run(WAIT_LIMIT_S, results):
                 self.fail(server, "did not return from Snapshot", "compact")
@@ -333,8 +342,10 @@ class SnapshotTrial:
 
     def installed(self, server: int) -> int:
         """Return the index of the last snapshot that a server has sent on ``applyCh``, or 0."""
-        snapshots = (one for one in self.cluster.seen if isinstance(one, SnapshotApplied))
-        return max((one.index for one in snapshots if one.server == server), default=0)
+        snapshots = (event for event in self.cluster.seen if isinstance(event, SnapshotApplied))
+        return max(
+            (snapshot.index for snapshot in snapshots if snapshot.server == server), default=0
+        )
 
     def open(self) -> None:
         """Begin as all situations do: each server has a snapshot of its whole log."""
@@ -357,18 +368,22 @@ class SnapshotTrial:
 
     def _base(self, server: int) -> int:
         """Return the index of the latest snapshot that a server has taken or installed."""
-        own = (one for one in self.cluster.seen if one.server == server)
-        indexes = (one.index for one in own if isinstance(one, SnapshotTaken | SnapshotApplied))
+        own = (event for event in self.cluster.seen if event.server == server)
+        indexes = (
+            event.index for event in own if isinstance(event, SnapshotTaken | SnapshotApplied)
+        )
         return max([self.taken[server], *indexes])
 
     def _connected(self) -> list[int]:
-        return [one for one in self.cluster.servers if one not in self.cut]
+        return [server for server in self.cluster.servers if server not in self.cut]
 
     def _lacking(self, started: Started) -> list[int]:
-        return [one for one in self._connected() if not self.applied.has(one, started.value)]
+        return [
+            server for server in self._connected() if not self.applied.has(server, started.value)
+        ]
 
     def _fail_to_apply(self, started: Started, sent: list[Envelope]) -> NoReturn:
-        followers = (one for one in self._lacking(started) if one != self.leader)
+        followers = (server for server in self._lacking(started) if server != self.leader)
         self._fail_to_catch_up(next(followers, self.leader), sent)
 
     def _fail_to_catch_up(self, server: int, sent: list[Envelope]) -> NoReturn:

@@ -54,18 +54,24 @@ def elect_with_snapshots(trial: SnapshotTrial) -> None:
     trial.leave_behind(2)
     candidate = trial.follower
 
-    def fate(one: Envelope) -> Fate | None:
-        message, is_request = trial.read(one), one.reply_to is None
+    def fate(envelope: Envelope) -> Fate | None:
+        message, is_request = trial.read(envelope), envelope.reply_to is None
         is_vote = isinstance(message, RequestVoteResponse) and message.vote_granted
-        if is_vote and one.receiver == candidate and not trial.cluster.dialect.is_guess:
+        if is_vote and envelope.receiver == candidate and not trial.cluster.dialect.is_guess:
             text = f"voted for S{candidate}, whose log lacks entries of this snapshot"
-            trial.fail(one.sender, text, severity=Severity.SAFETY)
-        return Fate.DELIVER if candidate == (one.sender if is_request else one.receiver) else None
+            trial.fail(envelope.sender, text, severity=Severity.SAFETY)
+        return (
+            Fate.DELIVER
+            if candidate == (envelope.sender if is_request else envelope.receiver)
+            else None
+        )
 
     trial.step("With a log that ends in its snapshot")
     trial.isolate(candidate)
     trial.fate = fate
-    if trial.next_sent(lambda one: one.sender == candidate and one.reply_to is None, 3):
+    if trial.next_sent(
+        lambda envelope: envelope.sender == candidate and envelope.reply_to is None, 3
+    ):
         trial.pause()
     trial.fate = lambda _: None
     trial.write()
@@ -98,7 +104,9 @@ def entries_below_snapshot(trial: SnapshotTrial) -> None:
     trial.write(2)
     index = trial.write(3)
     trial.await_applied(follower, index)
-    requests = [one for one in trial.cluster.sent[count:] if one.receiver == follower]
+    requests = [
+        envelope for envelope in trial.cluster.sent[count:] if envelope.receiver == follower
+    ]
     trial.step("After AppendEntries with a previous index inside the follower's snapshot")
     trial.snapshot(index - 1, follower)
     trial.connect()
@@ -154,7 +162,9 @@ def late_responses(trial: SnapshotTrial) -> None:
 def _delay_responses(trial: SnapshotTrial) -> None:
     cluster, follower = trial.cluster, trial.follower
     trial.connect()
-    trial.fate = lambda one: Fate.HOLD if one.sender == follower and one.reply_to else None
+    trial.fate = lambda envelope: (
+        Fate.HOLD if envelope.sender == follower and envelope.reply_to else None
+    )
     trial.start(2)
     cluster.run(trial.pace.shortest_timeout_s, lambda: cluster.held)
     trial.hold_back(follower)

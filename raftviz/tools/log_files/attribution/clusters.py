@@ -47,7 +47,7 @@ def by_runs(parts: Sequence[LogPart]) -> list[list[LogPart]]:
                 else:
                     runs[(file, run, jumps) if is_whole else (-1, run)].append(part)
     found_runs = [runs[key] for key in sorted(runs)]
-    return _without_halves([one for one in found_runs if any(map(_has_content, one))])
+    return _without_halves([run for run in found_runs if any(map(_has_content, run))])
 
 
 def _has_several_servers(parts: Sequence[LogPart]) -> bool:
@@ -57,7 +57,7 @@ def _has_several_servers(parts: Sequence[LogPart]) -> bool:
 
 
 def _has_content(part: LogPart) -> bool:
-    return any(one.event != "boundary" for one in part.first_us)
+    return any(signature.event != "boundary" for signature in part.first_us)
 
 
 def _without_halves(runs: list[list[LogPart]]) -> list[list[LogPart]]:
@@ -65,8 +65,8 @@ def _without_halves(runs: list[list[LogPart]]) -> list[list[LogPart]]:
     names = [{name for part in run for name in part.own_names} for run in runs]
     files = [{part.stream.file for part in run} for run in runs]
     is_one = all(
-        names[one].isdisjoint(names[other]) and files[one].isdisjoint(files[other])
-        for one, other in combinations(range(len(runs)), 2)
+        names[run_number].isdisjoint(names[other]) and files[run_number].isdisjoint(files[other])
+        for run_number, other in combinations(range(len(runs)), 2)
     )
     is_one = is_one and not any(part.run for run in runs for part in run)
     return [[part for run in runs for part in run]] if is_one and runs else runs
@@ -87,7 +87,7 @@ def _cuts(parts: Sequence[LogPart]) -> list[tuple[int, int, int]]:
 
 def by_ids(parts: Sequence[LogPart]) -> Generator[None, None, dict[str, list[LogPart]]]:
     """Divide lines by the id of their cluster. Raises ScriptError if each cluster has its own files."""
-    ids = {part: {one.cluster for one in part.first_us} - {""} for part in parts}
+    ids = {part: {signature.cluster for signature in part.first_us} - {""} for part in parts}
     every = set().union(*ids.values())
     if len(every) <= 1:
         return {"": list(parts)}
@@ -95,9 +95,9 @@ def by_ids(parts: Sequence[LogPart]) -> Generator[None, None, dict[str, list[Log
     clusters: dict[str, list[LogPart]] = defaultdict(list)
     homes: dict[str, set[str]] = defaultdict(set)
     for part in parts:
-        for one in part.first_us:
-            for _, name in one.own if one.cluster else ():
-                homes[name].add(one.cluster)
+        for signature in part.first_us:
+            for _, name in signature.own if signature.cluster else ():
+                homes[name].add(signature.cluster)
     latest: dict[object, set[str]] = {}
     unknown: list[LogPart] = []
     for part in parts:
@@ -122,30 +122,34 @@ def by_ids(parts: Sequence[LogPart]) -> Generator[None, None, dict[str, list[Log
 
 
 def _names_in(parts: Iterable[LogPart]) -> set[str]:
-    return {name for part in parts for one in part.first_us for name in one.names}
+    return {name for part in parts for signature in part.first_us for name in signature.names}
 
 
 def _places(
     part: LogPart, every: set[str], homes: dict[str, set[str]]
 ) -> Iterable[tuple[str, Sequence[int]]]:
     """Return the clusters of a part, each with the places of its lines."""
-    clusters = {one: _clusters_of(one, every, homes) for one in part.first_us}
+    clusters = {signature: _clusters_of(signature, every, homes) for signature in part.first_us}
     places: dict[str, array[int]] = defaultdict(lambda: array("I"))
-    for at, one in enumerate(part.signatures):
-        for cluster in clusters[one]:
+    for at, signature in enumerate(part.signatures):
+        for cluster in clusters[signature]:
             places[cluster].append(at)
     return sorted(places.items())
 
 
-def _clusters_of(one: Signature, every: set[str], homes: dict[str, set[str]]) -> set[str]:
+def _clusters_of(signature: Signature, every: set[str], homes: dict[str, set[str]]) -> set[str]:
     """Return the clusters of a line if its part has several. A process can be in several groups of Raft."""
-    if one.cluster:
-        return {one.cluster}
-    own = set().union(*(homes[name] for _, name in one.own))
+    if signature.cluster:
+        return {signature.cluster}
+    own = set().union(*(homes[name] for _, name in signature.own))
     if len(own) == 1:
         return own
     is_shared = any(len(found) > 1 for found in homes.values()) or not any(homes.values())
-    return every if is_shared and (one.event in _PROCESS_EVENTS or not one.has_state) else set()
+    return (
+        every
+        if is_shared and (signature.event in _PROCESS_EVENTS or not signature.has_state)
+        else set()
+    )
 
 
 def _check_files(ids: dict[LogPart, set[str]]) -> None:
@@ -156,7 +160,7 @@ def _check_files(ids: dict[LogPart, set[str]]) -> None:
     if all(len(found) == 1 for found in files.values()):
         (cluster, first), *others = (pair for found in files.values() for pair in found.items())
         other, part = next(pair for pair in others if pair[0] != cluster)
-        at = next(at for at, one in enumerate(part.signatures) if one.cluster)
+        at = next(at for at, signature in enumerate(part.signatures) if signature.cluster)
         raise part.log.error(
             f"this server is in the cluster {other}, but {first.log.source.name} is from the "
             f"cluster {cluster}. Open only the logs of one cluster.",
@@ -171,20 +175,22 @@ def by_members(parts: Sequence[LogPart], names: ServerNames) -> list[list[LogPar
         own = (part for part in parts if part.server == server)
         keys = {names.key(name, part.end_us) for part in own for name in _names_in([part])}
         group = (keys | {server}) - {""}
-        group = group.union(*(one for one in groups if one & group))
-        groups = [group, *(one for one in groups if not one & group)]
+        group = group.union(*(known_group for known_group in groups if known_group & group))
+        groups = [group, *(known_group for known_group in groups if not known_group & group)]
     found = [[part for part in parts if part.server in group] for group in groups]
     if not groups:
         return []
     if len(groups) == 1 or min(map(len, groups)) == 1 or parts[0].log.pattern.trust != "exact":
         return [list(parts)]
-    have_members = all(any(one.members for part in own for one in part.first_us) for own in found)
+    have_members = all(
+        any(signature.members for part in own for signature in part.first_us) for own in found
+    )
     won = [{term for part in own for term, _ in _wins(part)} for own in found]
     are_apart = all(
-        {part.stream for part in one}.isdisjoint(part.stream for part in other)
-        for one, other in combinations(found, 2)
+        {part.stream for part in run}.isdisjoint(part.stream for part in other)
+        for run, other in combinations(found, 2)
     )
-    if have_members or (are_apart and any(one & other for one, other in combinations(won, 2))):
+    if have_members or (are_apart and any(terms & other for terms, other in combinations(won, 2))):
         return _oldest_first(sorted(found, key=lambda own: (own[0].stream.file, own[0].numbers[0])))
     return [list(parts)]
 
@@ -199,11 +205,11 @@ def _oldest_first(found: list[list[LogPart]]) -> list[list[LogPart]]:
 
 def _wins(part: LogPart) -> Iterable[tuple[int, int]]:
     """Yield the terms that a part's server leads, each with the time of its first line as the leader."""
-    if not (part.is_certain and any(one.role == "leader" for one in part.first_us)):
+    if not (part.is_certain and any(signature.role == "leader" for signature in part.first_us)):
         return
     won = -1
-    for one, term, time_us in zip(part.signatures, part.terms, part.times, strict=True):
-        if one.role == "leader" and term not in (won, -1):
+    for signature, term, time_us in zip(part.signatures, part.terms, part.times, strict=True):
+        if signature.role == "leader" and term not in (won, -1):
             won = term
             yield term, time_us
 

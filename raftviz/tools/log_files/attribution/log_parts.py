@@ -74,7 +74,7 @@ class Signature:
             *own,
             *self.about,
             *self.members,
-            *(one for names in self.mentioned for one in names),
+            *(name for names in self.mentioned for name in names),
         )
 
 
@@ -163,7 +163,7 @@ class LogPart:
     @property
     def own_names(self) -> dict[str, str]:
         """The names that the lines give their writer, with the keys of their facts."""
-        return {name: key for one in self.first_us for key, name in one.own}
+        return {name: key for signature in self.first_us for key, name in signature.own}
 
     @property
     def place(self) -> tuple[int, int, int]:
@@ -185,14 +185,18 @@ class LogPart:
         if any(self.stream.writer) or is_server_file(self.log.source.stem):
             return False
         is_starting = False
-        for one in self.signatures:
-            keys = {key for key, _ in one.own}
-            if one.role == "follower" or (one.event in ("start", "ready") and "id" in keys):
+        for signature in self.signatures:
+            keys = {key for key, _ in signature.own}
+            if signature.role == "follower" or (
+                signature.event in ("start", "ready") and "id" in keys
+            ):
                 is_starting = False
-            elif "name" in keys or (keys == {"address"} and not one.has_state):
-                is_starting = "id" not in keys and one.event != "ready"
+            elif "name" in keys or (keys == {"address"} and not signature.has_state):
+                is_starting = "id" not in keys and signature.event != "ready"
             elif is_starting and (
-                one.role or (keys and one.has_state) or one.event in _RUNNING_EVENTS
+                signature.role
+                or (keys and signature.has_state)
+                or signature.event in _RUNNING_EVENTS
             ):
                 return True
         return is_starting
@@ -207,7 +211,7 @@ class LogPart:
 
     def has_event(self, event: str) -> bool:
         """Return whether a line has this event."""
-        return any(one.event == event for one in self.first_us)
+        return any(signature.event == event for signature in self.first_us)
 
     def chosen(self, places: Iterable[int]) -> "LogPart":
         """Return a part with only some of the lines."""
@@ -226,20 +230,22 @@ class LogPart:
 
     def in_order(self) -> "LogPart":
         """Return the part in the order of time. In a common log of several servers, some lines are late."""
-        if all(one <= other for one, other in pairwise(self.times)):
+        if all(time_us <= other for time_us, other in pairwise(self.times)):
             return self
         return self.chosen(sorted(range(len(self)), key=self.times.__getitem__))
 
-    def add(self, number: int, one: Observation, signature: Signature) -> None:
+    def add(self, number: int, observation: Observation, signature: Signature) -> None:
         """Add a line."""
-        term = one.facts.get("term", "")
+        term = observation.facts.get("term", "")
         self.numbers.append(number)
-        self.times.append(one.time_us)
+        self.times.append(observation.time_us)
         self.terms.append(int(term) if term.isdecimal() else -1)
-        self.hashes.append(hash((one.is_timed and one.time_us, *one.facts.items())))
+        self.hashes.append(
+            hash((observation.is_timed and observation.time_us, *observation.facts.items()))
+        )
         self.signatures.append(signature)
-        self.first_us.setdefault(signature, one.time_us)
-        self.is_timed |= one.is_timed
+        self.first_us.setdefault(signature, observation.time_us)
+        self.is_timed |= observation.is_timed
 
 
 def parts_of(log: LogFile, file: int) -> Generator[None, None, list[LogPart]]:
@@ -258,7 +264,9 @@ def parts_of(log: LogFile, file: int) -> Generator[None, None, list[LogPart]]:
     run, order = 0, log.observations.in_order()
     numbered = zip(order, log.observations.chosen(order), strict=True)
     for at, (_, same) in enumerate(groupby(numbered, lambda pair: pair[1].line)):
-        line = [(number, one, signature_of(one.facts)) for number, one in same]
+        line = [
+            (number, observation, signature_of(observation.facts)) for number, observation in same
+        ]
         events, first = [signature.event for *_, signature in line], line[0][1]
         run += "boundary" in events
         place = first.writer, sections.get((first.writer, first.section), first.section)
@@ -270,9 +278,9 @@ def parts_of(log: LogFile, file: int) -> Generator[None, None, list[LogPart]]:
             parts.append(part)
             if before:
                 before.last_sign = part.first_sign = bisect_left(signs, first.time_us)
-        for number, one, signature in line:
-            part.add(number, one, signature)
-            if signature.role or signature.event == "stop" or "term" in one.facts:
+        for number, observation, signature in line:
+            part.add(number, observation, signature)
+            if signature.role or signature.event == "stop" or "term" in observation.facts:
                 running.add(part)
             if part.terms[-1] > 1:
                 elected.add(part)

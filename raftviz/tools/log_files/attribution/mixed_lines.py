@@ -27,23 +27,28 @@ _TWO_STARTS_US = 100 * US_PER_MS
 
 def has_impossible_roles(parts: Sequence[LogPart]) -> bool:
     """Return whether the lines that name no server show roles that one server cannot have in turn."""
-    roles = {one.role for part in parts for one in part.first_us if not one.own}
+    roles = {signature.role for part in parts for signature in part.first_us if not signature.own}
     # A filter or the pattern of a user can omit some changes of the role.
     if "follower" not in roles or parts[0].log.pattern.limit_s is not None:
         return False
     is_doubled = all(map(_is_doubled, parts))
     for part in parts:
         role, role_us = "", 0
-        for one, time_us in zip(part.signatures, part.times, strict=True):
+        for signature, time_us in zip(part.signatures, part.times, strict=True):
             is_soon = part.is_timed and not is_doubled and time_us - role_us < _TWO_STARTS_US
-            if role == one.role == "follower" and is_soon:
+            if role == signature.role == "follower" and is_soon:
                 return True
-            if (role, one.role or one.event) in _IMPOSSIBLE:
+            if (role, signature.role or signature.event) in _IMPOSSIBLE:
                 return True
-            if role == "candidate" and one.event == "timeout" and one.mentioned and not is_doubled:
+            if (
+                role == "candidate"
+                and signature.event == "timeout"
+                and signature.mentioned
+                and not is_doubled
+            ):
                 return True  # only a follower has a last leader
-            if one.role:
-                role, role_us = one.role, time_us
+            if signature.role:
+                role, role_us = signature.role, time_us
     return False
 
 
@@ -72,7 +77,8 @@ def _places(
 ) -> Generator[None, None, dict[tuple[str, bool], "array[int]"]]:
     """Return the places of the lines for each server and certainty. The server "" is unknown."""
     servers = {
-        one: names.key_of((name for _, name in one.own), part.end_us) for one in part.first_us
+        signature: names.key_of((name for _, name in signature.own), part.end_us)
+        for signature in part.first_us
     }
     places: dict[tuple[str, bool], array[int]] = defaultdict(lambda: array("I"))
     candidates: dict[int, set[str]] = defaultdict(set)
@@ -86,24 +92,29 @@ def _places(
             if at is not None
         ]
         for at in waiting:
-            one, rivals = part.signatures[at], candidates[part.terms[at]]
-            if one.role == "leader" and part.is_timed and part.terms[at] >= 0 and len(rivals) == 1:
+            signature, rivals = part.signatures[at], candidates[part.terms[at]]
+            if (
+                signature.role == "leader"
+                and part.is_timed
+                and part.terms[at] >= 0
+                and len(rivals) == 1
+            ):
                 places[min(rivals), False].append(at)  # an excerpt can lack the other candidates
             else:
-                places[_guess(one, part.times[at], neighbors, names), False].append(at)
+                places[_guess(signature, part.times[at], neighbors, names), False].append(at)
         waiting.clear()
 
-    for at, (one, term) in enumerate(zip(part.signatures, part.terms, strict=True)):
-        if server := servers[one]:
+    for at, (signature, term) in enumerate(zip(part.signatures, part.terms, strict=True)):
+        if server := servers[signature]:
             places[server, True].extend(_take_cause(part, waiting, at))
             guess(at)
             before = at
             places[server, True].append(at)
-            if one.role == "candidate":
+            if signature.role == "candidate":
                 candidates[term].add(server)
-        elif len(one.about) == 1:
-            places[names.key_of(one.about, part.end_us), True].append(at)
-        elif one.event != "boundary":
+        elif len(signature.about) == 1:
+            places[names.key_of(signature.about, part.end_us), True].append(at)
+        elif signature.event != "boundary":
             waiting.append(at)
         if at % STEP == 0:
             yield
@@ -129,12 +140,12 @@ def _take_cause(part: LogPart, waiting: list[int], at: int) -> list[int]:
 
 
 def _guess(
-    one: Signature, time_us: int, neighbors: Sequence[tuple[str, int]], names: ServerNames
+    signature: Signature, time_us: int, neighbors: Sequence[tuple[str, int]], names: ServerNames
 ) -> str:
     """Return the server that probably wrote a line, according to the lines before and after it, or ""."""
-    if one.is_campaign or one.event not in ("", "timeout"):
+    if signature.is_campaign or signature.event not in ("", "timeout"):
         return ""  # a wrong guess would name a wrong winner, or stop a server that runs
-    others = {names.key(name, time_us) for name in one.others}
+    others = {names.key(name, time_us) for name in signature.others}
     possible = [(server, at_us) for server, at_us in neighbors if server not in others]
     near = {server for server, at_us in possible if abs(at_us - time_us) <= MOMENT_US}
     if len(near) == 1:

@@ -47,7 +47,7 @@ class OwnLog:
     def others(self) -> set[str]:
         """The names that certainly mean other servers."""
         parts = (part for part in self.parts if part.is_certain)
-        return {name for part in parts for one in part.first_us for name in one.others}
+        return {name for part in parts for signature in part.first_us for name in signature.others}
 
     def overlaps(self, other: "OwnLog") -> bool:
         """Return whether two logs can cover the same time."""
@@ -131,9 +131,9 @@ class OwnLog:
     def _shares_unique_line(self, hashes: set[int]) -> bool:
         """Return whether one of these lines names its writer or is that of a leader."""
         return any(
-            value in hashes and (one.own or one.role == "leader" or one.has_led)
+            value in hashes and (signature.own or signature.role == "leader" or signature.has_led)
             for part in self.parts
-            for one, value in zip(part.signatures, part.hashes, strict=True)
+            for signature, value in zip(part.signatures, part.hashes, strict=True)
         )
 
 

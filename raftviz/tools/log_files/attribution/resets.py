@@ -192,34 +192,41 @@ def _uses(part: LogPart, names: ServerNames) -> Iterator[tuple[int, _TermUse]]:
     """Yield the lines with a term. A candidate that becomes the leader wins its own term."""
     pattern, asked = part.log.pattern, -1
     others = {
-        one: (names.key_of(one.mentioned[0], time_us), names.key_of(one.leader, time_us))
-        for one, time_us in part.first_us.items()
-        if one.mentioned
+        signature: (
+            names.key_of(signature.mentioned[0], time_us),
+            names.key_of(signature.leader, time_us),
+        )
+        for signature, time_us in part.first_us.items()
+        if signature.mentioned
     }
     votes = {
-        one: names.key_of(one.voted_for, time_us)
-        for one, time_us in part.first_us.items()
-        if one.voted_for and not (pattern.is_own or pattern.vote_can_move)
+        signature: names.key_of(signature.voted_for, time_us)
+        for signature, time_us in part.first_us.items()
+        if signature.voted_for and not (pattern.is_own or pattern.vote_can_move)
     }
-    for one, told, time_us in zip(part.signatures, part.terms, part.times, strict=True):
-        term = asked if one.role == "leader" and told < 0 else told
-        if one.role:
-            asked = term if one.role == "candidate" else -1
+    for signature, told, time_us in zip(part.signatures, part.terms, part.times, strict=True):
+        term = asked if signature.role == "leader" and told < 0 else told
+        if signature.role:
+            asked = term if signature.role == "candidate" else -1
         if term < 0 or time_us < SET_CLOCK_US:
             continue
-        other, leader = others.get(one, ("", ""))
-        use = _TermUse(part.server, term, "contact" if one.mentioned else "state", other, leader)
-        if pattern.candidate_may_pre_vote and (one.role == "candidate" or one.event == "pre-vote"):
+        other, leader = others.get(signature, ("", ""))
+        use = _TermUse(
+            part.server, term, "contact" if signature.mentioned else "state", other, leader
+        )
+        if pattern.candidate_may_pre_vote and (
+            signature.role == "candidate" or signature.event == "pre-vote"
+        ):
             use = use._replace(kind="proposal")
-        elif one.role in ("leader", "candidate") and not one.mentioned:
+        elif signature.role in ("leader", "candidate") and not signature.mentioned:
             # Lines with further names can repeat the state of a server for months.
             use = use._replace(
-                kind="victory" if one.role == "leader" else "candidate", candidate=part.server
+                kind="victory" if signature.role == "leader" else "candidate", candidate=part.server
             )
-        elif one.is_voting and not (pattern.is_own or pattern.vote_can_move):
-            use = use._replace(kind="vote", candidate=votes.get(one, part.server))
-        elif one in votes:
-            use = use._replace(candidate=votes[one])
+        elif signature.is_voting and not (pattern.is_own or pattern.vote_can_move):
+            use = use._replace(kind="vote", candidate=votes.get(signature, part.server))
+        elif signature in votes:
+            use = use._replace(candidate=votes[signature])
         yield time_us, use._replace(leader=part.server) if use.kind == "victory" else use
 
 
@@ -227,7 +234,7 @@ def _beginning(parts: Sequence[LogPart], first_term_us: int, pause_us: int) -> i
     """Return when a new cluster began: with the first start before its first term, or after the longest pause."""
     since_us = first_term_us - pause_us
     starts = [part.start_us for part in parts if part.has_start]
-    if starts := [one for one in starts if since_us < one <= first_term_us]:
+    if starts := [start for start in starts if since_us < start <= first_term_us]:
         return min(starts)
     times = {since_us, first_term_us}
     for part in parts:

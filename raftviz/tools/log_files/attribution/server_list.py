@@ -26,8 +26,12 @@ class ServerList:
         keys = {part.server for part in parts} | {
             self._names.key_of(names, time_us)
             for part in (*parts, *writers.left_out)
-            for one, time_us in part.first_us.items()
-            for names in (one.about, *one.mentioned, *((name,) for name in one.members))
+            for signature, time_us in part.first_us.items()
+            for names in (
+                signature.about,
+                *signature.mentioned,
+                *((name,) for name in signature.members),
+            )
         }
         keys.discard("")
         if len(keys) > MAX_SERVERS:
@@ -46,9 +50,11 @@ class ServerList:
         """Return the server with these names at this time, or 0 if there is none."""
         return self._numbers.get(self._names.key_of(names, time_us), 0)
 
-    def may_be_same(self, one: int, other: int) -> bool:
+    def may_be_same(self, server: int, other: int) -> bool:
         """Return whether two numbers can mean one server."""
-        return one == other or self._writers.may_be_same(self._keys[one - 1], self._keys[other - 1])
+        return server == other or self._writers.may_be_same(
+            self._keys[server - 1], self._keys[other - 1]
+        )
 
     def distinct(self) -> list[int]:
         """Return as many servers as possible that certainly differ from each other."""
@@ -75,12 +81,12 @@ class ServerList:
             choices = self._choices(key, hinted)
             title = allowed_name(choices[0])
             titles[key] = next(
-                one
-                for one in (
+                name
+                for name in (
                     *map(allowed_name, choices),
                     *(f"{title[:20]} ({at + 2})" for at in range(len(keys))),
                 )
-                if one not in titles.values()
+                if name not in titles.values()
             )
         return titles
 

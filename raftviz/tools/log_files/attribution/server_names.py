@@ -23,22 +23,28 @@ class ServerNames:
 
     def __init__(self, parts: Sequence[LogPart], shared: Collection[str] = ()) -> None:
         """Join the names in some lines. Several servers use the ``shared`` names, so these mean none."""
-        signatures = {one for part in parts for one in part.first_us}
-        own = {pair for one in signatures for pair in one.own}
+        signatures = {signature for part in parts for signature in part.first_us}
+        own = {pair for signature in signatures for pair in signature.own}
         self._ids = {name for key, name in own if key in ("server", "id")}
         self._words = {name for key, name in own if key in ("name", "address")}
-        self._words |= {name for one in signatures for name in one.about if len(one.about) > 1}
         self._words |= {
-            name for one in signatures for names in one.mentioned if names[1:] for name in names
+            name for signature in signatures for name in signature.about if len(signature.about) > 1
+        }
+        self._words |= {
+            name
+            for signature in signatures
+            for names in signature.mentioned
+            if names[1:]
+            for name in names
         }
         self.uses_addresses = any(key == "address" for key, _ in own) and not any(
             key == "server" for key, _ in own
         )
         """Whether the servers call themselves by their addresses."""
         # 0 stands for no server, unless the servers are counted from 0.
-        has_zero = any("0" in (*one.members, *one.about) for one in signatures) or any(
-            name == "0" or re.fullmatch(r"[A-Za-z]0", name) for _, name in own
-        )
+        has_zero = any(
+            "0" in (*signature.members, *signature.about) for signature in signatures
+        ) or any(name == "0" or re.fullmatch(r"[A-Za-z]0", name) for _, name in own)
         has_zero |= any(part.log.pattern.counts_from_zero for part in parts)
         self._nobody = {*shared, *(() if has_zero else ("0",))}
         self._parents: dict[str, str] = {}
@@ -74,7 +80,9 @@ class ServerNames:
         if name in self._parents:
             return self.key(name)
         found = {
-            key for one, key in self._parents.items() if one.startswith((f"{name}.", f"{name}:"))
+            key
+            for other_name, key in self._parents.items()
+            if other_name.startswith((f"{name}.", f"{name}:"))
         }
         return found.pop() if len(found) == 1 else ""
 
@@ -88,19 +96,19 @@ class ServerNames:
             return form
         return "name" if name in self._words and name not in self._ids else "id"
 
-    def differences(self, one: str, other: str) -> set[str]:
+    def differences(self, name: str, other: str) -> set[str]:
         """Return the sorts of names in which two servers differ."""
-        if self.key(one) == self.key(other):
+        if self.key(name) == self.key(other):
             return set()
-        return self._sorts(one) & self._sorts(other)
+        return self._sorts(name) & self._sorts(other)
 
-    def join(self, one: str, other: str) -> None:
+    def join(self, name: str, other: str) -> None:
         """Note that two names mean the same server."""
-        one, other = sorted(
-            (self.key(one), self.key(other)), key=lambda key: len(self._groups[key])
+        name, other = sorted(
+            (self.key(name), self.key(other)), key=lambda key: len(self._groups[key])
         )
-        if one != other:
-            moved = self._groups.pop(one)
+        if name != other:
+            moved = self._groups.pop(name)
             self._groups[other] |= moved
             self._parents |= dict.fromkeys(moved, other)
 
@@ -121,8 +129,8 @@ class ServerNames:
             own = self._own_names(part)
             if len(set(map(self.sort, own))) < len(own):
                 mixed.add(part.stream)
-            starts = (one for one in part.first_us if one.event == "start")
-            starting[part] = {self.sort(name) for one in starts for _, name in one.own}
+            starts = (signature for signature in part.first_us if signature.event == "start")
+            starting[part] = {self.sort(name) for signature in starts for _, name in signature.own}
         start_with_ids = {part.stream for part in parts if "id" in starting[part]}
         return {
             part
@@ -134,10 +142,14 @@ class ServerNames:
 
     def _links(self, part: LogPart, alone: set[LogPart]) -> Iterable[tuple[int, Sequence[str]]]:
         """Yield groups of names that mean one server, each with the time of a line that says so."""
-        for one, time_us in part.first_us.items():
-            for names in ([name for _, name in one.own], one.about, *one.mentioned):
+        for signature, time_us in part.first_us.items():
+            for names in (
+                [name for _, name in signature.own],
+                signature.about,
+                *signature.mentioned,
+            ):
                 yield time_us, names
-            yield from ((time_us, (name,)) for name in one.members)
+            yield from ((time_us, (name,)) for name in signature.members)
         if part in alone:
             yield part.start_us, self._own_names(part)
 
@@ -157,16 +169,18 @@ class ServerNames:
     def _settle(self, address: str, users: list[tuple[int, str]]) -> None:
         """Join an address with the servers that had it, if they can be one server."""
         since = {self.key(name): time_us for time_us, name in reversed(users)}
-        pairs = [(one, other) for one in since for other in since if one < other]
+        pairs = [(name, other) for name in since for other in since if name < other]
         differences = {sort for pair in pairs for sort in self.differences(*pair)}
         # After it has lost its data, a server of Nomad or Consul has a new id.
         if not differences or (differences == {"id"} and self.uses_addresses):
             for key in since:
                 self.join(address, key)
             return
-        for one, other in sorted(pairs, key=lambda pair: abs(since[pair[0]] - since[pair[1]])):
-            if not self.differences(one, other):
-                self.join(one, other)
+        for other_name, other in sorted(
+            pairs, key=lambda pair: abs(since[pair[0]] - since[pair[1]])
+        ):
+            if not self.differences(other_name, other):
+                self.join(other_name, other)
         self._holders[address] = users
 
     def _join_hosts(self) -> None:

@@ -26,14 +26,18 @@ class UnprovenLines:
     def __init__(self, streams: Mapping[Stream, Sequence[LogPart]], names: ServerNames) -> None:
         self._streams, self._names = streams, names
         lines = [pair for own in streams.values() for part in own for pair in part.first_us.items()]
-        self._members = {names.key(name, at) for one, at in lines for name in one.members} - {""}
-        self._servers = {names.key(name, at) for one, at in lines for name in one.names} - {""}
+        self._members = {
+            names.key(name, at) for signature, at in lines for name in signature.members
+        } - {""}
+        self._servers = {
+            names.key(name, at) for signature, at in lines for name in signature.names
+        } - {""}
 
     def marking(self, log: OwnLog) -> Generator[None, None, bool]:
         """Move the unproven lines of a log to uncertain parts, in small steps. Return whether there are any."""
         if self._has_known_writer(log):
             return False
-        sections = [own for one, own in self._streams.items() if one.file == log.stream.file]
+        sections = [own for stream, own in self._streams.items() if stream.file == log.stream.file]
         is_joined, fits = len(sections) > 1, _fits_one_server(log.parts)
         if fits and not is_joined and (is_program_file(log.hint) or len(self._streams) > 1):
             return False  # the user has chosen one file for each server
@@ -44,7 +48,9 @@ class UnprovenLines:
         pieces: list[LogPart] = []
         for part in log.parts:
             yield
-            if is_complete or (are_whole and any(one.role and one.own for one in part.first_us)):
+            if is_complete or (
+                are_whole and any(signature.role and signature.own for signature in part.first_us)
+            ):
                 proven = set(range(len(part)))
             else:
                 proven = self._proven(part, log, fits=fits, is_joined=is_joined)
@@ -53,7 +59,7 @@ class UnprovenLines:
             if part is log.parts[-1] and is_joined:
                 proven -= {*_last_banners(part)}
             pieces += _divide(part, proven)
-        if not any(one.role for part in log.parts for one in part.first_us):
+        if not any(signature.role for part in log.parts for signature in part.first_us):
             for piece in pieces:  # without roles, no sequence shows a second writer
                 piece.is_alone &= is_complete
         log.parts = pieces
@@ -72,10 +78,10 @@ class UnprovenLines:
 
     def _proven(self, part: LogPart, log: OwnLog, *, fits: bool, is_joined: bool) -> set[int]:
         """Return the places of the lines that are certainly of the server of their log."""
-        if any(one.own_names for one in log.parts):
+        if any(log_part.own_names for log_part in log.parts):
             spans = _named_spans(part)
             # Without roles, no sequence can show a second writer between two names.
-            if fits and spans and any(one.role for one in part.first_us):
+            if fits and spans and any(signature.role for signature in part.first_us):
                 spans = [range(spans[0].start, spans[-1].stop)]
         elif self._names.names(log.server):
             spans = [span for span in _leaderships(part) if self._reaches_all(part, span, log)]
@@ -83,7 +89,9 @@ class UnprovenLines:
             # The statements name only the file. But nothing shows that its next process is the same server.
             is_restart = part is not log.parts[0] or not _begins_with_start(part)
             lines = enumerate(part.signatures)
-            return {at for at, one in lines if not (is_restart and one.event == "start")}
+            return {
+                at for at, signature in lines if not (is_restart and signature.event == "start")
+            }
         else:
             spans = list(_leaderships(part)) if fits else []
         return {at for span in spans for at in span}
@@ -98,13 +106,16 @@ class UnprovenLines:
 
 
 def _begins_with_start(part: LogPart) -> bool:
-    return next((one.event for one in part.signatures if one.has_state), "") == "start"
+    return (
+        next((signature.event for signature in part.signatures if signature.has_state), "")
+        == "start"
+    )
 
 
 def _divide(part: LogPart, proven: Collection[int]) -> list[LogPart]:
     """Return a part as its certain and its uncertain lines."""
     others = part.chosen(at for at in range(len(part)) if at not in proven)
-    if not any(one.has_state for one in others.first_us):
+    if not any(signature.has_state for signature in others.first_us):
         return [part]
     others.is_certain = False
     return sorted(filter(len, (part.chosen(sorted(proven)), others)), key=attrgetter("place"))
@@ -118,71 +129,76 @@ def _fits_one_server(parts: Sequence[LogPart]) -> bool:
         signs = _has_lone_timeout, _has_late_role, _wins_twice, _times_out_while_leading
         if any(sign(part) for sign in signs):
             return False
-        for one, term in zip(part.signatures, part.terms, strict=True):
+        for signature, term in zip(part.signatures, part.terms, strict=True):
             # A pre-vote can show a term that the server never begins.
-            lowest = max(highest - 1, campaign if one.role == "candidate" else 0)
-            if not one.own and (0 <= term < lowest or _contradicts(one, role)):
+            lowest = max(highest - 1, campaign if signature.role == "candidate" else 0)
+            if not signature.own and (0 <= term < lowest or _contradicts(signature, role)):
                 return False
-            has_won |= one.role == "leader"
-            if one.has_led and campaign >= 0 and not has_won:
+            has_won |= signature.role == "leader"
+            if signature.has_led and campaign >= 0 and not has_won:
                 return False
             if term >= 0:
-                highest = term if one.own else max(highest, term)
-            if one.role == "candidate":
+                highest = term if signature.own else max(highest, term)
+            if signature.role == "candidate":
                 campaign = term
-            role = one.role or role
+            role = signature.role or role
     return True
 
 
 def _has_lone_timeout(part: LogPart) -> bool:
     """Return whether a timeout is not followed by a new role, although the log shows roles."""
-    if not any(one.role for one in part.first_us):
+    if not any(signature.role for signature in part.first_us):
         return False
-    lines = (one for one in part.signatures if one.role or one.event)
+    lines = (signature for signature in part.signatures if signature.role or signature.event)
     return any(
-        one.event == "timeout" and not one.own and after.event == "election-failed"
-        for one, after in pairwise(lines)
+        signature.event == "timeout" and not signature.own and after.event == "election-failed"
+        for signature, after in pairwise(lines)
     )
 
 
 def _has_late_role(part: LogPart) -> bool:
     """Return whether a role without a name is much older than a line before it."""
     lines = zip(part.signatures, part.times, accumulate(part.times, max), strict=True)
-    return any(one.role and not one.own and at < latest - US_PER_S for one, at, latest in lines)
+    return any(
+        signature.role and not signature.own and at < latest - US_PER_S
+        for signature, at, latest in lines
+    )
 
 
 def _wins_twice(part: LogPart) -> bool:
     """Return whether a line without a name shows a victory of a server that has long been the leader."""
     roles = (pair for pair in zip(part.signatures, part.times, strict=True) if pair[0].role)
     return any(
-        one.role == after.role == "leader" and not after.own and after_us - time_us > US_PER_S
-        for (one, time_us), (after, after_us) in pairwise(roles)
+        signature.role == after.role == "leader" and not after.own and after_us - time_us > US_PER_S
+        for (signature, time_us), (after, after_us) in pairwise(roles)
     )
 
 
 def _times_out_while_leading(part: LogPart) -> bool:
     """Return whether a follower times out between two close lines of a leader, without any change of a role."""
-    if not (part.is_timed and any(one.is_leading for one in part.first_us)):
+    if not (part.is_timed and any(signature.is_leading for signature in part.first_us)):
         return False
     led_us, has_timed_out = None, False
-    for one, time_us in zip(part.signatures, part.times, strict=True):
-        if one.role or one.event in ("no-majority", "not-leader"):
+    for signature, time_us in zip(part.signatures, part.times, strict=True):
+        if signature.role or signature.event in ("no-majority", "not-leader"):
             led_us = None
-        elif one.is_leading:
+        elif signature.is_leading:
             if has_timed_out and led_us is not None and time_us - led_us < US_PER_S:
                 return True
             led_us, has_timed_out = time_us, False
-        elif one.event == "timeout":
+        elif signature.event == "timeout":
             has_timed_out = True
     return False
 
 
-def _contradicts(one: Signature, role: str) -> bool:
+def _contradicts(signature: Signature, role: str) -> bool:
     """Return whether a server in this role cannot write a line."""
     if role == "follower":
-        return one.is_leading or one.is_campaign or one.event == "election-failed"
-    has_last_leader = one.event == "timeout" and bool(one.mentioned)
-    return role == "candidate" and (one.is_leading or has_last_leader or one.event == "no-leader")
+        return signature.is_leading or signature.is_campaign or signature.event == "election-failed"
+    has_last_leader = signature.event == "timeout" and bool(signature.mentioned)
+    return role == "candidate" and (
+        signature.is_leading or has_last_leader or signature.event == "no-leader"
+    )
 
 
 def _last_banners(part: LogPart) -> Iterator[int]:
@@ -196,11 +212,11 @@ def _last_banners(part: LogPart) -> Iterator[int]:
 def _first_banners(part: LogPart) -> list[int]:
     """Return the first lines of a part if they have no time. They can be the end of the previous log."""
     found = []
-    for at, one in enumerate(part.signatures):
+    for at, signature in enumerate(part.signatures):
         if not part.has_time(at):
-            found += [] if one.own else [at]
-        elif one.has_state:
-            return [] if one.event == "start" else found  # this line confirms the start
+            found += [] if signature.own else [at]
+        elif signature.has_state:
+            return [] if signature.event == "start" else found  # this line confirms the start
     return found if part.is_timed else []
 
 
@@ -208,11 +224,11 @@ def _named_spans(part: LogPart) -> list[range]:
     """Return the lines that name their writer, each with the other lines of the same event."""
     found: list[range] = []
     signatures = part.signatures
-    for at, one in enumerate(signatures):
-        if not one.own:
+    for at, signature in enumerate(signatures):
+        if not signature.own:
             continue
         first, end, floor = at, at + 1, found[-1].stop if found else 0
-        is_start = not found and (one.event == "start" or not one.has_state)
+        is_start = not found and (signature.event == "start" or not signature.has_state)
         while first > floor and (
             (is_start and signatures[first - 1].event == "start")
             or _is_same_event(part, first - 1, at)
@@ -225,11 +241,11 @@ def _named_spans(part: LogPart) -> list[range]:
 
 
 def _is_same_event(part: LogPart, at: int, named: int) -> bool:
-    one, other = part.signatures[at], part.signatures[named]
-    if at == named - 1 and (one.event or one.role, other.role) in _SAME_EVENT:
+    signature, other = part.signatures[at], part.signatures[named]
+    if at == named - 1 and (signature.event or signature.role, other.role) in _SAME_EVENT:
         return True
-    is_failure = at > named and one.event in ("panic", "lost-data")
-    if one.event and not is_failure:  # another server can start or stop at the same moment
+    is_failure = at > named and signature.event in ("panic", "lost-data")
+    if signature.event and not is_failure:  # another server can start or stop at the same moment
         return part.line(at) == part.line(named)
     return (
         part.log.precision_us <= MOMENT_US
@@ -242,16 +258,16 @@ def _is_same_event(part: LogPart, at: int, named: int) -> bool:
 def _leaderships(part: LogPart) -> Iterator[range]:
     """Yield the lines from the start of each successful campaign to the end of the leadership."""
     first, is_leader = 0, False
-    for at, one in enumerate(part.signatures):
-        is_victory = one.role == part.signatures[at - 1].role == "leader"  # it has two lines
-        if is_leader and not is_victory and (one.role or one.event):
+    for at, signature in enumerate(part.signatures):
+        is_victory = signature.role == part.signatures[at - 1].role == "leader"  # it has two lines
+        if is_leader and not is_victory and (signature.role or signature.event):
             yield range(first, at)
             first, is_leader = at, False
-        if one.role == "leader":
+        if signature.role == "leader":
             is_leader = True
-        elif not is_leader and one.event == "timeout":
+        elif not is_leader and signature.event == "timeout":
             first = at
-        elif not is_leader and (one.role == "follower" or one.event == "start"):
+        elif not is_leader and (signature.role == "follower" or signature.event == "start"):
             first = at + 1
     if is_leader:
         yield range(first, len(part))

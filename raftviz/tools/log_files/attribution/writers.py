@@ -105,19 +105,19 @@ class Writers:
         """Return whether several servers wrote some lines, and no names tell them apart."""
         is_unnamed = not any(map(self._servers_in, parts))
         return has_impossible_roles(parts) or (
-            is_unnamed and len({one.stream for one in parts}) > 1
+            is_unnamed and len({part.stream for part in parts}) > 1
         )
 
     def _divide(self, parts: Sequence[LogPart]) -> Generator[None, None, list[LogPart]]:
         """Return the lines of each server, unless no role has a certain server."""
         found = yield from divide(parts, self.names)
-        has_role = any(one.is_certain and _has_roles(one) for one in found)
+        has_role = any(part.is_certain and _has_roles(part) for part in found)
         return found if has_role or not any(map(_has_roles, parts)) else self._leave_out(parts)
 
     def _leave_out(self, parts: Sequence[LogPart]) -> list[LogPart]:
         """Return the lines without a server. Raises ScriptError if the logs show no grave problem to report."""
         every = (part for own in self._streams.values() for part in own)
-        if not any(one.event in _GRAVE for part in every for one in part.first_us):
+        if not any(signature.event in _GRAVE for part in every for signature in part.first_us):
             raise parts[0].log.error(NO_WRITERS)
         self.is_mixed = True
         return [attrs.evolve(part, server="", is_certain=False, is_alone=False) for part in parts]
@@ -147,8 +147,8 @@ class Writers:
             name
             for name, logs in users.items()
             if any(
-                one.hint != other.hint and one.is_timed and one.is_simultaneous(other)
-                for one, other in combinations(logs, 2)
+                log.hint != other.hint and log.is_timed and log.is_simultaneous(other)
+                for log, other in combinations(logs, 2)
             )
         }
 
@@ -156,15 +156,15 @@ class Writers:
         """Return the names that servers with different ids have at the same time, such as “default”."""
         spans: dict[str, list[tuple[int, int, str]]] = defaultdict(list)
         for part in (part for parts in self._streams.values() for part in parts):
-            for one, time_us in part.first_us.items():
-                told = dict(one.own)
+            for signature, time_us in part.first_us.items():
+                told = dict(signature.own)
                 if "name" in told and "id" in told:
                     spans[told["name"]].append((time_us, part.end_us, told["id"]))
         return {
             name
             for name, own in spans.items()
             if any(
-                one[2] != other[2] and other[0] <= one[1] for one, other in pairwise(sorted(own))
+                span[2] != other[2] and other[0] <= span[1] for span, other in pairwise(sorted(own))
             )
         }
 
@@ -175,7 +175,7 @@ class Writers:
             sections[stream.file, stream.writer].append(parts)
         for streams in sections.values():
             turns = [frozenset().union(*map(self._servers_in, parts)) for parts in streams]
-            changes = sum(one != other for one, other in pairwise(turns))
+            changes = sum(writers != other for writers, other in pairwise(turns))
             if changes > 2 * len(set(turns)) or turns.count(frozenset()) > _MOST_UNNAMED:
                 yield [part for parts in streams for part in parts]
             else:
@@ -184,7 +184,8 @@ class Writers:
     def _servers_in(self, part: LogPart) -> set[str]:
         """Return the servers that name themselves in a part."""
         return {
-            self.names.key_of((name for _, name in one.own), part.end_us) for one in part.first_us
+            self.names.key_of((name for _, name in signature.own), part.end_us)
+            for signature in part.first_us
         } - {""}
 
     def _only_writer(self, parts: list[LogPart]) -> str:
@@ -192,12 +193,12 @@ class Writers:
         names, first = self.names, parts[0]
         each = [self._servers_in(part) for part in parts]
         servers = sorted(set().union(*each))
-        signatures = {one for part in parts for one in part.first_us}
-        others = {names.key(name) for one in signatures for name in one.others}
+        signatures = {signature for part in parts for signature in part.first_us}
+        others = {names.key(name) for signature in signatures for name in signature.others}
         if not servers:
             if first.log.pattern.trust != "exact" and not first.stream.writer.name:
                 return ""
-            if not any(one.has_state or one.mentioned for one in signatures):
+            if not any(signature.has_state or signature.mentioned for signature in signatures):
                 return ""
             return names.key(f"{UNNAMED}{len(self.logs)}")
         differences = {
@@ -245,8 +246,8 @@ class Writers:
             name
             for parts in self._streams.values()
             for part in parts
-            for one in part.first_us
-            for name in one.members
+            for signature in part.first_us
+            for name in signature.members
         }
         for log in logs:
             yield
@@ -260,7 +261,7 @@ class Writers:
             if writer.pid and not writer.host:
                 files[log.stream.file, writer._replace(pid="")].append(log)
         for own in files.values():
-            is_unnamed = all(one.is_timed and not self.names.names(one.server) for one in own)
+            is_unnamed = all(log.is_timed and not self.names.names(log.server) for log in own)
             if is_unnamed and all(a.end_us < b.start_us for a, b in pairwise(own)):
                 for log in own[1:]:
                     self.names.join(log.server, own[0].server)
@@ -272,7 +273,7 @@ class Writers:
         """Return whether a stream can be that of another program, or only lacks the prefix of its server."""
         names, writer = self.names, log.stream.writer
         if names.names(log.server) or any(
-            _has_roles(part) for one in self.logs_of(log.server) for part in one.parts
+            _has_roles(part) for own_log in self.logs_of(log.server) for part in own_log.parts
         ):
             return False
         if _has_only_topics(log) and not (writer.host or is_server_file(log.hint)):
@@ -291,22 +292,29 @@ class Writers:
 
     def _is_continued(self, log: OwnLog, other: OwnLog) -> bool:
         """Return whether two streams with the same hint can be of one server. ``cat`` joins any logs."""
-        one, two = log.stream, other.stream
-        if one.writer.program != two.writer.program:
+        stream, two = log.stream, other.stream
+        if stream.writer.program != two.writer.program:
             return False
-        return bool(one.writer.host) or one[:2] != two[:2] or is_server_file(log.hint)
+        return bool(stream.writer.host) or stream[:2] != two[:2] or is_server_file(log.hint)
 
     def _join_last_member(self, log: OwnLog, members: set[str]) -> None:
         """If a log shows that its server is none of the other members, it is the last one."""
         names = self.names
         keys = {names.key(name, log.end_us) for name in members} - {""}
         if len(keys) > 1 and names.key(log.server) not in keys:
-            own = [one for part in log.parts for one in part.first_us if one.members]
-            is_member = any(one.role == "leader" for part in log.parts for one in part.first_us)
-            if own and (is_member or len({one.members for one in own}) == 1):
+            own = [
+                signature for part in log.parts for signature in part.first_us if signature.members
+            ]
+            is_member = any(
+                signature.role == "leader" for part in log.parts for signature in part.first_us
+            )
+            if own and (is_member or len({signature.members for signature in own}) == 1):
                 # A leader that removes itself is no longer in the list.
                 mentioned = (
-                    name for part in log.parts for one in part.first_us for name in one.names
+                    name
+                    for part in log.parts
+                    for signature in part.first_us
+                    for name in signature.names
                 )
                 keys |= {names.key(name, log.end_us) for name in mentioned} - {""}
                 self._join_one_of(log, keys)
@@ -317,15 +325,15 @@ class Writers:
         if len(possible) == 1:
             self.names.join(log.server, possible[0])
 
-    def _can_be(self, one: str, other: str) -> bool:
+    def _can_be(self, name: str, other: str) -> bool:
         """Return whether nothing shows that two servers are different."""
         names = self.names
-        if names.differences(one, other):
+        if names.differences(name, other):
             return False
-        mine, theirs = self.logs_of(one), self.logs_of(other)
+        mine, theirs = self.logs_of(name), self.logs_of(other)
         return not (
             any(log.others & names.names(other) for log in mine)
-            or any(log.others & names.names(one) for log in theirs)
+            or any(log.others & names.names(name) for log in theirs)
             or any(log.is_timed and log.is_simultaneous(rival) for log in mine for rival in theirs)
         )
 
@@ -334,14 +342,14 @@ class Writers:
         key = self.names.key(server)
         return [log for log in self.logs if self.names.key(log.server) == key]
 
-    def may_be_same(self, one: str, other: str) -> bool:
+    def may_be_same(self, name: str, other: str) -> bool:
         """Return whether two keys can mean one server, because no line has names of the same form for both."""
-        forms = [set(map(form_of, self.names.names(key))) for key in (one, other)]
+        forms = [set(map(form_of, self.names.names(key))) for key in (name, other)]
         if forms[0] & forms[1]:
             return False
-        if any(log.is_apart(rival) for log in self.logs_of(one) for rival in self.logs_of(other)):
+        if any(log.is_apart(rival) for log in self.logs_of(name) for rival in self.logs_of(other)):
             return False
-        return self._can_be(one, other)
+        return self._can_be(name, other)
 
     # The same lines in several streams
 
@@ -357,9 +365,13 @@ class Writers:
             logs.sort(key=lambda log: (log.start_us, -log.end_us))
             earlier: list[OwnLog] = []
             for log in logs:
-                earlier = [one for one in earlier if not one.is_timed or one.end_us >= log.start_us]
-                for one in earlier:
-                    self._compare(one, log)
+                earlier = [
+                    own_log
+                    for own_log in earlier
+                    if not own_log.is_timed or own_log.end_us >= log.start_us
+                ]
+                for own_log in earlier:
+                    self._compare(own_log, log)
                     yield
                 earlier.append(log)
             self.parts += [part for log in logs for part in log.parts]
@@ -382,19 +394,19 @@ class Writers:
             )
             self.notes += [note] if note not in self.notes else []
             for log, other in ((earlier, later), (later, earlier)):
-                log.parts = [one for part in log.parts for one in _doubt(part, other)]
+                log.parts = [log_part for part in log.parts for log_part in _doubt(part, other)]
 
 
 def _has_state(part: LogPart) -> bool:
-    return any(one.has_state and not one.is_topic for one in part.first_us)
+    return any(signature.has_state and not signature.is_topic for signature in part.first_us)
 
 
 def _has_only_topics(log: OwnLog) -> bool:
-    return all(one.is_topic for part in log.parts for one in part.first_us)
+    return all(signature.is_topic for part in log.parts for signature in part.first_us)
 
 
 def _has_roles(part: LogPart) -> bool:
-    return any(one.role for one in part.first_us) or max(part.terms) >= 0
+    return any(signature.role for signature in part.first_us) or max(part.terms) >= 0
 
 
 def _doubt(part: LogPart, other: OwnLog) -> Iterable[LogPart]:

@@ -103,11 +103,13 @@ class Continuity:
         return self._last[server].time_us >= second.time_us
 
     def _is_interrupted(self, first: Sight, second: Sight) -> bool:
-        cuts = (self._cuts[one.server] for one in (first, second))
-        return self._is_cut(first, second) or any(_is_between(one, first, second) for one in cuts)
+        cuts = (self._cuts[sight.server] for sight in (first, second))
+        return self._is_cut(first, second) or any(_is_between(cut, first, second) for cut in cuts)
 
-    def _is_cut(self, one: Sight, other: Sight) -> bool:
-        return one.file == other.file and self._log.files[one.file].is_cut(one.line, other.line)
+    def _is_cut(self, sight: Sight, other: Sight) -> bool:
+        return sight.file == other.file and self._log.files[sight.file].is_cut(
+            sight.line, other.line
+        )
 
 
 def _span_us(first: Sight, second: Sight) -> int:

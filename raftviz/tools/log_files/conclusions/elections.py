@@ -92,7 +92,9 @@ class Election:
     @property
     def voters(self) -> Sequence[int]:
         """The servers that voted for the winner. Without a winner: for the most successful candidate."""
-        best = self.leader or max(self.votes, key=lambda one: len(self.votes[one]), default=0)
+        best = self.leader or max(
+            self.votes, key=lambda candidate: len(self.votes[candidate]), default=0
+        )
         return sorted(self.votes.get(best, ()))
 
     @property
@@ -278,12 +280,12 @@ class ElectionFinder:
 
     def finish(self, leaderships: Sequence[Leadership]) -> list[Election]:
         """Return the elections in the order of their terms."""
-        self._has_whole_leadership = any(one.is_victory for one in leaderships[:-1])
-        for one in leaderships:
-            if one.term and (one.is_announced or one.term in self._elections):
-                election = self._election(one.term, one.first)
-                election.victory = election.victory or one
-                election.votes[one.leader].add(one.leader)
+        self._has_whole_leadership = any(leadership.is_victory for leadership in leaderships[:-1])
+        for leadership in leaderships:
+            if leadership.term and (leadership.is_announced or leadership.term in self._elections):
+                election = self._election(leadership.term, leadership.first)
+                election.victory = election.victory or leadership
+                election.votes[leadership.leader].add(leadership.leader)
         for term, attempt in self._attempts.items():
             has_pre_votes = attempt.is_pre_vote or 0 < self._first_pre_vote <= term
             # A server that was only paused hears from its leader at once.
@@ -298,11 +300,11 @@ class ElectionFinder:
             if not election.victory and not election.is_doubtful:
                 election.failure = self._failure(election)
             election.kind, election.reason = self._kind(election)
-        return sorted(self._elections.values(), key=lambda one: one.term)
+        return sorted(self._elections.values(), key=lambda election: election.term)
 
     def _note_last_term(self, leaderships: Sequence[Leadership]) -> None:
         """Note the election of a term that has begun after the last known one, if no other line shows one."""
-        passes = [one for voter in self._voters.values() for one in voter.passes[-1:]]
+        passes = [last_pass for voter in self._voters.values() for last_pass in voter.passes[-1:]]
         if passes and self._elections and not leaderships:
             term, line = max(passes, key=itemgetter(0))
             if term == max(self._elections) + 1:
@@ -348,7 +350,11 @@ class ElectionFinder:
     def _precedes(self, line: Evidence, election: Election, old: Leadership | None) -> bool:
         """Return whether a line was written before an election began, even if a clock is wrong."""
         server, first = line.server, election.first
-        terms = [term for term, one in self._voters[server].passes if one.time_us <= line.time_us]
+        terms = [
+            term
+            for term, evidence in self._voters[server].passes
+            if evidence.time_us <= line.time_us
+        ]
         is_leading = old and old.leader == server and line.time_us <= (old.end or line).time_us
         return line.time_us < first.time_us and (
             server == first.server
@@ -360,17 +366,18 @@ class ElectionFinder:
     def _is_replaced(self, leader: int, election: Election) -> bool:
         """Return whether another server than this leader is the last known winner before an election."""
         winners = {
-            term: one.victory.leader
-            for term, one in self._elections.items()
-            if one.victory and term < election.term
+            term: other_election.victory.leader
+            for term, other_election in self._elections.items()
+            if other_election.victory and term < election.term
         }
         return bool(winners) and winners[max(winners)] != leader
 
     def _has_election_since(self, line: Evidence, election: Election) -> bool:
         """Return whether an earlier election began or was won after a line. Its winner can be unknown."""
         return any(
-            one.term < election.term and (one.victory or one).first.time_us >= line.time_us
-            for one in self._elections.values()
+            other_election.term < election.term
+            and (other_election.victory or other_election).first.time_us >= line.time_us
+            for other_election in self._elections.values()
         )
 
     def _is_requested(self, attempt: Candidacy, old: Leadership) -> bool:
@@ -384,7 +391,10 @@ class ElectionFinder:
 
     def _failure(self, election: Election) -> Sequence[Evidence]:
         """Return the lines that prove that no server won an election. Without a proof, return no line."""
-        size = min((one.size for one in election.candidates.values() if one.size), default=0)
+        size = min(
+            (candidacy.size for candidacy in election.candidates.values() if candidacy.size),
+            default=0,
+        )
         size = size or self._logged_size()
         if not size or any(file.pattern.vote_can_move for file in self._log.files):
             return ()

@@ -55,22 +55,22 @@ def end_state(
 ) -> EndState:
     """Return the state at the end of the logs. In ``stray_losses``, an unknown server knows no leader."""
     last = leaderships[-1] if leaderships else None
-    lasting = next((one for one in outages[-1:] if one.end is None), None)
+    lasting = next((outage for outage in outages[-1:] if outage.end is None), None)
     since_us = last.first.time_us if last else None
     without = [
-        one
-        for one in views
-        if one.end is None and (since_us is None or one.last.time_us > since_us)
+        view
+        for view in views
+        if view.end is None and (since_us is None or view.last.time_us > since_us)
     ]
     if last is None:
         return EndState(None, lasting, without, None)
     doubts: list[Doubt] = [
-        *(one for one in elections[-1:] if _is_later(one, last)),
-        *(one for one in outages[-1:] if one.previous is last and one.next is None),
-        *(one for one in events if _is_against(one, last)),
+        *(election for election in elections[-1:] if _is_later(election, last)),
+        *(outage for outage in outages[-1:] if outage.previous is last and outage.next is None),
+        *(event for event in events if _is_against(event, last)),
         *_last_losses(log, views, stray_losses, last),
     ]
-    if not last.term and any(_is_rival(one, last) for one in leaderships):
+    if not last.term and any(_is_rival(leadership, last) for leadership in leaderships):
         # Without a term, only the clocks say which of the two has replaced the other.
         last = attrs.evolve(last, first=last.first._replace(is_certain=False))
     return EndState(last, lasting, without, doubts[0] if doubts else None)
@@ -80,17 +80,21 @@ def _last_losses(
     log: ClusterLog, views: Sequence[LeaderlessView], strays: Sequence[Evidence], last: Leadership
 ) -> Iterator[Evidence]:
     """Yield the lines without a leader after which no line shows that the last leader still runs."""
-    found_us = (one.end.time_us for one in views if one.end and one.next_leader == last.leader)
+    found_us = (view.end.time_us for view in views if view.end and view.next_leader == last.leader)
     sign_us = max(last.last.time_us, max(found_us, default=0))
-    firsts = (one.first for one in views if not 0 < one.asked_term <= last.term)
+    firsts = (view.first for view in views if not 0 < view.asked_term <= last.term)
     for line in (*firsts, *strays):
         if line.time_us > sign_us and log.next_line_after(last.leader, line.time_us) is None:
             yield line
 
 
-def _is_rival(one: Leadership, last: Leadership) -> bool:
+def _is_rival(leadership: Leadership, last: Leadership) -> bool:
     """Return whether the log of another server ends while this server is the leader."""
-    return one.is_own and not one.end and one.leader not in (last.leader, last.first.server)
+    return (
+        leadership.is_own
+        and not leadership.end
+        and leadership.leader not in (last.leader, last.first.server)
+    )
 
 
 def _is_later(election: Election, last: Leadership) -> bool:

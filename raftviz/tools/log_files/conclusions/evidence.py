@@ -42,7 +42,9 @@ def basis_of(lines: Iterable[Evidence], basis: Basis) -> Basis:
 
 
 def _distinct(lines: Iterable[Evidence | None]) -> tuple[Evidence, ...]:
-    return tuple({(one.file, one.line): one for one in lines if one}.values())
+    return tuple(
+        {(evidence.file, evidence.line): evidence for evidence in lines if evidence}.values()
+    )
 
 
 @attrs.frozen

@@ -53,62 +53,75 @@ class SignFinder:
         self._replaced_us: dict[int, int] = {}
         """When each server last learned that another leader had replaced it."""
 
-    def note(self, one: Leadership) -> None:
+    def note(self, leadership: Leadership) -> None:
         """Note a leadership that has ended. Pass them in their order."""
-        if one.end and one.why == "follower":
-            self._replaced_us[one.end.server] = one.end.time_us
+        if leadership.end and leadership.why == "follower":
+            self._replaced_us[leadership.end.server] = leadership.end.time_us
 
     def last_sign(
-        self, one: Leadership, following: Leadership, trouble: Evidence, *, is_direct: bool
+        self, leadership: Leadership, following: Leadership, trouble: Evidence, *, is_direct: bool
     ) -> Evidence | None:
         """Return the last sign of a leader. ``trouble`` is the line in which a server has missed it."""
         election = self._elections.get(following.term)
-        is_next = following.term == one.term + 1 if one.term else is_direct
-        later = self._elections.get(one.term + 1)
-        if one.is_victory and one.term and later and later.first.time_us < one.first.time_us:
-            return None  # it counted its votes after the next term had begun, so it may never have worked
-        if not one.is_own:
-            sign = self._foreign_sign(one, trouble)
-        elif (
-            one.end and one.why != "start" and is_next and election and election.kind == "transfer"
+        is_next = following.term == leadership.term + 1 if leadership.term else is_direct
+        later = self._elections.get(leadership.term + 1)
+        if (
+            leadership.is_victory
+            and leadership.term
+            and later
+            and later.first.time_us < leadership.first.time_us
         ):
-            sign = one.hand_over or min(one.end, trouble, key=time_of)
+            return None  # it counted its votes after the next term had begun, so it may never have worked
+        if not leadership.is_own:
+            sign = self._foreign_sign(leadership, trouble)
+        elif (
+            leadership.end
+            and leadership.why != "start"
+            and is_next
+            and election
+            and election.kind == "transfer"
+        ):
+            sign = leadership.hand_over or min(leadership.end, trouble, key=time_of)
         else:
-            sign = self._own_sign(one, trouble, is_next=is_next)
+            sign = self._own_sign(leadership, trouble, is_next=is_next)
         if sign is None:
             return None
-        rivals = None if is_next or not one.term else later
-        limits = sign, one.removal, rivals.first if rivals else None
+        rivals = None if is_next or not leadership.term else later
+        limits = sign, leadership.removal, rivals.first if rivals else None
         return sign._replace(time_us=min(line.time_us for line in limits if line))
 
-    def _own_sign(self, one: Leadership, trouble: Evidence, *, is_next: bool) -> Evidence | None:
-        end, until_us = one.end, trouble.time_us
-        if not one.is_victory and (one.is_stalled or one.first.time_us > until_us):
+    def _own_sign(
+        self, leadership: Leadership, trouble: Evidence, *, is_next: bool
+    ) -> Evidence | None:
+        end, until_us = leadership.end, trouble.time_us
+        if not leadership.is_victory and (
+            leadership.is_stalled or leadership.first.time_us > until_us
+        ):
             return None  # the log shows only how its role ended
-        if not (is_next or self._has_rivals(one) or one.why in ("", "start", "stop")):
-            return one.first if one.is_victory else None
-        if one.stop and one.stop.is_timed and one.stop.time_us <= until_us:
-            return one.stop
-        if end and end.is_timed and one.why == "no-majority" and end.time_us <= until_us:
+        if not (is_next or self._has_rivals(leadership) or leadership.why in ("", "start", "stop")):
+            return leadership.first if leadership.is_victory else None
+        if leadership.stop and leadership.stop.is_timed and leadership.stop.time_us <= until_us:
+            return leadership.stop
+        if end and end.is_timed and leadership.why == "no-majority" and end.time_us <= until_us:
             time_us = end.time_us - self.notice_us
-            if one.is_victory or (is_next and trouble.server != one.leader):
-                time_us = max(time_us, one.first.time_us)
+            if leadership.is_victory or (is_next and trouble.server != leadership.leader):
+                time_us = max(time_us, leadership.first.time_us)
             return end._replace(time_us=time_us)
-        return self._last_line(one, trouble)
+        return self._last_line(leadership, trouble)
 
-    def _has_rivals(self, one: Leadership) -> bool:
+    def _has_rivals(self, leadership: Leadership) -> bool:
         """Return whether a line shows when the term after that of a leader began."""
-        rivals = self._elections.get(one.term + 1) if one.term else None
+        rivals = self._elections.get(leadership.term + 1) if leadership.term else None
         return bool(rivals and (rivals.candidates or (rivals.victory and rivals.victory.is_own)))
 
-    def _foreign_sign(self, one: Leadership, trouble: Evidence) -> Evidence | None:
+    def _foreign_sign(self, leadership: Leadership, trouble: Evidence) -> Evidence | None:
         """Guess when a leader without a log still worked. A follower can handle its messages much later."""
-        won = self._elections.get(one.term)
-        sign = won.first if won and won.first is not one.first else None
-        if sign and one.first.time_us - sign.time_us <= US_PER_MS:
+        won = self._elections.get(leadership.term)
+        sign = won.first if won and won.first is not leadership.first else None
+        if sign and leadership.first.time_us - sign.time_us <= US_PER_MS:
             sign = None  # no election is so quick, so this line is late
-        closing = self._common_closing(one, one.last.time_us, trouble)
-        if closing and not self.starts_between(one.last, closing):
+        closing = self._common_closing(leadership, leadership.last.time_us, trouble)
+        if closing and not self.starts_between(leadership.last, closing):
             time_us = closing.time_us - self.notice_us
             sign = closing._replace(time_us=max(time_us, sign.time_us if sign else time_us))
         if sign is None:
@@ -124,42 +137,52 @@ class SignFinder:
         starts_us = self._starts_us.get(last.server, [])
         return bisect_right(starts_us, first.time_us) < bisect_right(starts_us, last.time_us)
 
-    def _last_line(self, one: Leadership, trouble: Evidence) -> Evidence | None:
+    def _last_line(self, leadership: Leadership, trouble: Evidence) -> Evidence | None:
         """Return the last line of a leader before the other servers can have missed it."""
-        end, until_us = one.end, trouble.time_us
-        if one.why == "follower" and (one.term or not one.is_victory):
+        end, until_us = leadership.end, trouble.time_us
+        if leadership.why == "follower" and (leadership.term or not leadership.is_victory):
             # A stalled leader can write lines long after it was replaced. Only its rivals show when that was.
-            if not self._has_rivals(one):
-                return one.first if one.is_victory else None
-            until_us = min(until_us, self._elections[one.term + 1].first.time_us)
-        if end and (one.why == "start" or end.time_us <= until_us):
+            if not self._has_rivals(leadership):
+                return leadership.first if leadership.is_victory else None
+            until_us = min(until_us, self._elections[leadership.term + 1].first.time_us)
+        if end and (leadership.why == "start" or end.time_us <= until_us):
             until_us = min(until_us, end.time_us - US_PER_S)
-        elif self._log.next_line_after(one.leader, until_us - self._log.precision_us) is not None:
+        elif (
+            self._log.next_line_after(leadership.leader, until_us - self._log.precision_us)
+            is not None
+        ):
             until_us -= self.notice_us  # it still ran, but the others did not hear it
-        if not one.is_victory:  # such a log does not have to show the end of the role
-            return next((line for line in (one.last, one.first) if line.time_us <= until_us), None)
-        time_us = max(one.first.time_us, self._log.last_line_until(one.leader, until_us) or 0)
-        if closing := self._common_closing(one, time_us, trouble):
+        if not leadership.is_victory:  # such a log does not have to show the end of the role
+            return next(
+                (line for line in (leadership.last, leadership.first) if line.time_us <= until_us),
+                None,
+            )
+        time_us = max(
+            leadership.first.time_us, self._log.last_line_until(leadership.leader, until_us) or 0
+        )
+        if closing := self._common_closing(leadership, time_us, trouble):
             time_us = max(time_us, closing.time_us - CLOSING_US)
         # A leader that was stalled writes its last lines long after the outage.
-        line = one.last if one.last.time_us <= trouble.time_us else one.first
+        line = leadership.last if leadership.last.time_us <= trouble.time_us else leadership.first
         return line._replace(time_us=time_us)
 
-    def closing(self, one: Leadership, after_us: int, trouble: Evidence) -> Evidence | None:
+    def closing(self, leadership: Leadership, after_us: int, trouble: Evidence) -> Evidence | None:
         """Return the line in which a follower notices that the process of its leader has ended."""
-        if one.why not in ("", "start"):
+        if leadership.why not in ("", "start"):
             return None
-        closings = self._closings.get(one.leader, [])
+        closings = self._closings.get(leadership.leader, [])
         at = bisect_left(closings, after_us, key=time_of)
         closing = closings[at] if at < len(closings) else None
         # A later closing is that of its next process.
-        until_us = min(trouble, one.end or trouble, key=time_of).time_us
+        until_us = min(trouble, leadership.end or trouble, key=time_of).time_us
         return closing if closing and closing.time_us <= until_us else None
 
-    def _common_closing(self, one: Leadership, after_us: int, trouble: Evidence) -> Evidence | None:
+    def _common_closing(
+        self, leadership: Leadership, after_us: int, trouble: Evidence
+    ) -> Evidence | None:
         """Return the closing of a leader if a second server has noticed it, too."""
-        closing = self.closing(one, after_us, trouble)
-        if closing is None or closing not in one.common_closings:
+        closing = self.closing(leadership, after_us, trouble)
+        if closing is None or closing not in leadership.common_closings:
             return None
         # If a follower times out much sooner than its timeout allows, the leader was silent before it ended.
         is_soon = trouble.time_us - closing.time_us + self._log.precision_us < self.notice_us // 3
@@ -168,7 +191,7 @@ class SignFinder:
     def without_clocks(
         self,
         sign: Evidence,
-        one: Leadership,
+        leadership: Leadership,
         following: Leadership,
         views: Sequence[LeaderlessView],
     ) -> tuple[Evidence, bool]:
@@ -185,7 +208,7 @@ class SignFinder:
             soon = (
                 view for view in views if view.first.time_us < sign.time_us + self.notice_us // 2
             )
-            lost = [view for view in (own, *soon) if view and _lost(view) == one.leader]
+            lost = [view for view in (own, *soon) if view and _lost(view) == leadership.leader]
             times_us = [view.first.time_us - self.notice_us for view in lost]
             is_confirmed = own in lost and not self._is_early(following)
         return sign._replace(time_us=min([sign.time_us, *times_us])), is_confirmed
@@ -196,12 +219,17 @@ class SignFinder:
         at = bisect_right(views, line.time_us, key=lambda view: view.first.time_us)
         return next(filter(_lost, (views[earlier] for earlier in reversed(range(at)))), None)
 
-    def _is_early(self, one: Leadership) -> bool:
+    def _is_early(self, leadership: Leadership) -> bool:
         """Return whether all rivals of a leader ask for votes after its victory. Its clock can then be behind."""
         ends_us = [
-            view.last.time_us for view in self._asking[one.term] if view.server != one.first.server
+            view.last.time_us
+            for view in self._asking[leadership.term]
+            if view.server != leadership.first.server
         ]
-        return min(ends_us, default=0) > one.first.time_us + 2 * CLOSING_US + self._log.precision_us
+        return (
+            min(ends_us, default=0)
+            > leadership.first.time_us + 2 * CLOSING_US + self._log.precision_us
+        )
 
 
 def _lost(view: LeaderlessView) -> int:

@@ -143,23 +143,23 @@ class LeaderFinder:
 
     def _note_own(self, line: Evidence, facts: Mapping[str, Any], term: int) -> None:
         server = line.server
-        one = self._known.get((term, server)) if term else self._current.get(server)
-        if one is None or not one.is_own:
+        leadership = self._known.get((term, server)) if term else self._current.get(server)
+        if leadership is None or not leadership.is_own:
             # A line with the whole state does not say when the role began.
             is_change = facts.get("role") == "leader" and facts.keys().isdisjoint(_STATE)
             is_victory = is_change or self._roles.get(server) == "candidate"
-            term = one.term if one and not is_change else term
-            one = Leadership(
+            term = leadership.term if leadership and not is_change else term
+            leadership = Leadership(
                 server, term, line, line, is_own=True, is_victory=is_victory, is_announced=True
             )
             if term:
-                self._known[term, server] = one
+                self._known[term, server] = leadership
             else:
-                self._termless.append(one)
-            one.is_stalled = facts.get("event") == "late-heartbeat"
-            self._current[server] = self._latest[server] = one
-        if one.end is None:
-            one.last = line
+                self._termless.append(leadership)
+            leadership.is_stalled = facts.get("event") == "late-heartbeat"
+            self._current[server] = self._latest[server] = leadership
+        if leadership.end is None:
+            leadership.last = line
 
     def _note_former_role(self, line: Evidence, facts: Mapping[str, Any]) -> None:
         """Note the leadership that a line ends. The lines about its beginning can be missing."""
@@ -202,14 +202,14 @@ class LeaderFinder:
                 self._termless.append(Leadership(leader, 0, line, line))
             return
         self._announces |= is_announced
-        one = self._known.get((term, leader))
-        if one is None:
-            one = self._known[term, leader] = Leadership(leader, term, line, line)
-            self._current.setdefault(leader, one)
-            self._latest[leader] = one
-        one.is_announced |= is_announced and "message" not in facts
-        if not one.is_own:
-            one.last = line
+        leadership = self._known.get((term, leader))
+        if leadership is None:
+            leadership = self._known[term, leader] = Leadership(leader, term, line, line)
+            self._current.setdefault(leader, leadership)
+            self._latest[leader] = leadership
+        leadership.is_announced |= is_announced and "message" not in facts
+        if not leadership.is_own:
+            leadership.last = line
 
     def _is_change(self, line: Evidence, facts: Mapping[str, Any], leader: int) -> bool:
         """Return whether a server gives up the last leader that the logs show, or finds it again after a view."""
@@ -221,26 +221,31 @@ class LeaderFinder:
         is_without = self._views.get(line.server) and not self._views[line.server][-1].next_leader
         return bool(is_without) and line.server == last.first.server and not last.is_own
 
-    def _note_end(self, one: Leadership, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def _note_end(self, leadership: Leadership, line: Evidence, facts: Mapping[str, Any]) -> None:
         event, term = facts.get("event"), facts.get("term", 0)
         if event == "hand-over":
-            one.hand_over, one.successor, one.last = line, facts.get("to_server", 0), line
+            leadership.hand_over, leadership.successor, leadership.last = (
+                line,
+                facts.get("to_server", 0),
+                line,
+            )
             return
         if event in ("no-majority", "stop", "start"):
             why: Ending = event
         elif event in _WITHOUT_ROLE or (
-            (facts.get("role") or _denies_role(one, line, event)) and not 0 < term < one.term
+            (facts.get("role") or _denies_role(leadership, line, event))
+            and not 0 < term < leadership.term
         ):
             why = "follower"
         else:
             return
-        if why != "start" or one.end is None:
-            one.end = line
-        one.why = one.why or why
-        one.has_lost_majority |= why == "no-majority"
-        one.stop = one.stop or (line if why == "stop" else None)
+        if why != "start" or leadership.end is None:
+            leadership.end = line
+        leadership.why = leadership.why or why
+        leadership.has_lost_majority |= why == "no-majority"
+        leadership.stop = leadership.stop or (line if why == "stop" else None)
         if why != "stop":  # a leader that is told to stop can first transfer its role
-            del self._current[one.leader]
+            del self._current[leadership.leader]
 
     def _note_removal(self, line: Evidence, facts: Mapping[str, Any]) -> None:
         server, members = line.server, facts.get("members", ())
@@ -315,19 +320,25 @@ class LeaderFinder:
 
     def finish(self) -> tuple[list[Leadership], list[LeaderlessView]]:
         """Return the leaderships in their order, and the views without a leader in the order of time."""
-        owned = {term for (term, _), one in self._known.items() if one.is_own}
+        owned = {term for (term, _), leadership in self._known.items() if leadership.is_own}
         found = sorted(
-            (one for one in self._known.values() if one.is_own or one.term not in owned),
-            key=lambda one: one.term,
+            (
+                leadership
+                for leadership in self._known.values()
+                if leadership.is_own or leadership.term not in owned
+            ),
+            key=lambda leadership: leadership.term,
         )
-        for one in self._termless:
-            at = bisect_right(found, one.first.time_us, key=lambda other: other.first.time_us)
+        for leadership in self._termless:
+            at = bisect_right(
+                found, leadership.first.time_us, key=lambda other: other.first.time_us
+            )
             # A follower can still believe in an earlier leader.
             near = found[max(0, at - 2) : at + 1]
-            if one.first in self._changes:
+            if leadership.first in self._changes:
                 near = [other for other in found[max(0, at - 1) : at + 1] if other.is_own]
-            if one.is_own or all(one.leader != other.leader for other in near):
-                found.insert(at, one)
+            if leadership.is_own or all(leadership.leader != other.leader for other in near):
+                found.insert(at, leadership)
         views = [view for views in self._views.values() for view in self._joined(views)]
         return found, sorted(views, key=lambda view: view.first.time_us)
 
@@ -400,10 +411,10 @@ def _is_just_before(earlier: Evidence | None, line: Evidence) -> bool:
     return earlier is not None and line.time_us - earlier.time_us <= _TIMEOUTS_US
 
 
-def _denies_role(one: Leadership, line: Evidence, event: str | None) -> bool:
+def _denies_role(leadership: Leadership, line: Evidence, event: str | None) -> bool:
     """Return whether a leader writes that it knows no leader. Just after its victory, such a line can be late."""
-    is_late = line.is_timed and line.time_us - one.first.time_us <= CLOSING_US
-    return event in ("no-leader", "timeout") and one.is_own and not is_late
+    is_late = line.is_timed and line.time_us - leadership.first.time_us <= CLOSING_US
+    return event in ("no-leader", "timeout") and leadership.is_own and not is_late
 
 
 def _is_second_loss(view: LeaderlessView, line: Evidence, facts: Mapping[str, Any]) -> bool:

@@ -67,48 +67,52 @@ class LikelyCauses:
 
     def note_events(self, events: Iterable[ServerEvent]) -> None:
         """Note the errors and the failed connections."""
-        for one in events:
-            if one.kind in ("panic", "unreachable"):
-                first_us, last_us = one.first.time_us, one.last.time_us
-                self._add(Problem(one.kind, one.server, one.first, first_us, last_us))
+        for event in events:
+            if event.kind in ("panic", "unreachable"):
+                first_us, last_us = event.first.time_us, event.last.time_us
+                self._add(Problem(event.kind, event.server, event.first, first_us, last_us))
 
-    def _add(self, one: Problem) -> None:
-        if one.line.is_timed:
-            self._problems[one.kind, one.server, one.line.server].append(one)
+    def _add(self, problem: Problem) -> None:
+        if problem.line.is_timed:
+            self._problems[problem.kind, problem.server, problem.line.server].append(problem)
 
     def of(self, loss: Evidence, leader: int) -> tuple[Problem, bool] | None:
         """Return the best cause of a loss, and whether it is likely. ``leader`` is 0 if it is unknown."""
         found = [
-            (one, _is_likely(one, loss, leader))
-            for one in self._near(loss)
-            if one.kind in _STALLS.values()
-            or _is_likely(one, loss, leader)
-            or (one.kind == "panic" and not (leader and one.server))
+            (problem, _is_likely(problem, loss, leader))
+            for problem in self._near(loss)
+            if problem.kind in _STALLS.values()
+            or _is_likely(problem, loss, leader)
+            or (problem.kind == "panic" and not (leader and problem.server))
         ]
         return min(found, key=lambda pair: (not pair[1], *_rank(pair[0])), default=None)
 
     def panic(self, last: Evidence) -> Problem | None:
         """Return the error with which a process ended. ``last`` is its last line."""
-        own = (one for one in self._near(last) if one.server == last.server)
-        return next((one for one in own if one.kind == "panic"), None)
+        own = (problem for problem in self._near(last) if problem.server == last.server)
+        return next((problem for problem in own if problem.kind == "panic"), None)
 
     def _near(self, loss: Evidence) -> Iterator[Problem]:
         for (kind, *_), problems in self._problems.items() if loss.is_timed else ():
             until_us = loss.time_us + self._precision_us + _AFTER_US * (kind == "unreachable")
-            at = bisect_left(problems, loss.time_us - _BEFORE_US, key=lambda one: one.end_us)
+            at = bisect_left(
+                problems, loss.time_us - _BEFORE_US, key=lambda problem: problem.end_us
+            )
             near = problems[at : at + _MOST_COMPARED]
-            yield from (one for one in near if one.start_us <= until_us)
+            yield from (problem for problem in near if problem.start_us <= until_us)
 
 
-def _is_likely(one: Problem, loss: Evidence, leader: int) -> bool:
-    if one.kind == "unreachable":
-        ends = one.line.server, one.server
-        return leader != loss.server and (one.server == leader or ends == (leader, loss.server))
-    is_brief = one.kind != "panic" and 0 < one.length_us < _LONG_STALL_US
+def _is_likely(problem: Problem, loss: Evidence, leader: int) -> bool:
+    if problem.kind == "unreachable":
+        ends = problem.line.server, problem.server
+        return leader != loss.server and (problem.server == leader or ends == (leader, loss.server))
+    is_brief = problem.kind != "panic" and 0 < problem.length_us < _LONG_STALL_US
     # Only a leader sends heartbeats.
-    is_leader = one.server == leader if leader else one.kind == "late_heartbeat"
+    is_leader = problem.server == leader if leader else problem.kind == "late_heartbeat"
     return is_leader and not is_brief
 
 
-def _rank(one: Problem) -> tuple[int, int]:
-    return _KINDS.index(one.kind), one.start_us if one.kind == "unreachable" else -one.length_us
+def _rank(problem: Problem) -> tuple[int, int]:
+    return _KINDS.index(
+        problem.kind
+    ), problem.start_us if problem.kind == "unreachable" else -problem.length_us

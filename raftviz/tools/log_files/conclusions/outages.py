@@ -74,7 +74,7 @@ class Outage:
         if self.previous and self.next and not (begin or self.sign or self.next.is_victory):
             begin = self.previous.first  # a server can learn of a leader long after the outage
         lines = self.first, self.sign, self.end or self.last, begin
-        return [one for one in dict.fromkeys(lines) if one]
+        return [evidence for evidence in dict.fromkeys(lines) if evidence]
 
 
 class OutageFinder:
@@ -119,11 +119,11 @@ class OutageFinder:
             if previous and low and views[low - 1].end is None and not following:
                 low -= views[low - 1].last.time_us > previous.first.time_us + self._notice_us
             found += (
-                one for one in views[low:high] if not (following and _follows(one, following))
+                view for view in views[low:high] if not (following and _follows(view, following))
             )
         term = previous.term if previous else 0
         return sorted(
-            (one for one in found if not (one.end and 0 < one.asked_term <= term)), key=_begin
+            (view for view in found if not (view.end and 0 < view.asked_term <= term)), key=_begin
         )
 
     def _before(
@@ -151,7 +151,7 @@ class OutageFinder:
         else:
             least = Interval() if win.is_timed else None
         # Without the log of the winner, its election can begin long after the leader was missed.
-        missed = trouble if own else min([trouble, *(one.first for one in last)], key=time_of)
+        missed = trouble if own else min([trouble, *(view.first for view in last)], key=time_of)
         sign = (
             self._signs.last_sign(previous, following, missed, is_direct=is_direct)
             if previous
@@ -159,7 +159,7 @@ class OutageFinder:
         )
         if sign and not self._has_upper_limit(sign, following, last, is_direct=is_direct):
             sign = None
-        losses = (one.first for one in last if not sign or one.first.time_us >= sign.time_us)
+        losses = (view.first for view in last if not sign or view.first.time_us >= sign.time_us)
         first, longest = min(trouble, win, *losses, key=time_of), None
         is_confirmed = True
         if previous and sign:
@@ -211,13 +211,16 @@ class OutageFinder:
         is_late = candidacy and win.time_us - candidacy.line.time_us > self._notice_us // 2
         return candidacy.line if candidacy and is_late else win
 
-    def _is_checked(self, one: Evidence | None, other: Evidence) -> bool:
+    def _is_checked(self, evidence: Evidence | None, other: Evidence) -> bool:
         """Return whether the times of two lines can be compared without an assumption."""
-        if one is None or one.server == other.server:
+        if evidence is None or evidence.server == other.server:
             return True
-        if one.file == other.file and self._log.files[0].time_kind in ("relative", "time of day"):
+        if evidence.file == other.file and self._log.files[0].time_kind in (
+            "relative",
+            "time of day",
+        ):
             return True  # one program wrote the lines of all servers
-        return self._log.are_clocks_checked(one.server, other.server)
+        return self._log.are_clocks_checked(evidence.server, other.server)
 
     def _is_direct(
         self, previous: Leadership, following: Leadership, own: Sequence[LeaderlessView]
@@ -237,14 +240,14 @@ class OutageFinder:
                 for view in own
             )
         between = (self._elections.get(term) for term in range(previous.term + 1, following.term))
-        return all(one and one.outcome == "failed" for one in between)
+        return all(election and election.outcome == "failed" for election in between)
 
-    def _role_end(self, one: Leadership, win: Evidence) -> Evidence | None:
+    def _role_end(self, leadership: Leadership, win: Evidence) -> Evidence | None:
         """Return when a leader had lost its role at the latest, if this was before the next victory."""
-        end = one.end
+        end = leadership.end
         if end is None or not end.is_timed or end.time_us > win.time_us:
             return None
-        if one.why != "stop":
+        if leadership.why != "stop":
             return end
         # After the signal to stop, the leader still runs.
         until_us = min(win.time_us, end.time_us + 5 * self._notice_us)
@@ -279,39 +282,44 @@ class OutageFinder:
         view = max(lasting, key=self._length_us)
         if previous and self._is_newer(previous, lasting):
             return
-        latest = max((one.first for one in lasting), key=time_of)
-        earliest = min((one.last for one in lasting), key=time_of)
-        is_everywhere = self._members and {*self._members} <= {one.server for one in lasting}
+        latest = max((view.first for view in lasting), key=time_of)
+        earliest = min((view.last for view in lasting), key=time_of)
+        is_everywhere = self._members and {*self._members} <= {view.server for view in lasting}
         shared = time_between(self._log, latest, earliest)
         if (
             is_everywhere
             and shared
             and shared.min_us
-            and all(self._is_checked(one.first, latest) for one in lasting)
+            and all(self._is_checked(view.first, latest) for view in lasting)
         ):
-            first = min((one.first for one in lasting), key=time_of)
+            first = min((view.first for view in lasting), key=time_of)
             yield Outage(first, None, Interval(shared.min_us), None, previous, last=earliest)
         else:
             yield self._of_view(view, previous)
 
-    def _is_newer(self, one: Leadership, views: Sequence[LeaderlessView]) -> bool:
+    def _is_newer(self, leadership: Leadership, views: Sequence[LeaderlessView]) -> bool:
         """Return whether the signs of a leader are newer than the views that last until the end of their logs."""
         newest_us = max(view.last.time_us for view in views)
-        if not one.end and one.last.is_timed and one.last.time_us > newest_us + _QUIET_US:
+        if (
+            not leadership.end
+            and leadership.last.is_timed
+            and leadership.last.time_us > newest_us + _QUIET_US
+        ):
             return True
         return (
-            self._outlasts(one, max(views, key=self._length_us))
-            and self._log.next_line_after(one.leader, newest_us - _QUIET_US) is not None
+            self._outlasts(leadership, max(views, key=self._length_us))
+            and self._log.next_line_after(leadership.leader, newest_us - _QUIET_US) is not None
             and 2 * len(views) <= len(self._log.servers)
         )
 
-    def _outlasts(self, one: Leadership, view: LeaderlessView) -> bool:
+    def _outlasts(self, leadership: Leadership, view: LeaderlessView) -> bool:
         """Return whether the log of a leader shows it in its role after a server has lost contact."""
-        later_us = self._log.next_line_after(one.leader, view.first.time_us)
-        if not one.is_own or later_us is None:
+        later_us = self._log.next_line_after(leadership.leader, view.first.time_us)
+        if not leadership.is_own or later_us is None:
             return False
-        return one.end is None or (
-            one.why != "start" and one.end.time_us > view.last.time_us + self._notice_us
+        return leadership.end is None or (
+            leadership.why != "start"
+            and leadership.end.time_us > view.last.time_us + self._notice_us
         )
 
     def _ended_views(
@@ -332,7 +340,7 @@ class OutageFinder:
             is_first = not previous and not view.last_leader and view.asked_term <= FIRST_TERM
             if is_back or is_led or is_first or not view.is_end_seen:
                 continue
-            if groups and view.first.time_us <= max(one.last.time_us for one in groups[-1][-9:]):
+            if groups and view.first.time_us <= max(view.last.time_us for view in groups[-1][-9:]):
                 groups[-1].append(view)
             else:
                 groups.append([view])
@@ -363,11 +371,15 @@ def _reaches(view: LeaderlessView, line: Evidence) -> bool:
     return view.last.time_us + EPISODE_US >= line.time_us
 
 
-def _follows(view: LeaderlessView, one: Leadership) -> bool:
+def _follows(view: LeaderlessView, leadership: Leadership) -> bool:
     """Return whether a view can begin after the first line about a leader, although it has the same time."""
-    is_mention = not (one.term or one.is_victory) and view.server != one.first.server
+    is_mention = (
+        not (leadership.term or leadership.is_victory) and view.server != leadership.first.server
+    )
     # The only line about a leader can be the one in which it gives up its role.
-    return view.first.is_same(one.end) or (is_mention and view.first.time_us == one.first.time_us)
+    return view.first.is_same(leadership.end) or (
+        is_mention and view.first.time_us == leadership.first.time_us
+    )
 
 
 def _limited(least: Interval | None, longest: Interval | None) -> Interval | None:

@@ -235,30 +235,34 @@ class ProofFinder:
             )
             self._add(Finding(properties.LEADER_APPEND_ONLY, text, last, line), term)
 
-    def _add(self, one: Finding, number: int) -> None:
+    def _add(self, finding: Finding, number: int) -> None:
         """Keep one finding for each property, server and number. A proof replaces a suspicion."""
-        key = one.property.name, one.second.server, number
-        if key not in self._found or (self._found[key].doubt and not one.doubt):
-            self._found[key] = one
+        key = finding.property.name, finding.second.server, number
+        if key not in self._found or (self._found[key].doubt and not finding.doubt):
+            self._found[key] = finding
 
     def finish(self) -> tuple[list[Finding], list[Finding]]:
         """Return the proved violations and the suspicions, each in the order of time."""
         self._compare_leaders()
         self._compare_leader_logs()
-        found = [attrs.evolve(one, doubt=self._doubt(one)) for one in self._found.values()]
-        found.sort(key=lambda one: one.second.time_us)
-        proved = [one for one in found if not one.doubt]
-        return proved[:MOST_FINDINGS], [one for one in found if one.doubt][:MOST_FINDINGS]
+        found = [
+            attrs.evolve(finding, doubt=self._doubt(finding)) for finding in self._found.values()
+        ]
+        found.sort(key=lambda finding: finding.second.time_us)
+        proved = [finding for finding in found if not finding.doubt]
+        return proved[:MOST_FINDINGS], [finding for finding in found if finding.doubt][
+            :MOST_FINDINGS
+        ]
 
     def _compare_leaders(self) -> None:
         for term, claims in self._leaders.items():
-            best, *others = sorted(claims.values(), key=lambda one: bool(one.doubt))
+            best, *others = sorted(claims.values(), key=lambda claim: bool(claim.doubt))
             for other in (
-                one for one in others if not self._log.may_be_same(best.server, one.server)
+                claim for claim in others if not self._log.may_be_same(best.server, claim.server)
             ):
-                one, two = sorted((best, other), key=lambda claim: claim.line.time_us)
-                text = f"{self._name(one.server)} and {self._name(two.server)} are both leaders of term {term}."
-                lines = one.line, two.line
+                earlier, two = sorted((best, other), key=lambda claim: claim.line.time_us)
+                text = f"{self._name(earlier.server)} and {self._name(two.server)} are both leaders of term {term}."
+                lines = earlier.line, two.line
                 self._add(
                     Finding(properties.ELECTION_SAFETY, text, *lines, other.doubt, term), term
                 )
@@ -273,7 +277,7 @@ class ProofFinder:
                     f"{self._name(line.server)} is the leader of term {term}, but lacks entry {commit}, which "
                     "was committed in an earlier term."
                 )
-                first, second = sorted((highest, line), key=lambda one: one.time_us)
+                first, second = sorted((highest, line), key=lambda sight: sight.time_us)
                 self._add(
                     Finding(properties.LEADER_COMPLETENESS, text, first, second, term=1), term
                 )
@@ -281,38 +285,43 @@ class ProofFinder:
             if own and (highest is None or own.facts["commit"] > highest.facts["commit"]):
                 highest = own
 
-    def _doubt(self, one: Finding) -> str:
+    def _doubt(self, finding: Finding) -> str:
         """Return the most important reason why a finding is no proof, or ""."""
         if any(
-            self._log.files[line.file].pattern.trust != "exact" for line in (one.first, one.second)
+            self._log.files[line.file].pattern.trust != "exact"
+            for line in (finding.first, finding.second)
         ):
             return FREE_TEXT
-        if not (one.first.is_certain and one.second.is_certain):
+        if not (finding.first.is_certain and finding.second.is_certain):
             return UNCERTAIN
-        if 0 < one.term <= self._lost_term(one):
+        if 0 < finding.term <= self._lost_term(finding):
             return LOST_DATA
-        if one.property is properties.ELECTION_SAFETY:
-            return one.doubt or self._continuity.leaders_doubt(one.first, one.second, one.term)
-        needs_order = not one.term or one.second.facts.get("voted_for") == 0
-        doubt = one.doubt or self._continuity.doubt(one.first, one.second)
-        return doubt or ("" if not needs_order or self._is_ordered(one) else UNKNOWN_ORDER)
+        if finding.property is properties.ELECTION_SAFETY:
+            return finding.doubt or self._continuity.leaders_doubt(
+                finding.first, finding.second, finding.term
+            )
+        needs_order = not finding.term or finding.second.facts.get("voted_for") == 0
+        doubt = finding.doubt or self._continuity.doubt(finding.first, finding.second)
+        return doubt or ("" if not needs_order or self._is_ordered(finding) else UNKNOWN_ORDER)
 
-    def _lost_term(self, one: Finding) -> float:
+    def _lost_term(self, finding: Finding) -> float:
         """Return the highest term in which a loss of data explains a finding."""
         lost = [*self._lost_terms.values()]
-        if one.property is properties.ELECTION_SAFETY:
+        if finding.property is properties.ELECTION_SAFETY:
             if self._pattern.is_own:
                 lost = []
-            elif self._continuity.is_one_run(one.first, one.second):
+            elif self._continuity.is_one_run(finding.first, finding.second):
                 return 0  # a cluster that is set up again or restored starts all its servers
-            elif self._continuity.is_named(one.first, one.second):
+            elif self._continuity.is_named(finding.first, finding.second):
                 # If both leaders have older data, the whole cluster can be restored from a backup.
-                lost = [min(self._lost_terms[line.server] for line in (one.first, one.second))]
+                lost = [
+                    min(self._lost_terms[line.server] for line in (finding.first, finding.second))
+                ]
         return max([self._wiped_term, *lost])
 
-    def _is_ordered(self, one: Finding) -> bool:
+    def _is_ordered(self, finding: Finding) -> bool:
         """Return whether the first line was certainly written first. A file can have the newest line first."""
-        first, second = one.first, one.second
+        first, second = finding.first, finding.second
         if first is second:
             return True
         if first.file != second.file:

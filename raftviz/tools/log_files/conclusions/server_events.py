@@ -250,7 +250,11 @@ class EventFinder:
                 "crashed" if old.has_failed else "ended", server, last, line, "concluded"
             )
             closings = self.closings.get(server, [])
-            noticed = [one for one in (*closings, *old.refusals) if one.time_us >= last.time_us]
+            noticed = [
+                evidence
+                for evidence in (*closings, *old.refusals)
+                if evidence.time_us >= last.time_us
+            ]
             # If the start has no time, a connection can have failed at the end of the next process.
             end.closing = min(noticed, key=time_of, default=None) if line.is_timed else None
             end.raft_line = old.last
@@ -389,7 +393,7 @@ class EventFinder:
 
     def finish(self) -> list[ServerEvent]:
         """Return the events in the order of time."""
-        stopped = {one.first.file for one in self._events if one.kind == "stopped"}
+        stopped = {event.first.file for event in self._events if event.kind == "stopped"}
         is_short = len(self._log.files) == 1 and self._log.files[0].line_count < _EXCERPT_LINES
         for end, start in self._restarts:
             # A log with several lines about the start is not reduced to the lines of Raft.
@@ -400,20 +404,20 @@ class EventFinder:
                 continue
             closings = self.closings.get(end.server, [])
             is_excerpt = is_short and not any(
-                end.first.time_us <= one.time_us <= end.last.time_us for one in closings
+                end.first.time_us <= evidence.time_us <= end.last.time_us for evidence in closings
             )
             if shows_stops:
                 end.kind, end.kind_basis = "crashed", "guess" if is_excerpt else "concluded"
-        events = [one for one in self._events if one.count and not self._is_expected(one)]
-        return sorted([*events, *self._silent_ends()], key=lambda one: one.first.time_us)
+        events = [event for event in self._events if event.count and not self._is_expected(event)]
+        return sorted([*events, *self._silent_ends()], key=lambda event: event.first.time_us)
 
-    def _is_expected(self, one: ServerEvent) -> bool:
+    def _is_expected(self, event: ServerEvent) -> bool:
         """Return whether a connection fails because one of its two servers is removed."""
-        if one.kind != "unreachable":
+        if event.kind != "unreachable":
             return False
-        removals = (self._removals.get(server) for server in (one.server, one.first.server))
+        removals = (self._removals.get(server) for server in (event.server, event.first.server))
         return any(
-            line and abs(line.time_us - one.first.time_us) < _APPLYING_US for line in removals
+            line and abs(line.time_us - event.first.time_us) < _APPLYING_US for line in removals
         )
 
     def _silent_ends(self) -> list[ServerEvent]:

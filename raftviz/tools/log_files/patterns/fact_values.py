@@ -91,7 +91,7 @@ def other_names(text: str) -> str:
 
 def hexadecimal(text: str) -> str:
     """Return decimal ids as hexadecimal ones."""
-    return " ".join(f"{int(one):x}" for one in re.findall(r"[0-9]{1,20}", text))
+    return " ".join(f"{int(number):x}" for number in re.findall(r"[0-9]{1,20}", text))
 
 
 def short_error(text: str) -> str:
@@ -116,7 +116,7 @@ def plain_facts(facts: dict[str, str], forms: Mapping[str, Callable[[str], str]]
     if "candidate_index" in facts:
         own = facts.get("log_term"), facts.get("index")
         theirs = facts.pop("candidate_log_term", None), facts.pop("candidate_index")
-        numbers = [int(one) for one in (*own, *theirs) if one]
+        numbers = [int(number) for number in (*own, *theirs) if number]
         if len(numbers) == len(own) * 2 and numbers[2:] < numbers[:2]:
             facts["why"] = "log"
     return facts

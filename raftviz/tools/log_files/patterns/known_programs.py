@@ -50,7 +50,7 @@ def known_program(lines: Sequence[RawLine], patterns: Sequence[LogPattern]) -> K
     if not own:
         return None
     matches = filter(None, map(pattern.signs.search, own)) if pattern.signs else ()
-    parts = Counter(one.groupdict().get("subject") or "" for one in matches)
+    parts = Counter(match.groupdict().get("subject") or "" for match in matches)
     sentences = []
     if names := [name for name, _ in parts.most_common(_MOST_PARTS) if name]:
         sentences.append(f"The lines are from these parts of the program: {', '.join(names)}")

@@ -96,7 +96,7 @@ class LinePattern:
                 found = [first] if first else []
         except TimeoutError:
             raise SlowPatternError(self.expression.pattern) from None
-        told: list[Mapping[str, str]] = [self._facts_of(one) for one in found]
+        told: list[Mapping[str, str]] = [self._facts_of(match) for match in found]
         if told and self.also:
             names = {key: told[0][key] for key in IDENTITY if key in told[0]}
             told += [{**names, **facts} for other in self.also for facts in other.facts(text)]
@@ -208,7 +208,9 @@ class LogPattern:
 
     def knows(self, event: str) -> bool:
         """Return whether some lines of this kind of log state an event."""
-        return any(one.constants.get("event") == event for _, group in self.lines for one in group)
+        return any(
+            pattern.constants.get("event") == event for _, group in self.lines for pattern in group
+        )
 
     def facts_in(self, lines: Sequence[bytes]) -> Iterator[tuple[int, list[Mapping[str, str]]]]:
         """Yield the numbers of the recognized lines, and what they say. Raises SlowPatternError."""
@@ -291,7 +293,7 @@ def read_pattern(text: str, name: str, limit_s: float | None = PATTERN_TIME_S) -
     topics, signs = reader.tables(told, "topic"), reader.text(told, "signs", "")
     about_raft, routine = reader.text(told, "about_raft", ""), reader.text(told, "routine", "")
     read = [*map(reader.line, lines), *(reader.topic_line(*pair) for pair in enumerate(topics))]
-    texts = [reader.text(one, "contains", "").encode() for one in (*lines, *topics)]
+    texts = [reader.text(table, "contains", "").encode() for table in (*lines, *topics)]
     return LogPattern(
         name,
         reader.text(told, "title", name),
@@ -371,7 +373,7 @@ class _Reader:
 
     def tables(self, told: Mapping[str, Any], key: str) -> list[dict[str, Any]]:
         tables = told.get(key, [])
-        if not isinstance(tables, list) or not all(isinstance(one, dict) for one in tables):
+        if not isinstance(tables, list) or not all(isinstance(table, dict) for table in tables):
             raise self.error(f"each “{key}” must be a table such as “[[line]]”", key)
         if len(tables) > MOST_LINE_PATTERNS:
             raise self.error(f"a pattern file can have at most {MOST_LINE_PATTERNS:,} “[[{key}]]”")
@@ -457,7 +459,7 @@ class _Reader:
             self.limit_s,
             fields,
             {fact: form for fact, form in forms.items() if fact in used},
-            tuple(self.line(one, is_inner=True) for one in self.tables(told, "also")),
+            tuple(self.line(table, is_inner=True) for table in self.tables(told, "also")),
         )
 
 

@@ -84,12 +84,12 @@ def draft_pattern(lines: Sequence[str]) -> str:
     if server:
         found = _found(server, lines)
         usual = Counter(
-            (one[0][: one.start("server") - one.start()], one["server"]) for one in found
+            (match[0][: match.start("server") - match.start()], match["server"]) for match in found
         )
         before, number = map(_general, usual.most_common(1)[0][0])
         edge = start if server.startswith("^") else r"\b" if (before or number)[0].isalnum() else ""
         head = f"{edge}{before}(?P<server>{number})"
-    if words := Counter(one["word"] for one in _found(_TERM, lines)):
+    if words := Counter(match["word"] for match in _found(_TERM, lines)):
         term = rf"\b{words.most_common(1)[0][0]}\W{{0,2}}(?P<term>\d+)"
         if _share(rf"{term}\W+{head}", lines) > _MOST:
             head = rf"{term}\W+{head}"
@@ -153,10 +153,10 @@ def exact_draft(pattern: LogPattern, lines: Iterable[str]) -> str:
         unit = next(name for name, length in UNITS_US.items() if length == pattern.unit_us)
         head += f"time = '{pattern.time.pattern.decode()}'\nunit = \"{unit}\"\n"
     boundaries = [
-        f"[[line]]\nexpression = '''{one.expression.pattern}'''\nevent = \"boundary\"\n"
+        f"[[line]]\nexpression = '''{line_pattern.expression.pattern}'''\nevent = \"boundary\"\n"
         for _, group in pattern.lines
-        for one in group
-        if one.constants.get("event") == "boundary"
+        for line_pattern in group
+        if line_pattern.constants.get("event") == "boundary"
     ]
     return "\n".join([head, *boundaries, *tables]) if tables else ""
 
@@ -230,12 +230,12 @@ def recognized_parts(pattern: LogPattern, line: bytes) -> list[Part]:
 def _parts(pattern: LogPattern, line: bytes) -> Iterator[Part]:
     text = line.decode("utf-8", "replace")
     for part, expressions in pattern.lines:
-        for one in expressions if part in line else ():
+        for line_pattern in expressions if part in line else ():
             try:
-                matches = list(one.expression.finditer(text, timeout=PATTERN_TIME_S))
+                matches = list(line_pattern.expression.finditer(text, timeout=PATTERN_TIME_S))
             except TimeoutError:
-                raise SlowPatternError(one.expression.pattern) from None
-            for found in matches if one.is_repeated else matches[:1]:
+                raise SlowPatternError(line_pattern.expression.pattern) from None
+            for found in matches if line_pattern.is_repeated else matches[:1]:
                 for fact in FACTS:
                     if found.groupdict().get(fact):
                         yield Part(*found.span(fact), fact)

@@ -27,9 +27,11 @@ def texts_of(pattern: LogPattern) -> set[bytes]:
     return {
         text.encode()
         for contained, group in pattern.lines
-        for one in group
-        if one.constants.get("topic") not in frequent
-        for text in _best(frozenset({contained.decode()}), required_texts(one.expression.pattern))
+        for line_pattern in group
+        if line_pattern.constants.get("topic") not in frequent
+        for text in _best(
+            frozenset({contained.decode()}), required_texts(line_pattern.expression.pattern)
+        )
     }
 
 
@@ -38,8 +40,8 @@ def required_texts(expression: str) -> frozenset[str]:
     """Return texts of which each match contains one. If there are none, return only the empty text."""
     is_verbose = expression.startswith("(?x)") and "#" not in expression
     found = _TOKEN.finditer(expression, len("(?x)") * is_verbose)
-    tokens = [one for one in found if not (is_verbose and one[0].isspace())]
-    if any(one["unknown"] for one in tokens) or expression.count("(") > _MOST_GROUPS:
+    tokens = [match for match in found if not (is_verbose and match[0].isspace())]
+    if any(token["unknown"] for token in tokens) or expression.count("(") > _MOST_GROUPS:
         return frozenset({""})  # flags and rare features can change what a character means
     return _alternatives(iter(tokens))[0]
 
@@ -61,7 +63,7 @@ def _alternatives(tokens: Iterator[re.Match[str]]) -> tuple[frozenset[str], set[
         parts.append(frozenset({before}))
         if token["open"]:
             inner, following = _alternatives(tokens)
-            joined = frozenset(before + one for one in following)
+            joined = frozenset(before + ending for ending in following)
             parts.append(frozenset({""}) if token["look"] else _best(inner, joined))
         elif token[0] == "|":
             found |= _best(*parts)

@@ -27,7 +27,7 @@ def objects_in(text: bytes) -> list[bytes]:
     """Return the objects of a line that is a JSON list of them. Otherwise, return only the line."""
     if text.startswith(b'[{"'):
         with suppress(ValueError, RecursionError):
-            return [_text(one) for one in json.loads(text.decode("utf-8", "replace"))]
+            return [_text(load) for load in json.loads(text.decode("utf-8", "replace"))]
     return [text]
 
 
@@ -36,10 +36,10 @@ def flattened(told: Mapping[str, Any]) -> dict[str, Any]:
     fields: dict[str, Any] = {}
     for key, value in told.items():
         if isinstance(value, dict):
-            for inner, one in flattened(value).items():
-                fields[f"{key.lower()}.{inner}"] = one
+            for inner, field_value in flattened(value).items():
+                fields[f"{key.lower()}.{inner}"] = field_value
                 if key in ("_source", "fields", "labels", "attributes"):
-                    fields.setdefault(inner, one)
+                    fields.setdefault(inner, field_value)
         else:
             fields[key.lower()] = value
     return fields
@@ -59,7 +59,7 @@ def in_order_of(expression: str, told: Mapping[str, Any]) -> bytes:
 
 def _ordered(value: Any, expression: str, start: int) -> Any:
     if isinstance(value, list):
-        return [_ordered(one, expression, start) for one in value]
+        return [_ordered(item, expression, start) for item in value]
     if not isinstance(value, dict):
         return value
     places = {key: _place(key, expression, start) for key in value}

@@ -81,7 +81,7 @@ def _drop_cut_end(
     if not found or any(line.layers[-1].text.strip(b"`. \r\n") for line in batch[at + 1 :]):
         return
     key, value = found["key"], found["value"]
-    facts = [one for told_facts in told[at][1] for one in told_facts.values()]
+    facts = [fact for told_facts in told[at][1] for fact in told_facts.values()]
     if value.decode() not in " ".join(facts).split():
         return
     is_address = key.endswith(
@@ -221,10 +221,13 @@ def _best_order(
     if facts and pattern.limit_s is not None:
         return facts
     fitting = [
-        one.expression.pattern for part, group in pattern.lines if part in text for one in group
+        line_pattern.expression.pattern
+        for part, group in pattern.lines
+        if part in text
+        for line_pattern in group
     ]
-    expressions = [one for one in fitting if one.count('":') > 1]
+    expressions = [line for line in fitting if line.count('":') > 1]
     told = object_in(text) if expressions else None
-    texts = [in_order_of(one, told) + b"\n" for one in expressions] if told else []
+    texts = [in_order_of(expression, told) + b"\n" for expression in expressions] if told else []
     others = (found for _, found in pattern.facts_in(texts)) if texts else ()
     return max((facts, *others), key=lambda found: sum(map(len, found)))

@@ -35,7 +35,7 @@ def without_colors(text: bytes, *, is_large: bool = False) -> bytes:
     if b"\x1b" in text:
         text = _TERMINAL_CODES.sub(b"", text)
     if b"[" in (start := text[:_GLANCE] if is_large else text) and any(
-        one in start for one in _WRITTEN_STARTS
+        known_start in start for known_start in _WRITTEN_STARTS
     ):
         text = _WRITTEN_CODES.sub(b"", text)
     return text
@@ -141,7 +141,7 @@ def _json_record(data: bytes, line: Record, earliest: int) -> Record | None:
         closing = data.find(b"\n" + opening[1] + b"}", opening.end() - 1, limit)
         if closing >= line.start:
             lines = data[opening.start() : closing].split(b"\n")
-            text = b" ".join(one.lstrip(b"> \t").rstrip() for one in lines) + b"}"
+            text = b" ".join(other_line.lstrip(b"> \t").rstrip() for other_line in lines) + b"}"
             return Record(opening.start(), data.index(b"\n", closing + 1) + 1, text)
     return None
 
@@ -214,4 +214,4 @@ def _joined_parts(data: bytes, line: Record, earliest: int) -> Record:
         end = line_end + 1
     if parts[-1].is_continued and parts[0].tail:  # a tool has removed all line breaks
         return line
-    return Record(start, end, parts[0].head + b"".join(one.text for one in parts) + parts[0].tail)
+    return Record(start, end, parts[0].head + b"".join(part.text for part in parts) + parts[0].tail)

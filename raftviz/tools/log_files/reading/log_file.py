@@ -157,14 +157,14 @@ class LogFile:
         is_other = at < len(self.other_lines) and self.other_lines[at] == line
         return self.other_precisions_us[at] if is_other else self.precision_us
 
-    def is_cut(self, one: int, other: int) -> bool:
+    def is_cut(self, row: int, other: int) -> bool:
         """Return whether a mark for left-out lines, or prose in a log with times, is between two lines."""
-        has_prose = bisect_left(self.prose, one) != bisect_left(self.prose, other)
-        return self.omits(one, other) or (has_prose and bool(self.alive))
+        has_prose = bisect_left(self.prose, row) != bisect_left(self.prose, other)
+        return self.omits(row, other) or (has_prose and bool(self.alive))
 
-    def omits(self, one: int, other: int) -> bool:
+    def omits(self, row: int, other: int) -> bool:
         """Return whether a mark for left-out lines is between two lines."""
-        return bisect_left(self.omissions, one) != bisect_left(self.omissions, other)
+        return bisect_left(self.omissions, row) != bisect_left(self.omissions, other)
 
     def error(self, message: str, line: int = 0) -> ScriptError:
         """Return an error that names the file and the line."""
@@ -192,7 +192,7 @@ def align_days(files: Sequence[LogFile]) -> None:
         if shift_us:
             file.observations.shift(shift_us)
             for times, _ in file.alive.values():
-                times[:] = array("q", (one + shift_us for one in times))
+                times[:] = array("q", (time + shift_us for time in times))
 
 
 def zone_meanings(file: LogFile, files: Sequence[LogFile]) -> dict[str, int | None]:
@@ -221,7 +221,7 @@ def possible_patterns(source: LogSource) -> list[LogPattern]:
     """Return the shipped patterns that can fit a log. The one for ShiViz would recognize all lines."""
     with source.open() as log:
         has_events = any(is_shiviz(block.data) for block in islice(blocks_of(log), 1))
-    return [one for one in shipped_patterns() if (one.name == "shiviz") == has_events]
+    return [pattern for pattern in shipped_patterns() if (pattern.name == "shiviz") == has_events]
 
 
 def find_pattern(source: LogSource) -> Generator[None, None, LogPattern]:
@@ -435,7 +435,7 @@ def quoted_lines(file: LogFile) -> dict[int, str]:
         return {
             line.number: line.text.decode("utf-8", "replace").strip()
             for batch in _lines_for(log, file.pattern)
-            for line in read_lines([one for one in batch if one.number in wanted], file.pattern)
+            for line in read_lines([line for line in batch if line.number in wanted], file.pattern)
         }
 
 

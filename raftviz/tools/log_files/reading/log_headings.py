@@ -99,8 +99,12 @@ def headings_in(data: bytes) -> dict[int, str]:
                 last.times += _TIME.findall(line)[:1]
         elif not whole.startswith(("\t", "     ")) and (heading := _heading(number, line)):
             found += [] if last and _is_remark(heading, line, last) else [heading]
-    servers = _servers([one for one in found if one.has_log], lines)
-    return {one.line: one.name if one.name in servers else "" for one in found if servers}
+    servers = _servers([heading for heading in found if heading.has_log], lines)
+    return {
+        heading.line: heading.name if heading.name in servers else ""
+        for heading in found
+        if servers
+    }
 
 
 def _is_remark(heading: _Heading, line: str, last: _Heading) -> bool:
@@ -112,16 +116,16 @@ def _is_remark(heading: _Heading, line: str, last: _Heading) -> bool:
 
 def _servers(headings: Sequence[_Heading], lines: Sequence[str]) -> set[str]:
     """Return the names in some headings that mean servers."""
-    roles = Counter(one.name for one in headings if one.is_role)
-    named = [one for one in headings if one.name and roles[one.name] < 2]
+    roles = Counter(heading.name for heading in headings if heading.is_role)
+    named = [heading for heading in headings if heading.name and roles[heading.name] < 2]
     if len(headings) < 2 or not named:
         return set()
-    used = {"".join(one) for line in lines for one in _NAME_IN_LINE.findall(line[:_LONGEST])}
-    servers = {one.name for one in named if one.is_certain or one.name in used}
+    used = {"".join(groups) for line in lines for groups in _NAME_IN_LINE.findall(line[:_LONGEST])}
+    servers = {heading.name for heading in named if heading.is_certain or heading.name in used}
     if len(servers) > 1 or any(
-        one.name != two.name and one.overlaps(two) for one, two in pairwise(named)
+        heading.name != two.name and heading.overlaps(two) for heading, two in pairwise(named)
     ):
-        servers = {one.name for one in named}
+        servers = {heading.name for heading in named}
     return servers if len(servers) <= _MOST_SERVERS else set()
 
 

@@ -126,12 +126,13 @@ class LogLines:
             elif inner.writer.pid and inner.writer.program and _is_cut(inner.text):
                 # The last word can be the beginning of a number.
                 self._losses.setdefault(CUT_LINES, number)
-                layers = [one._replace(text=one.text.rpartition(b" ")[0]) for one in layers]
+                layers = [layer._replace(text=layer.text.rpartition(b" ")[0]) for layer in layers]
             if number in self._headings:
                 self._server = self._headings[number]
             elif self._server and not inner.writer.name:
                 layers = [
-                    one._replace(writer=one.writer._replace(host=self._server)) for one in layers
+                    layer._replace(writer=layer.writer._replace(host=self._server))
+                    for layer in layers
                 ]
             yield RawLine(number, layers)
 
@@ -213,7 +214,7 @@ def _forms(text: bytes) -> set[bytes]:
         return {longest}
     forms = {text, text.replace(b'":', b'": '), text.replace(b'":', b'" : ')}
     for quote in (b'\\"', b'\\\\\\"', b'""'):
-        forms |= {one.replace(b'"', quote) for one in forms if b'\\"' not in one}
+        forms |= {form.replace(b'"', quote) for form in forms if b'\\"' not in form}
     escapes = (
         (b">", b"\\u003e"),
         (b"<", b"\\u003c"),
@@ -222,7 +223,7 @@ def _forms(text: bytes) -> set[bytes]:
         (b"/", b"\\/"),
     )
     for character, escape in escapes:
-        forms |= {one.replace(character, escape) for one in forms}
+        forms |= {form.replace(character, escape) for form in forms}
     return forms if text.isascii() else {longest}
 
 

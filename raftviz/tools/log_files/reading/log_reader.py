@@ -66,7 +66,7 @@ def _read_in_processes(
                 running[news] = begun, process
                 begun += 1
             ready = wait(list(running), _MOMENT_S)
-            for news in [one for one in running if one in ready]:
+            for news in [connection for connection in running if connection in ready]:
                 at, _ = running[news]
                 match _receive(news, sources[at]):
                     case int(size):

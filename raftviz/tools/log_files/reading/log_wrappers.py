@@ -177,7 +177,7 @@ class Unwrapper:
             names = {"host": host.decode(), "program": (found["program"] or b"").decode()}
             if len(self._names) < _MOST_NAMES:
                 self._names[prefix] = names
-        elif prefix := next((one for one in self._names if text.startswith(one)), b""):
+        elif prefix := next((name for name in self._names if text.startswith(name)), b""):
             names = self._names[prefix]
         else:
             return None
@@ -191,8 +191,8 @@ class Unwrapper:
             time, *cells = _cells(text, (row[1] or row[2]).decode()) or [""]
             return _message_in({"time": time, "log": max(cells, key=len, default="")}, layer)
         if len(text) < _LONGEST_HEADER and b":" not in text:
-            for separator in (one for one in ",;\t" if one.encode() in text):
-                cells = [one.strip('\ufeff" ').lower() for one in _cells(text, separator)]
+            for separator in (separator for separator in ",;\t" if separator.encode() in text):
+                cells = [cell.strip('\ufeff" ').lower() for cell in _cells(text, separator)]
                 if _first(dict.fromkeys(cells, "x"), _MESSAGE_KEYS):
                     self._columns, self._separator = cells, separator
                     return None
@@ -224,12 +224,14 @@ def _inside_json(layer: Layer) -> Layer | None:
         return None
     fields = flattened(told)
     if isinstance(codes := told.get("MESSAGE"), list):  # journalctl writes colored lines as numbers
-        fields["message"] = bytes(one % 256 for one in codes if isinstance(one, int)).decode(
+        fields["message"] = bytes(code % 256 for code in codes if isinstance(code, int)).decode(
             "utf-8", "replace"
         )
     is_own = "@message" in told or ("msg" in told and not str(told["msg"]).startswith("{"))
     is_wrapper = not is_own or any(isinstance(told.get(key), str) for key in ("log", "MESSAGE"))
-    nested = next((one for one in told.values() if isinstance(one, dict) and _is_line(one)), told)
+    nested = next(
+        (item for item in told.values() if isinstance(item, dict) and _is_line(item)), told
+    )
     if is_wrapper and nested is told and (inner := _message_in(fields, layer)):
         return inner._replace(is_sure=bool(told.keys() & {"stream", "__CURSOR", "MESSAGE"}))
     text = usual_form(told if is_own else nested)
@@ -267,7 +269,7 @@ def _first(fields: Mapping[str, Any], keys: tuple[str, ...]) -> str:
     for key in keys:
         value = fields.get(key)
         if value is None and key in _HOST_KEYS[:5]:
-            value = next((fields[one] for one in fields if one.endswith(f".{key}")), None)
+            value = next((fields[field] for field in fields if field.endswith(f".{key}")), None)
         if isinstance(value, str | int | float) and value not in ("", "-"):
             return str(value)
     return ""

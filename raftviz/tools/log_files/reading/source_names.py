@@ -42,8 +42,10 @@ def some_names(names: Sequence[str]) -> str:
 
 def inputs_title(names: Sequence[InputName]) -> str:
     """Return a title for the files and folders that the user has named."""
-    short = [(Path(one).absolute().name or one) if isinstance(one, str) else one for one in names]
-    return without_control_characters(some_names([str(one) for one in short]))
+    short = [
+        (Path(name).absolute().name or name) if isinstance(name, str) else name for name in names
+    ]
+    return without_control_characters(some_names([str(source) for source in short]))
 
 
 def name_sources(places: Mapping[LogSource, Place]) -> None:
@@ -75,7 +77,7 @@ def set_stems(places: Mapping[LogSource, Place]) -> None:
         folder = folders[stem].get(parts[:-1], "")
         if folder and uses[folder] > 1:
             # The folder contains the logs of several servers. Files with other names are rotated logs.
-            is_rotated = len({one[-1] for one in groups[stem]}) == len(groups[stem])
+            is_rotated = len({parts[-1] for parts in groups[stem]}) == len(groups[stem])
             folder = "" if is_rotated else f"{folder}/{stem}"
         source.stem = without_control_characters(folder or stem)
 

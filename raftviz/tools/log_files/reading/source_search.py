@@ -59,7 +59,7 @@ class SourceSearch:
 
     def working(self) -> Steps:
         """Find the texts in small steps. Raises ScriptError, or OSError for a file that the user has named."""
-        files = [one for name in self._names for one in self._files_of(name)]
+        files = [file for name in self._names for file in self._files_of(name)]
         for source, place in files:
             self._packed += source.size
             yield from self._add(source, place, 0)
@@ -82,7 +82,7 @@ class SourceSearch:
         if path.is_dir():
             os.scandir(path).close()  # a folder that the user has named must be readable
             check_not_cluster(str(name))
-            yield from sorted(self._files_in(path), key=lambda one: one[1].parts)
+            yield from sorted(self._files_in(path), key=lambda file: file[1].parts)
             return
         self._count_entry()
         size = path.stat().st_size

@@ -50,7 +50,11 @@ class TextSearch:
         """For each short text, its bytes with their places. The rarest byte is the first."""
         for text in self._texts:
             if len(text) < _WINDOW:
-                self._short.append(sorted(enumerate(text), key=lambda one: sample.count(one[1])))
+                self._short.append(
+                    sorted(
+                        enumerate(text), key=lambda numbered_byte: sample.count(numbered_byte[1])
+                    )
+                )
                 continue
             window = _rarest_window(text, sample)
             self._windows.setdefault(window, []).append((text, text.index(window)))
@@ -90,7 +94,7 @@ class TextSearch:
 
 def _rarest_window(text: bytes, sample: bytes) -> bytes:
     windows = [text[at : at + _WINDOW] for at in range(len(text) - _WINDOW + 1)]
-    return next((one for one in windows if one not in sample), None) or min(
+    return next((window for window in windows if window not in sample), None) or min(
         windows, key=sample.count
     )
 

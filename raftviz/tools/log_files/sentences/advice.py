@@ -21,25 +21,25 @@ LEVEL_HIDES = (
 def advice(words: Wording) -> Iterator[str]:
     """Yield what to fetch next."""
     story, log = words.story, words.story.log
-    removed = {one.server for one in story.events if one.kind == "removed"}
+    removed = {event.server for event in story.events if event.kind == "removed"}
     servers = [
-        one
-        for one in range(1, len(log.servers) + 1)
-        if one not in removed and log.servers[one - 1] in log.distinct_servers
+        server
+        for server in range(1, len(log.servers) + 1)
+        if server not in removed and log.servers[server - 1] in log.distinct_servers
     ]
     question = _open_question(words)
-    if missing := [one for one in servers if not log.has_own_log(one)]:
+    if missing := [server for server in servers if not log.has_own_log(server)]:
         yield f"Fetch the {_logs(words, missing)}{_since(words, question, missing)}."
     elif len(servers) == 1:
         yield f"Fetch the logs of the other servers{_since(words, question, [])}, if the cluster has any."
     if question and question.is_timed and not story.state.leader:
         short = [
-            one
-            for one in servers
-            if one in story.last_lines and log.next_line_after(one, question.time_us) is None
+            server
+            for server in servers
+            if server in story.last_lines and log.next_line_after(server, question.time_us) is None
         ]
         # The pieces of logs in one file can end anywhere.
-        if short := [one for one in short if story.last_lines[one].file != question.file]:
+        if short := [server for server in short if story.last_lines[server].file != question.file]:
             since = _since(words, question, short)
             yield f"Check whether {words.names(short)} still {'run' if len(short) > 1 else 'runs'}, and fetch newer lines{since}."
     pattern = log.files[0].pattern
@@ -48,9 +48,9 @@ def advice(words: Wording) -> Iterator[str]:
     level = pattern.hiding_level
     detailed = {file.source.name for file in log.files if file.is_detailed}
     quiet = [
-        one
-        for one, line in story.last_lines.items()
-        if one not in story.shows_roles and line.file not in detailed
+        server
+        for server, line in story.last_lines.items()
+        if server not in story.shows_roles and line.file not in detailed
     ]
     if level and quiet:
         yield LEVEL_HIDES.format(level, f"the {_logs(words, quiet)}")
@@ -64,14 +64,16 @@ def _since(words: Wording, question: Evidence | None, servers: list[int]) -> str
         return ""
     story, zone = words.story, " UTC" * words.is_utc
     troubles = [
-        one
-        for one in story.events
-        if one.server in servers and one.kind not in _HARMLESS and one.first.is_timed
+        event
+        for event in story.events
+        if event.server in servers and event.kind not in _HARMLESS and event.first.is_timed
     ]
-    first = min([question, *(one.first for one in troubles)], key=time_of)
-    silences = filter(None, (story.silences.longest([one]) for one in troubles))
+    first = min([question, *(event.first for event in troubles)], key=time_of)
+    silences = filter(None, (story.silences.longest([event]) for event in troubles))
     # The margin covers a short time without a response.
-    starts = (one.start_us for one in silences if one.start_us < first.time_us - _BEFORE_US)
+    starts = (
+        silence.start_us for silence in silences if silence.start_us < first.time_us - _BEFORE_US
+    )
     start_us = min(starts, default=first.time_us)
     time_us = max(0, start_us - _BEFORE_US)
     time_us -= time_us % US_PER_S
@@ -84,7 +86,7 @@ def _since(words: Wording, question: Evidence | None, servers: list[int]) -> str
 
 
 def _logs(words: Wording, servers: list[int]) -> str:
-    names = names_text([words.name(one) for one in sorted(servers)])
+    names = names_text([words.name(server) for server in sorted(servers)])
     return f"logs of {names}" if len(servers) > 1 else f"log of {names}"
 
 
@@ -95,5 +97,5 @@ def _open_question(words: Wording) -> Evidence | None:
         return story.outages[-1].first
     if story.state.last and story.state.last.end:
         return story.state.last.end
-    problems = (one for one in story.events if one.kind not in _HARMLESS)
-    return next((one.first for one in problems), None)
+    problems = (event for event in story.events if event.kind not in _HARMLESS)
+    return next((event.first for event in problems), None)

@@ -40,30 +40,38 @@ class CauseSentences:
     def __init__(self, words: Wording) -> None:
         self._words, self._story, self._name = words, words.story, words.name
         story = self._story
-        self._elections = {one.term: one for one in story.elections}
-        self._leaders = {one.term: one for one in story.leaderships}
-        views = sorted(story.views, key=lambda one: bool(one.last_leader))
-        self._asking = {(one.server, one.asked_term): one for one in views}
+        self._elections = {election.term: election for election in story.elections}
+        self._leaders = {leadership.term: leadership for leadership in story.leaderships}
+        views = sorted(story.views, key=lambda view: bool(view.last_leader))
+        self._asking = {(view.server, view.asked_term): view for view in views}
         """For each candidate and term, its view. A view that names the lost leader is preferred."""
         self._crashes = {
-            one.last: one for one in story.events if one.kind == "crashed" and one.basis != "guess"
+            event.last: event
+            for event in story.events
+            if event.kind == "crashed" and event.basis != "guess"
         }
 
-    def loss(self, one: Outage) -> Cause:
+    def loss(self, outage: Outage) -> Cause:
         """Return why an outage began, or "" if the logs do not say."""
-        old, new = one.previous, one.next
+        old, new = outage.previous, outage.next
         election = self._elections.get(new.term) if new else None
         is_next = election and old and old.term + 1 == election.term
         if election and is_next and election.kind in ("transfer", "removal"):
             return self.election(election)
         is_follower = old and old.why == "follower"
-        if old and _has_ended(old, one.end if new and one.end and not is_follower else one.first):
+        if old and _has_ended(
+            old, outage.end if new and outage.end and not is_follower else outage.first
+        ):
             return self.ending(old)
-        if one.view and one.view.last_leader not in (0, one.view.server):
-            return self._explained(self._silence(one.view), one.view.first, one.view.last_leader)
+        if outage.view and outage.view.last_leader not in (0, outage.view.server):
+            return self._explained(
+                self._silence(outage.view), outage.view.first, outage.view.last_leader
+            )
         # Without the terms, the logs can lack another leader after the previous one.
-        is_last = old and (is_next or one.sign or (one.view and one.view.followed == old.leader))
-        return self._explained(("", []), one.first, old.leader if old and is_last else 0)
+        is_last = old and (
+            is_next or outage.sign or (outage.view and outage.view.followed == old.leader)
+        )
+        return self._explained(("", []), outage.first, old.leader if old and is_last else 0)
 
     def ending(self, old: Leadership) -> Cause:
         """Return how a leader lost its role."""
@@ -81,30 +89,30 @@ class CauseSentences:
             return self._with_problem(cause, found[0], is_likely=found[1])
         return f"{cause[0]} {otherwise}".strip(), cause[1]
 
-    def _with_problem(self, cause: Cause, one: Problem, *, is_likely: bool) -> Cause:
+    def _with_problem(self, cause: Cause, problem: Problem, *, is_likely: bool) -> Cause:
         """Add a problem. If its line is uncertain, only this sentence is a guess, and not the whole statement."""
         text, lines = cause
-        mark = GUESSED if not one.line.is_certain else LIKELY if is_likely else POSSIBLE
-        line = one.line._replace(is_certain=True)
-        return f"{text} {mark}{self._problem(one)}.".strip(), [line, *lines]
+        mark = GUESSED if not problem.line.is_certain else LIKELY if is_likely else POSSIBLE
+        line = problem.line._replace(is_certain=True)
+        return f"{text} {mark}{self._problem(problem)}.".strip(), [line, *lines]
 
-    def _problem(self, one: Problem) -> str:
-        words, when = self._words, self._words.when("at", one.line)
-        name = self._name(one.server) if one.server else "a server"
-        length = span_text(one.length_us)
-        match one.kind:
-            case "slow_disk" if one.length_us:
-                start = words.time_of(one.line._replace(time_us=one.start_us))
+    def _problem(self, problem: Problem) -> str:
+        words, when = self._words, self._words.when("at", problem.line)
+        name = self._name(problem.server) if problem.server else "a server"
+        length = span_text(problem.length_us)
+        match problem.kind:
+            case "slow_disk" if problem.length_us:
+                start = words.time_of(problem.line._replace(time_us=problem.start_us))
                 return f"a write to the disk of {name} began at {start} and took {length}"
             case "slow_disk":
                 return f"the disk of {name} was slow{when}"
             case "late_heartbeat":
-                delay = f" {length}" * bool(one.length_us)
+                delay = f" {length}" * bool(problem.length_us)
                 return f"a stall of {name}, which sent a heartbeat{delay} too late{when}"
             case "panic":
                 return f"{name} ended with an error{when}"
             case _:
-                return f"a failed connection to {name}, which {self._name(one.line.server)} logged{when}"
+                return f"a failed connection to {name}, which {self._name(problem.line.server)} logged{when}"
 
     def _silence(self, view: LeaderlessView) -> Cause:
         server, leader = self._name(view.server), self._name(view.last_leader)
@@ -114,32 +122,36 @@ class CauseSentences:
             return f"{server} had heard nothing from the leader {leader} in time.", [view.first]
         return f"The last leader of {server} was {leader}.", [view.first]
 
-    def election(self, one: Election) -> Cause:
+    def election(self, election: Election) -> Cause:
         """Return why an election began, as far as the logs say."""
-        old, earlier = self._leaders.get(one.term - 1), self._elections.get(one.term - 1)
+        old, earlier = self._leaders.get(election.term - 1), self._elections.get(election.term - 1)
         leader = f"The leader {self._name(old.leader)}" if old and old.term else "The leader"
-        server = one.first.server
-        if one.kind in ("transfer", "removal"):
-            deed = "handed over its role" if one.kind == "transfer" else "was removed"
-            return f"{leader} {deed}{' in a planned transfer' * (one.kind == 'transfer')}.", [
-                one.reason
+        server = election.first.server
+        if election.kind in ("transfer", "removal"):
+            deed = "handed over its role" if election.kind == "transfer" else "was removed"
+            return f"{leader} {deed}{' in a planned transfer' * (election.kind == 'transfer')}.", [
+                election.reason
             ]
-        if one.term == 1 and self._is_new_cluster(one):
+        if election.term == 1 and self._is_new_cluster(election):
             return NO_LEADER_YET, []
-        if one.kind == "start":
-            return f"{self._name(server)} had known no leader since its start.", [one.reason]
+        if election.kind == "start":
+            return f"{self._name(server)} had known no leader since its start.", [election.reason]
         if earlier and earlier.outcome == "failed":
             return f"The election of term {earlier.term} had no winner.", [*earlier.failure]
-        if old and _has_ended(old, one.first) and (old.why != "follower" or old.leader == server):
+        if (
+            old
+            and _has_ended(old, election.first)
+            and (old.why != "follower" or old.leader == server)
+        ):
             return self.ending(old)
-        return self._timeout(one, old)
+        return self._timeout(election, old)
 
-    def _is_new_cluster(self, one: Election) -> bool:
+    def _is_new_cluster(self, election: Election) -> bool:
         """Return whether an election is the first in the logs of all servers. A wiped server also begins term 1."""
         log = self._story.log
         others = [other.first for other in self._story.elections]
         others += [other.first for other in self._story.leaderships]
-        is_first = all(line.time_us >= one.first.time_us for line in others)
+        is_first = all(line.time_us >= election.first.time_us for line in others)
         # A term that no candidate is seen to begin can be older than the logs.
         is_first &= all(
             other.term == 2 and other.candidates for other in self._story.elections[1:2]
@@ -152,14 +164,14 @@ class CauseSentences:
         servers = range(1, len(log.servers) + 1)
         return is_first and len(servers) > 1 and all(map(log.has_own_log, servers))
 
-    def _timeout(self, one: Election, old: Leadership | None) -> Cause:
-        server = one.first.server
-        view = self._asking.get((server, one.term))
+    def _timeout(self, election: Election, old: Leadership | None) -> Cause:
+        server = election.first.server
+        view = self._asking.get((server, election.term))
         lost = view.last_leader if view else 0
         leader = lost or (old.leader if old and old.term else view.followed if view else 0)
-        loss = view.first if view else one.first
-        cause: Cause = f"The election timer of {self._name(server)} had expired.", [one.reason]
-        if one.kind != "timeout":
+        loss = view.first if view else election.first
+        cause: Cause = f"The election timer of {self._name(server)} had expired.", [election.reason]
+        if election.kind != "timeout":
             cause = (f"The leader before was {self._name(lost)}.", [loss]) if lost else ("", [])
             return self._explained(cause, loss, leader, UNKNOWN_CAUSE)
         if view and lost not in (0, server):
@@ -167,7 +179,7 @@ class CauseSentences:
         return self._explained(cause, loss, leader)
 
 
-def _has_ended(one: Leadership, line: Evidence) -> bool:
+def _has_ended(leadership: Leadership, line: Evidence) -> bool:
     """Return whether a leader was told to stop or had lost its role before a line."""
-    end = one.stop or one.end
+    end = leadership.stop or leadership.end
     return end is not None and end.time_us <= line.time_us

@@ -68,25 +68,33 @@ class LeaderSentences:
             )
             yield Statement(text, "concluded", [*lines, state.last.first], state.last.leader)
         elif lines := list(self._story.last_lines.values()):
-            yield Statement(UNKNOWN_STATE, "concluded", [max(lines, key=lambda one: one.time_us)])
+            yield Statement(
+                UNKNOWN_STATE, "concluded", [max(lines, key=lambda evidence: evidence.time_us)]
+            )
 
-    def _title(self, one: Leadership) -> str:
-        return self._name(one.leader) + (f" (term {one.term})" if one.term else "")
+    def _title(self, leadership: Leadership) -> str:
+        return self._name(leadership.leader) + (
+            f" (term {leadership.term})" if leadership.term else ""
+        )
 
     def _since(self, view: LeaderlessView) -> str:
         since = self._words.when("since", view.first)
         is_long = since and view.last.time_us > view.first.time_us
         return f"{since}, until{self._words.when('its line at', view.last)}" if is_long else since
 
-    def _leading(self, one: Leadership) -> Statement:
-        since = self._words.when("since", one.first) if one.is_victory else ""
-        text = f"At the end, the leader is {self._title(one)}{since}, as far as the logs show."
-        if one.hand_over:
-            text += f" It began to hand over its role{self._words.when('at', one.hand_over)}."
-        if not one.is_own:
-            follower = self._name(one.last.server)
-            text += f" {follower} followed it{self._words.when('at', one.last)}."
-        return Statement(text, "concluded", [one.last, one.first], one.leader)
+    def _leading(self, leadership: Leadership) -> Statement:
+        since = self._words.when("since", leadership.first) if leadership.is_victory else ""
+        text = (
+            f"At the end, the leader is {self._title(leadership)}{since}, as far as the logs show."
+        )
+        if leadership.hand_over:
+            text += (
+                f" It began to hand over its role{self._words.when('at', leadership.hand_over)}."
+            )
+        if not leadership.is_own:
+            follower = self._name(leadership.last.server)
+            text += f" {follower} followed it{self._words.when('at', leadership.last)}."
+        return Statement(text, "concluded", [leadership.last, leadership.first], leadership.leader)
 
     def _doubt(self, last: Leadership) -> Cause:
         doubt = self._story.state.doubt
@@ -126,7 +134,7 @@ class LeaderSentences:
             text = f"At the end, {self._name(server)} has no leader"
             text += f", and has had none{since}{length}." if since else "."
             text += " It asked for pre-votes." * outage.view.has_pre_votes
-            if others := [one.server for one in views if one.server != server]:
+            if others := [view.server for view in views if view.server != server]:
                 text += f" The last lines of {words.names(others)} also show no leader."
         why, lines = self._causes.loss(outage)
         first = [outage.last, *outage.lines, *lines]
@@ -137,13 +145,13 @@ class LeaderSentences:
     def _others(self, view: LeaderlessView) -> Iterator[Statement]:
         """Say what the view of one server means for the cluster."""
         story = self._story
-        without = {one.server for one in story.state.views} | {view.server}
+        without = {leaderless_view.server for leaderless_view in story.state.views} | {view.server}
         away = {
-            one.server: one.last
-            for one in story.events
-            if one.kind == "unreachable"
-            and not one.is_over
-            and one.last.time_us >= view.first.time_us
+            event.server: event.last
+            for event in story.events
+            if event.kind == "unreachable"
+            and not event.is_over
+            and event.last.time_us >= view.first.time_us
         }
         silent = {
             server: line
@@ -185,42 +193,40 @@ class LeaderSentences:
 
     # Outages
 
-    def outage(self, one: Outage) -> Statement:
+    def outage(self, outage: Outage) -> Statement:
         """Say how long an outage that has ended lasted, why it began, and what ended it."""
-        why, lines = self._causes.loss(one)
+        why, lines = self._causes.loss(outage)
         then = ""
-        if one.next and one.end:
-            verb = "became" if one.next.is_victory else "was"
-            term = f" of term {one.next.term}" if one.next.term else ""
-            then = (
-                f"{self._then(one, one.end)} {self._name(one.next.leader)} {verb} the leader{term}."
-            )
-        elif one.end:
+        if outage.next and outage.end:
+            verb = "became" if outage.next.is_victory else "was"
+            term = f" of term {outage.next.term}" if outage.next.term else ""
+            then = f"{self._then(outage, outage.end)} {self._name(outage.next.leader)} {verb} the leader{term}."
+        elif outage.end:
             then = (
                 "Then it became a follower. raftviz found no line that shows whether a server won."
             )
-        text = " ".join(filter(None, (self._length(one), why, then)))
-        server = one.next.leader if one.next else one.first.server
-        return Statement(text, "concluded", [one.end, *one.lines, *lines], server)
+        text = " ".join(filter(None, (self._length(outage), why, then)))
+        server = outage.next.leader if outage.next else outage.first.server
+        return Statement(text, "concluded", [outage.end, *outage.lines, *lines], server)
 
-    def _then(self, one: Outage, end: Evidence) -> str:
+    def _then(self, outage: Outage, end: Evidence) -> str:
         """Return the beginning of the sentence about the end. Between wide limits, the times of the lines help."""
-        most_us = one.duration.max_us if one.duration else None
-        if one.duration is None or most_us is None or 2 * one.duration.min_us > most_us:
+        most_us = outage.duration.max_us if outage.duration else None
+        if outage.duration is None or most_us is None or 2 * outage.duration.min_us > most_us:
             return "Then"
-        span_us = end.time_us - one.first.time_us
+        span_us = end.time_us - outage.first.time_us
         if span_us < max(1_000, self._words.story.log.precision_us + 1):
             return "Then"
         return f"{self._words.elapsed(span_us)} after the first sign,"
 
-    def _length(self, one: Outage) -> str:
-        duration, view = one.duration, one.view
+    def _length(self, outage: Outage) -> str:
+        duration, view = outage.duration, outage.view
         subject = self._name(view.server) if view else "the cluster"
-        is_other = one.previous and one.next and one.previous.leader != one.next.leader
+        is_other = outage.previous and outage.next and outage.previous.leader != outage.next.leader
         change = "the leader changed" if is_other else "there was an election"
         if duration is None:
-            return f"{change.capitalize()}." if one.next else f"{subject} had no leader."
-        begin = f"{self._relation(one)} {self._words.time_of(one.first)},"
+            return f"{change.capitalize()}." if outage.next else f"{subject} had no leader."
+        begin = f"{self._relation(outage)} {self._words.time_of(outage.first)},"
         least = f" for {interval_text(Interval(duration.min_us))}" * _is_long(duration)
         if duration.max_us is None:
             return (
@@ -228,19 +234,19 @@ class LeaderSentences:
                 if view or least
                 else f"{begin} {change}."
             )
-        clocks = ", if the clocks agree" * one.assumes_clocks
+        clocks = ", if the clocks agree" * outage.assumes_clocks
         if view is None:
             return f"{begin} the cluster had no leader for {interval_text(duration)}{clocks}."
         most = interval_text(Interval(0, duration.max_us))
         known = f" {subject} knew none{least}." if duration.min_us >= US_PER_S else ""
         return f"{begin} the cluster had no leader for {most}{clocks}.{known}"
 
-    def _relation(self, one: Outage) -> str:
+    def _relation(self, outage: Outage) -> str:
         """Return how an outage relates to the time of its first line."""
-        if not one.next or one.next.is_victory or not one.first.is_same(one.end):
+        if not outage.next or outage.next.is_victory or not outage.first.is_same(outage.end):
             return "Around"
-        step_us = self._words.precision_us(one.first)
-        if one.view and one.first.time_us - one.view.first.time_us < step_us:
+        step_us = self._words.precision_us(outage.first)
+        if outage.view and outage.first.time_us - outage.view.first.time_us < step_us:
             return "Around"
         # No line shows the loss or the victory. Both can be long ago, or within the same rough time.
         return "At or before" if step_us > US_PER_MS else "Before"
@@ -251,24 +257,30 @@ class LeaderSentences:
         """Describe elections. Of many elections without a winner in a row, only the first one has details."""
         for first, *rest in _in_a_row(elections):
             is_folded = not (first.victory or first.is_doubtful) and len(rest) > 1
-            for one in (first, *([] if is_folded else rest)):
-                yield from self._election(one)
+            for election in (first, *([] if is_folded else rest)):
+                yield from self._election(election)
             if is_folded:
                 yield self._series(rest)
 
     def unknowns(self) -> Iterator[str]:
         """Yield what the statements of the history leave open. This stands once, and not in each of them."""
-        started = (one for one in self._story.elections if one.candidates and not one.is_doubtful)
-        if count := sum(self._causes.election(one)[0].endswith(UNKNOWN_CAUSE) for one in started):
+        started = (
+            election
+            for election in self._story.elections
+            if election.candidates and not election.is_doubtful
+        )
+        if count := sum(
+            self._causes.election(election)[0].endswith(UNKNOWN_CAUSE) for election in started
+        ):
             yield UNKNOWN_CAUSES.format(counted(count, "election"))
-        if not all(one.term for one in self._story.leaderships):
+        if not all(leadership.term for leadership in self._story.leaderships):
             yield UNKNOWN_TERMS
 
     def _series(self, elections: Sequence[Election]) -> Statement:
         first, last = elections[0], elections[-1]
         text = f"At least {len(elections):,} more elections followed, from term {first.term} to term {last.term}"
         text += f"{self._words.when('at', last.first)}."
-        if candidates := {server for one in elections for server in one.candidates}:
+        if candidates := {server for election in elections for server in election.candidates}:
             text += f" {self._words.names(candidates)} asked for votes."
         text += (
             f" No server won these {len(elections):,}."
@@ -277,24 +289,24 @@ class LeaderSentences:
         )
         return Statement(text, "concluded", [first.first, *last.lines], first.first.server)
 
-    def _election(self, one: Election) -> Iterator[Statement]:
+    def _election(self, election: Election) -> Iterator[Statement]:
         """Say who started an election, and how it ended."""
-        names, server = self._words.names, one.first.server
-        if one.is_doubtful:
-            text = f"{names(one.candidates)} asked for votes or pre-votes for term {one.term}."
+        names, server = self._words.names, election.first.server
+        if election.is_doubtful:
+            text = f"{names(election.candidates)} asked for votes or pre-votes for term {election.term}."
             text += " raftviz found no line that shows the outcome."
-            yield Statement(text, "seen", one.lines, server)
+            yield Statement(text, "seen", election.lines, server)
             return
-        if one.candidates:
-            yield from self._candidacies(one)
-        if one.victory:
-            yield self._victory(one, one.victory)
-        elif one.failure:
-            text = f"No server won the election of term {one.term}.{self._votes(one)}"
-            yield Statement(text, one.basis, one.lines, server)
+        if election.candidates:
+            yield from self._candidacies(election)
+        if election.victory:
+            yield self._victory(election, election.victory)
+        elif election.failure:
+            text = f"No server won the election of term {election.term}.{self._votes(election)}"
+            yield Statement(text, election.basis, election.lines, server)
         else:
-            text = f"raftviz found no line that shows whether a server won term {one.term}.{self._votes(one)}"
-            yield Statement(text, one.basis, [one.first, *one.vote_lines], server)
+            text = f"raftviz found no line that shows whether a server won term {election.term}.{self._votes(election)}"
+            yield Statement(text, election.basis, [election.first, *election.vote_lines], server)
 
     def _candidacies(self, election: Election) -> Iterator[Statement]:
         """Say who started an election. A server that reaches the term much later has its own statement."""
@@ -310,30 +322,34 @@ class LeaderSentences:
             text = f"{self._name(line.server)} asked for votes in term {election.term}, too."
             yield Statement(text, "seen", [line], line.server)
 
-    def _victory(self, one: Election, victory: Leadership) -> Statement:
-        name = self._name(one.leader)
+    def _victory(self, election: Election, victory: Leadership) -> Statement:
+        name = self._name(election.leader)
         if not victory.is_own:
-            text = f"{self._name(victory.first.server)} followed {name}, so {name} won term {one.term}."
+            text = f"{self._name(victory.first.server)} followed {name}, so {name} won term {election.term}."
         else:
-            votes = f" with the votes of {self._words.names(one.voters)}" * (len(one.voters) > 1)
-            text = f"{name} {'became' if victory.is_victory else 'was'} the leader of term {one.term}{votes}."
-        return Statement(text, one.basis, [victory.first, *one.vote_lines], one.leader)
+            votes = f" with the votes of {self._words.names(election.voters)}" * (
+                len(election.voters) > 1
+            )
+            text = f"{name} {'became' if victory.is_victory else 'was'} the leader of term {election.term}{votes}."
+        return Statement(
+            text, election.basis, [victory.first, *election.vote_lines], election.leader
+        )
 
-    def victory(self, one: Leadership) -> Statement:
+    def victory(self, leadership: Leadership) -> Statement:
         """Say that a server was the leader of an unknown term."""
-        name = self._name(one.leader)
-        if one.is_own:
-            text = f"{name} {'became' if one.is_victory else 'was'} the leader."
+        name = self._name(leadership.leader)
+        if leadership.is_own:
+            text = f"{name} {'became' if leadership.is_victory else 'was'} the leader."
         else:
-            text = f"{self._name(one.first.server)} regarded {name} as the leader."
-        return Statement(text, "seen", [one.first], one.leader)
+            text = f"{self._name(leadership.first.server)} regarded {name} as the leader."
+        return Statement(text, "seen", [leadership.first], leadership.leader)
 
     def step_downs(self, leaderships: Sequence[Leadership]) -> Iterator[Statement]:
         """Say when leaders had become followers. Without terms, no election shows this."""
-        for one in leaderships:
-            if one.is_own and one.end and one.why == "follower":
-                text = f"{self._name(one.leader)} was no longer the leader."
-                yield Statement(text, "seen", [one.end], one.leader)
+        for leadership in leaderships:
+            if leadership.is_own and leadership.end and leadership.why == "follower":
+                text = f"{self._name(leadership.leader)} was no longer the leader."
+                yield Statement(text, "seen", [leadership.end], leadership.leader)
 
     def resignations(self) -> Iterator[Statement]:
         """Say which leaders resigned, and why."""
@@ -346,7 +362,7 @@ class LeaderSentences:
 
     def lost_roles(self) -> Iterator[Statement]:
         """Say that a server lost the role of the leader, if no line shows it in this role."""
-        told = {one.leader for one in self._story.leaderships}
+        told = {leadership.leader for leadership in self._story.leaderships}
         for line in self._story.lost_roles:
             if line.server not in told:
                 told.add(line.server)
@@ -359,11 +375,14 @@ class LeaderSentences:
             text = f"{self._name(line.server)} became the leader of term {term} in one of the groups or runs."
             yield Statement(text, "seen", [line], line.server)
 
-    def _votes(self, one: Election) -> str:
+    def _votes(self, election: Election) -> str:
         names = self._words.names
         return "".join(
             f" {names(servers - {candidate})} {deed} {self._name(candidate)}."
-            for deed, votes in (("voted for", one.votes), ("refused to vote for", one.refusals))
+            for deed, votes in (
+                ("voted for", election.votes),
+                ("refused to vote for", election.refusals),
+            )
             for candidate, servers in votes.items()
             if servers - {candidate}
         )
@@ -371,7 +390,7 @@ class LeaderSentences:
 
 def _in_a_row(elections: Sequence[Election]) -> list[list[Election]]:
     """Group the elections that follow each other with the same outcome. A long pause can hide a leader."""
-    groups = [[one] for one in elections[:1]]
+    groups = [[election] for election in elections[:1]]
     for old, new in pairwise(elections):
         is_alike = (old.outcome, old.is_doubtful) == (new.outcome, new.is_doubtful)
         if is_alike and new.first.time_us - old.first.time_us <= EPISODE_US:

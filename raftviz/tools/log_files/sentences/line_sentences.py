@@ -80,8 +80,8 @@ class LineSentences:
         story, log = self._story, self._story.log
         self._episodes: dict[Topic, list[_Episode]] = defaultdict(list)
         self._current: dict[tuple[Topic, int, str], _Episode] = {}
-        self._won = {one.term for one in story.elections if one.leader}
-        self._told = {(one.kind, one.server) for one in story.events}
+        self._won = {election.term for election in story.elections if election.leader}
+        self._told = {(event.kind, event.server) for event in story.events}
         for sight in log.sights(frozenset({"topic"})):
             self._note(sight, *self._topic_of(sight))
         for sight in log.stray_sights():
@@ -112,19 +112,19 @@ class LineSentences:
 
     def _note(self, sight: Sight, topic: Topic, subject: str) -> None:
         line, key = self._story.evidence(sight), (topic, sight.server, subject)
-        one = self._current.get(key)
-        if one is None or line.time_us - one.last.time_us > EPISODE_US:
-            one = self._current[key] = _Episode(subject, line, line, line)
-            self._episodes[topic].append(one)
-        one.last, one.count = line, one.count + 1
+        episode = self._current.get(key)
+        if episode is None or line.time_us - episode.last.time_us > EPISODE_US:
+            episode = self._current[key] = _Episode(subject, line, line, line)
+            self._episodes[topic].append(episode)
+        episode.last, episode.count = line, episode.count + 1
         for name in sight.facts.keys() & TOPIC_VALUES:
             value = int(sight.facts[name])
-            trend = one.trends.setdefault(name, _Trend(value, value))
+            trend = episode.trends.setdefault(name, _Trend(value, value))
             trend.last = value
             trend.has_changed |= value != trend.first
         delay_us = read_duration(sight.facts.get("delay") or sight.facts.get("duration", "")) or 0
-        if delay_us > one.longest_us:
-            one.longest, one.longest_us = line, delay_us
+        if delay_us > episode.longest_us:
+            episode.longest, episode.longest_us = line, delay_us
 
     def strays(self) -> Iterator[Statement]:
         """Yield the problems in the lines whose writer is unknown, the most serious first."""
@@ -143,25 +143,27 @@ class LineSentences:
     def _statements(self, topic: Topic) -> Iterator[Statement]:
         """Yield the episodes with the longest delays, or else the last ones."""
         episodes = self._episodes.get(topic, [])
-        chosen = sorted(episodes, key=lambda one: one.longest_us)[-_MOST_ALIKE:]
-        for at, one in enumerate(sorted(chosen, key=lambda one: one.first.time_us), 1):
-            text = self._text(topic, one)
-            if not one.first.server:
+        chosen = sorted(episodes, key=lambda episode: episode.longest_us)[-_MOST_ALIKE:]
+        for at, episode in enumerate(sorted(chosen, key=lambda episode: episode.first.time_us), 1):
+            text = self._text(topic, episode)
+            if not episode.first.server:
                 text = f"{text.removesuffix('.')}. {WRITER_UNKNOWN}"
             if at == len(chosen) < len(episodes):
                 text += f" The logs show at least {len(episodes) - at:,} more of this kind."
-            yield Statement(text, "seen", [one.first, one.longest, one.last], one.first.server)
+            yield Statement(
+                text, "seen", [episode.first, episode.longest, episode.last], episode.first.server
+            )
 
-    def _text(self, topic: Topic, one: _Episode) -> str:
+    def _text(self, topic: Topic, episode: _Episode) -> str:
         """Fill in the sentences of a topic. A later sentence is left out if the lines lack its value."""
-        server = one.first.server
+        server = episode.first.server
         values = {
             "server": self._words.name(server) if server else "a server",
-            "subject": one.subject,
-            "delay": span_text(one.longest_us) if one.longest_us else "",
+            "subject": episode.subject,
+            "delay": span_text(episode.longest_us) if episode.longest_us else "",
             **dict.fromkeys(TOPIC_VALUES, ""),
-            **{name: trend.text(one.count) for name, trend in one.trends.items()},
-            "when": when_repeated(self._words, one.first, one.last, one.count),
+            **{name: trend.text(episode.count) for name, trend in episode.trends.items()},
+            "when": when_repeated(self._words, episode.first, episode.last, episode.count),
         }
         first, *later = re.split(r"(?<=\.) ", topic.says)
         kept = [text for text in later if all(map(values.get, _PLACEHOLDER.findall(text)))]

@@ -33,27 +33,29 @@ class ProofSentences:
         self.is_free_text = story.log.files[0].pattern.trust != "exact"
         self._texts: dict[int, dict[int, str]] = {}
 
-    def violation(self, one: Finding, place: str = "") -> Statement:
+    def violation(self, finding: Finding, place: str = "") -> Statement:
         """Return a violation. ``place`` names its cluster if the report is about another one."""
-        text = f"{VIOLATED}{one.explanation}{f' This is in {place}.' if place else ''}"
-        lines = map(self._story.evidence, (one.second, one.first))
+        text = f"{VIOLATED}{finding.explanation}{f' This is in {place}.' if place else ''}"
+        lines = map(self._story.evidence, (finding.second, finding.first))
         return Statement(
-            text, "concluded", lines, 0 if place else one.second.server, is_violation=True
+            text, "concluded", lines, 0 if place else finding.second.server, is_violation=True
         )
 
-    def suspicion(self, one: Finding) -> Statement:
+    def suspicion(self, finding: Finding) -> Statement:
         """Return what two lines seem to say, and why this is not certain."""
-        lines = map(self._story.evidence, (one.second, one.first))
+        lines = map(self._story.evidence, (finding.second, finding.first))
         return Statement(
-            f"{CHECK}{one.explanation} This is no proof of a violation. {one.doubt}",
+            f"{CHECK}{finding.explanation} This is no proof of a violation. {finding.doubt}",
             "guess",
             lines,
-            one.second.server,
+            finding.second.server,
         )
 
-    def quotes(self, one: Finding) -> Iterator[str]:
+    def quotes(self, finding: Finding) -> Iterator[str]:
         """Yield the lines of a finding with their places."""
-        for file, line in dict.fromkeys((it.file, it.line) for it in (one.first, one.second)):
+        for file, line in dict.fromkeys(
+            (it.file, it.line) for it in (finding.first, finding.second)
+        ):
             name = self._story.log.files[file].source.name
             yield f"{name}:{line}: {for_display(self._lines(file)[line])}"
 
@@ -62,13 +64,13 @@ class ProofSentences:
         """A pattern file for the free text of suspicious lines, or ""."""
         sights = [
             it
-            for one in self.suspicious
-            if one.doubt == FREE_TEXT
-            for it in (one.first, one.second)
+            for finding in self.suspicious
+            if finding.doubt == FREE_TEXT
+            for it in (finding.first, finding.second)
         ]
         if not sights:
             return ""
-        texts = [self._lines(one.file)[one.line] for one in sights]
+        texts = [self._lines(sight.file)[sight.line] for sight in sights]
         pattern = self._story.log.files[sights[0].file].pattern
         return exact_draft(pattern, [*texts, *self._lines(sights[0].file).values()])
 

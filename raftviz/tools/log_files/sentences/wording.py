@@ -66,8 +66,8 @@ def interval_text(interval: Interval) -> str:
 def lines_text(lines: Sequence[Evidence]) -> str:
     """Return where some lines are: “n1.log:7,9 n2.log:12”."""
     numbers = defaultdict(list)
-    for one in lines[:_MOST_LINES]:
-        numbers[one.file].append(one.line)
+    for evidence in lines[:_MOST_LINES]:
+        numbers[evidence.file].append(evidence.line)
     return " ".join(
         f"{file}:{','.join(map(str, sorted(found)))}" for file, found in numbers.items()
     )
@@ -86,7 +86,9 @@ def _day_format(story: Story) -> str:
     files = story.log.files
     if story.log.title:
         dated = (file for file in files if file.time_kind in ("date", "day without year"))
-        times += (one for file in dated for span in file.observations.span_us() for one in span)
+        times += (
+            time_us for file in dated for span in file.observations.span_us() for time_us in span
+        )
     if max(times) - min(times) < 24 * _HOUR_US:
         return ""
     has_years = all(file.time_kind == "date" for file in files)

@@ -57,9 +57,9 @@ class Causes:
         self._has_forgotten = False
         """Whether the term of a server has decreased, so that it can vote in an earlier term again."""
 
-    def note(self, one: Sight) -> None:
+    def note(self, sight: Sight) -> None:
         """Note what a line says. Pass the lines of each server in their order."""
-        facts, server, now = one.facts, one.server, one.time_us
+        facts, server, now = sight.facts, sight.server, sight.time_us
         role = facts.get("role")
         wins = self._wins[server]
         if (
@@ -71,12 +71,12 @@ class Causes:
         if elected := facts.get("elected"):
             self._noticed[elected].append((server, now))
         if term := facts.get("term", 0):
-            self._note_term(one, term)
+            self._note_term(sight, term)
         if facts.get("message") == "requestvote" and facts.keys().isdisjoint(("to", "from")):
             self._requests[server].append((now, term))
 
-    def _note_term(self, one: Sight, term: int) -> None:
-        facts, server, now = one.facts, one.server, one.time_us
+    def _note_term(self, sight: Sight, term: int) -> None:
+        facts, server, now = sight.facts, sight.server, sight.time_us
         role = facts.get("role")
         if role:
             self._has_forgotten |= term < self._terms.get(server, 0)
@@ -123,10 +123,10 @@ class Causes:
         """Return ranges for the clocks of two servers from lines that can belong to the same election."""
         found: dict[tuple[int, int], list[tuple[int, int]]] = defaultdict(list)
 
-        def add(one: int, other: int, low: int, high: int) -> None:
-            pair = min(one, other), max(one, other)
-            if one != other and len(found[pair]) < _MOST_PAIRS:
-                found[pair].append((low, high) if one < other else (-high, -low))
+        def add(server: int, other: int, low: int, high: int) -> None:
+            pair = min(server, other), max(server, other)
+            if server != other and len(found[pair]) < _MOST_PAIRS:
+                found[pair].append((low, high) if server < other else (-high, -low))
 
         for (candidate, voter, term), counted_us in islice(self._counted.items(), _MOST_PAIRS):
             if (asked_us := self._asked.get((candidate, term))) is not None:
@@ -144,22 +144,24 @@ def _agreed_limits(ranges: Mapping[tuple[int, int], Sequence[_Range]]) -> Iterat
     offsets = dict.fromkeys((server for pair in ranges for server in pair), 0)
 
     def seen_from(server: int) -> Iterator[_Range]:
-        for (one, other), found in ranges.items():
-            ahead = offsets[other] - offsets[one]
+        for (other_server, other), found in ranges.items():
+            ahead = offsets[other] - offsets[other_server]
             if server == other:
                 yield from ((low - ahead, high - ahead) for low, high in found)
-            elif server == one:
+            elif server == other_server:
                 yield from ((ahead - high, ahead - low) for low, high in found)
 
     for _ in offsets:
-        (gain, shift_us), server = max((_best_shift([*seen_from(one)]), one) for one in offsets)
+        (gain, shift_us), server = max(
+            (_best_shift([*seen_from(offset)]), offset) for offset in offsets
+        )
         if gain < _AGREEING:
             break
         offsets[server] += shift_us
-    for (one, other), found in ranges.items() if any(offsets.values()) else ():
+    for (other_server, other), found in ranges.items() if any(offsets.values()) else ():
         for low, high in found:
-            if low <= offsets[other] - offsets[one] <= high:
-                yield from ((one, other, high), (other, one, -low))
+            if low <= offsets[other] - offsets[other_server] <= high:
+                yield from ((other_server, other, high), (other, other_server, -low))
 
 
 def _best_shift(ranges: Sequence[_Range]) -> tuple[int, int]:

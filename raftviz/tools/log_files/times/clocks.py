@@ -49,8 +49,8 @@ class Clocks:
         """Compare the clocks. The times of the ``suspects`` can be those of another time zone."""
         self._servers, self._precision_us = servers, precision_us
         known: _Limits = defaultdict(lambda: inf)
-        for one, other, most_us in causes.limits():
-            known[one, other] = min(known[one, other], most_us + precision_us)
+        for server, other, most_us in causes.limits():
+            known[server, other] = min(known[server, other], most_us + precision_us)
         # Clocks drift, and are set. Then no single difference fits all lines.
         self._drift_us = 0
         while (limits := _closed(known, servers, self._drift_us)) is None:
@@ -62,9 +62,13 @@ class Clocks:
         )
         """For each server, how far its clock is ahead of the clocks of most other servers."""
         moved = [
-            {one for one in servers if offsets[one]} for offsets in (self.offsets_us, *choices)
+            {server for server in servers if offsets[server]}
+            for offsets in (self.offsets_us, *choices)
         ]
-        self.is_ambiguous = any(len(one) == len(moved[0]) and one != moved[0] for one in moved)
+        self.is_ambiguous = any(
+            len(moved_servers) == len(moved[0]) and moved_servers != moved[0]
+            for moved_servers in moved
+        )
         """Whether correcting as many other clocks would also fit the lines."""
         self.rests_on_terms = any(self.offsets_us.values()) and all(
             most_us + precision_us >= 0 for *_, most_us in causes.limits(uses_terms=False)
@@ -74,40 +78,51 @@ class Clocks:
         if self._drift_us or any(self.offsets_us.values()):
             self._suspects.update(servers)
 
-    def error_us(self, one: int, other: int) -> int | None:
+    def error_us(self, server: int, other: int) -> int | None:
         """Return how wrong the corrected times of two servers can be, or None if nothing limits this."""
-        if one == other or one not in self.offsets_us or other not in self.offsets_us:
+        if server == other or server not in self.offsets_us or other not in self.offsets_us:
             return 0
-        error_us = self._proved_error_us(one, other)
-        if self._suspects.isdisjoint((one, other)):
+        error_us = self._proved_error_us(server, other)
+        if self._suspects.isdisjoint((server, other)):
             return int(error_us) if error_us <= _NARROW_US else 0
         return None if error_us == inf else int(error_us) + self._drift_us
 
     def shift_error_us(self, server: int) -> int | None:
         """Return how wrong the offset of a clock can be, or None if nothing limits this."""
         errors = (
-            self.error_us(server, one) for one, offset in self.offsets_us.items() if not offset
+            self.error_us(server, other_server)
+            for other_server, offset in self.offsets_us.items()
+            if not offset
         )
         return min((error for error in errors if error is not None), default=None)
 
-    def are_checked(self, one: int, other: int) -> bool:
+    def are_checked(self, server: int, other: int) -> bool:
         """Return whether lines prove the error of two clocks. Otherwise, the clocks only count as equal."""
-        return one == other or (
-            self.offsets_us.keys() >= {one, other}
-            and (self._proved_error_us(one, other) <= _NARROW_US or bool(self.error_us(one, other)))
+        return server == other or (
+            self.offsets_us.keys() >= {server, other}
+            and (
+                self._proved_error_us(server, other) <= _NARROW_US
+                or bool(self.error_us(server, other))
+            )
         )
 
-    def _proved_error_us(self, one: int, other: int) -> float:
-        ahead_us = self.offsets_us[other] - self.offsets_us[one]
-        return max(self._limits[one, other] - ahead_us, self._limits[other, one] + ahead_us)
+    def _proved_error_us(self, server: int, other: int) -> float:
+        ahead_us = self.offsets_us[other] - self.offsets_us[server]
+        return max(self._limits[server, other] - ahead_us, self._limits[other, server] + ahead_us)
 
     def _offsets_from(self, root: int) -> dict[int, int]:
         """Return the offsets of all clocks if the clock of the server ``root`` is right."""
         offsets = {root: 0}
 
         def between(server: int) -> tuple[float, float]:
-            low = max(offset - self._limits[server, one] for one, offset in offsets.items())
-            return low, min(offset + self._limits[one, server] for one, offset in offsets.items())
+            low = max(
+                offset - self._limits[server, other_server]
+                for other_server, offset in offsets.items()
+            )
+            return low, min(
+                offset + self._limits[other_server, server]
+                for other_server, offset in offsets.items()
+            )
 
         waiting = [server for server in self._servers if server != root]
         for server in sorted(waiting, key=lambda server: not _allows_zero(*between(server))):
@@ -118,12 +133,14 @@ class Clocks:
 def _closed(known: _Limits, servers: Sequence[int], drift_us: int) -> _Limits | None:
     """Return the limits that follow through other servers, or None if they contradict each other."""
     limits = {
-        (one, other): 0 if one == other else known[one, other] + drift_us
-        for one, other in product(servers, servers)
+        (server, other): 0 if server == other else known[server, other] + drift_us
+        for server, other in product(servers, servers)
     }
-    for middle, one, other in product(servers, repeat=3):
-        limits[one, other] = min(limits[one, other], limits[one, middle] + limits[middle, other])
-    return None if any(limits[one, one] < 0 for one in servers) else limits
+    for middle, server, other in product(servers, repeat=3):
+        limits[server, other] = min(
+            limits[server, other], limits[server, middle] + limits[middle, other]
+        )
+    return None if any(limits[server, server] < 0 for server in servers) else limits
 
 
 def _allows_zero(low: float, high: float) -> bool:
@@ -153,8 +170,8 @@ def _plausible(low: float, high: float, precision_us: int) -> int:
 def in_other_zones(spans_us: Mapping[int, tuple[int, int]]) -> set[int]:
     """Return the servers whose logs begin and end about a time zone away from another log."""
     return {
-        one
-        for (one, mine), (_, theirs) in product(spans_us.items(), repeat=2)
+        server
+        for (server, mine), (_, theirs) in product(spans_us.items(), repeat=2)
         if _ZONE_US <= max(mine[0] - theirs[1], theirs[0] - mine[1]) < ALL_ZONES_US
         or all(_is_zone(own - other) for own, other in zip(mine, theirs, strict=True))
     }

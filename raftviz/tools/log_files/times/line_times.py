@@ -191,7 +191,11 @@ class LineTimes:
     def zones(self) -> set[bool]:
         """Return whether the reliable times of day have a zone: True, False, both or neither."""
         used = set(compress(self._clocks, (flags & STRONG for flags in self.flags)))
-        return {self._known[one].has_zone for one in used if self._known[one].kind != "relative"}
+        return {
+            self._known[format_number].has_zone
+            for format_number in used
+            if self._known[format_number].kind != "relative"
+        }
 
     def other_precisions(self) -> Iterator[tuple[int, int]]:
         """Yield the recognized lines whose times show other digits than most, with their precisions."""
@@ -242,8 +246,8 @@ class LineTimes:
         for row in range(len(self) if current else 0):
             writer, clock = self.writers[row], self._clocks[row]
             if row in self._shifts:
-                one, shift = self._shifts[row]
-                current[one] = current[writer, one] = shift
+                format_number, shift = self._shifts[row]
+                current[format_number] = current[writer, format_number] = shift
             if found := current.get((writer, clock)) or current.get(clock):
                 self.times_us[row] += found[0]
                 self._clocks[row] = found[1]
@@ -282,15 +286,15 @@ class LineTimes:
         if main.kind != "day without year":
             return time_us
         now = datetime.now(UTC)
-        has_leap_day = any(one // DAY_US == _LEAP_DAY_US // DAY_US for one in self.times_us)
+        has_leap_day = any(time_us // DAY_US == _LEAP_DAY_US // DAY_US for time_us in self.times_us)
         years = (year for year in range(now.year + 1, 0, -1) if isleap(year) or not has_leap_day)
         moved = (in_year(time_us, year) for year in years)
-        return next(one for one in moved if one < start_of(now.date()) + 3 * DAY_US)
+        return next(moved_us for moved_us in moved if moved_us < start_of(now.date()) + 3 * DAY_US)
 
     def _forget_far_times(self) -> None:
         times = array("q", compress(self.times_us, (flags & TIMED for flags in self.flags)))
         if self.kind == "date" and times and max(times) - min(times) > _FAR_US:
-            usual_us = median_high([one for one in times if one > _FAR_US] or times)
+            usual_us = median_high([time for time in times if time > _FAR_US] or times)
             for row, time_us in enumerate(self.times_us):
                 if abs(time_us - usual_us) > _FAR_US:
                     self.flags[row] &= ~(TIMED | STRONG | WEAK)
@@ -327,5 +331,5 @@ def in_year(time_us: int, year: int) -> int:
 def _in_nearest_year(time_us: int, near_us: int) -> int:
     """Give a time the year in which it is soon after another time, or a little before."""
     year = day_of(near_us).year
-    moved = (in_year(time_us, one) for one in range(year - 1, year + 2))
-    return next(one for one in moved if one > near_us - 120 * DAY_US)
+    moved = (in_year(time_us, near_year) for near_year in range(year - 1, year + 2))
+    return next(moved_us for moved_us in moved if moved_us > near_us - 120 * DAY_US)

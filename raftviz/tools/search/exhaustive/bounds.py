@@ -64,7 +64,7 @@ class Bounds:
     def words(self) -> str:
         """Return the bounds as text, such as “3 servers, 2 terms, 1 command, 1 crash”."""
         names = {what: what.removesuffix("s") for what in MOST} | {"crashes": "crash"}
-        return ", ".join(counted(getattr(self, what), one) for what, one in names.items())
+        return ", ".join(counted(getattr(self, what), noun) for what, noun in names.items())
 
 
 # Estimate the number of states

@@ -57,14 +57,16 @@ def actions_to_violation(search: ExhaustiveSearch, reached: SearchResult) -> lis
     nodes, past = search.begin()
     for state in _states_to(search, reached.last):
         found = next(
-            one
-            for one in search.next_of(nodes, past)
-            if search.canonical(one.nodes, one.past) == state
+            successor
+            for successor in search.next_of(nodes, past)
+            if search.canonical(successor.nodes, successor.past) == state
         )
         steps += trace_steps(search, nodes, found)
         nodes, past = found.nodes, found.past
     broken = {*reached.broken}
-    last = next(one for one in search.next_of(nodes, past) if broken <= {*one.broken})
+    last = next(
+        successor for successor in search.next_of(nodes, past) if broken <= {*successor.broken}
+    )
     steps += trace_steps(search, nodes, last)[:1]
     return without_unused_steps(steps)
 

@@ -180,15 +180,15 @@ def violated_invariants(
         yield properties.CORRECT_MATCH_INDEX.name
 
 
-def _match(one: Log, other: Log) -> bool:
+def _match(log: Log, other: Log) -> bool:
     """Return whether two logs satisfy the Log Matching property.
 
     If the logs have an entry with the same index and term, they must be equal up to this entry.
     """
-    agree = one.last_common_index(other)
+    agree = log.last_common_index(other)
     return all(
-        one.term_at(index) != other.term_at(index)
-        for index in range(agree + 1, min(one.last_index, other.last_index) + 1)
+        log.term_at(index) != other.term_at(index)
+        for index in range(agree + 1, min(log.last_index, other.last_index) + 1)
     )
 
 

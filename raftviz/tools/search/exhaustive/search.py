@@ -80,7 +80,14 @@ def search_exhaustively(
 
 def _check(goal: SearchGoal) -> None:
     unchecked = (*OVER_TIME, EXACTLY_ONCE_EXECUTION, LINEARIZABILITY)
-    title = next((one.title for one in unchecked if one.name == goal.property_name), None)
+    title = next(
+        (
+            raft_property.title
+            for raft_property in unchecked
+            if raft_property.name == goal.property_name
+        ),
+        None,
+    )
     if title is not None:
         raise BoundsError(
             f"an exhaustive search cannot check the property “{title}”. Use the random search."
@@ -134,8 +141,14 @@ def _coverage_text(goal: SearchGoal, bounds: Bounds, reached: SearchResult) -> I
             f"states within these bounds ({bounds.words}), which may contain violations."
         )
     if goal.property_name != ANY_PROPERTY:
-        title = next(one.title for one in PROPERTIES if one.name == goal.property_name)
+        title = next(
+            raft_property.title
+            for raft_property in PROPERTIES
+            if raft_property.name == goal.property_name
+        )
         yield CHECKED_ONLY.format(title)
     for when, is_reached in (("reached", True), ("never reached", False)):
-        if some := [one for one in Situation if (one in reached.sometimes) is is_reached]:
+        if some := [
+            situation for situation in Situation if (situation in reached.sometimes) is is_reached
+        ]:
             yield f"Situations that were {when}: {'; '.join(some)}."

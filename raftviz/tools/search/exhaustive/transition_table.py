@@ -185,8 +185,8 @@ class TransitionTable:
         """Return the ids of the initial states of all servers."""
         members = self.cluster.configuration.members
         return [
-            self.local_state(self.server_states.id_of(initial_state(self.cluster, one)), ())
-            for one in members
+            self.local_state(self.server_states.id_of(initial_state(self.cluster, member)), ())
+            for member in members
         ]
 
     # Number the states and messages

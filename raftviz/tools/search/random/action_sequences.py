@@ -97,8 +97,8 @@ def _two_candidates(rng: RandomSource, world: World) -> Move:
     rivals = [host.id for host in up if host.server.current_term + 1 in terms]
     if rivals:
         return (acts.Timeout(rng.one_of(rivals)),)
-    one, other = rng.one_of(up or [None]), rng.one_of(up or [None])
-    return (acts.Timeout(one.id), acts.Timeout(other.id)) if one and other else ()
+    first_host, other = rng.one_of(up or [None]), rng.one_of(up or [None])
+    return (acts.Timeout(first_host.id), acts.Timeout(other.id)) if first_host and other else ()
 
 
 def _elect(rng: RandomSource, world: World) -> Move:
@@ -184,8 +184,8 @@ def _split(rng: RandomSource, world: World) -> Move:
 
 
 def _cut(rng: RandomSource, world: World) -> Move:
-    one, other = rng.one_of([*world.hosts]), rng.one_of([*world.hosts])
-    return (acts.Cut(one, other, both=rng.happens(40)),) if one != other else ()
+    server, other = rng.one_of([*world.hosts]), rng.one_of([*world.hosts])
+    return (acts.Cut(server, other, both=rng.happens(40)),) if server != other else ()
 
 
 def _flight(rng: RandomSource, flights: Sequence[Flight]) -> Flight:

@@ -192,8 +192,8 @@ def unexpected_violations(checker: Checker) -> list[Violation]:
     Leave out those that name a broken assumption of Raft. With local reads, clients can read old values
     even without a bug. Then leave out violations of linearizability, too.
     """
-    found = [one for one in checker.violations if not one.assumption]
-    others = [one for one in found if one.property is not LINEARIZABILITY]
+    found = [violation for violation in checker.violations if not violation.assumption]
+    others = [violation for violation in found if violation.property is not LINEARIZABILITY]
     return others if len(others) < len(found) and expects_stale_reads(checker.history) else found
 
 

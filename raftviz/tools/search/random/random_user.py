@@ -219,7 +219,9 @@ _VALUES: dict[tuple[object, ...], Callable[[RandomSource, World], Any]] = {
     (Target,): _server,
     (Target, Target, bool): lambda rng, world: (*_link(rng, world), rng.happens(50)),
     (fields.Link,): _link,
-    (fields.Learners,): lambda rng, world: tuple(one for one in world.hosts if rng.happens(25)),
+    (fields.Learners,): lambda rng, world: tuple(
+        server for server in world.hosts if rng.happens(25)
+    ),
     (fields.Groups, bool): lambda rng, world: (_sides(rng, world), False),
     (acts.MessageSelector,): _choice,
     (fields.Duration,): lambda rng, _: rng.between(0, ms(400)),

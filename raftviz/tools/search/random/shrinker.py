@@ -238,12 +238,14 @@ def without_server(plan: Plan, server: int) -> Plan:
 
 def _without(act: Action, server: int) -> Action | None:
     if isinstance(act, acts.Partition):
-        groups = (tuple(one for one in group if one != server) for group in act.groups)
+        groups = (tuple(member for member in group if member != server) for group in act.groups)
         act = attrs.evolve(act, groups=tuple(group for group in groups if group))
         if len(act.groups) < 1 + act.one_way:
             return None
     elif isinstance(act, acts.SetLearners) and act.server != server:
-        act = attrs.evolve(act, learners=tuple(one for one in act.learners if one != server))
+        act = attrs.evolve(
+            act, learners=tuple(learner for learner in act.learners if learner != server)
+        )
     elif server in act.targets:
         return None
     return act.with_targets(lambda target: _moved_up(target, server))

@@ -336,7 +336,8 @@ class DocumentController(QObject):
     def export(self, suffix: str = ".jsonl") -> None:
         """Ask for a file name, and write all events to this file. Suggest the format with this suffix."""
         kinds = sorted(
-            (_RECORDINGS, "Logs for ShiViz (*.shiviz)"), key=lambda one: suffix not in one
+            (_RECORDINGS, "Logs for ShiViz (*.shiviz)"),
+            key=lambda file_filter: suffix not in file_filter,
         )
         self._ask_for_recording("Export recording", ";;".join(kinds), suffix=suffix)
 

@@ -116,8 +116,12 @@ class NewCluster(ScrollingDialog):
         known |= {"seed": random.randint(1, 9999), "clock_drift": round(100 * options.clock_drift)}
         self.numbers: dict[str, SpinBox] = {}
         self.machine = ComboBox(items=zip(MACHINES, MACHINES, strict=True), chosen=options.machine)
-        self.reads = ComboBox(items=[(one.title, one.value) for one in READS], chosen=options.reads)
-        self.reads.setToolTip(_tip("\n".join(f"{one.title}: {one.about}" for one in READS)))
+        self.reads = ComboBox(
+            items=[(option.title, option.value) for option in READS], chosen=options.reads
+        )
+        self.reads.setToolTip(
+            _tip("\n".join(f"{option.title}: {option.about}" for option in READS))
+        )
         self.switches = {option.value: QCheckBox(option.title) for option in _SWITCHES}
         for option in _SWITCHES:
             self.switches[option.value].setChecked(getattr(options, option.value))

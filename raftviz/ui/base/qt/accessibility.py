@@ -192,13 +192,20 @@ class _ViewAccess(QAccessibleWidget):
     @guarded(default=-1)
     def indexOfChild(self, child: QAccessibleInterface) -> int:
         children = self._children()
-        return next((at for at, one in enumerate(children) if one is child), -1)
+        return next((at for at, interface in enumerate(children) if interface is child), -1)
 
     @guarded(default=_NONE)
     def childAt(self, x: int, y: int) -> QAccessibleInterface:
         here = self._view.mapFromGlobal(QPoint(x, y))
         children = self._children()
-        return next((one for one in children if one.thing.box.contains(here.x(), here.y())), _NONE)
+        return next(
+            (
+                interface
+                for interface in children
+                if interface.thing.box.contains(here.x(), here.y())
+            ),
+            _NONE,
+        )
 
 
 def _delete(access: _ThingAccess) -> None:

@@ -35,7 +35,7 @@ def distinct_screens() -> list[QScreen]:
     """Return the screens, with the main screen first. A screen that mirrors another one does not count."""
     screens = QGuiApplication.screens()
     corners = [screen.geometry().topLeft() for screen in screens]
-    return [one for at, one in enumerate(screens) if corners.index(corners[at]) == at]
+    return [screen for at, screen in enumerate(screens) if corners.index(corners[at]) == at]
 
 
 def fill(window: QWidget, screen: QScreen) -> None:

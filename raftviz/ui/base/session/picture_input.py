@@ -49,7 +49,9 @@ class PictureInput:
     def candidate(self, found: Picked | None) -> Picked | None:
         """Return the candidate that a click on an object means, or None. A part stands for its server."""
         question, whole = self.question, PickedServer(server_of(found) or 0)
-        return next((one for one in (found, whole) if question and question.can_choose(one)), None)
+        return next(
+            (picked for picked in (found, whole) if question and question.can_choose(picked)), None
+        )
 
     def point_at(self, found: Picked | None) -> bool:
         """Show what a click on an object would do. Return whether it would do anything."""
@@ -76,8 +78,8 @@ class PictureInput:
             marks |= dict.fromkeys(question.candidates, "candidate")
             effect: AnswerMark = "deleted" if question.reach == "from" else "pointed"
             marks |= dict.fromkeys(question.reached_by(self.pointed), effect)
-        for one in question.marked.union(question.correct or ()):
-            marks[one] = question.verdict(one) or "marked"
+        for picked in question.marked.union(question.correct or ()):
+            marks[picked] = question.verdict(picked) or "marked"
         return marks
 
     def words(self, found: Picked | None, about: str) -> str:
@@ -100,7 +102,7 @@ class PictureInput:
         question = self.question
         if question is None or question.correct is not None:
             return False
-        own = [one for one in question.candidates if isinstance(one, self.kinds)]
+        own = [picked for picked in question.candidates if isinstance(picked, self.kinds)]
         if not own:
             return False
         if event.type() == QEvent.Type.FocusOut:
@@ -110,7 +112,7 @@ class PictureInput:
         key = Qt.Key(event.key())
         if key not in _KEYS:
             return False
-        own.sort(key=lambda one: (not isinstance(one, PickedServer), attrs.astuple(one)))
+        own.sort(key=lambda picked: (not isinstance(picked, PickedServer), attrs.astuple(picked)))
         if key in _STEPS or self.pointed not in own:
             step = _STEPS.get(key, 1)
             at = own.index(self.pointed) + step if self.pointed in own else min(step, 0)

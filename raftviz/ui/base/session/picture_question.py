@@ -63,7 +63,8 @@ class PictureQuestion:
             return frozenset({picked})
         sign = 1 if self.reach == "from" else -1
         return frozenset(
-            one
-            for one in self.candidates
-            if isinstance(one, PickedEntry) and sign * (one.index - picked.index) >= 0
+            other_picked
+            for other_picked in self.candidates
+            if isinstance(other_picked, PickedEntry)
+            and sign * (other_picked.index - picked.index) >= 0
         )

@@ -45,4 +45,4 @@ def paint_answer_mark(
     if mark == "marked":
         colored(p, None, line).drawEllipse(at, 0.35 * BADGE, 0.35 * BADGE)
     for stroke in _STROKES[mark]:
-        colored(p, pen(line, 1.8)).drawPolyline([at + QPointF(*one) * BADGE for one in stroke])
+        colored(p, pen(line, 1.8)).drawPolyline([at + QPointF(*point) * BADGE for point in stroke])

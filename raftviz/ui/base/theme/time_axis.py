@@ -186,7 +186,7 @@ def _ticks_of_day(scale: TimeScale, apart_px: float, day_us: int) -> tuple[Tick,
     elif step > 10 * US_PER_S:
         least = scale.us_per_px * apart_px
         steps = (seconds * US_PER_S for seconds in _NICE_S)
-        step = next((one for one in steps if one >= least), ceil(least / DAY_US) * DAY_US)
+        step = next((step for step in steps if step >= least), ceil(least / DAY_US) * DAY_US)
     decimals = 0 if step >= US_PER_S else 3 if step >= US_PER_MS else 6
     first = ceil((max(0, scale.start_us) + day_us) / step)
     last = floor((scale.end_us + day_us) / step)

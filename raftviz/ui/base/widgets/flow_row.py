@@ -26,7 +26,7 @@ class FlowRow(QWidget):
         self.setSizePolicy(policy)
 
     def _places(self, width: int) -> dict[QWidget, QRect]:
-        sizes = {one: one.sizeHint() for one in self._widgets if not one.isHidden()}
+        sizes = {widget: widget.sizeHint() for widget in self._widgets if not widget.isHidden()}
         high = max((size.height() for size in sizes.values()), default=0)
         places, x, y = {}, 0, 0
         for widget, size in sizes.items():

@@ -285,7 +285,7 @@ def _row(
         (track.parent + 0.5) * sizes.row if track.parent >= 0 else None,
         here,
         _flags(index.marked.get(branch.number, ()), scale, top + half),
-        tuple(scale.x(one.time_us) for one in index.broken.get(branch.number, ())[:50]),
+        tuple(scale.x(violation.time_us) for violation in index.broken.get(branch.number, ())[:50]),
         None if here else CompareButton(branch, button),
     )
     index.drawn[branch.number] = shown, row

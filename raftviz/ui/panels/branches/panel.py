@@ -92,7 +92,7 @@ class BranchPanel(View):
         self._gaps.setVisible(is_known)
         if not is_known:
             return
-        if [one.branch for one in self._leaderless] != branches:
+        if [leaderless_time.branch for leaderless_time in self._leaderless] != branches:
             self._leaderless = [LeaderlessTime(session.history, branch) for branch in branches]
         start_us = min(branch.forked_us for branch in branches if branch.parent)
         text = leaderless_text(self._leaderless, start_us, min(map(end_us, branches)))

@@ -123,7 +123,9 @@ class VariantsView(View):
         self._moment = moment
         if before is None or before.history is not moment.history:
             self.servers.clear()
-            names = (f"Only on {moment.naming.name(one)}" for one in moment.history.start.hosts)
+            names = (
+                f"Only on {moment.naming.name(server)}" for server in moment.history.start.hosts
+            )
             self.servers.addItems(["On all servers", *names])
         self._show_bugs()
 
@@ -131,9 +133,11 @@ class VariantsView(View):
         moment, server = self._moment, self.servers.currentIndex()
         assert moment is not None
         on, is_hidden = moment.named_variants, moment.hides_bug
-        where = {one: at for one in on if (at := servers_with(moment, one)) != ALL_SERVERS}
+        where = {
+            variant: at for variant in on if (at := servers_with(moment, variant)) != ALL_SERVERS
+        }
         if server > 0:
-            on = tuple(one for one in on if one in moment.network.variants_of(server))
+            on = tuple(variant for variant in on if variant in moment.network.variants_of(server))
         if (on, where, is_hidden) != (self._on, self._where, self._is_hidden):
             self._on, self._where, self._is_hidden = on, where, is_hidden
             self._tick()

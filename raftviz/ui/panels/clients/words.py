@@ -23,7 +23,7 @@ def placed_words(
         rows.setdefault(part.row, []).append(part)
     for row in rows.values():
         free = 0.0
-        for part, following in zip(row, (*(one.x0 for one in row[1:]), width), strict=True):
+        for part, following in zip(row, (*(shape.x0 for shape in row[1:]), width), strict=True):
             before, free = free, part.x1
             if not isinstance(part, Bar):
                 continue

@@ -290,7 +290,9 @@ def _change_difference(left: Record, right: Record, sides: Sides, naming: Naming
         *differing_fields(right.before, right.after),
     )
     # A leader's open requests and its batch only follow from other differences, such as a new entry.
-    for field in sorted(dict.fromkeys(changed), key=lambda one: one.name in ("flow", "batched")):
+    for field in sorted(
+        dict.fromkeys(changed), key=lambda field: field.name in ("flow", "batched")
+    ):
         was = [value_of(record.before, field) for record in (left, right)]
         became = [value_of(record.after, field) for record in (left, right)]
         if became[0] != became[1]:

@@ -249,8 +249,10 @@ class CompareView(QWidget):
         if not len(beside.comparison) or any(cursor.is_recording for cursor in cursors):
             return ""
         moments = [cursor.moment for cursor in cursors]
-        if [one.branch for one in self._leaderless] != [moment.branch for moment in moments]:
-            self._leaderless = [LeaderlessTime(one.history, one.branch) for one in moments]
+        if [leaderless_time.branch for leaderless_time in self._leaderless] != [
+            moment.branch for moment in moments
+        ]:
+            self._leaderless = [LeaderlessTime(moment.history, moment.branch) for moment in moments]
         end_us = min(moment.time_us for moment in moments)
         start_us = beside.comparison.time_us(0)
         if not differ_visibly(self._leaderless, start_us, end_us):
@@ -309,7 +311,7 @@ class CompareView(QWidget):
         self._chosen, self._explained = chosen, _version(beside)
         moment = beside.session.moment
         causes = () if index is None else steps(comparison, sides, index)
-        self.chain.show_steps(head, (step_without_terms(one, moment) for one in causes))
+        self.chain.show_steps(head, (step_without_terms(step, moment) for step in causes))
         self.chain.mark(beside.passed_differences - 1)
         self._list.setCurrentWidget(self.chain)
         if is_new:

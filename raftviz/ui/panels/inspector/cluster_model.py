@@ -34,7 +34,7 @@ def inspect_cluster(moment: Moment, marked: Sequence[Bookmark]) -> Inspection:
         ),
         InspectorRow(
             "leader" if len(leaders) < 2 else "leaders",
-            " and ".join(_leader_words(one, moment.naming) for one in leaders) or no_leader,
+            " and ".join(_leader_words(host, moment.naming) for host in leaders) or no_leader,
         ),
         InspectorRow("highest term", str(max(terms)) if terms else UNKNOWN),
         InspectorRow("committed", _committed_words(hosts, moment.committed.last_index)),
@@ -58,9 +58,11 @@ def _notes(moment: Moment, marked: Sequence[Bookmark]) -> Iterator[InspectorRow]
     label = moment.branch.label
     if label.note or len(moment.history.visible) > 1:
         yield InspectorRow("branch", f"{label.name}: {label.note}" if label.note else label.name)
-    for one in marked:
-        if one.count == moment.count and one.is_on(moment.branch):
-            yield InspectorRow("bookmark", f"{one.name}: {one.note}" if one.note else one.name)
+    for bookmark in marked:
+        if bookmark.count == moment.count and bookmark.is_on(moment.branch):
+            yield InspectorRow(
+                "bookmark", f"{bookmark.name}: {bookmark.note}" if bookmark.note else bookmark.name
+            )
 
 
 def _count_running(running: int, servers: int) -> str:
@@ -104,7 +106,7 @@ def cluster_state(moment: Moment) -> ClusterState:
     """Return the options and members of the cluster at a moment."""
     options = cluster_at(moment).options
     return ClusterState(
-        frozenset(one.value for one in SWITCHES if getattr(options, one.value)),
+        frozenset(option.value for option in SWITCHES if getattr(options, option.value)),
         options.reads,
         options.sessions,
         tuple(_members(moment)),

@@ -133,7 +133,7 @@ def warning(moment: Moment, scope: Scope, planned: acts.Action | None = None) ->
     servers = (
         (_server(scope),)
         if _server(scope)
-        else sorted({0, *network.overrides, *(max(0, one) for one, _ in network.links)})
+        else sorted({0, *network.overrides, *(max(0, sender) for sender, _ in network.links)})
     )
     warnings = (timing_warning(settings, network, server) for server in servers)
     return next(filter(None, warnings), "")

@@ -162,7 +162,7 @@ class NetworkTimers(QFrame):
         self.follow_selection()
         self._place()
         handles = (editor.slider.handles[0] for editor in self.editors.values())
-        next((one for one in handles if one.isEnabled()), self.close_button).setFocus()
+        next((handle for handle in handles if handle.isEnabled()), self.close_button).setFocus()
 
     def put_away(self) -> None:
         """Hide the popover. A value that the user has typed without Enter is discarded."""

@@ -180,8 +180,8 @@ class NextView(View):
     def _say(self, words: str, button: QPushButton | None) -> None:
         """Show an explanation instead of the list of events. Show ``button`` below the explanation."""
         self._says.setText(words)
-        for one in (self._pause, self._all):
-            one.setVisible(one is button)
+        for control in (self._pause, self._all):
+            control.setVisible(control is button)
         self._pages.setCurrentIndex(1)
 
     # User input

@@ -39,9 +39,9 @@ class TimeAxis(pg.AxisItem):
         found: tuple[Tick, ...] = ()
         for digits in range(4, _LONGEST):  # as many labels as fit
             found = ticks(scale, digits * digit_px, self._times)
-            if all(len(one.label) <= digits for one in found):
+            if all(len(tick.label) <= digits for tick in found):
                 break
-        self._labels = {one.time_us / 1_000: one.label for one in found}
+        self._labels = {tick.time_us / 1_000: tick.label for tick in found}
         return [(span_ms / max(len(found), 1), list(self._labels))]
 
     @guarded(default=_NO_WORDS)

@@ -283,14 +283,14 @@ class RulesView(IndexedView[EventIndex]):
 
     def _piece(self, thing: Callable[..., object], colored: Callable[..., str]) -> str:
         try:
-            sources = [source_of(one) for one in self._followed(thing)]
+            sources = [source_of(function) for function in self._followed(thing)]
         except SourceMissingError as error:
             return f"<p>{error}.</p>"
         # Beside the steps, the panel has room only for the statements of the function.
         is_short = self._function is not None
         pieces = (
-            colored(without_docstring(one) if is_short else one, self._theme, wraps=True)
-            for one in sources
+            colored(without_docstring(source) if is_short else source, self._theme, wraps=True)
+            for source in sources
         )
         return "<p><b>A bug is enabled. The servers use this code instead:</b></p>".join(pieces)
 

@@ -242,14 +242,14 @@ def _caught_up(server: Server, best: Server, lacks: int) -> Replica | None:
     return replica
 
 
-def _same(one: Replica, other: Replica) -> bool:
-    return one.values == other.values and one.sessions == other.sessions
+def _same(replica: Replica, other: Replica) -> bool:
+    return replica.values == other.values and replica.sessions == other.sessions
 
 
-def _unlike(one: Replica, other: Replica) -> frozenset[str]:
+def _unlike(replica: Replica, other: Replica) -> frozenset[str]:
     """Return the names of the values that differ between two state machines."""
-    names = {*one.values, *other.values}
-    return frozenset(name for name in names if one.values.get(name) != other.values.get(name))
+    names = {*replica.values, *other.values}
+    return frozenset(name for name in names if replica.values.get(name) != other.values.get(name))
 
 
 # Describe servers and values

@@ -51,8 +51,8 @@ class WholeColumnsTable(QTableView):
         fitting: list[int] = []
         for column, width in widths.items():
             if width > room:
-                for place, one in enumerate(fitting):
-                    widths[one] += (room + place) // len(fitting)
+                for place, other_column in enumerate(fitting):
+                    widths[other_column] += (room + place) // len(fitting)
                 break
             room -= width
             fitting.append(column)

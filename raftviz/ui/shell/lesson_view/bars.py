@@ -64,7 +64,7 @@ class TimeRow(QWidget):
     def first_tool(self) -> QWidget | None:
         """The first button that the current step has added and that the student can press."""
         added = self._tools.findChildren(QToolButton) if self._tools else []
-        return next((one for one in added if one.isVisible() and one.isEnabled()), None)
+        return next((button for button in added if button.isVisible() and button.isEnabled()), None)
 
     def show_tools(self, commands: tuple[str, ...]) -> None:
         """Show a button for each of the commands with these ids."""
@@ -76,7 +76,9 @@ class TimeRow(QWidget):
         if self._tools is not None:
             self._tools.hide()
             self._tools.deleteLater()
-        buttons = [action_button(self._actions[one]) for one in commands if one not in STEPPING]
+        buttons = [
+            action_button(self._actions[command]) for command in commands if command not in STEPPING
+        ]
         self._tools = ActionButtons(buttons) if buttons else None
         if self._tools is not None:
             self._row.addWidget(self._tools)

@@ -138,7 +138,7 @@ class LessonPanels(QObject):
             (lesson, below_text, round(share * window.height())),
         ):
             if docks:
-                total = max(one.geometry().bottom() for one in (above, *docks)) + 1 - above.y()
+                total = max(dock.geometry().bottom() for dock in (above, *docks)) + 1 - above.y()
                 resize_docks(window, [above, docks[0]], [total - height - SEPARATOR, height], _DOWN)
         settle()
 

@@ -33,7 +33,9 @@ def text_column_width(lesson: Lesson, window_width: int, text_scale: float = 1.0
     """Return the width of the panel with the text of a lesson, in pixels."""
     if not lesson.has_cluster:
         return round(min(_ALONE * text_scale, window_width))
-    has_code = any(one.about_bug == "code" for step in lesson.steps for one in step.predictions)
+    has_code = any(
+        question.about_bug == "code" for step in lesson.steps for question in step.predictions
+    )
     width = (_FOR_CODE if has_code else _FOR_PROSE) * window_width
     width = min(max(_LEAST_WIDTH, width), _MOST_WIDTH) * text_scale
     return round(min(width, _MOST_SHARE * window_width))

@@ -59,7 +59,7 @@ def _posed_steps(lesson: model.Lesson) -> Sequence[model.LessonStep]:
         return lesson.steps
     posed = result_of(solving_lesson(lesson, len(lesson.steps))).questions
     return [
-        attrs.evolve(step, blocks=tuple(posed.get(one.line, one) for one in step.blocks))
+        attrs.evolve(step, blocks=tuple(posed.get(block.line, block) for block in step.blocks))
         for step in lesson.steps
     ]
 

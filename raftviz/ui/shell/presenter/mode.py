@@ -207,12 +207,14 @@ class PresenterMode(QObject):
             return
         from raftviz.ui.teaching.classes.console import Console
 
-        projector = next((one for one in screens if one.name() == self._projector), screens[1])
+        projector = next(
+            (screen for screen in screens if screen.name() == self._projector), screens[1]
+        )
         self.note.hide()
         fill(window, projector)
         self._set_console(Console(window.context, self._plans, self._own_theme))
         assert self.console is not None
-        fill(self.console, next(one for one in screens if one is not projector))
+        fill(self.console, next(screen for screen in screens if screen is not projector))
         self.console.refresh()
 
     def swap_screens(self) -> None:

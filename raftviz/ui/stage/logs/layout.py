@@ -116,7 +116,7 @@ class LogGrid:
     @property
     def indexes(self) -> list[int]:
         """The indexes that have a column."""
-        return [one.first for one in self.shape.columns if not one.is_fold]
+        return [column.first for column in self.shape.columns if not column.is_fold]
 
     def cell(self, index: int, at: int) -> Box | None:
         """Return the rectangle of a tile in the row ``at``, or None if it is folded or hidden."""
@@ -132,8 +132,8 @@ class LogGrid:
 
     def index_at(self, x: float) -> int:
         """Return the index of the column at ``x``, or 0 for the names, folds and empty room."""
-        found = (one for one in self.shape.columns if one.x <= x < one.x + one.w)
-        return next((one.first for one in found if not one.is_fold), 0)
+        found = (column for column in self.shape.columns if column.x <= x < column.x + column.w)
+        return next((column.first for column in found if not column.is_fold), 0)
 
     def row_at(self, y: float) -> int | None:
         """Return the number of the row at ``y``, or None."""
@@ -181,7 +181,7 @@ def grid_for(
     shift = 0
     if room.is_centered and columns:
         shift = floor((room.width - columns[-1].x - columns[-1].w) / 2)
-        columns = tuple([one._replace(x=one.x + shift) for one in columns])
+        columns = tuple([column._replace(x=column.x + shift) for column in columns])
     places = _places(room, small, len(rows), table.groups, deleted_at, frozenset(signs), scroll[1])
     shape = RowShape(columns, names + shift, _tile_height(places.pitch, small), size, small)
     return LogGrid(room, shape, places, 3 + shift, across.capacity)
@@ -256,7 +256,7 @@ def key_width(sign: str, size: int) -> float:
 def _key_lines(signs: frozenset[str], size: int, width: float) -> tuple[tuple[str, ...], ...]:
     lines: list[tuple[str, ...]] = []
     for sign in filter(signs.__contains__, KEY_WORDS):
-        if lines and sum(key_width(one, size) for one in (*lines[-1], sign)) < width - 12:
+        if lines and sum(key_width(key_sign, size) for key_sign in (*lines[-1], sign)) < width - 12:
             lines[-1] += (sign,)
         else:
             lines.append((sign,))

@@ -181,7 +181,7 @@ def logs_table(
         tallies = previous.tallies
     else:
         counted = leaders if "commits" in details else ()
-        tallies = tuple([tally for one in counted if (tally := tally_of(moment, committed, one))])
+        tallies = tuple([tally for host in counted if (tally := tally_of(moment, committed, host))])
     has_same_subject = old and old.subject is subject
     return LogsTable(
         rows,
@@ -206,9 +206,9 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
         log = host.server.log
         if server == you:
             arrivals = [
-                one for flight in flights if (one := arrival_of(state.moment, flight, host))
+                arrival for flight in flights if (arrival := arrival_of(state.moment, flight, host))
             ]
-            expected = tuple([entry for one in arrivals for entry in one.entries])
+            expected = tuple([entry for arrival in arrivals for entry in arrival.entries])
             durable = durable_index(host) if "disks" in state.details else NEVER
             has_bar = me.commit_index and viewpoint.decision != "vote"
             pointers: Pointers = (("commit_index", me.commit_index),) if has_bar else ()
@@ -231,7 +231,10 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
         rows.append(LogRow(server, _head(state, host), body))
     # If the logs are long, the columns around the end of each known part stay visible.
     logs = _logs(tuple(rows))
-    told = [getattr(one.message, "prev_log_index", 0) + 1 for one in state.cluster.flights.values()]
+    told = [
+        getattr(flight.message, "prev_log_index", 0) + 1
+        for flight in state.cluster.flights.values()
+    ]
     ends = {*told, me.commit_index + 1, *[log.last_index for log in logs]} - {0, 1}
     found = extent_of(logs)
     extent = Extent(found.logs, found.last_index, tuple(sorted(ends)), 0, found.has_snapshot)
@@ -265,7 +268,7 @@ def _logs(rows: tuple[LogRow, ...]) -> list[Log]:
 
 def leaders_of(hosts: Mapping[int, Host]) -> list[Host]:
     """Return the running leaders, beginning with the one of the highest term."""
-    found = [one for one in hosts.values() if type(one.server.role) is Leader and one.is_up]
+    found = [host for host in hosts.values() if type(host.server.role) is Leader and host.is_up]
     return sorted(found, key=_TERM, reverse=True) if len(found) > 1 else found
 
 
@@ -278,7 +281,7 @@ def extent_of(logs: list[Log]) -> Extent:
     for log in sorted(logs, key=_LAST_INDEX, reverse=True):
         if all(log.last_common_index(longer) < log.last_index for longer in different):
             different.append(log)
-    conflicts = {one.last_common_index(other) + 1 for one, other in combinations(different, 2)}
+    conflicts = {log.last_common_index(other) + 1 for log, other in combinations(different, 2)}
     snapshots = [log.snapshot_index for log in logs]
     last = different[0].last_index
     return Extent(tuple(different), last, tuple(sorted(conflicts)), min(snapshots), any(snapshots))
@@ -308,7 +311,7 @@ def _pointers(
     """Return the indexes that the newest leader, or the selected one, stores for each follower."""
     if not leaders or not ("indexes" in details or (selected and "terms" in details)):
         return {}
-    role = next((one for one in leaders if one.id == selected), leaders[0]).server.as_leader
+    role = next((host for host in leaders if host.id == selected), leaders[0]).server.as_leader
     stored: dict[Pointer, Mapping[int, int]] = {
         "match_index": role.match_index,
         "next_index": role.next_index,
@@ -338,7 +341,7 @@ def _row(state: StageState, committed: Committed, inputs: _Inputs, server: int) 
         inputs.flights.get(server, ()),
         inputs.pointers.get(server, ()),
     )
-    arrivals = [one for flight in flights if (one := arrival_of(state.moment, flight, host))]
+    arrivals = [coming for flight in flights if (coming := arrival_of(state.moment, flight, host))]
     expected = [entry for arrival in arrivals for entry in arrival.entries]
     own, band_end = NEVER, 0
     if "commits" in details:
@@ -347,8 +350,8 @@ def _row(state: StageState, committed: Committed, inputs: _Inputs, server: int) 
         if own < band_end and (
             own < log.last_index
             or any(
-                one.index <= band_end and committed.event_of(one.index, one.term) is None
-                for one in expected
+                entry.index <= band_end and committed.event_of(entry.index, entry.term) is None
+                for entry in expected
             )
         ):
             band_end = own

@@ -144,9 +144,9 @@ def _rounded(points: list[tuple[float, float]]) -> QPainterPath:
     """Return a polygon of horizontal and vertical lines, with round corners."""
 
     def neighbors(ring: list[tuple[float, float]]) -> list[tuple[tuple[float, float], ...]]:
-        return [(ring[at - 1], one, ring[(at + 1) % len(ring)]) for at, one in enumerate(ring)]
+        return [(ring[at - 1], point, ring[(at + 1) % len(ring)]) for at, point in enumerate(ring)]
 
-    points = [one for before, one, _ in neighbors(points) if one != before]
+    points = [point for before, point, _ in neighbors(points) if point != before]
     corners = [b for a, b, c in neighbors(points) if a[0] != c[0] and a[1] != c[1]]
     path = QPainterPath()
     for at, (before, (x, y), after) in enumerate(neighbors(corners)):

@@ -35,7 +35,7 @@ class LogsRenderer:
         """Set the displayed frame, and return whether this moves a piece."""
         self.frame, before = frame, self._remaining
         now = self._remaining = {motion: motion.remaining(frame) for motion in before}
-        if any(bool(now[one]) != bool(before[one]) for one in now if one.kind != "fly"):
+        if any(bool(now[motion]) != bool(before[motion]) for motion in now if motion.kind != "fly"):
             self._is_valid = False
         return not self._is_valid or now != before
 
@@ -49,7 +49,9 @@ class LogsRenderer:
         if self._pieces is None:
             self._pieces = pieces()
             motions = {piece.motion for piece in self._pieces if piece.motion}
-            self._remaining = {one: one.remaining(frame) for one in motions} if frame else {}
+            self._remaining = (
+                {motion: motion.remaining(frame) for motion in motions} if frame else {}
+            )
         if not self._is_valid:
             self._paint_image(self._pieces)
         if self._below:

@@ -114,9 +114,9 @@ def arrival_of(moment: Moment, flight: Flight, host: Host) -> Arrival | None:
     if flight.lost_why == "cut" or host.status is CRASHED or "log" in host.unknown:
         return None
     entries = [
-        one
-        for one in request.entries
-        if one.index > log.snapshot_index and log.term_at(one.index) != one.term
+        entry
+        for entry in request.entries
+        if entry.index > log.snapshot_index and log.term_at(entry.index) != entry.term
     ]
     if not entries:
         return None

@@ -19,7 +19,7 @@ from raftviz.ui.stage.model.motion import Start
 def fitting(texts: tuple[str, ...], size: int, width: float) -> str:
     """Return the first text that fits into a width, or the last one."""
     # The estimate of the width is generous, and the painter shortens a text that is still too wide.
-    return next((one for one in texts if 0.9 * text_width(one, size) <= width), texts[-1])
+    return next((text for text in texts if 0.9 * text_width(text, size) <= width), texts[-1])
 
 
 def head_pieces(head: RowHead, x: float, wide: float, high: float, size: int) -> Iterator[Piece]:

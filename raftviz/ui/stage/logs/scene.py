@@ -87,7 +87,10 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
             ends.append((min(row.band_end, deletion.first - 1), y + places.pitch))
             deleted = deletion, y + places.pitch, places.pitch
         if row.arrivals:
-            flights += [(one, places.tops[table.place_of(one.leader)], y) for one in row.arrivals]
+            flights += [
+                (arrival, places.tops[table.place_of(arrival.leader)], y)
+                for arrival in row.arrivals
+            ]
     is_empty = not shape.columns and not any("log" in row.body.unknown for row in table.rows)
     return LogsScene(
         (
@@ -108,13 +111,13 @@ def logs_pieces(table: LogsTable, grid: LogGrid) -> list[Piece]:
     """Return the visible pieces in the order in which they are painted."""
     scene = logs_scene(table, grid)
     pieces = [piece for part in scene.below for piece in part.arrange(*part.arguments)]
-    for at, one in zip(grid.places.visible, scene.rows, strict=True):
-        if one.server in table.focus.servers:
-            pieces += [Piece(SignLook("halo"), box, one.glide) for box in _halos(table, grid, at)]
+    for at, row in zip(grid.places.visible, scene.rows, strict=True):
+        if row.server in table.focus.servers:
+            pieces += [Piece(SignLook("halo"), box, row.glide) for box in _halos(table, grid, at)]
     pieces += [
-        replace(piece, box=piece.box.moved(0, one.y), motion=one.glide or piece.motion)
-        for one in scene.rows
-        for part in (one.head, one.body)
+        replace(piece, box=piece.box.moved(0, row.y), motion=row.glide or piece.motion)
+        for row in scene.rows
+        for part in (row.head, row.body)
         for piece in part.arrange(*part.arguments)
     ]
     return pieces + [piece for part in scene.above for piece in part.arrange(*part.arguments)]
@@ -122,7 +125,7 @@ def logs_pieces(table: LogsTable, grid: LogGrid) -> list[Piece]:
 
 def _halos(table: LogsTable, grid: LogGrid, at: int) -> Iterator[Box]:
     yield name_halo(grid, at)
-    log, terms = table.rows[at].body.log, {one.index: one.term for one in table.focus.entries}
+    log, terms = table.rows[at].body.log, {entry.index: entry.term for entry in table.focus.entries}
     for index in grid.indexes:
         is_named = index > log.snapshot_index and log.term_at(index) == terms.get(index, -1)
         if is_named and (box := grid.cell(index, at)):
@@ -180,12 +183,12 @@ def answer_marks(
 ) -> Iterator[Piece]:
     """Yield the marks of a question. If a message brings a marked entry, its tile appears in advance."""
     rings = []
-    for one, mark in marks.items():
-        at = table.place_of(one.server) if isinstance(one, PickedEntry) else -1
-        if isinstance(one, PickedEntry) and (box := _marked_tile(table, grid, one)):
+    for picked, mark in marks.items():
+        at = table.place_of(picked.server) if isinstance(picked, PickedEntry) else -1
+        if isinstance(picked, PickedEntry) and (box := _marked_tile(table, grid, picked)):
             sizes = grid.shape.size, grid.shape.small
             for entry in table.rows[at].body.expected:
-                if (entry.index, entry.term) == (one.index, one.term):
+                if (entry.index, entry.term) == (picked.index, picked.term):
                     yield Piece(TileLook(entry.term, tile_text(entry), sizes, is_dashed=True), box)
             rings.append(Piece(AnswerLook(mark), box.grown(BADGE, BADGE)))
     # The sign on a ring reaches into the next column.
@@ -211,10 +214,12 @@ def _glides(table: LogsTable, grid: LogGrid) -> dict[int, Motion]:
         return {}
     servers = [row.server for row in table.rows]
     order = [server for group in regrouping.before for server in group] or sorted(servers)
-    old, new = (row_offsets(one, count, places.pitch) for one in (regrouping.before, table.groups))
+    old, new = (
+        row_offsets(grouping, count, places.pitch) for grouping in (regrouping.before, table.groups)
+    )
     distances = [
-        old[order.index(one)] - y + (new[-1] - old[-1]) // 2
-        for one, y in zip(servers, new, strict=True)
+        old[order.index(server)] - y + (new[-1] - old[-1]) // 2
+        for server, y in zip(servers, new, strict=True)
     ]
     return {
         server: Motion("glide", regrouping.start, distance)
@@ -288,7 +293,7 @@ def _surroundings(grid: LogGrid, groups: Groups, is_empty: bool) -> Iterator[Pie
             )
     for line, signs in enumerate(places.key, 1):
         y = places.bottom + line * places.line + 2
-        x = min(grid.names_x + 4, grid.room.width - sum(key_width(one, size) for one in signs))
+        x = min(grid.names_x + 4, grid.room.width - sum(key_width(sign, size) for sign in signs))
         for sign in signs:
             half = (3.5, 0.55 * size) if sign == "commit_index" else (0.36 * size, 0.36 * size)
             yield Piece(SignLook(sign), Box.around(x + size / 2, y + places.line / 2, *half))
@@ -357,7 +362,7 @@ def _copies(
     column = shape.column_of(index)
     if column is None or column.is_fold:
         return
-    known, needed = (" + ".join([str(one[part]) for one in copies]) for part in (0, 1))
+    known, needed = (" + ".join([str(copy[part]) for copy in copies]) for part in (0, 1))
     counts = f"{known} {'copy' if known == '1' else 'copies'} confirmed,", f"{known} confirmed,"
     second = f"needs {needed}"
     if len(copies) == 2:

@@ -342,8 +342,8 @@ class LogsView(PaintedArea):
 
     def _item(self, row: LogRow, index: int) -> PickedEntry | PickedServer:
         """Return the entry at an index, which can also be one that a question expects there."""
-        entries = (one for one in self.answers.marks if isinstance(one, PickedEntry))
-        asked = (one for one in entries if (one.server, one.index) == (row.server, index))
+        entries = (picked for picked in self.answers.marks if isinstance(picked, PickedEntry))
+        asked = (entry for entry in entries if (entry.server, entry.index) == (row.server, index))
         return next(asked, None) or layout.item_in_row(row, index)
 
     def _context_at(self, at: QPointF | None) -> tuple[object, QPointF]:
@@ -430,7 +430,9 @@ class LogsView(PaintedArea):
         if table is None or grid is None or self._frame is None:
             return ""
         state, at = self._frame.state, grid.row_at(position.y())
-        column = next((one for one in grid.shape.columns if one.x <= x < one.x + one.w), None)
+        column = next(
+            (column for column in grid.shape.columns if column.x <= x < column.x + column.w), None
+        )
         if column is None:
             words = (
                 row_words(state, table.rows[at]) if at is not None and x < grid.shape.left else ""

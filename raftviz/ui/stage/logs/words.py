@@ -35,7 +35,7 @@ def row_words(state: StageState, row: LogRow) -> str:
     if state.moment.secrecy.viewpoint:
         return item_lines(state.moment, 0, PickedServer(row.server))
     host = state.cluster.hosts[row.server]
-    shown = next(one for one in state.servers if one.id == row.server)
+    shown = next(server_state for server_state in state.servers if server_state.id == row.server)
     what, server = shown.word or shown.role, host.server
     if host.status is CRASHED and not host.unknown & {"durable", "status"}:
         what = f"{what} (this row shows the log on its disk)"
@@ -76,11 +76,11 @@ def cell_words(state: StageState, table: LogsTable, row: LogRow, index: int) -> 
             lines.append(f"Just deleted from the log of {name}: {_title(entry, naming)}.")
     if check and check.index == index and row.server in (check.leader, check.follower):
         lines.append(check.words(naming))
-    for one in row.arrivals:
-        leader = naming.name(one.leader)
-        if 0 < one.conflict <= index <= log.last_index:
+    for arrival in row.arrivals:
+        leader = naming.name(arrival.leader)
+        if 0 < arrival.conflict <= index <= log.last_index:
             lines.append(f"A request from {leader} will delete this entry.")
-        coming = (entry for entry in one.entries if entry.index == index)
+        coming = (entry for entry in arrival.entries if entry.index == index)
         lines += [f"On its way from {leader}: {_title(entry, naming)}." for entry in coming]
     return "\n".join((*dict.fromkeys(lines), *copies_words(table, index, naming, row.server)))
 
@@ -131,9 +131,10 @@ def _commit_words(state: StageState, host: Host, entry: Entry) -> str:
     """Say whether an entry is committed, and which servers know this."""
     hosts, index = state.cluster.hosts.values(), entry.index
     knowing = ", ".join(
-        state.moment.naming.name(one.id)
-        for one in hosts
-        if index <= one.server.commit_index and shown_log(one).slice(index, index) == (entry,)
+        state.moment.naming.name(other_host.id)
+        for other_host in hosts
+        if index <= other_host.server.commit_index
+        and shown_log(other_host).slice(index, index) == (entry,)
     )
     if index <= state.moment.committed.last_index_in(shown_log(host)):
         if knowing:
@@ -141,6 +142,6 @@ def _commit_words(state: StageState, host: Host, entry: Entry) -> str:
         return "Committed, but no running server knows about the commit."
     if knowing:
         return f"Not committed. Servers that treat the entry as committed: {knowing}."
-    if all("commit_index" not in one.unknown for one in hosts):
+    if all("commit_index" not in other_host.unknown for other_host in hosts):
         return "Not committed."
     return "The recording does not show whether the entry is committed."

@@ -135,7 +135,7 @@ def server_state(
         asked,
         majority(len(asked)) if asked and not is_joint else 0,
         notes,
-        tuple([one for one in remarks if one not in notes])
+        tuple([words for words in remarks if words not in notes])
         if (remarks := _remarks(moment, host, details))
         else (),
         server.id in around.broken,
@@ -160,7 +160,7 @@ def seen_state(moment: Moment, shown: ServerState) -> ServerState:
         notes.append(
             Words(f"votes: {', '.join(map(moment.naming.name, sorted(role.granted)))}", "text")
         )
-    elif any(type(one.message) is RequestVoteRequest for one in state.flights.values()):
+    elif any(type(flight.message) is RequestVoteRequest for flight in state.flights.values()):
         whom = "yourself" if server.voted_for == server.id else moment.naming.name(server.voted_for)
         notes.append(Words(f"voted for {whom}" if server.voted_for else "have not voted", "text"))
     return replace(shown, needed=0, notes=(*notes,), remarks=())

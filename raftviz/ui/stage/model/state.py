@@ -103,9 +103,9 @@ class StageState:
 def violation_labels(violations: Iterable[Violation], *, named: bool) -> dict[int, str]:
     """Return a label for each server that violates a property, with its name if ``named`` is true."""
     return {
-        server: one.property.title if named else UNNAMED_VIOLATION
-        for one in violations
-        for server in one.servers
+        server: violation.property.title if named else UNNAMED_VIOLATION
+        for violation in violations
+        for server in violation.servers
     }
 
 
@@ -164,7 +164,7 @@ def _shown_part(state: State, details: Details) -> State:
     """Return the state of the cluster without the servers that a lesson hides, and their messages."""
     if "other_servers" in details:
         return state
-    flights = {key: one for key, one in state.flights.items() if is_shown(one, details)}
+    flights = {key: flight for key, flight in state.flights.items() if is_shown(flight, details)}
     return attrs.evolve(state, hosts={1: state.hosts[1]}, flights=flights)
 
 
@@ -177,10 +177,10 @@ def _setting(
 ) -> Setting:
     cluster = cluster_at(moment)
     options = {
-        one: network.current_options(cluster.options, one)
-        if one in network.overrides
+        server: network.current_options(cluster.options, server)
+        if server in network.overrides
         else cluster.options
-        for one in servers
+        for server in servers
     }
     around = Surroundings(_details(moment.secrecy), cluster, options, badges_at(moment), broken)
     groups = groups_of(servers, network)
@@ -222,7 +222,7 @@ def _servers(
         server = server_state(moment, host, members[number].configuration, around, votes)
         servers.append(own_state(server) if number == moment.secrecy.own_server else server)
     if moment.secrecy.viewpoint:
-        return tuple([seen_state(moment, one) for one in servers])
+        return tuple([seen_state(moment, state) for state in servers])
     return tuple(servers)
 
 

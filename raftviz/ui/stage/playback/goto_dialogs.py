@@ -96,7 +96,7 @@ class RunUntilDialog(_Asks):
         self.line.setText(text)
         self.line.selectAll()
         self.examples = examples = LinkLabel()
-        links = (f'<a href="{escape(one)}">{escape(one)}</a>' for one in EXAMPLES)
+        links = (f'<a href="{escape(example)}">{escape(example)}</a>' for example in EXAMPLES)
         examples.show_html("<br>".join(links))
         examples.setFont(mono_font(9.5))
         examples.setAccessibleName("Examples")

@@ -77,7 +77,7 @@ class TimeSlider(QWidget):
         if (branch, count) != self._milestones_of and session.milestones.is_near(branch, count):
             self._milestones_of = branch, count
             told = session.milestones.told_between(branch, 0, count)
-            self._milestones = [one for one in told if one.weight >= Weight.STEP]
+            self._milestones = [milestone for milestone in told if milestone.weight >= Weight.STEP]
         elif (branch, count) != self._milestones_of:
             self._milestones = []
         self.update()
@@ -95,16 +95,16 @@ class TimeSlider(QWidget):
         branch, gap = self._controller.session.branch, 3.5 * _MARK * self._scale
         marks: list[tuple[float, Milestone]] = []
         moment = self._controller.session.moment
-        for one in () if moment.secrecy.viewpoint else self._milestones:
-            if one.number >= len(branch):
+        for milestone in () if moment.secrecy.viewpoint else self._milestones:
+            if milestone.number >= len(branch):
                 break
-            if not is_told(one, moment):
+            if not is_told(milestone, moment):
                 continue
-            x = self.x_of(branch[one.number].time_us)
+            x = self.x_of(branch[milestone.number].time_us)
             if not marks or x - marks[-1][0] >= gap:
-                marks.append((x, one))
-            elif one.weight > marks[-1][1].weight:
-                marks[-1] = x, one
+                marks.append((x, milestone))
+            elif milestone.weight > marks[-1][1].weight:
+                marks[-1] = x, milestone
         return marks
 
     def _mark_at(self, at: QPointF) -> Milestone | None:
@@ -193,9 +193,11 @@ class TimeSlider(QWidget):
         last, is_back = self._controller.session.count - 1, event.key() == Qt.Key.Key_Left
         marks = [mark for _, mark in self.marks()]
         if is_back:
-            mark = next((one for one in reversed(marks) if one.number < last), None)
+            mark = next(
+                (milestone for milestone in reversed(marks) if milestone.number < last), None
+            )
         else:
-            mark = next((one for one in marks if one.number > last), None)
+            mark = next((milestone for milestone in marks if milestone.number > last), None)
         if mark is None:
             self._controller.seek(self._begin_us if is_back else self._head_us)
         else:

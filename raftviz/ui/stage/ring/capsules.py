@@ -87,16 +87,16 @@ def _wordings(words: MessageWords, fate: str) -> tuple[_Choices, _Choices]:
     said = f"“{words.text}”" if fate and words.importance < Importance.ROUTINE else words.text
     text = short_terms(f"{prefix}: {said}" if prefix else said)
     tile, (*upper, lower) = _tile(words) if fate != "lost" else Row(""), halves(text)
-    one: tuple[Row, ...] = (Row(text, *tile[1:]),)
+    single_row: tuple[Row, ...] = (Row(text, *tile[1:]),)
     two = *map(Row, upper), Row(lower, *tile[1:])
     two = (Row(text), tile) if tile.tile else two
-    if row_width(one[0], 10) > 10 * _WIDEST_LINE:
-        one, two = two, one
-    short = one, two, *[(Row(fate),)] * bool(fate)
+    if row_width(single_row[0], 10) > 10 * _WIDEST_LINE:
+        single_row, two = two, single_row
+    short = single_row, two, *[(Row(fate),)] * bool(fate)
     if not words.values or fate == "lost":
         return short, ()
     brief = Row(words.values.replace(" of term ", ", t"))
-    return short, ((*one, Row(words.values)), (*one, brief), (*two, brief))
+    return short, ((*single_row, Row(words.values)), (*single_row, brief), (*two, brief))
 
 
 def _asked_capsule(
@@ -105,7 +105,9 @@ def _asked_capsule(
     """Return a capsule with all values, and a lane that has room for it. A tiny diagram has none."""
     term, text, tile = Row(f"term {words.term}"), words.text, _tile(words)[1:]
     values = words.values.splitlines()
-    brief = [Row(one.replace(" of term ", ", t").replace("my commit", "commit")) for one in values]
+    brief = [
+        Row(value.replace(" of term ", ", t").replace("my commit", "commit")) for value in values
+    ]
     whole = Row(f"{term.text}: {text}", *tile), *map(Row, values)
     choices = whole, (Row(f"{term.text}: {text}"), *brief), (term, Row(text), *brief)
     for scale, rows in product((1.0, 0.8), choices):
@@ -118,7 +120,9 @@ def _asked_capsule(
 def _tile(words: MessageWords) -> Row:
     if not words.entries:
         return Row("")
-    texts = ["config" if one.configuration else for_display(one.text) for one in words.entries[:3]]
+    texts = [
+        "config" if entry.configuration else for_display(entry.text) for entry in words.entries[:3]
+    ]
     text = ", ".join(texts)
     if len(text) > _LONGEST_TILE:
         text = f"{texts[0][: _LONGEST_TILE - 2]}{', ' * (len(texts) > 1)}…"
@@ -172,5 +176,5 @@ def _stretch(
     """Return where a capsule can travel. On a cut lane, it stays off other islands."""
     places, own = note_places(plan), plan.island_of(link[0])
     notes = tuple([places[end] for end in link if end in places])
-    barred = tuple([one.box for one in plan.islands if one is not own]) if is_cut else ()
+    barred = tuple([area.box for area in plan.islands if area is not own]) if is_cut else ()
     return free_stretch(plan, lane_of(plan, *link, is_cut=is_cut), half, notes, barred)

@@ -144,7 +144,7 @@ def _remove_member(context: AppContext) -> acts.Action | None:
     if server not in members.members or members.voters == (server,):
         return None
     if server in members.permanent and server not in members.promoted:
-        return acts.SetLearners(tuple(one for one in members.permanent if one != server))
+        return acts.SetLearners(tuple(member for member in members.permanent if member != server))
     return acts.ChangeMembers(tuple(voter for voter in members.voters if voter != server))
 
 

@@ -41,8 +41,8 @@ class ClusterController:
     def _canvas(self) -> ClusterCanvas:
         """The diagram of the current branch. While two branches are compared, each has a diagram."""
         branch = self._context.session.session.branch
-        shown = [one for one in self._canvases if one.isVisibleTo(self._context.window)]
-        return next((one for one in shown if one.branch is branch), shown[0])
+        shown = [canvas for canvas in self._canvases if canvas.isVisibleTo(self._context.window)]
+        return next((canvas for canvas in shown if canvas.branch is branch), shown[0])
 
     @property
     def _planner(self) -> PartitionPlanner:

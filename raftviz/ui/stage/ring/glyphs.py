@@ -149,9 +149,9 @@ def _votes(p: QPainter, face: symbol_data.ServerFace, theme: Theme) -> None:
                 pen(line, thick),
                 *[pen(theme.surface, 0.4 * thick)] * (face.role == "pre-candidate"),
             ]
-        for one in pens:  # Qt counts angles in sixteenths of a degree, and counterclockwise.
+        for arc_pen in pens:  # Qt counts angles in sixteenths of a degree, and counterclockwise.
             start, span = round(16 * (90 - at * share - gap / 2)), round(16 * (gap - share))
-            colored(p, one).drawArc(rim, start, span)
+            colored(p, arc_pen).drawArc(rim, start, span)
 
 
 def pause(p: QPainter, at: QPointF, half: float, color: str) -> None:

@@ -93,7 +93,7 @@ def lane_with_room(
     line, ring = Line(*plan.center(source), *plan.center(target)), plan.ring
     (ux, uy), (x, y) = line.direction, line.at(0.5)
     inwards = 1 if ux * (ring.y - y) - uy * (ring.x - x) >= 0 else -1
-    others = [plan.center(one) for one in plan.servers if one not in (source, target)]
+    others = [plan.center(server) for server in plan.servers if server not in (source, target)]
     for step in range(_STEPS + 1):
         lane = _arc(plan, source, target, inwards * max(ring.a, ring.b) * step / _STEPS)
         box = Box.around(*lane.at(0.5), half[0] + 2, half[1] + 2)
@@ -122,7 +122,7 @@ def _to_shore(plan: Layout, source: int, own: Box, other: Box) -> Lane:
             (min(max(x + by, left), right), bottom if other.y > own.y else top) for by in shifts
         ]
     lines = [Line(x, y, *end) for end in ends]
-    starts = [min(0.9, plan.reach / max(1.0, hypot(one.x2 - x, one.y2 - y))) for one in lines]
+    starts = [min(0.9, plan.reach / max(1.0, hypot(line.x2 - x, line.y2 - y))) for line in lines]
     pairs = zip(lines, starts, strict=True)
     lanes = [Lane(*line.at(start), *line.at((1 + start) / 2), *line[2:]) for line, start in pairs]
     return _roomiest(plan, source, lanes)
@@ -131,8 +131,10 @@ def _to_shore(plan: Layout, source: int, own: Box, other: Box) -> Lane:
 def _roomiest(plan: Layout, source: int, lanes: list[Lane]) -> Lane:
     """Return the first lane that passes the other servers, and has room for a capsule nearest to the cut."""
     island, reach = plan.island_of(source), plan.reach
-    others = [plan.center(one) for one in (island.servers if island else ()) if one != source]
-    barred = [one.box for one in plan.islands if one is not island]
+    others = [
+        plan.center(server) for server in (island.servers if island else ()) if server != source
+    ]
+    barred = [area.box for area in plan.islands if area is not island]
     half = [side * plan.font + 2 for side in _CAPSULES[1]]
     for part, lane in product((NEAR_THE_CUT, 1 / 2, 1 / 3, 1 / 4, 0), lanes):
         box = Box.around(*lane.at(part), *half)

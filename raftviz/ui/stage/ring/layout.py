@@ -253,7 +253,7 @@ def _cells(groups: Groups, room: Box, font: float) -> Iterator[tuple[tuple[int, 
         kept, merged = min(pairs, key=lambda pair: sum(len(g) + 1 for g in (*pair[0], *pair[1])))
         columns.remove(merged)
         kept += merged
-    weights = [(0.5, 0.7, 1.6, 2.2)[min(4, max(map(len, one))) - 1] + 0.2 for one in columns]
+    weights = [(0.5, 0.7, 1.6, 2.2)[min(4, max(map(len, column))) - 1] + 0.2 for column in columns]
     free = room.w - gap * (len(columns) - 1)
     least, x = min(least, free / len(columns)), room.x
     for column, weight in zip(columns, weights, strict=True):

@@ -101,7 +101,7 @@ class Layout:
 
     def island_of(self, address: Address) -> IslandArea | None:
         """Return the island of a server, or None for a client or without a partition."""
-        return next((one for one in self.islands if address in one.servers), None)
+        return next((area for area in self.islands if address in area.servers), None)
 
     def is_free(self, box: Box) -> bool:
         """Return whether a box is in the diagram, and covers no server, no client and no island's words."""
@@ -111,5 +111,5 @@ class Layout:
         return (
             all(hypot(*box.distances(x, y)) >= reach for x, y, _, _ in self.servers.values())
             and not any(map(box.touches, self.clients.values()))
-            and not any(box.touches(one.caption) for one in self.islands)
+            and not any(box.touches(area.caption) for area in self.islands)
         )

@@ -90,7 +90,7 @@ def without_background(
 
     has_news = any(way.look.is_news and not is_late(way) for way in ways)
     lanes, shown = set[object](), []
-    for way in sorted(ways, key=lambda one: (one.flight_id != interest.selected, not is_lost(one))):
+    for way in sorted(ways, key=lambda way: (way.flight_id != interest.selected, not is_lost(way))):
         look, is_asked = way.look, way.flight_id == interest.selected or way.look.token.is_held
         if look.is_cut and not is_lost(way):
             is_shown = not has_news and interest.includes(way)
@@ -124,7 +124,7 @@ def apart(plan: Layout, ways: Sequence[Way], time_us: float) -> list[Way]:
         part = way.part(time_us)
         if not is_lost(way):
             choices = (part + step / 20 for step in range(-6, 7))
-            part = min((one for one in choices if 0 <= one <= 1), key=partial(cost, way))
+            part = min((choice for choice in choices if 0 <= choice <= 1), key=partial(cost, way))
         placed.append(way.look.lane.at(part))
         stopped.append(attrs.evolve(way, progress=part, rate=0.0))
     return stopped
@@ -174,10 +174,12 @@ def still_words(
     sharing = Counter(way.look.lane for way in ways)
     worded, taken = list[Worded](), [*notes]
 
-    def cost(one: Worded) -> float:
-        look, box = one.way.look, box_of(one, time_us)
+    def cost(worded_message: Worded) -> float:
+        look, box = worded_message.way.look, box_of(worded_message, time_us)
         wide, near = box.grown(plan.token, plan.token), box.grown(3, 3)
-        covered = 2 * sum(wide.contains(*at) for key, at in tokens.items() if key != id(one.way))
+        covered = 2 * sum(
+            wide.contains(*at) for key, at in tokens.items() if key != id(worded_message.way)
+        )
         covered += 9 * sum(map(near.touches, taken))
         crossed = [
             0.6 if ends == (look.target, look.source) else 1.0
@@ -187,8 +189,8 @@ def still_words(
         # Beside a third server, the message would seem to come from there.
         thirds = (at for server, at in plan.servers.items() if server not in lanes[look.lane])
         beside = sum(hypot(*box.distances(x, y)) < plan.reach + plan.font for x, y, _, _ in thirds)
-        moved = abs(one.part(time_us) - one.way.part(time_us))
-        moved *= 10 if one.way.flight_id == interest.selected else 1
+        moved = abs(worded_message.part(time_us) - worded_message.way.part(time_us))
+        moved *= 10 if worded_message.way.flight_id == interest.selected else 1
         beside += (look.target in down) + (sharing[look.lane] > 1)
         return (
             CROSSED * (covered + sum(crossed)) + 3 * beside + 3 * moved + 4 * (look.rank % 3 >= 1)
@@ -196,15 +198,18 @@ def still_words(
 
     for group in _groups(ways, interest):
         places = [
-            one._replace(
-                fixed=one.capsule.first + (one.capsule.last - one.capsule.first) * at / _PLACES
+            worded_message._replace(
+                fixed=worded_message.capsule.first
+                + (worded_message.capsule.last - worded_message.capsule.first) * at / _PLACES
             )
-            for one in group
+            for worded_message in group
             for at in range(_PLACES + 1)
         ]
         best = min(places, key=cost)
         # Once a capsule explains a shape, other words for this shape are not worth covering a lane.
-        is_known = any(one.way.look.shape == best.way.look.shape for one in worded)
+        is_known = any(
+            worded_message.way.look.shape == best.way.look.shape for worded_message in worded
+        )
         if not worded or cost(best) < (0.6 if is_known else 2) * CROSSED:
             worded.append(best)
             taken.append(box_of(best, time_us))
@@ -214,12 +219,16 @@ def still_words(
     return worded
 
 
-def nose_of(one: Worded, ways: Iterable[Way], time_us: float, size: float) -> float:
+def nose_of(worded_message: Worded, ways: Iterable[Way], time_us: float, size: float) -> float:
     """Return where an arrowhead touches the front of a capsule, or 0 if it has none.
 
     If a still capsule covers the lanes of other ``ways``, this arrowhead says which lane is its own.
     """
-    lane, box, part = one.way.look.lane, box_of(one, time_us), one.part(time_us)
+    lane, box, part = (
+        worded_message.way.look.lane,
+        box_of(worded_message, time_us),
+        worded_message.part(time_us),
+    )
     others = {way.look.lane for way in ways} - {lane}
     if not any(
         box.grown(3, 3).contains(*at) for other in others for at in other.points(_LANE_POINTS)
@@ -230,10 +239,12 @@ def nose_of(one: Worded, ways: Iterable[Way], time_us: float, size: float) -> fl
         (at for at in ahead if not box.grown(size / 2, size / 2).contains(*lane.at(at))), 1.0
     )
     tip = edge + 1.2 * size / max(1.0, lane.length)
-    return tip if (1 - tip) * lane.length > 2 * size and not is_lost(one.way) else 0.0
+    return tip if (1 - tip) * lane.length > 2 * size and not is_lost(worded_message.way) else 0.0
 
 
-def box_of(one: Worded, time_us: float) -> Box:
+def box_of(worded_message: Worded, time_us: float) -> Box:
     """Return the rectangle that a capsule covers."""
-    face = one.capsule.face
-    return Box.around(*one.way.look.lane.at(one.part(time_us)), face.half_w, face.half_h)
+    face = worded_message.capsule.face
+    return Box.around(
+        *worded_message.way.look.lane.at(worded_message.part(time_us)), face.half_w, face.half_h
+    )

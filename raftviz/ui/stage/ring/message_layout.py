@@ -185,7 +185,11 @@ def _latest_losses(state: StageState) -> Iterable[tuple[int, Record]]:
     branch, count = moment.branch, moment.count
     since_us = branch.time_at(count) - motion_us(moment.history.settings)
     first = max(branch.count_at(since_us), count - _MOST_RECORDS)
-    return [one for one in enumerate(branch.records(first, count), first) if is_loss(one[1], state)]
+    return [
+        numbered
+        for numbered in enumerate(branch.records(first, count), first)
+        if is_loss(numbered[1], state)
+    ]
 
 
 class TokenPlacer:

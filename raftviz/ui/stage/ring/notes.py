@@ -94,8 +94,8 @@ def _lane_boxes(plan: Layout, server: int) -> list[Box]:
         lane_of(plan, *ends) for other in others for ends in ((server, other), (other, server))
     ]
     lanes += [
-        lane_of(plan, server, one.servers[0], is_cut=True)
-        for one in plan.islands
-        if one is not island
+        lane_of(plan, server, area.servers[0], is_cut=True)
+        for area in plan.islands
+        if area is not island
     ]
     return [Box.around(*point, 6, 6) for lane in lanes for point in lane.points(12)]

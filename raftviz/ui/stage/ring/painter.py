@@ -49,7 +49,9 @@ class Painter:
             if sign.timer is not None and not (dragged and sign.picked == dragged):
                 below += self._arcs.lay_out(sign, sign.timer)
         tokens = self._tokens.lay_out(picture.tokens)
-        capsules = ((shapes.message(one.face), one.x, one.y) for one in reversed(picture.capsules))
+        capsules = (
+            (shapes.message(sign.face), sign.x, sign.y) for sign in reversed(picture.capsules)
+        )
         words = self._layer("notes", picture.notes, map(shapes.note, picture.notes))
         words = words + self._sprites(capsules)
         above = self._sprites(shapes.frames(picture)) + self._dragged(picture)
@@ -79,8 +81,8 @@ class Painter:
 
     def _resting(self, picture: ClusterPicture) -> list[float]:
         dragged = picture.marks.dragged
-        servers = [one for one in picture.servers if not dragged or one.picked != dragged]
-        shown = [(one.face, one.x, one.y, one.crown) for one in servers]
+        servers = [sign for sign in picture.servers if not dragged or sign.picked != dragged]
+        shown = [(sign.face, sign.x, sign.y, sign.crown) for sign in servers]
         placed = (part for sign in servers for part in _server_parts(sign))
         clients = self._layer("clients", picture.clients, map(shapes.client, picture.clients))
         return clients + self._layer("servers", shown, placed)

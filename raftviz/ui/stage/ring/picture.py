@@ -87,7 +87,7 @@ class ClusterPicture(Replaceable):
     def keep_free(self) -> list[Box]:
         """The boxes of the texts that are not in a server or a client."""
         boxes = [sign.box for some in (self.notes, self.capsules) for sign in some]
-        boxes += [one.area.caption for one in self.islands]
+        boxes += [sign.area.caption for sign in self.islands]
         return [*boxes, self.rules.box] if self.rules else boxes
 
     def server(self, number: int) -> ServerSign:
@@ -125,13 +125,15 @@ class ClusterPicture(Replaceable):
         away, server = min(((hypot(x - s.x, y - s.y), s) for s in self.servers), key=itemgetter(0))
         if away <= server.radius + 1:
             return server.picked
-        boxed: list[Sign] = [*self.clients, *[one for one in self.capsules if one.id >= 0]]
+        boxed: list[Sign] = [*self.clients, *[sign for sign in self.capsules if sign.id >= 0]]
         if sign := next((sign for sign in boxed if sign.box.contains(x, y)), None):
             return sign.picked
         if server.votes and away <= server.reach:
             turn = atan2(x - server.x, server.y - y) / (2 * pi) % 1
             return server.votes[int(turn * len(server.votes)) % len(server.votes)]
-        notes = (selection.PickedServer(one.server) for one in self.notes if one.box.contains(x, y))
+        notes = (
+            selection.PickedServer(sign.server) for sign in self.notes if sign.box.contains(x, y)
+        )
         rim = server.picked if away <= self.plan.reach else None
         return next(notes, None) or self._message_at(x, y) or rim or self._link_at(x, y)
 
@@ -141,14 +143,14 @@ class ClusterPicture(Replaceable):
         near = [(hypot(x - at_x, y - at_y), way.flight_id) for way, at_x, at_y in places]
         near += [(hypot(*sign.box.distances(x, y)) + 8, sign.id) for sign in self.capsules]
         distance, flight_id = min(
-            (one for one in near if one[1] >= 0), default=(_NEAR_MESSAGE + 1, 0)
+            (hit for hit in near if hit[1] >= 0), default=(_NEAR_MESSAGE + 1, 0)
         )
         return selection.PickedMessage(flight_id) if distance <= _NEAR_MESSAGE else None
 
     def _link_at(self, x: float, y: float) -> selection.Picked | None:
         plan = self.plan
         lanes = [(link.lane, link.picked) for link in self.links]
-        for group in [one.servers for one in plan.islands] or [tuple(plan.servers)]:
+        for group in [area.servers for area in plan.islands] or [tuple(plan.servers)]:
             pairs = combinations(sorted(group) if plan.has_labels else (), 2)
             lanes += [(link_of(plan, *pair), selection.PickedLink(*pair)) for pair in pairs]
         near = [(lane.distance(x, y), link) for lane, link in lanes]

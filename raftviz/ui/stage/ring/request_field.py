@@ -180,10 +180,12 @@ class RequestField(QFrame):
             self.minimumSizeHint().width(), _LETTERS * self.fontMetrics().averageCharWidth()
         )
         # The note has room for its longest text, so that no button moves when the user chooses a server.
-        notes = [target_note(self._moment, self.servers.id(one)) for one in self.servers.buttons()]
+        notes = [
+            target_note(self._moment, self.servers.id(button)) for button in self.servers.buttons()
+        ]
         room, metrics = QRect(0, 0, width - 2 * _PADDING - 4, 0), self.note.fontMetrics()
         heights = [
-            metrics.boundingRect(room, Qt.TextFlag.TextWordWrap, one).height() for one in notes
+            metrics.boundingRect(room, Qt.TextFlag.TextWordWrap, note).height() for note in notes
         ]
         self.note.setMinimumHeight(max(heights, default=0))
         self.resize(width, self.heightForWidth(width))

@@ -35,7 +35,7 @@ def target_note(moment: Moment, server: int) -> str:
     if sides:
         sentences.append(BOTH_SIDES)
     for side in () if moment.secrecy.hides_conclusions else sides:
-        hosts = {one: moment.state.hosts[one] for one in side.servers}
+        hosts = {other_server: moment.state.hosts[other_server] for other_server in side.servers}
         if side.can_commit and leader_of(hosts) is None:
             names = moment.naming.names(side.servers)
             sentences.append(

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 def _newest_key(state: State) -> str:
     """Return the key of the last assignment in the most up-to-date log, or else “x”."""
     logs = (host.server.log for host in state.hosts.values())
-    log = max(logs, key=lambda one: (one.last_term, one.last_index))
+    log = max(logs, key=lambda log: (log.last_term, log.last_index))
     texts = (log[index].text for index in range(log.last_index, log.snapshot_index, -1))
     return next((text.partition("=")[0] for text in texts if "=" in text), "x")
 

@@ -102,20 +102,22 @@ class RingScene:
         interest, still = choice.Interest(frame.subject.number, selected), self._still
         if frame.is_still:
             if "indexes" not in frame.state.details:
-                roles = {one.id: one.role for one in frame.state.servers}
+                roles = {state.id: state.role for state in frame.state.servers}
                 kept = {*map(id, choice.without_background(ways, interest, roles))}
                 wanted = *still.halos, *dict(marks.answers)
-                marked = {one.flight_id for one in wanted if isinstance(one, PickedMessage)}
+                marked = {
+                    picked.flight_id for picked in wanted if isinstance(picked, PickedMessage)
+                }
                 ways = [way for way in ways if id(way) in kept or way.flight_id in marked]
             ways = choice.apart(still.plan, ways, frame.time_us)
             notes = [note.box for note in still.notes]
-            down = {one.id for one in frame.state.servers if one.status is CRASHED}
+            down = {state.id for state in frame.state.servers if state.status is CRASHED}
             self._worded = choice.still_words(
                 still.plan, ways, interest, frame.time_us, notes, down
             )
         else:
             self._worded = choice.moving_words(ways, interest)
-        worded = [one.way for one in self._worded]
+        worded = [worded_message.way for worded_message in self._worded]
         ids = {id(way) for way in worded}
         self._tokens = TokenPlacer([way for way in ways if id(way) not in ids])
         # On a lane with several messages, the solid part ends at the one with words, or at the first one.
@@ -126,9 +128,11 @@ class RingScene:
         others = [way for way in leading.values() if id(way) not in ids]
         self._leading = others if len(others) <= choice.MOST_LANES else []
         size, lanes = still.plan.token, []
-        for one in self._worded:
-            look = one.way.look
-            nose = choice.nose_of(one, ways, frame.time_us, size) if frame.is_still else 0.0
+        for worded_message in self._worded:
+            look = worded_message.way.look
+            nose = (
+                choice.nose_of(worded_message, ways, frame.time_us, size) if frame.is_still else 0.0
+            )
             lanes.append(
                 LaneSign(look.lane, look.token, size, look.is_cut, has_words=True, nose=nose)
             )
@@ -143,9 +147,9 @@ class RingScene:
         The first capsule has priority over the notes, and the notes over the other capsules.
         """
         capsules, parts, notes, taken = [], [], self._still.notes, list[Box]()
-        for one in self._worded:
-            way, part = one.way, one.part(time_us, steps)
-            sign = MessageSign(way, one.capsule.face, *way.look.lane.at(part))
+        for worded_message in self._worded:
+            way, part = worded_message.way, worded_message.part(time_us, steps)
+            sign = MessageSign(way, worded_message.capsule.face, *way.look.lane.at(part))
             box = sign.box.grown(1, 1)
             if not taken:
                 notes = tuple([note for note in notes if not box.touches(note.box)])
@@ -185,7 +189,7 @@ def own_note(plan: Layout, state: StageState, server: ServerState) -> NoteSign |
             half = capsule.face.half_w + 4, capsule.face.half_h + 4
             taken.append(Box.around(*look.lane.at(capsule.first), *half))
     choices = (server.notes, server.notes[:1])
-    notes = (note_of(plan, server.id, one, (*taken,), may_cover_lanes=True) for one in choices)
+    notes = (note_of(plan, server.id, lines, (*taken,), may_cover_lanes=True) for lines in choices)
     return next(filter(None, notes), None)
 
 
@@ -202,7 +206,7 @@ def still_parts(plan: Layout, frame: StageFrame, marks: Marks = NO_MARKS) -> Clu
             links.append(LinkSign(link.source, link.target, lane, "pointed", plan.token))
     subjects, notes = {*actors, server_of(marks.selected)}, list[NoteSign]()
     for server in sorted(
-        state.servers, key=lambda one: (not one.is_broken, one.id not in subjects)
+        state.servers, key=lambda state: (not state.is_broken, state.id not in subjects)
     ):
         note_at = partial(signs.note_sign, plan, server, is_subject=server.id in subjects)
         note, taken = note_at(), tuple([other.box for other in notes])
@@ -213,8 +217,8 @@ def still_parts(plan: Layout, frame: StageFrame, marks: Marks = NO_MARKS) -> Clu
         notes += [note] if note else []
     halos: list[Picked] = [*marks.highlighted]
     # If a lesson or an explanation highlights servers, these are the subject.
-    if not any(isinstance(one, PickedServer) for one in halos):
-        halos += [PickedServer(one) if one > 0 else PickedClient(one) for one in actors]
+    if not any(isinstance(picked, PickedServer) for picked in halos):
+        halos += [PickedServer(actor) if actor > 0 else PickedClient(actor) for actor in actors]
     return ClusterPicture(
         plan,
         tuple([signs.server_sign(plan, state, server) for server in state.servers]),

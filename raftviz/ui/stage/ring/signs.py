@@ -42,7 +42,7 @@ def layout_of(
     addresses = tuple(cluster.hosts), tuple(cluster.clients)
     homes = {server: at for at, group in enumerate(groups) for server in group}
     clients = cluster.clients.values() if groups else ()
-    asked = (one.operation.asked if one.operation else one.leader for one in clients)
+    asked = (client.operation.asked if client.operation else client.leader for client in clients)
     partners = tuple([homes.get(server, len(groups) - 1) for server in asked])
     return layout(
         size, *addresses, text_scale, groups, partners, has_footer=bool(setting.bug_words)
@@ -52,7 +52,7 @@ def layout_of(
 def server_sign(plan: Layout, state: StageState, server: ServerState) -> ServerSign:
     """Return a server at its place, without its timer."""
     votes = sorted(
-        server.votes, key=lambda one: (_VOTE_ORDER.index(one[1]), one[0].voter != server.id)
+        server.votes, key=lambda vote: (_VOTE_ORDER.index(vote[1]), vote[0].voter != server.id)
     )
     face = ServerFace(
         server.name,
@@ -134,7 +134,7 @@ def client_signs(plan: Layout, state: StageState) -> tuple[ClientSign, ...]:
 
 def island_signs(plan: Layout, state: StageState) -> tuple[IslandSign, ...]:
     """Return the islands at their places."""
-    islands = {one.servers: one for one in state.islands}
+    islands = {island.servers: island for island in state.islands}
     return tuple([IslandSign(area, islands[area.servers], plan.font) for area in plan.islands])
 
 

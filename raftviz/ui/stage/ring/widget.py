@@ -75,7 +75,7 @@ class ClusterCanvas(RingDisplay):
         if picture is None or moment is None:
             return []
         things = [*accessible_things(moment, self._time_us, picture, self._pick, self._run)]
-        things = [self.answers.thing(one, cast("Picked", one.key)) for one in things]
+        things = [self.answers.thing(thing, cast("Picked", thing.key)) for thing in things]
         if (rules := picture.rules) is not None:
             words = "\n".join((rules.words, *rules_lines(moment)))
             things.append(

@@ -116,7 +116,11 @@ def placed_words(
     taken = _Taken([*(pill.box for pill in pills), *flags])
     near = [saying for saying in said if -_OFFSCREEN_PX < saying.x < width]
     arm = 4 * sizes.unit
-    symbols = [Box.around(one.x, lanes.y(one.lane), arm, 1) for one in near if one.tone == "text"]
+    symbols = [
+        Box.around(saying.x, lanes.y(saying.lane), arm, 1)
+        for saying in near
+        if saying.tone == "text"
+    ]
 
     def word_of(saying: Saying) -> Word | None:
         for text in _shortened(saying.text):
@@ -128,12 +132,12 @@ def placed_words(
                     return Word(text, box, saying.tone)
         return None
 
-    near.sort(key=lambda one: (one.lane, one.x, one.text))
+    near.sort(key=lambda saying: (saying.lane, saying.x, saying.text))
     placed = [word_of(saying) for saying in near if saying.tone == "broken"]
     for symbol in symbols:
         taken.add(symbol, margin=1)
     placed += [word_of(saying) for saying in near if saying.tone == "text"]
-    return tuple(one for one in placed if one and one.box.x + one.box.w >= 0)
+    return tuple(word for word in placed if word and word.box.x + word.box.w >= 0)
 
 
 def _shortened(text: str) -> Iterator[str]:

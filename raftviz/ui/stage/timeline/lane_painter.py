@@ -124,7 +124,7 @@ class _Chart:
             for line, fate in some:
                 if kind.end and fate in (Fate.ARRIVED, Fate.WAITS):
                     self.end(line, kind, style.line_color(term, kind.strength))
-        for line, fate in (one for some in alike.values() for one in some):
+        for line, fate in (stroke for some in alike.values() for stroke in some):
             if fate == Fate.LOST:
                 self.cross(line.p2())
 

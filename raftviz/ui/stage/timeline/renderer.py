@@ -103,7 +103,7 @@ def placed_labels(
     told = _crashes_in(index, picture) & {pill.event for pill in pills}
     told |= {earlier.event} if earlier else set()
     marks = [mark for mark in picture.marks if mark.event not in told]
-    said = [labels.Saying.of_violation(one, scale) for one in violations]
+    said = [labels.Saying.of_violation(violation, scale) for violation in violations]
     said += [labels.Saying(mark.x, mark.lane, hit_test.mark_words(index, mark)) for mark in marks]
     sizes = _label_sizes(style.font, style)
     flags = picture.flags.boxes(lanes)
@@ -377,10 +377,10 @@ class TimelineRenderer:
                 mark,
             )
         for flag in self.picture.flags.flags:
-            for one in flag.marked:
-                alone = attrs.evolve(flag, marked=(one,))
-                words = f"Bookmark {bookmarks_text([one], self.picture.times)}"
-                yield ("bookmark", one.name), words, flag.box(lanes), alone
+            for bookmark in flag.marked:
+                alone = attrs.evolve(flag, marked=(bookmark,))
+                words = f"Bookmark {bookmarks_text([bookmark], self.picture.times)}"
+                yield ("bookmark", bookmark.name), words, flag.box(lanes), alone
         for track in self.picture.tracks.tracks:
             words = branches_and_bookmarks.track_words(track.other)
             yield ("branch", track.branch.number), words, track.label, track

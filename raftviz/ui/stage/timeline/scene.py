@@ -291,12 +291,12 @@ def _marks(index: TimelineIndex, scale: TimeScale) -> tuple[Mark, ...]:
 def _forks(context: branches_and_bookmarks.TimelineContext, scale: TimeScale) -> tuple[Fork, ...]:
     """Return the points where two branches begin to differ. Merge points that are too close together."""
     places: list[tuple[branches_and_bookmarks.Beginning | branches_and_bookmarks.Other, bool]] = [
-        (one, True) for one in context.beginnings
+        (beginning, True) for beginning in context.beginnings
     ]
-    places += [(one, False) for one in context.others if one.leaves]
+    places += [(other, False) for other in context.others if other.leaves]
     found = [
-        Fork(scale.x(one.time_us), one.branch.name, own, one.branch.label.color)
-        for one, own in places
+        Fork(scale.x(fork.time_us), fork.branch.name, own, fork.branch.label.color)
+        for fork, own in places
     ]
     seen: dict[int, Fork] = {}
     for fork in found:

@@ -193,7 +193,11 @@ class AssignmentDialog(Dialog):
         elif is_ticked:
             self._put(len(self.slides), slide)
         else:
-            self.slides = [one for one in self.slides if target_of(one) != target_of(slide)]
+            self.slides = [
+                other_slide
+                for other_slide in self.slides
+                if target_of(other_slide) != target_of(slide)
+            ]
             self._show_slides(-1)
 
     def move_up(self) -> None:

@@ -48,7 +48,9 @@ class OwnQuestionDialog(ScrollingDialog):
         buttons.addButton("OK", QDialogButtonBox.ButtonRole.AcceptRole).setDefault(True)
         buttons.accepted.connect(self.submit)
         buttons.rejected.connect(self.reject)
-        fields = (one for row in zip(self._labels, self.misconceptions, strict=True) for one in row)
+        fields = (
+            widget for row in zip(self._labels, self.misconceptions, strict=True) for widget in row
+        )
         self.fill(self.form, self.shuffle, *fields, self.note, None, foot=(buttons,))
         self.add_above_foot(self.fault)
         for answer_field, mark in zip(self.form.answers, self.form.marks, strict=True):
@@ -74,12 +76,12 @@ class OwnQuestionDialog(ScrollingDialog):
         filled = [at for at, field in enumerate(self.form.answers) if field.text().strip()]
         answers = tuple(
             WrittenAnswer(
-                one.text,
+                option.text,
                 self.form.marks[at].isChecked(),
                 self.misconceptions[at].text(),
-                one.belief,
+                option.belief,
             )
-            for at, one in zip(filled, question.options, strict=True)
+            for at, option in zip(filled, question.options, strict=True)
         )
         return WrittenQuestion(
             question.question, answers, question.because, self.shuffle.isChecked(), self._old.id
@@ -90,7 +92,7 @@ class OwnQuestionDialog(ScrollingDialog):
         try:
             written, title = self._written(), self._slide.title
             title = written.text[:200] if title == self._old.text[:200] else title
-            run = (one for one in self._slide.directives if one.name != "predict")
+            run = (directive for directive in self._slide.directives if directive.name != "predict")
             directives = (*run, written.directive())
             slide = attrs.evolve(self._slide, title=title, directives=directives, source="")
             read_question(slide)

@@ -226,8 +226,8 @@ class ClassPlans(QObject):
         from raftviz.ui.teaching.lessons.writing.copy_question import copied_text
 
         needed = self._copies_for(folder)
-        copies = [one for one in needed if not one.replaces]
-        others = names_text(one for one in needed if one not in copies)
+        copies = [copy for copy in needed if not copy.replaces]
+        others = names_text(copy for copy in needed if copy not in copies)
         self._write(next(_free_paths(folder, title)), data, copies)
         kept = others and f"The plan now shows other files with the same names: {others}."
         return f"{copied_text(copies)} {kept}".strip()

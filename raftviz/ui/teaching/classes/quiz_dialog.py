@@ -146,7 +146,7 @@ def _question_html(
     """Yield what a student sees of a question, with the correct answer and its reason."""
     line = step.predictions[0].line
     question, moment = solved.questions[line], solved.moments[line]
-    facts = question.facts or [without_markup(one.text) for one in step.all(Prose)]
+    facts = question.facts or [without_markup(prose.text) for prose in step.all(Prose)]
     picture = picture_html(attrs.evolve(moment, secrecy=moment.secrecy.with_open_question), ratio)
     yield f"<h3>{escape(step.title)}</h3><p>{picture}</p>"
     yield f"<p>{escape(' '.join(facts))} <b>{escape(question.question)}</b></p><ul>"

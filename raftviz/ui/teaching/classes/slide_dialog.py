@@ -132,7 +132,7 @@ class SlideDialog(_FormDialog):
         self.end = ComboBox("How far", ends.items(), chosen)
         self.play = ComboBox(native_keys("Page Down"), _WAYS, settings.get("play"))
         shown = [*filter(None, map(panel_id, settings.get("panels", "").split(",")))]
-        self.panels = {one: CheckBox(panel_title(one)) for one in (*_USUAL_PANELS, *shown)}
+        self.panels = {panel: CheckBox(panel_title(panel)) for panel in (*_USUAL_PANELS, *shown)}
         for panel, box in self.panels.items():
             box.setChecked(panel in shown)
         named = [*map(keyword, settings.get("show", "").split(","))]
@@ -164,7 +164,7 @@ class SlideDialog(_FormDialog):
         old = self._slide.directives
         if self._slide.lesson or self.form.rowCount() == self._first_of_moment:
             return old
-        asked = [one for one in old if one.name in ("predict", "point")]
+        asked = [directive for directive in old if directive.name in ("predict", "point")]
         if (question := self.question.question()) is not self._question:
             asked = [moments.question_directive(question)] if question else []
         if not self._has_moment:
@@ -174,7 +174,7 @@ class SlideDialog(_FormDialog):
         play = self.play.currentData().replace("steps", "")
         chosen = {"until": "", "to": "", key: value, "play": play, "panels": panels}
         chosen["show"] = ", ".join(name for name, box in self.details.items() if box.isChecked())
-        runs = (one for one in old if one.name in moments.RUNS)
+        runs = (directive for directive in old if directive.name in moments.RUNS)
         return moments.moment_directive(self._settings | chosen), *asked, *runs
 
     def submit(self) -> None:
@@ -182,7 +182,9 @@ class SlideDialog(_FormDialog):
         title = self.title.text().strip() or self._slide.title
         try:
             note, directives = self.note.toPlainText(), self._directives()
-            title = title or next((one.rest for one in directives if one.name == "predict"), "")
+            title = title or next(
+                (directive.rest for directive in directives if directive.name == "predict"), ""
+            )
             if not title:
                 raise ShareError("write the text that the class sees")  # noqa: TRY301
         except ShareError as error:
@@ -217,11 +219,16 @@ class SlideDialog(_FormDialog):
 def _is_plain(slide: Slide) -> bool:
     """Return whether a slide has only a text, and perhaps a question."""
     is_linked = slide.lesson or slide.activity
-    return not is_linked and all(one.name == "predict" for one in slide.directives)
+    return not is_linked and all(directive.name == "predict" for directive in slide.directives)
 
 
 def _settings_of(slide: Slide) -> dict[str, str]:
-    lines = (line for one in slide.directives if one.name == "moment" for line in one.lines)
+    lines = (
+        line
+        for directive in slide.directives
+        if directive.name == "moment"
+        for line in directive.lines
+    )
     return {key.strip(): value.strip() for key, _, value in (line.partition(":") for line in lines)}
 
 

@@ -28,7 +28,9 @@ class _Change(NamedTuple):
 
     @property
     def text(self) -> str:
-        before, after = ([slide.text for slide in one.slides] for one in (self.before, self.after))
+        before, after = (
+            [slide.text for slide in version.slides] for version in (self.before, self.after)
+        )
         if len(before) != len(after):
             return "Add slide" if len(after) > len(before) else "Remove slide"
         if before == after:
@@ -52,7 +54,10 @@ class SlideHistory:
 
     def add(self, before: PlanVersion, after: PlanVersion) -> None:
         """Store a change, unless both versions have the same text."""
-        old, new = ([one.title, *(slide.text for slide in one.slides)] for one in (before, after))
+        old, new = (
+            [version.title, *(slide.text for slide in version.slides)]
+            for version in (before, after)
+        )
         if old != new:
             session, stack = self._controller.session, self._controller.undo_stack
             self._done.append(_Change(before, after, ref(session), stack.index()))

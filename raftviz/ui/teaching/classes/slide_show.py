@@ -75,7 +75,10 @@ class SlideShow(QObject):
         self._seconds.start()
         session = self._session
         self._connections = [
-            *(one.connect(self._follow) for one in (session.state_changed, session.time_advanced)),
+            *(
+                signal.connect(self._follow)
+                for signal in (session.state_changed, session.time_advanced)
+            ),
             session.playback_changed.connect(self._follow),
             session.edited.connect(self._forget_edited),
             self._lessons.steps.answered_on_slide.connect(self.forward),
@@ -85,7 +88,7 @@ class SlideShow(QObject):
         """Replace the slides. The window still shows the same cluster."""
         self.slides, self.number = slides, number
         contents = {slide.content for slide in slides}
-        self._prepared = {key: one for key, one in self._prepared.items() if key in contents}
+        self._prepared = {key: slide for key, slide in self._prepared.items() if key in contents}
         self._background.begin(self._preparing_all())
         self._retitle()
         self.changed.emit()

@@ -38,7 +38,7 @@ class StepPreview(PageBrowser):
             elif isinstance(block, Question):
                 yield f"<p><b>Question: {escape(block.question)}</b></p>"
                 answers = block.choices(lesson.settings.servers).values()
-                yield f"<ul>{''.join(f'<li>{escape(one)}</li>' for one in answers)}</ul>"
+                yield f"<ul>{''.join(f'<li>{escape(answer)}</li>' for answer in answers)}</ul>"
 
 
 class StepDialog(Dialog):

@@ -105,7 +105,9 @@ class StopsDialog(ScrollingDialog):
         names = [stop.name for stop, _ in self._listed]
         states = (self.list.item(at).checkState() for at in range(self.list.count()))
         kept = {
-            name for name, one in zip(names, states, strict=False) if one is Qt.CheckState.Checked
+            name
+            for name, state in zip(names, states, strict=False)
+            if state is Qt.CheckState.Checked
         }
         self._removed = self._removed.union(names) - kept
         self.save.setEnabled(bool(kept))

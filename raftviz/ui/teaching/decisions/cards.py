@@ -124,8 +124,8 @@ def picture_question(decision: OpenDecision, on_answer: Callable[[int], object])
         lambda picked: on_answer(entries[picked]),
         reach="from" if decision.name == DELETE else "up to",
         buttons=tuple(
-            PictureButton(words.answer_text(decision, one), partial(on_answer, one))
-            for one in (decision.answers if len(indexes) == 1 else (nothing,))
+            PictureButton(words.answer_text(decision, answer), partial(on_answer, answer))
+            for answer in (decision.answers if len(indexes) == 1 else (nothing,))
         ),
         describe=lambda picked: decision.deed(entries[picked]).capitalize(),
     )

@@ -174,7 +174,7 @@ class ConsequenceView(QWidget):
         first, focus = self.pause if is_running else self.main, self.window().focusWidget()
         first.show()
         self.setFocusProxy(first)
-        if focus is self or any(one is focus and not shown[one] for one in shown):
+        if focus is self or any(button is focus and not shown[button] for button in shown):
             first.setFocus()
         for button, is_shown in shown.items():
             button.setVisible(is_shown)

@@ -113,8 +113,8 @@ class ContinuationSession(Session):
     @property
     def is_time_moving(self) -> bool:
         """Whether playback runs, and does not rest on the result of a scene."""
-        at = bisect_right(self._frames, self._wall_s, key=lambda one: one.wall_s)
-        times = {one.time_us for one in self._frames[at - 1 : at + 1]}
+        at = bisect_right(self._frames, self._wall_s, key=lambda frame: frame.wall_s)
+        times = {frame.time_us for frame in self._frames[at - 1 : at + 1]}
         return self.playback.playing and len(times) > 1
 
     def rewind(self, scene: int | None = None) -> None:
@@ -131,7 +131,7 @@ class ContinuationSession(Session):
         if not self.playback.playing or not wall_s:
             return False
         if self.cursor != self._played:
-            at = bisect_left(self._frames, (self.count, self._time_us), key=lambda one: one[1:])
+            at = bisect_left(self._frames, (self.count, self._time_us), key=lambda frame: frame[1:])
             is_end = self.cursor == self._ends[-1]
             self._wall_s = self._frames[-1 if is_end else min(at, len(self._frames) - 1)].wall_s
             self._stop_s = self._begins_s[-1]
@@ -145,7 +145,7 @@ class ContinuationSession(Session):
         return True
 
     def _go(self, wall_s: float) -> None:
-        at = bisect_right(self._frames, wall_s, key=lambda one: one.wall_s)
+        at = bisect_right(self._frames, wall_s, key=lambda frame: frame.wall_s)
         last = self._frames[at - 1]
         time_us = last.time_us
         if at < len(self._frames):
@@ -158,7 +158,7 @@ class ContinuationSession(Session):
     @property
     def violations(self) -> list[Violation]:
         """Only the harm. Lesser violations on the way would cover the story."""
-        return [one for one in super().violations if one.property in HARMS]
+        return [violation for violation in super().violations if violation.property in HARMS]
 
     # The continuation never changes
 

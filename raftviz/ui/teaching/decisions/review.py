@@ -60,8 +60,10 @@ class Review(QObject):
         self._told: tuple[object, ...] = ()
         self._timer = QTimer(self, interval=0)
         self._timer.timeout.connect(self.search)
-        wrong = [one for one in decision.answers if not decision.is_right(one)]
-        for answer in sorted(wrong, key=lambda one: abs(one - decision.right))[:_MOST_PREPARED]:
+        wrong = [answer for answer in decision.answers if not decision.is_right(answer)]
+        for answer in sorted(wrong, key=lambda answer: abs(answer - decision.right))[
+            :_MOST_PREPARED
+        ]:
             self._begin_search(answer)
         controller = self._controller
         for signal in (

@@ -37,7 +37,7 @@ def coming_decision(world: World, server: int) -> OpenDecision | None:
         return None
     found = open_decisions(world, flight)
     asked = (found[name] for name in _MOST_TELLING if name in found)
-    return next((one for one in asked if not one.is_trivial), None)
+    return next((decision for decision in asked if not decision.is_trivial), None)
 
 
 class Takeover(QObject):

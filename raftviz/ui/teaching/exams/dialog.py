@@ -47,7 +47,7 @@ class ExamDialog(Dialog):
         self.seed = SpinBox(
             0, exams.MOST_SEED, exams.random_seed(), "The same seed gives the same exam."
         )
-        self.paper = ComboBox("Paper", ((one, one) for one in PAPERS), local_paper())
+        self.paper = ComboBox("Paper", ((paper, paper) for paper in PAPERS), local_paper())
         self.group, self.key = ComboBox("Preview"), CheckBox("Show the key")
         self.preview, self.note = ExamPreview(self.replace), text_label()
         self.undo = push_button(

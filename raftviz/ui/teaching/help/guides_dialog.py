@@ -33,7 +33,9 @@ _LINK = re.compile(r"((?P<guide>[\w-]+)\.md)?(#(?P<heading>[\w-]+))?")
 def guides_by_reader() -> dict[str, list[str]]:
     """Return the file names of the guides without the ending. Files without a reader are under “Other”."""
     names = {path.stem for path in asset_path("guides").glob("*.md")}
-    groups = {reader: [one for one in known if one in names] for reader, known in _READERS.items()}
+    groups = {
+        reader: [name for name in known if name in names] for reader, known in _READERS.items()
+    }
     groups["Other"] = sorted(names.difference(*groups.values()))
     return {reader: guides for reader, guides in groups.items() if guides}
 

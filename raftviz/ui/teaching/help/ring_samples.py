@@ -84,7 +84,7 @@ def _message(shape: Shape, fate: str = "", *, has_lane: bool = False) -> Cluster
         return _cluster(capsules=(sign,), lanes=lanes, passed=(0.5,))
     choices = [Row(_TEXTS[shape], "x=1" * (shape == "stack"), 2)], map(Row, halves(_TEXTS[shape]))
     faces = (capsule_face(face, tuple(rows), _FONT) for rows in choices)
-    fitting = next(one for one in faces if 2 * one.half_w <= WIDTH)
+    fitting = next(face for face in faces if 2 * face.half_w <= WIDTH)
     return _cluster(capsules=(MessageSign(way, fitting, _X, _Y),))
 
 

@@ -107,14 +107,19 @@ class Course:
         self.chapters: dict[str, list[CourseItem]] = {}
         self._by_file: dict[str, CourseItem] = {}
         number = 0
-        for one in shipped_summaries():
-            number += not one.is_challenge
-            title = one.title if one.is_challenge else f"{number} · {one.title}"
+        for summary in shipped_summaries():
+            number += not summary.is_challenge
+            title = summary.title if summary.is_challenge else f"{number} · {summary.title}"
             item = course_item(
-                store, one.ids, title, one.minutes, one.part, data=one.path.read_bytes
+                store,
+                summary.ids,
+                title,
+                summary.minutes,
+                summary.part,
+                data=summary.path.read_bytes,
             )
-            self.chapters.setdefault(one.part, []).append(item)
-            self._by_file[one.path.name] = item
+            self.chapters.setdefault(summary.part, []).append(item)
+            self._by_file[summary.path.name] = item
 
     def suggestion(self, last_opened: str) -> CourseItem:
         """Return the lesson for the main button: the last one if it is unfinished, or else the next one.

@@ -78,12 +78,12 @@ class IdleWork(QObject):
     def _show_known(self) -> list[str | int]:
         """Show the pictures that are calculated, and return the sources of the others."""
         missing = []
-        for one in self._page.sheet.findChildren(Miniature):
-            if one.source not in self._pictures:
-                missing.append(one.source)
-            elif one.drawing is None:
-                one.drawing = partial(self._paint, self._pictures[one.source])
-                one.update()
+        for miniature in self._page.sheet.findChildren(Miniature):
+            if miniature.source not in self._pictures:
+                missing.append(miniature.source)
+            elif miniature.drawing is None:
+                miniature.drawing = partial(self._paint, self._pictures[miniature.source])
+                miniature.update()
         return missing
 
     def _paint(self, picture: "ClusterPicture", painter: QPainter, area: QRectF) -> None:

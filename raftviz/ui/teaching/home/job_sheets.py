@@ -64,7 +64,9 @@ def job_sheet(
     if id_ == TEACH:
         sheet.add_section("Ready to present", _plan_tiles(context.get(ClassPlans)))
     for heading, commands in entrance.sections.items():
-        sheet.add_section(heading, [command_tile(context.actions[one], wanted) for one in commands])
+        sheet.add_section(
+            heading, [command_tile(context.actions[command], wanted) for command in commands]
+        )
     sheet.column.addStretch(1)
     return sheet
 

@@ -45,7 +45,7 @@ class LessonSheets:
         items = Course(self._progress.store).chapters[title]
         tiles = [self._tile(read_file(find_lesson(item.name)), item) for item in items]
         sheet.add_section("", tiles)
-        unfinished = (tile for tile, one in zip(tiles, items, strict=True) if not one.is_finished)
+        unfinished = (tile for tile, item in zip(tiles, items, strict=True) if not item.is_finished)
         sheet.main_button = next(unfinished, tiles[0])
         return sheet
 
@@ -71,13 +71,19 @@ class LessonSheets:
         folder = preferences.lesson_folder
         about = f"From the folder “{Path(folder).name}”" if folder else "You have no folder yet"
         sheet = HomeSheet(OWN_LESSONS, "My lessons", about, self._wanted)
-        files = [one for one in all_lessons(preferences.lesson_folders) if own_file(one.path)]
+        files = [
+            lesson_file
+            for lesson_file in all_lessons(preferences.lesson_folders)
+            if own_file(lesson_file.path)
+        ]
         parts: dict[str, list[Tile]] = {}
-        for lesson in (one.lesson for one in files if one.lesson is not None):
+        for lesson in (
+            lesson_file.lesson for lesson_file in files if lesson_file.lesson is not None
+        ):
             parts.setdefault(lesson.part, []).append(self._tile(lesson))
         for part, tiles in parts.items():
             sheet.add_section(part if len(parts) > 1 else "", tiles)
-        faults = [one.fault for one in files if one.fault]
+        faults = [lesson_file.fault for lesson_file in files if lesson_file.fault]
         if folder and not path_exists(folder):
             faults.append(f"The folder {folder} was not found. Choose another folder")
         for fault in faults:

@@ -77,19 +77,27 @@ def _running(source: str | int) -> Generator[None, None, Session]:
 
 def _variety(state: StageState) -> int:
     """Return how much a picture of this state shows: different servers, a leader and islands."""
-    looks = {(one.term, one.role, one.status) for one in state.servers if one.term}
-    has_leader = any(one.role == "leader" for one in state.servers)
+    looks = {
+        (server_state.term, server_state.role, server_state.status)
+        for server_state in state.servers
+        if server_state.term
+    }
+    has_leader = any(server_state.role == "leader" for server_state in state.servers)
     return len(looks) + 2 * has_leader + (len(state.islands) == 2)
 
 
 def paint_miniature(p: QPainter, area: QRectF, picture: ClusterPicture, theme: Theme) -> None:
     """Paint the islands and the servers as large as possible. Lines lead from a leader to its followers."""
     plan = picture.plan
-    pairs = combinations([(one.x, one.y) for one in picture.servers], 2)
+    pairs = combinations([(sign.x, sign.y) for sign in picture.servers], 2)
     radius = min([_ENLARGED * plan.radius, *(0.42 * dist(*pair) for pair in pairs)])
-    discs = {one.id: QRectF(*Box.around(one.x, one.y, radius, radius)) for one in picture.servers}
+    discs = {
+        sign.id: QRectF(*Box.around(sign.x, sign.y, radius, radius)) for sign in picture.servers
+    }
     room = 0.3 * radius
-    islands = [_around([discs[id_] for id_ in one.servers], room) for one in plan.islands]
+    islands = [
+        _around([discs[id_] for id_ in island_area.servers], room) for island_area in plan.islands
+    ]
     whole = _around([*discs.values(), *islands], room)
     scale = min(area.width() / whole.width(), area.height() / whole.height())
     p.translate(area.center())
@@ -99,20 +107,20 @@ def paint_miniature(p: QPainter, area: QRectF, picture: ClusterPicture, theme: T
     p.setBrush(QColor(blend(theme.surface, theme.muted, 0.14)))
     for island in islands:
         p.drawRoundedRect(island, radius, radius)
-    for leader in (one for one in picture.servers if one.face.has_crown):
+    for leader in (sign for sign in picture.servers if sign.face.has_crown):
         color = blend(theme.surface, theme.term(leader.face.color).line, 0.4)
         p.setPen(glyphs.pen(color, 1.2 / scale))
-        for one in picture.servers:
-            is_near = plan.island_of(one.id) == plan.island_of(leader.id)
-            if is_near and one.face.color == leader.face.color and one.face.status is Status.UP:
-                p.drawLine(QPointF(leader.x, leader.y), QPointF(one.x, one.y))
+        for sign in picture.servers:
+            is_near = plan.island_of(sign.id) == plan.island_of(leader.id)
+            if is_near and sign.face.color == leader.face.color and sign.face.status is Status.UP:
+                p.drawLine(QPointF(leader.x, leader.y), QPointF(sign.x, sign.y))
     thick = attrs.evolve(theme, stroke=0.7 / scale)
-    for one in picture.servers:
+    for sign in picture.servers:
         face = attrs.evolve(
-            one.face, name="", lines=(), radius=radius, font=radius / _CROWN_ROOM, is_writing=False
+            sign.face, name="", lines=(), radius=radius, font=radius / _CROWN_ROOM, is_writing=False
         )
         p.save()
-        p.translate(one.x, one.y)
+        p.translate(sign.x, sign.y)
         glyphs.server(p, face, thick, p.font().family())
         if face.has_crown:
             glyphs.crown(p, face, theme)

@@ -48,7 +48,10 @@ class Overview(HomeSheet):
         tests = self._entrance(TESTS, "Test yourself", "Final test, bug of the week")
         grid = TileGrid([*chapters, tests], narrowest=185)
         learning = column_layout(None, self._next_lesson(self.suggestion), (grid, 1), spacing=GAP)
-        jobs = [self._entrance(id_, one.title, one.about) for id_, one in ENTRANCES.items()]
+        jobs = [
+            self._entrance(id_, entrance.title, entrance.about)
+            for id_, entrance in ENTRANCES.items()
+        ]
         jobs.insert(
             0, self._entrance(PRACTICE, "Practice", "Five minutes in which you are the server")
         )
@@ -109,9 +112,9 @@ class Overview(HomeSheet):
         files = [Path(file) for file in preferences.recent if file != preferences.homework]
         recent = [
             text_button(
-                "recent", shortened(one.name), partial(wanted.file.emit, str(one)), str(one)
+                "recent", shortened(path.name), partial(wanted.file.emit, str(path)), str(path)
             )
-            for one in files[:_RECENT_FILES]
+            for path in files[:_RECENT_FILES]
         ]
         self._unsaved = text_button("unsaved", "", lambda: None)
         self._unsaved.hide()

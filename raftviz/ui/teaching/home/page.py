@@ -120,7 +120,7 @@ class HomePage(QWidget):
     def focusNextPrevChild(self, next: bool) -> bool:  # noqa: A002, FBT001 - a method of Qt
         """Keep the focus on the page, and scroll to the button that has it."""
         every = self.sheet.findChildren(QAbstractButton)
-        buttons = [one for one in every if one.isVisible() and one.isEnabled()]
+        buttons = [button for button in every if button.isVisible() and button.isEnabled()]
         if not buttons:
             return False
         focus = self.focusWidget()

@@ -57,7 +57,11 @@ class PracticeSheets:
     def _box(self, title: str) -> QFrame:
         box = QFrame()
         box.setProperty("card", "true")
-        rules = (one for one in self._rules.values() if RULE_PLACES[one.topic].box == title)
+        rules = (
+            standing
+            for standing in self._rules.values()
+            if RULE_PLACES[standing.topic].box == title
+        )
         heading = text_label(title, scale=1.3, bold=True)
         heading.setContentsMargins(10, 0, 0, 4)
         column_layout(box, heading, *map(self._row, rules), None, margins=(8, 12, 8, 8), spacing=0)
@@ -81,7 +85,9 @@ class PracticeSheets:
         sheet = HomeSheet(id_, TOPICS[rule.topic].title, about, wanted, up=(PRACTICE, "Practice"))
         start = partial(self._practice.start, rule.topic)
         _add_main_card(sheet, rule.mastery.value, _record(rule), "Practice this rule", start)
-        lesson = next(one for one in shipped_summaries() if one.name == place.lessons[0])
+        lesson = next(
+            summary for summary in shipped_summaries() if summary.name == place.lessons[0]
+        )
         number, show = lesson_numbers()[lesson.name], partial(wanted.lesson.emit, lesson.name)
         learn = Tile("lesson", f"Lesson {number}", lesson.title, show)
         exercise = EXERCISES.get(place.exercise)

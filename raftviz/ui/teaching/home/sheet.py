@@ -99,5 +99,7 @@ class HomeSheet(QWidget):
             label.setContentsMargins(0, 6, 0, 0)
             add_items(self.column, label)
         add_items(self.column, TileGrid(tiles, narrowest, most))
-        buttons = (one for one in tiles if isinstance(one, QAbstractButton) and one.isEnabled())
+        buttons = (
+            widget for widget in tiles if isinstance(widget, QAbstractButton) and widget.isEnabled()
+        )
         self.main_button = self.main_button or next(buttons, None)

@@ -102,7 +102,7 @@ class ProgressDots(QWidget):
 
     def __init__(self, items: Sequence[CourseItem]) -> None:
         super().__init__()
-        self._parts = [1 if one.is_finished else one.done / len(one.ids.steps) for one in items]
+        self._parts = [1 if item.is_finished else item.done / len(item.ids.steps) for item in items]
         self.setFixedHeight(_DOT_PITCH)
         self.setMinimumWidth(_DOT_PITCH)
 

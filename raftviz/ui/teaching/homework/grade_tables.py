@@ -166,7 +166,11 @@ class MistakeTable(_Table):
         counts = "Wrong", "Solution\nseen", "No answer"
         self._fill(
             ("Item", "Question", *counts, "Wrong answers and\nmisconceptions"),
-            (("", _mistake_row(one)) for one in book.questions if one.wrong or one.shown),
+            (
+                ("", _mistake_row(summary))
+                for summary in book.questions
+                if summary.wrong or summary.shown
+            ),
         )
 
 
@@ -183,12 +187,12 @@ class FactTable(_Table):
     def show_book(self, book: Gradebook) -> None:
         """Show the facts of these grades. Each begins with its student, or else with its file."""
         names, rows = {row.student_id: row.name for row in book.rows}, []
-        for one in sorted(book.problems, key=lambda one: one.cause is Cause.MISSING):
-            subject = names.get(one.student_id) or PurePosixPath(one.file).name
-            subject = subject or one.cause.capitalize()
-            sentence = ("" if one.is_graded else "Not graded. ") + as_sentence(one.sentence)
+        for problem in sorted(book.problems, key=lambda problem: problem.cause is Cause.MISSING):
+            subject = names.get(problem.student_id) or PurePosixPath(problem.file).name
+            subject = subject or problem.cause.capitalize()
+            sentence = ("" if problem.is_graded else "Not graded. ") + as_sentence(problem.sentence)
             cells = textwrap.fill(subject, _SUBJECT_LETTERS), sentence
-            rows.append((one.student_id, [_Item(text, tip=one.file) for text in cells]))
+            rows.append((problem.student_id, [_Item(text, tip=problem.file) for text in cells]))
         self._fill(("Student or file", "Fact"), rows)
 
 
@@ -262,8 +266,9 @@ def points_note(row: GradeRow, at: int) -> str:
 
 def _mistake_row(question: QuestionSummary) -> tuple[Cell, ...]:
     answers = (
-        f"{one.count} × “{one.answer}”" + (one.misconception and f": {one.misconception}")
-        for one in question.wrong_answers
+        f"{answer.count} × “{answer.answer}”"
+        + (answer.misconception and f": {answer.misconception}")
+        for answer in question.wrong_answers
     )
     wrong = f"{question.wrong} of {question.asked}"
     counts = wrong, question.shown, question.unanswered - question.shown

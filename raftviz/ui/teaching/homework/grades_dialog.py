@@ -77,7 +77,7 @@ class GradesDialog(Dialog):
             tip="Change texts, points or correct answers, or remove an item. Then raftviz grades again.",
         )
         self.roster = push_button("", self._ask_for_roster)
-        choices = ((f"The {one} file counts", one.value) for one in FileChoice)
+        choices = ((f"The {choice} file counts", choice.value) for choice in FileChoice)
         self.choice = ComboBox("Which file counts", choices)
         self.choice.setToolTip("Choose which file counts if a student has handed in several.")
         self.choice.activated.connect(self._use_choice)
@@ -255,7 +255,7 @@ def _changed_totals(book: Gradebook, earlier: dict[str, float | None]) -> str:
 
 def _warnings(book: Gradebook) -> list[str]:
     sentences = []
-    if skipped := sum(not one.is_graded for one in book.problems):
+    if skipped := sum(not problem.is_graded for problem in book.problems):
         sentences.append(f"Not graded: {counted(skipped, 'file')}. See “To check”.")
     if waiting := sum(bool(row.file) and row.final_total is None for row in book.rows):
         cause = "code was not checked" if book.has_unchecked_code else "an item has no points"

@@ -48,8 +48,10 @@ class GradingJob:
         self.runs_code = False
         self.progress = 0.0
         self._changes: Sequence[PointChange] = ()
-        self.files = [Path(one) for one in self._stored("files").splitlines() if path_exists(one)]
-        self.choice = {one.value: one for one in FileChoice}.get(
+        self.files = [
+            Path(line) for line in self._stored("files").splitlines() if path_exists(line)
+        ]
+        self.choice = {choice.value: choice for choice in FileChoice}.get(
             self._stored("choice"), FileChoice.BEST
         )
         self.roster: Roster | None = None
@@ -64,7 +66,7 @@ class GradingJob:
 
     def remember(self) -> None:
         """Store the teacher's choices for the next time that this assignment is graded."""
-        files = "\n".join(str(one.absolute()) for one in self.files)
+        files = "\n".join(str(path.absolute()) for path in self.files)
         for key, text in (("files", files), ("roster", self._roster_path), ("choice", self.choice)):
             self._preferences.keep(f"grading/{self.assignment.id}/{key}", str(text))
 
@@ -147,6 +149,6 @@ class GivenFiles:
         kinds = {Path(name): kind_of_file(name) for name in names}
         plans = [path for path, kind in kinds.items() if kind is DocumentKind.CLASS_PLAN]
         plan = plans[0] if plans and DocumentKind.HOMEWORK not in kinds.values() else None
-        tables = (one for one in kinds if one.suffix.lower() == ".csv")
+        tables = (path for path in kinds if path.suffix.lower() == ".csv")
         roster = next(filter(is_roster, kinds), None) or next(tables, None)
-        return cls(plan, roster, [one for one in kinds if one not in (plan, roster)])
+        return cls(plan, roster, [path for path in kinds if path not in (plan, roster)])

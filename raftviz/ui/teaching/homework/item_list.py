@@ -73,7 +73,9 @@ class ItemList(ScrollingDialog):
             None,
             foot=(None, push_button("Close", self.reject), self.hand_in),
         )
-        next((self.buttons[one.item.id] for one in states if one.left), self.hand_in).setFocus()
+        next(
+            (self.buttons[state.item.id] for state in states if state.left), self.hand_in
+        ).setFocus()
 
     def _closing(self, do: Callable[[], object]) -> Callable[[], None]:
         """Return a function that closes the list first, because ``do`` can open another dialog."""

@@ -63,7 +63,7 @@ def _reason(score: ItemScore) -> str:
     if score.fault:
         return _NO_REPLAY
     causes = [_FORFEITS[cause] for cause in score.forfeits]
-    if wrong := sum(bool(one.answer) and not one.is_correct for one in score.answers):
+    if wrong := sum(bool(result.answer) and not result.is_correct for result in score.answers):
         were = "was" if wrong == 1 else "were"
         causes.insert(0, f"Only first answers count, and {wrong} {were} wrong.")
     return " ".join(causes)
@@ -71,7 +71,10 @@ def _reason(score: ItemScore) -> str:
 
 def summary(states: Sequence[ItemState]) -> str:
     """Return sentences with the student's points and the number of unfinished items."""
-    score, left = Score(tuple(one.score for one in states)), sum(bool(one.left) for one in states)
+    score, left = (
+        Score(tuple(state.score for state in states)),
+        sum(bool(state.left) for state in states),
+    )
     rest = f"Not finished: {counted(left, 'item')}." if left else "You have finished all items."
     return f"You have {score.total:g} of {counted(int(score.possible), 'point')}. {rest}"
 

@@ -174,8 +174,10 @@ class WorkPage(QWidget):
         works: list[ItemWork] = []
 
         def steps() -> Generator[None, None, None]:
-            for one in items:
-                works.append(work_on(job.assignment, file, one.id) if file else ItemWork())
+            for assignment_item in items:
+                works.append(
+                    work_on(job.assignment, file, assignment_item.id) if file else ItemWork()
+                )
                 yield
 
         def done() -> None:
@@ -223,7 +225,9 @@ class WorkPage(QWidget):
         self._name.setText(f"{row.name} ({row.student_id})")
         self._name.setToolTip(row.file)
         self._total.setText(f"{total} of {book.possible:g}")
-        facts = (one.sentence for one in book.problems if one.student_id == row.student_id)
+        facts = (
+            problem.sentence for problem in book.problems if problem.student_id == row.student_id
+        )
         self.facts.setText("\n".join(map(as_sentence, facts)))
         self.facts.setVisible(bool(self.facts.text()))
         for at, card in enumerate(self.cards):

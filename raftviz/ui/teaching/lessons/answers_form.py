@@ -68,7 +68,9 @@ class AnswersForm(QWidget):
 
     @property
     def _values(self) -> tuple[list[str], list[bool]]:
-        texts = [" ".join(one.text().split()) for one in (self.text, self.because, *self.answers)]
+        texts = [
+            " ".join(field.text().split()) for field in (self.text, self.because, *self.answers)
+        ]
         return texts, [mark.isChecked() for mark in self.marks]
 
     def question(self) -> Question:
@@ -78,13 +80,15 @@ class AnswersForm(QWidget):
             return old
         (text, because, *answers), marks = self._values
         options = [
-            self._option(at, one, is_right=marks[at]) for at, one in enumerate(answers) if one
+            self._option(at, answer, is_right=marks[at])
+            for at, answer in enumerate(answers)
+            if answer
         ]
         if not text or len(options) < 2:
             raise ShareError("write the question and at least two answers")
-        if len({one.text for one in options}) < len(options):
+        if len({option.text for option in options}) < len(options):
             raise ShareError("two answers are the same; change or delete one of them")
-        if not any(one.condition is ALWAYS for one in options):
+        if not any(option.condition is ALWAYS for option in options):
             raise ShareError("mark the right answer with the round button before it")
         if old is None:
             return Question(0, text, "", tuple(options), because, is_shuffled=False, is_marked=True)

@@ -44,7 +44,9 @@ class BeliefSession(Session):
         run.spoilers.of_lesson = lambda: secrecy
         found = run.checker.violations_at(run.branch, len(run.branch))
         # Earlier violations are only steps towards the harm that the search looked for.
-        first = min(found, key=lambda one: one.property.name != finding.property, default=None)
+        first = min(
+            found, key=lambda violation: violation.property.name != finding.property, default=None
+        )
         harm = _HARMS.get(first.property.name if first else finding.property)
         run.ending = f"With this bug, {harm}." if harm else ""
         run.end_us = first.time_us if first else run.bookmarks[0].time_us

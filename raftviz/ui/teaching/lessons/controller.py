@@ -224,7 +224,7 @@ class LessonController(QObject):
         from raftviz.teaching.lessons.catalog import all_lessons
 
         found = all_lessons(self._context.preferences.lesson_folders)
-        return [one.lesson for one in found if one.lesson is not None]
+        return [lesson_file.lesson for lesson_file in found if lesson_file.lesson is not None]
 
     def choose_folder(self, folder: str) -> None:
         """Add the lessons in a folder to the list of lessons.

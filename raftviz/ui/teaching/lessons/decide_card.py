@@ -103,7 +103,7 @@ class DecidedCard(QuestionCard):
         self.verdict = verdict.title
         self.add(verdict)
         own = filter(None, [question.own_because])
-        because = [explanation_label(one, lessons, theme, scale=READING_SCALE) for one in own]
+        because = [explanation_label(text, lessons, theme, scale=READING_SCALE) for text in own]
         if lessons.is_homework and (
             note := answer_note(lessons.progress.store, run, question, answer)
         ):

@@ -147,7 +147,9 @@ class LessonPanel(View):
             *(self._page, *(tab_stops(page) if page else ()), self.leave),
             *(buttons.on, buttons.back, buttons.hint, buttons.show_me, buttons.restart),
         )
-        for first, second in pairwise(one for one in order if one.window() is self.window()):
+        for first, second in pairwise(
+            widget for widget in order if widget.window() is self.window()
+        ):
             self.setTabOrder(first, second)
 
     @guarded(default=False)
@@ -171,7 +173,9 @@ class LessonPanel(View):
             wanted[:0] = (story.main for story in self._page.findChildren(ConsequenceView))
         if isinstance(card, cards.TaskCard):
             wanted.append(self._tool() or self._stage_parts["cluster"])
-        return next((one for one in wanted if one.isVisible() and one.isEnabled()), None)
+        return next(
+            (button for button in wanted if button.isVisible() and button.isEnabled()), None
+        )
 
     def scroll_with(self, event: QKeyEvent) -> bool:
         """Scroll the visible step if the key is PgUp or PgDown. Return whether the key was used."""
@@ -469,7 +473,7 @@ class LessonPanel(View):
         for hint in step.step.hints[: step.hints]:
             self._hint = cards.StepCard("Hint", self._prose(hint.text, run))
             widgets.append(self._hint)
-        is_said = any(isinstance(one, PredictCard) and one.departure for one in widgets)
+        is_said = any(isinstance(widget, PredictCard) and widget.departure for widget in widgets)
         if step.start_departure is not None and not is_said:
             widgets.insert(0, cards.DepartureCard(step.start_departure, self.lessons))
         if self.lessons.is_homework and (note := tasks_note(self.lessons.progress.store, run)):

@@ -57,7 +57,9 @@ class PointForm(QWidget):
         self._shown_count = self._run.session.count
         self._asked: list[PictureQuestion] = []
         """The question that this form has put on the stage. The list outlives the form."""
-        self.buttons = {value: self._button(value, one) for value, one in self._targets.items()}
+        self.buttons = {
+            value: self._button(value, target) for value, target in self._targets.items()
+        }
         self.summary = text_label()
         self.confirm = option_button("", lambda: lessons.steps.answer(self._marks or 0))
         self.confirm.setProperty("primary", "true")
@@ -173,11 +175,13 @@ class PointForm(QWidget):
         if self._controller is None:
             return
         scene = self._scene()
-        values = {one.picked(scene): value for value, one in self._targets.items()}
+        values = {target.picked(scene): value for value, target in self._targets.items()}
 
         def objects(answer: float | None) -> frozenset[Picked]:
             parts = self._values_in(answer)
-            return frozenset(one for one, value in values.items() if one and value in parts)
+            return frozenset(
+                picked for picked, value in values.items() if picked and value in parts
+            )
 
         def describe(picked: Picked) -> str:
             verb = "Unmark" if picked in objects(self._marks) else "Mark"
@@ -196,7 +200,7 @@ class PointForm(QWidget):
 
 
 def _withdraw(controller: SessionController, asked: list[PictureQuestion]) -> None:
-    if any(controller.picture_question is one for one in asked):
+    if any(controller.picture_question is question for question in asked):
         controller.ask_on_picture(None)
 
 

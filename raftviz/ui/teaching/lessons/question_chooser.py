@@ -26,7 +26,11 @@ class QuestionChooser(QWidget):
         self._servers = len(moment.state.hosts) if moment else 0
         marked = current if current and current.is_marked else None
         listed = [*suggested_questions(moment)] if moment else []
-        known = {one.question: one for one in (*listed, current) if one and one is not marked}
+        known = {
+            question.question: question
+            for question in (*listed, current)
+            if question and question is not marked
+        }
         self._questions = known
         items = [
             ("No question", ""),

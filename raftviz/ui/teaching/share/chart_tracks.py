@@ -75,7 +75,7 @@ def _for_page(
 ) -> TimelinePicture:
     """Return the picture with the messages and actions that a page shows. A page cannot zoom."""
     scale, end_us = picture.scale, int(stretch.end.time_us)
-    asked = [one.asked.count for one in run.passages if isinstance(one, Prediction)]
+    asked = [passage.asked.count for passage in run.passages if isinstance(passage, Prediction)]
     rows = legs_in(index, stretch.start.time_us, end_us, end_us)
     shown = shown_at(scale, len(rows), can_zoom=False)
     rows = rows_without_hints(index, shown_rows(index, rows, shown, NEVER), asked)
@@ -104,11 +104,15 @@ def _timeline(
         index, scale, lanes, end_us, style, TimelineContext(marked=tuple(bookmarks))
     )
     picture = _for_page(picture, index, stretch, run)
-    asked = [one.asked.count for one in run.passages if isinstance(one, Prediction)]
+    asked = [passage.asked.count for passage in run.passages if isinstance(passage, Prediction)]
     violations = [
-        (one.time_us, sorted(one.servers), run.secrecy.property_name(one.property.title))
-        for one in stretch.violations
-        if one.event >= max([stretch.start.count, *asked])
+        (
+            violation.time_us,
+            sorted(violation.servers),
+            run.secrecy.property_name(violation.property.title),
+        )
+        for violation in stretch.violations
+        if violation.event >= max([stretch.start.count, *asked])
     ]
     pills, words = placed_labels(index, picture, style, violations, terms=run.secrecy.shows_terms)
 

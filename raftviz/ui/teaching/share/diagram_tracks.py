@@ -119,7 +119,9 @@ class DiagramTracks:
         if sign.face.has_crown:
             start = server.election and start_on_page(server.election.start, self._start)
             crown = symbols.spot(shapes.crown(sign)), start, signs.crown_offset(plan, server, sign)
-        notes = [signs.note_sign(plan, server, is_subject=one) for one in (False, True)]
+        notes = [
+            signs.note_sign(plan, server, is_subject=is_subject) for is_subject in (False, True)
+        ]
         if server.notes and state.moment.secrecy.viewpoint:
             notes = [own_note(plan, state, server)] * 2
         return (

@@ -123,10 +123,12 @@ class ExportDialog(ScrollingDialog):
 
     def _order_focus(self) -> None:
         """Let the Tab key reach the options before the buttons, although they are created later."""
-        fields = [one for one in self.form.findChildren(QWidget) if one.focusProxy() is None]
-        fields = [one for one in fields if one.focusPolicy() & Qt.FocusPolicy.TabFocus]
+        fields = [
+            widget for widget in self.form.findChildren(QWidget) if widget.focusProxy() is None
+        ]
+        fields = [widget for widget in fields if widget.focusPolicy() & Qt.FocusPolicy.TabFocus]
         order = [*self.kinds.values(), *fields, self.cancel, self.save, self.copy]
-        for first, second in pairwise(one for one in order if one.window() is self):
+        for first, second in pairwise(widget for widget in order if widget.window() is self):
             self.setTabOrder(first, second)
 
     def _allow(self, is_possible: bool) -> None:  # noqa: FBT001 - a slot

@@ -286,7 +286,10 @@ def _brush(color: str, opacity: str, definitions: str) -> object:
     def parts_of(link: str) -> list[dict[str, str]]:
         for _, attributes, inner in _DEFINITION.findall(definitions):
             if f"url(#{dict(_ATTRIBUTE.findall(attributes))['id']})" == link:
-                return [dict(_ATTRIBUTE.findall(one)) for _, one, _ in _ELEMENT.findall(inner)]
+                return [
+                    dict(_ATTRIBUTE.findall(attributes))
+                    for _, attributes, _ in _ELEMENT.findall(inner)
+                ]
         raise NotImplementedError(f"a page cannot show the brush {link}")
 
     tile = parts_of(color)[0]

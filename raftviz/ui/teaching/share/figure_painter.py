@@ -40,7 +40,7 @@ def paint_figure_and_texts(
     texts: TextColumn,
 ) -> None:
     """Paint a figure with room for ``columns`` entries. The texts are beside it, or below it in a narrow area."""
-    columns = max(1, columns, *(one.server.log.last_index for one in moment.state.hosts.values()))
+    columns = max(1, columns, *(host.server.log.last_index for host in moment.state.hosts.values()))
     (width, height), unit = _figure_size(moment, columns), area.height() / 600
     width += _LABEL * bool(labels)
     if area.width() < 1.4 * area.height():

@@ -52,7 +52,9 @@ class LogTracks:
         self._parts: dict[object, ScenePart] = {}
         self._tracks: dict[object, Track] = defaultdict(Track)
         self._logs = dict.fromkeys(servers, Log())
-        self._cells: dict[int, dict[int, Track]] = {one: defaultdict(Track) for one in servers}
+        self._cells: dict[int, dict[int, Track]] = {
+            server: defaultdict(Track) for server in servers
+        }
         self._row_list = lru_cache(maxsize=16)(self._list)
         self._spot = lru_cache(maxsize=256)(self._new_spot)
         self._cell = lru_cache(maxsize=64)(self._cell_symbol)
@@ -130,12 +132,12 @@ class LogTracks:
         shape, halo, name = grid.shape, SignLook("halo"), name_halo(grid, 0)
         columns = [
             (
-                one.first,
-                one.x + 2 - HALO,
-                self._symbol(halo, one.w - 4 + 2 * HALO, shape.high + 2 * HALO),
+                column.first,
+                column.x + 2 - HALO,
+                self._symbol(halo, column.w - 4 + 2 * HALO, shape.high + 2 * HALO),
             )
-            for one in shape.columns
-            if not one.is_fold
+            for column in shape.columns
+            if not column.is_fold
         ]
         last = shape.columns[-1].last if shape.columns else 0
         head = self._symbol(halo, name.w, name.h), name.x, name.y - grid.places.tops[0]
@@ -161,7 +163,9 @@ class LogTracks:
         return self._symbol(look, _COLUMN * shape.size - 4, high, self._about(entry, ""))
 
     def _list(self, part: ScenePart) -> int:
-        return self._lists.number(tuple([self._spot(one) for one in part.arrange(*part.arguments)]))
+        return self._lists.number(
+            tuple([self._spot(piece) for piece in part.arrange(*part.arguments)])
+        )
 
     def _new_spot(self, piece: Piece) -> tuple[object, ...]:
         """Return the symbol and the position of a piece, followed by its index and its motion."""

@@ -62,7 +62,7 @@ class MessageTracks:
             self._end_all(count)
             laid = message_layout.trajectories(plan, state, None)
             self._of = laid.of
-            for way in (*[one for one in laid.flying if one.flight_id >= 0], *laid.losses):
+            for way in (*[way for way in laid.flying if way.flight_id >= 0], *laid.losses):
                 self._begin(way, plan)
         else:
             self._note_event(plan, state, last)
@@ -79,8 +79,10 @@ class MessageTracks:
             self._standing = ways
 
     def _note_event(self, plan: Layout, state: StageState, last: Record) -> None:
-        flights = (one for one in last.flights if is_shown(one, state.details))
-        ways = [message_layout.way_of(plan, state, one, is_brief=self._is_long) for one in flights]
+        flights = (flight for flight in last.flights if is_shown(flight, state.details))
+        ways = [
+            message_layout.way_of(plan, state, flight, is_brief=self._is_long) for flight in flights
+        ]
         for way in message_layout.shown_ways(ways, state):
             self._begin(way, plan)
         self._end(last.ended)

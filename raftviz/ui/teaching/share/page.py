@@ -90,7 +90,7 @@ class PageExport:
         self.progress = 0.0
         """The finished part of the export, from 0 to 1."""
         self._title, self._runs, self._path = title, runs, path
-        self._share = 0.9 / sum(len(one) + 1 for run in runs for one in _stretches(run))
+        self._share = 0.9 / sum(len(stretch) + 1 for run in runs for stretch in _stretches(run))
         font = QFont()
         font.setPixelSize(12)
         self._drawings, self._texts, self._kinds = Drawings(), Table(""), set[str]()
@@ -141,8 +141,10 @@ class PageExport:
             place = _place(first, fork.position)
             forks.append({"at": place, "label": fork.label, "choices": choices})
         for stretch, known in zip(stretches, bookmarks, strict=True):
-            marks = [one for one in known if _contains(stretch, one)]
-            pane = yield from self._pane(run, stretch, sorted(marks, key=lambda one: one.time_us))
+            marks = [bookmark for bookmark in known if _contains(stretch, bookmark)]
+            pane = yield from self._pane(
+                run, stretch, sorted(marks, key=lambda bookmark: bookmark.time_us)
+            )
             label = stretch.branch.label
             name = label.name if len(run.stretches) > 1 else ""
             panes.append({**pane, "name": name, "note": label.note if run.shows_notes else ""})
@@ -161,10 +163,10 @@ class PageExport:
             "hasCluster": run.has_cluster,
             "forks": forks,
             "passages": [
-                _question(one, first)
-                if isinstance(one, Prediction)
-                else {"text": _tree(one, run.pictures)}
-                for one in run.passages
+                _question(passage, first)
+                if isinstance(passage, Prediction)
+                else {"text": _tree(passage, run.pictures)}
+                for passage in run.passages
             ],
         }
 
@@ -178,18 +180,21 @@ class PageExport:
         stage = StageTracks(self._drawings, self._family, stretch, stage_layout(size), text_scale)
         sentences = SentenceTracks(self._texts, stretch)
         chapters: list[tuple[Any, ...]] = [
-            (*_place(stretch, one), one.name, one.note, "bookmark") for one in marks
+            (*_place(stretch, bookmark), bookmark.name, bookmark.note, "bookmark")
+            for bookmark in marks
         ]
         by_count: dict[int, list[Violation]] = {}
-        for one in violations:
-            by_count.setdefault(max(start.count, one.event + 1), []).append(one)
+        for violation in violations:
+            by_count.setdefault(max(start.count, violation.event + 1), []).append(violation)
         moments = run.moments(stretch)
         while batch := [*islice(moments, _AT_A_TIME)]:
             states = stage.note(batch, by_count)
             yield
             for moment, shown in zip(batch, states, strict=True):
                 violated = by_count.get(moment.count, ())
-                leads = any(one.role == "leader" and one.status is UP for one in shown.servers)
+                leads = any(
+                    state.role == "leader" and state.status is UP for state in shown.servers
+                )
                 sentences.note(moment.count - start.count, moment, violated, lacks_leader=not leads)
             self._check_size()
             self.progress = min(0.9, self.progress + len(batch) * self._share)
@@ -243,13 +248,14 @@ class PageExport:
 
 
 def _session(run: SharedRun) -> Session:
-    return next(one.cursor for one in run.stretches if isinstance(one.cursor, Session))
+    return next(stretch.cursor for stretch in run.stretches if isinstance(stretch.cursor, Session))
 
 
 def _bookmarks(run: SharedRun) -> list[Sequence[Bookmark]]:
     """Return the bookmarks that the page can show for each stretch."""
     owners = (
-        one.cursor if isinstance(one.cursor, Session) else _session(run) for one in run.stretches
+        stretch.cursor if isinstance(stretch.cursor, Session) else _session(run)
+        for stretch in run.stretches
     )
     return [owner.bookmarks if run.shows_notes else () for owner in owners]
 
@@ -275,8 +281,8 @@ def _place(stretch: Stretch, position: Cursor | Bookmark | Moment) -> tuple[int,
 
 def _violation_cards(stretch: Stretch, secrecy: Secrecy) -> Iterator[dict[str, Any]]:
     """Yield the explanation of the first violation of each property."""
-    first = {one.property.name: one for one in reversed(stretch.violations)}
-    firsts = sorted(first.values(), key=lambda one: one.event)
+    first = {violation.property.name: violation for violation in reversed(stretch.violations)}
+    firsts = sorted(first.values(), key=lambda violation: violation.event)
     for violation in firsts:
         moment = stretch.moment(violation.event + 1)
         page = violation_page(moment, PickedViolation(0), violation)
@@ -288,8 +294,10 @@ def _violation_cards(stretch: Stretch, secrecy: Secrecy) -> Iterator[dict[str, A
             if link.target
         ]
         reasons = [
-            f"{one.sentence} ({', '.join(one.sections)})" if one.sections else one.sentence
-            for one in page.reasons[:2]
+            f"{reason.sentence} ({', '.join(reason.sections)})"
+            if reason.sections
+            else reason.sentence
+            for reason in page.reasons[:2]
         ]
         title = page.title
         if secrecy.hides_terms:

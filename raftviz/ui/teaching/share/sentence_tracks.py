@@ -43,15 +43,17 @@ class SentenceTracks:
         self._texts, self._stretch = texts, stretch
         self._milestones = milestones = stretch.cursor.milestones
         period = stretch.branch, stretch.start.count, stretch.end.count
-        self._told = {one.number + 1: one for one in milestones.told_between(*period)}
+        self._told = {
+            milestone.number + 1: milestone for milestone in milestones.told_between(*period)
+        }
         between = milestones.between(*period)
         self._stops = [
-            one.number + 1
-            for one in between
-            if one.weight and milestones.is_stop(stretch.branch, one.number)
+            milestone.number + 1
+            for milestone in between
+            if milestone.weight and milestones.is_stop(stretch.branch, milestone.number)
         ]
-        self._by_count = {one.number + 1: one for one in between}
-        self._detailed = {one.number + 1 for one in between if one.weight}
+        self._by_count = {milestone.number + 1: milestone for milestone in between}
+        self._detailed = {milestone.number + 1 for milestone in between if milestone.weight}
         self._has_all_steps = len(stretch) <= MOST_DECISIONS
         self._events: list[tuple[int, ...]] = []
         self._repeated: dict[object, _Texts] = {}
@@ -65,8 +67,12 @@ class SentenceTracks:
         """The tracks, as the script of the page reads them."""
         start = self._stretch.start.count
         told = [
-            (count - start, one.weight, one.is_urgent and one.kind is not Topic.RESPONSE)
-            for count, one in self._told.items()
+            (
+                count - start,
+                milestone.weight,
+                milestone.is_urgent and milestone.kind is not Topic.RESPONSE,
+            )
+            for count, milestone in self._told.items()
         ]
         return {
             "events": [*zip(*self._events, strict=True)],
@@ -111,7 +117,7 @@ class SentenceTracks:
             told = moment_headline(moment, violated)
         else:
             told = milestone_headline(moment, self._by_count.get(moment.count))
-        details = " ".join([one.sentence for one in last.because]) if last else ""
+        details = " ".join([explanation.sentence for explanation in last.because]) if last else ""
         if not secrecy.shows_terms:
             told, details = without_terms(told, moment), text_without_terms(details, moment)
             has_steps = False
@@ -128,8 +134,8 @@ class SentenceTracks:
         """Yield the lines of the story that are about events of the page, with the headings of their terms."""
         stretch, heading = self._stretch, None
         lines = self._lines(stretch.moment(stretch.end.count))
-        for secret in sorted(self._secret.values(), key=lambda one: -one.count):
-            lines = [*self._lines(secret), *(one for one in lines if one.number >= secret.count)]
+        for secret in sorted(self._secret.values(), key=lambda moment: -moment.count):
+            lines = [*self._lines(secret), *(line for line in lines if line.number >= secret.count)]
         for line in lines:
             if line.is_heading:
                 heading = None if secrecy.hides_terms else line

@@ -35,8 +35,10 @@ class StageTracks:
         self._logs = LogTracks(drawings, family, stretch, areas.logs[2:])
         milestones = stretch.cursor.milestones
         period = stretch.branch, stretch.start.count, stretch.end.count
-        self._milestones = {one.number + 1: one for one in milestones.between(*period)}
-        self._told = {one.number + 1 for one in milestones.told_between(*period)}
+        self._milestones = {
+            milestone.number + 1: milestone for milestone in milestones.between(*period)
+        }
+        self._told = {milestone.number + 1 for milestone in milestones.told_between(*period)}
         self._subjects, self._broken = Track(), NOTHING_BROKEN
         self._state: StageState | None = None
         self._told_subject: SentenceSubject | None = None

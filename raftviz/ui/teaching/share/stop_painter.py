@@ -81,7 +81,7 @@ def _parts(page: StopPage) -> list[TextPart]:
         TextPart(page.answer, "answer"),
         TextPart(page.because),
     ]
-    return [one for one in parts if one.text]
+    return [part for part in parts if part.text]
 
 
 def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: TextColumn) -> None:
@@ -125,20 +125,20 @@ def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: Tex
 def _ring(page: StopPage, frame: StageFrame, size: tuple[float, float]) -> ClusterPicture:
     """Return the ring with only the messages, timers, clients and conclusions that the page is about."""
     state = frame.state
-    islands = tuple(attrs.evolve(one, can_commit=None) for one in state.islands)
+    islands = tuple(attrs.evolve(island, can_commit=None) for island in state.islands)
     ring = cluster_picture(attrs.evolve(frame, state=attrs.evolve(state, islands=islands)), size)
     is_open = state.moment.secrecy.viewpoint or frame.subject.number < 0
     capsules = tuple(
-        one
-        for one in ring.capsules
-        if page.shows_messages and (is_open or one.way.event == frame.subject.number)
+        sign
+        for sign in ring.capsules
+        if page.shows_messages and (is_open or sign.way.event == frame.subject.number)
     )
-    own = [one.way.look.lane for one in capsules]
-    lanes = [at for at, one in enumerate(ring.lanes) if one.has_words and one.lane in own]
+    own = [sign.way.look.lane for sign in capsules]
+    lanes = [at for at, sign in enumerate(ring.lanes) if sign.has_words and sign.lane in own]
     has_clients = "client" in page.text or any(
-        min(one.way.look.source, one.way.look.target) <= 0 for one in capsules
+        min(sign.way.look.source, sign.way.look.target) <= 0 for sign in capsules
     )
-    timeless = tuple(attrs.evolve(one, timer=None) for one in ring.servers)
+    timeless = tuple(attrs.evolve(sign, timer=None) for sign in ring.servers)
     return replace(
         ring,
         servers=ring.servers if page.shows_timers else timeless,
@@ -185,8 +185,8 @@ def _paint_logs(painter: QPainter, area: QRectF, table: LogsTable, theme: Theme)
     used = shape.right - shape.left
     wider = min(max(1, (room.width - shape.left - 16) / (used or 1)), 1.4)
     columns = (
-        one._replace(x=shape.left + (one.x - shape.left) * wider, w=one.w * wider)
-        for one in shape.columns
+        column._replace(x=shape.left + (column.x - shape.left) * wider, w=column.w * wider)
+        for column in shape.columns
     )
     wide = RowShape(tuple(columns), shape.left, shape.high, shape.size, shape.small)
     grid = LogGrid(room, wide, grid.places, grid.names_x, grid.column_count)

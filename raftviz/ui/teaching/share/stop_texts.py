@@ -56,7 +56,7 @@ class TextColumn:
     def _boxes(self, width: float, size: int) -> list[QRectF]:
         boxes: list[QRectF] = []
         are_short = all(
-            len(one.text) <= _SHORT_CHOICE for one in self.parts if one.kind == "choice"
+            len(part.text) <= _SHORT_CHOICE for part in self.parts if part.kind == "choice"
         )
         for at, part in enumerate(self.parts):
             dx, dy = part.padding(size)
@@ -77,7 +77,7 @@ class TextColumn:
         """Paint the texts at half the height of an area. ``largest`` limits their size in pixels."""
         theme, width, sizes = self.theme, area.width(), range(largest, _SMALLEST_PX, -1)
         size = next(
-            (one for one in sizes if self.height(width, one) <= area.height()), _SMALLEST_PX
+            (size for size in sizes if self.height(width, size) <= area.height()), _SMALLEST_PX
         )
         top = area.y() + max(0, area.height() - self.height(width, size)) / 2
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)

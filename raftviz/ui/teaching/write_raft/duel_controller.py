@@ -47,7 +47,9 @@ class DuelController:
         from raftviz.teaching.write_raft.rule_file import RuleFileError, find_rules
 
         try:
-            rules = tuple(one for one in find_rules(duel.code, _FILE_NAME) if one.name == duel.rule)
+            rules = tuple(
+                rule for rule in find_rules(duel.code, _FILE_NAME) if rule.name == duel.rule
+            )
         except RuleFileError as error:
             self._controller.show_open_failure(
                 f"The duel was not opened: {str(error).rstrip('.')}."

@@ -18,7 +18,7 @@ from raftviz.teaching.write_raft.exercises import (
 )
 from raftviz.teaching.write_raft.rule_search import RuleResult
 
-_PROPERTY_TITLES = {one.name: one.title for one in PROPERTIES}
+_PROPERTY_TITLES = {raft_property.name: raft_property.title for raft_property in PROPERTIES}
 
 
 @value

@@ -146,8 +146,8 @@ class CheckPage(QWidget):
         tone = "good" if report.verdict is Verdict.CLEAN else "strong"
         set_style_property(self.verdict, "tone", tone)
         self.cards += [
-            FindingCard(one, self._checks, self._show_rule, self._practice)
-            for one in report.findings
+            FindingCard(finding, self._checks, self._show_rule, self._practice)
+            for finding in report.findings
         ]
         self.cards += map(ProblemCard, shown_problems(report))
         for card in self.cards:

@@ -38,7 +38,7 @@ class FailoverChart(RunChart):
     def show_results(self, graph: Graph, results: list[Elections]) -> None:
         """Show the results so far. ``graph`` is the graph in the Raft paper that the chart repeats."""
         self._graph, self._results = graph, results
-        self._curves = [model.curve_of(one, graph) for one in results if one.trials]
+        self._curves = [model.curve_of(series, graph) for series in results if series.trials]
         self.setAccessibleDescription(model.summary(results))
         self._draw()
 
@@ -67,7 +67,9 @@ class FailoverChart(RunChart):
         ]:
             self.box.addItem(pg.InfiniteLine(at, angle=angle, pen=pg.mkPen(theme.ring)))
         self.box.setRange(xRange=model.axis_range(graph), yRange=_HEIGHT_RANGE, padding=0)
-        colors = {one: self.curve_color(at) for at, one in enumerate(graph.ranges)}
+        colors = {
+            timeout_range: self.curve_color(at) for at, timeout_range in enumerate(graph.ranges)
+        }
         for curve in self._curves:
             # The fourth and later colors resemble earlier ones, so their curves are dashed.
             dash = [4, 2] if graph.ranges.index(curve.timeouts) > 2 else None

@@ -105,36 +105,36 @@ def trial_near(
     return found
 
 
-def cell_text(one: Elections, statistic: str) -> str:
+def cell_text(series: Elections, statistic: str) -> str:
     """Return the text of a cell in the table in ms, such as “300 (287)”.
 
     The number in parentheses is the result in the paper, if there is one.
     """
-    if not one.trials:
+    if not series.trials:
         measured = "–"
-    elif (time_us := _time_of(one, statistic)) is None:
+    elif (time_us := _time_of(series, statistic)) is None:
         measured = "unknown" if statistic == "mean" else f"> {LIMIT_US / 1000:,.0f}"
     else:
         measured = f"{time_us / 1000:,.0f}"
-    published = (n for n in PUBLISHED.get(one.timeouts, ()) if n.statistic == statistic)
+    published = (n for n in PUBLISHED.get(series.timeouts, ()) if n.statistic == statistic)
     return measured + "".join(f" ({number.time_ms})" for number in published)
 
 
-def _time_of(one: Elections, statistic: str) -> float | None:
+def _time_of(series: Elections, statistic: str) -> float | None:
     if statistic == "mean":
-        return one.mean_us
-    trial = one.median if statistic == "median" else one.longest
+        return series.mean_us
+    trial = series.median if statistic == "median" else series.longest
     return trial.downtime_us if trial is not None else None
 
 
 def summary(results: Iterable[Elections]) -> str:
     """Describe each curve in one sentence, for screen readers."""
     return " ".join(
-        f"With election timeouts of {one.timeouts.title}, half of the elections took at most "
-        f"{one.median.downtime_text}."
-        if one.median.downtime_us is not None
-        else f"With election timeouts of {one.timeouts.title}, most elections took "
+        f"With election timeouts of {series.timeouts.title}, half of the elections took at most "
+        f"{series.median.downtime_text}."
+        if series.median.downtime_us is not None
+        else f"With election timeouts of {series.timeouts.title}, most elections took "
         f"{downtime_text(None)}."
-        for one in results
-        if one.median is not None
+        for series in results
+        if series.median is not None
     )

@@ -88,14 +88,16 @@ class ResultTable(QTableWidget):
     def show_results(self, results: list[failover.Elections], colors: Iterable[str]) -> None:
         """Show the times that have been measured so far."""
         self.setRowCount(len(results))
-        for row, (one, color) in enumerate(zip(results, colors, strict=True)):
+        for row, (series, color) in enumerate(zip(results, colors, strict=True)):
             self._cell(row, 0).setData(Qt.ItemDataRole.DecorationRole, QColor(color))
-            texts = (one.timeouts.numbers, *(cell_text(one, name) for name in _STATISTICS))
+            texts = (series.timeouts.numbers, *(cell_text(series, name) for name in _STATISTICS))
             for column, text in enumerate(texts):
                 is_longest = column == len(texts) - 1
                 cell = self._cell(row, column)
                 cell.setText(text)
-                cell.setData(Qt.ItemDataRole.UserRole, one.longest if is_longest else one.median)
+                cell.setData(
+                    Qt.ItemDataRole.UserRole, series.longest if is_longest else series.median
+                )
         self._fit()
 
     def _fit(self) -> None:
@@ -288,7 +290,7 @@ class FailoverView(JobPanel):
 
 def _explanation(results: Iterable[failover.Elections]) -> str:
     """Return a sentence that says what the user can do next."""
-    trials = sum(len(one.trials) for one in results)
+    trials = sum(len(series.trials) for series in results)
     if not trials:
         return "Press Start to simulate the elections."
     return (

@@ -116,7 +116,7 @@ class SectionView(QWidget):
         self.title.setText(section.title)
         columns = list(names) if len(names) > 1 else []
         titles = [group.title for group in section.groups]
-        if (titles, columns) != (list(self.rows), [one.text() for one in self._names]):
+        if (titles, columns) != (list(self.rows), [label.text() for label in self._names]):
             self._lay_out(titles, columns)
         for group in section.groups:
             label, bars = self.rows[group.title]

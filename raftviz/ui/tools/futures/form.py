@@ -89,7 +89,7 @@ class QuestionForm(QWidget):
 
     def compare_with(self, branch: Branch | None) -> None:
         """Choose the branch to compare with."""
-        branches = [one for one, _ in self._others or ()]
+        branches = [other_branch for other_branch, _ in self._others or ()]
         self.other.setCurrentIndex(branches.index(branch) + 1 if branch in branches else 0)
 
     def offer(self, branches: Sequence[Branch]) -> None:
@@ -105,8 +105,10 @@ class QuestionForm(QWidget):
 
     def show_question(self, question: FuturesQuestion) -> None:
         """Fill the fields. If they do not offer a number or a duration, choose the next higher one."""
-        runs = next((one for one in _RUNS if one >= question.runs), _RUNS[-1])
-        enough = (one for one in _DURATIONS_US if one >= question.duration_us)
+        runs = next((run for run in _RUNS if run >= question.runs), _RUNS[-1])
+        enough = (
+            duration_us for duration_us in _DURATIONS_US if duration_us >= question.duration_us
+        )
         duration_us = _UNTIL_LEADER if question.until_leader else next(enough, _DURATIONS_US[-1])
         self.runs.setCurrentIndex(self.runs.findData(runs))
         self.duration.setCurrentIndex(self.duration.findData(duration_us))
@@ -120,5 +122,7 @@ class QuestionForm(QWidget):
         self.condition.clear()
         self.compare_with(None)
         if self.question.duration_us < 2 * election_us:
-            enough = (one for one in _DURATIONS_US if one >= 2 * election_us)
+            enough = (
+                duration_us for duration_us in _DURATIONS_US if duration_us >= 2 * election_us
+            )
             self.duration.setCurrentIndex(self.duration.findData(next(enough, _DURATIONS_US[-1])))

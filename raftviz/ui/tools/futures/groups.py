@@ -108,8 +108,8 @@ def sections_of(
     groups: dict[Topic, list[Group]] = {}
     for row in (*_asked_rows(summaries, moment), *_leader_rows(summaries, moment, winner)):
         bars = tuple(
-            _bar(side, group or FutureGroup(Share(0, one.runs), None), row)
-            for side, (one, group) in enumerate(zip(summaries, row.groups, strict=True))
+            _bar(side, group or FutureGroup(Share(0, summary.runs), None), row)
+            for side, (summary, group) in enumerate(zip(summaries, row.groups, strict=True))
         )
         groups.setdefault(row.topic, []).append(Group(row.title, bars, row.is_marked))
     return {topic: Section(titles[topic] or "", tuple(rows)) for topic, rows in groups.items()}
@@ -117,15 +117,20 @@ def sections_of(
 
 def histograms_of(summaries: Sequence[Summary]) -> list[tuple[HistogramBin, ...]]:
     """Return the histogram of each branch. They have the same bins, which begin at 0 ms."""
-    longest_us = max(one.outcomes[-1].without_leader_us for one in summaries)
-    return [one.histogram_over(0, longest_us, _BINS) for one in summaries]
+    longest_us = max(summary.outcomes[-1].without_leader_us for summary in summaries)
+    return [summary.histogram_over(0, longest_us, _BINS) for summary in summaries]
 
 
 def histogram_bars(side: int, bins: Sequence[HistogramBin]) -> tuple[Bar, ...]:
     """Return the bars of one branch in the histogram."""
-    names = (f"no leader for {one.from_us // US_PER_MS:,}–{ms_words(one.to_us)}" for one in bins)
+    names = (
+        f"no leader for {histogram_bin.from_us // US_PER_MS:,}–{ms_words(histogram_bin.to_us)}"
+        for histogram_bin in bins
+    )
     rows = (_Row(Topic.TIME, "", name, ()) for name in names)
-    return tuple(_bar(side, one.group, row) for one, row in zip(bins, rows, strict=True))
+    return tuple(
+        _bar(side, histogram_bin.group, row) for histogram_bin, row in zip(bins, rows, strict=True)
+    )
 
 
 @value
@@ -149,17 +154,17 @@ def _bar(side: int, group: FutureGroup, row: _Row) -> Bar:
 def _asked_rows(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Row]:
     question = summaries[0].question
     if text := question.condition.strip():
-        if not all(one.is_condition_true for one in summaries):
-            ever = [one.condition_ever for one in summaries]
+        if not all(summary.is_condition_true for summary in summaries):
+            ever = [summary.condition_ever for summary in summaries]
             yield _Row(Topic.CONDITION, "At some time", text, ever, text)
-        at_end = [one.condition_at_end for one in summaries]
+        at_end = [summary.condition_at_end for summary in summaries]
         yield _Row(Topic.CONDITION, "At the end", f"{text} at the end", at_end)
     if question.followed:
         for fate, title in _FATES.items():
             name = f"{followed_words(question.followed, moment)} is {fate.value}"
-            yield _Row(Topic.FATE, title, name, [one.fates[fate] for one in summaries])
+            yield _Row(Topic.FATE, title, name, [summary.fates[fate] for summary in summaries])
     for checked in () if hides_violations(moment) else PROPERTIES:
-        found = [one.violations.get(checked.name) for one in summaries]
+        found = [summary.violations.get(checked.name) for summary in summaries]
         if any(found):
             title = moment.secrecy.property_name(checked.title)
             yield _Row(Topic.VIOLATIONS, title, f"{title} is violated", found, checked.name)
@@ -168,22 +173,22 @@ def _asked_rows(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Row]:
 def _leader_rows(
     summaries: Sequence[Summary], moment: Moment, winner: int | None
 ) -> Iterator[_Row]:
-    losses = [one.loses_leader for one in summaries]
+    losses = [summary.loses_leader for summary in summaries]
     if winner is None and all(losses):
         yield _Row(Topic.OLD_LEADER, "Lost", "the leader is lost", losses)
-    for server in sorted({n for one in summaries for n in (*one.leaders, winner) if n}):
+    for server in sorted({n for summary in summaries for n in (*summary.leaders, winner) if n}):
         name, has_won = moment.naming.name(server), server == winner
         title = f"{name} ({WON})" if has_won else name
-        wins = [one.leaders.get(server) for one in summaries]
+        wins = [summary.leaders.get(server) for summary in summaries]
         yield _Row(Topic.LEADERS, title, f"{name} wins", wins, is_marked=has_won)
-    without = [one.leaders[None] for one in summaries]
+    without = [summary.leaders[None] for summary in summaries]
     if any(group.share.count for group in without):
         yield _Row(Topic.LEADERS, NO_NEW_LEADER, "no new leader", without)
     if moment.secrecy.hides_terms:
         return
-    for terms in sorted({min(terms, _TERMS) for one in summaries for terms in one.terms}):
+    for terms in sorted({min(terms, _TERMS) for summary in summaries for terms in summary.terms}):
         title = counted(terms, "term") if terms < _TERMS else f"{terms}+ terms"
-        groups = [_with_terms(one, terms) for one in summaries]
+        groups = [_with_terms(summary, terms) for summary in summaries]
         yield _Row(Topic.TERMS, title, f"an election of {title}", groups)
 
 
@@ -192,4 +197,6 @@ def _with_terms(summary: Summary, terms: int) -> FutureGroup | None:
     if not groups:
         return None
     largest = max(groups, key=lambda group: group.share.count)
-    return FutureGroup(Share(sum(one.share.count for one in groups), summary.runs), largest.typical)
+    return FutureGroup(
+        Share(sum(group.share.count for group in groups), summary.runs), largest.typical
+    )

@@ -101,8 +101,8 @@ class ResultsView(QWidget):
             column.insertWidget(column.indexOf(first) + 1, self._legend)
 
     def _show_histogram(self, summaries: Sequence[Summary]) -> None:
-        is_needed = any(one.outcomes[-1].without_leader_us for one in summaries)
-        is_first = self.isHidden() and not all(one.is_complete for one in summaries)
+        is_needed = any(summary.outcomes[-1].without_leader_us for summary in summaries)
+        is_first = self.isHidden() and not all(summary.is_complete for summary in summaries)
         if self.chart is None and is_needed and not is_first:
             from raftviz.ui.tools.futures.histogram import HistogramChart  # noqa: PLC0415 - slow to import
 

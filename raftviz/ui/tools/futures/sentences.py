@@ -74,12 +74,14 @@ def seconds_words(duration_us: int) -> str:
 
 def time_sentence(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:
     """Say how long the futures have no leader."""
-    if not any(one.outcomes[-1].without_leader_us for one in summaries):
+    if not any(summary.outcomes[-1].without_leader_us for summary in summaries):
         return ALWAYS_A_LEADER
     sentences = []
-    for origin, one in zip(inquiry.origins, summaries, strict=True):
+    for origin, summary in zip(inquiry.origins, summaries, strict=True):
         name = f"“{origin.branch.name}”: " if len(summaries) > 1 else ""
-        median, p95 = (ms_words(round(time_us, -3)) for time_us in (one.median_us, one.p95_us))
+        median, p95 = (
+            ms_words(round(time_us, -3)) for time_us in (summary.median_us, summary.p95_us)
+        )
         sentences.append(f"{name}The median is {median}. In 95 % of the runs, it is at most {p95}.")
     return "\n".join(sentences)
 
@@ -89,9 +91,9 @@ def notes_of(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:
     notes = []
     if hides_violations(inquiry.origins[0].moment):
         notes.append(HIDDEN_VIOLATIONS)
-    elif not any(one.violations for one in summaries):
+    elif not any(summary.violations for summary in summaries):
         notes.append(NO_VIOLATION)
-    notes.append(omitted_sentence(max(one.omitted_actions for one in summaries)))
+    notes.append(omitted_sentence(max(summary.omitted_actions for summary in summaries)))
     if inquiry.question.followed is None:
         notes.append(TO_FOLLOW)
     return " ".join(filter(None, notes))
@@ -101,32 +103,37 @@ def _asked(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Measure]:
     """Yield what the user has asked for, and then the violations."""
     question = summaries[0].question
     if text := question.condition.strip():
-        at_end = any(one.is_condition_true for one in summaries)
-        groups = (one.condition_at_end if at_end else one.condition_ever for one in summaries)
+        at_end = any(summary.is_condition_true for summary in summaries)
+        groups = (
+            summary.condition_at_end if at_end else summary.condition_ever for summary in summaries
+        )
         verb = "end with" if at_end else "reach"
         yield f"{verb} “{text}”", [group.share for group in groups if group]
     if question.followed:
-        shares = [one.fates[Fate.COMMITTED].share for one in summaries]
+        shares = [summary.fates[Fate.COMMITTED].share for summary in summaries]
         yield f"commit {followed_words(question.followed, moment)}", shares
     for checked in () if hides_violations(moment) else PROPERTIES:
-        found = [one.violations.get(checked.name) for one in summaries]
+        found = [summary.violations.get(checked.name) for summary in summaries]
         if any(found):
             title = "a guarantee" if moment.secrecy.hides_terms else checked.title
             pairs = zip(found, summaries, strict=True)
-            yield f"violate {title}", [g.share if g else Share(0, one.runs) for g, one in pairs]
+            yield (
+                f"violate {title}",
+                [g.share if g else Share(0, summary.runs) for g, summary in pairs],
+            )
 
 
 def _comparison(inquiry: Inquiry, summaries: Sequence[Summary]) -> tuple[str, str]:
     first, second = inquiry.origins
     measure = next(_asked(summaries, first.moment), None)
-    losses = [one.loses_leader.share for one in summaries if one.loses_leader]
+    losses = [summary.loses_leader.share for summary in summaries if summary.loses_leader]
     if measure is None and len(losses) == len(summaries):
         measure = "lose the leader", losses
     verb, shares = measure or _long_waits(histograms_of(summaries))
     sides = list(zip(_side_names(first, second), shares, strict=True))
-    (one, a), (other, b) = sides[::-1] if sides[0][0] == "without it" else sides
+    (side, a), (other, b) = sides[::-1] if sides[0][0] == "without it" else sides
     count = f"{b.count:,}" if a.total == b.total else b.words
-    words = f"{one[0].upper()}{one[1:]}, {a.words} runs {verb}; {other}, {count}."
+    words = f"{side[0].upper()}{side[1:]}, {a.words} runs {verb}; {other}, {count}."
     if first.session is second.session and not any(_own_actions(first, second)):
         return words, SAME_PAST
     overlap = a.interval[0] <= b.interval[1] and b.interval[0] <= a.interval[1]
@@ -138,7 +145,10 @@ def _long_waits(histograms: Sequence[Sequence[HistogramBin]]) -> _Measure:
 
     def shares(first: int) -> list[Share]:
         return [
-            Share(sum(one.group.share.count for one in bins[first:]), bins[0].group.share.total)
+            Share(
+                sum(histogram_bin.group.share.count for histogram_bin in bins[first:]),
+                bins[0].group.share.total,
+            )
             for bins in histograms
         ]
 
@@ -166,7 +176,11 @@ def _side_names(first: Origin, second: Origin) -> list[str]:
     """Name two branches by an option such as PreVote if nothing else differs, or else by their names."""
     if first.session is second.session:
         ours, theirs = _own_actions(first, second)
-        different = [one[1] for one in (*ours, *theirs) if (one in ours) != (one in theirs)]
+        different = [
+            numbered[1]
+            for numbered in (*ours, *theirs)
+            if (numbered in ours) != (numbered in theirs)
+        ]
         for option in SWITCHES:
             switches = [SetOption(option.value, on) for on in (True, False)]
             is_on = [_is_on(origin.moment, option.value) for origin in (first, second)]

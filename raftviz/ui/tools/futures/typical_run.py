@@ -31,7 +31,7 @@ def _decisive_event(session: Session, run: TypicalRun, first: int) -> int | None
     branch = session.branch
     if run.topic is Topic.VIOLATIONS:
         found = session.checker.violations_at(branch, len(branch))
-        numbers = (one.event for one in found if one.property.name == run.sought)
+        numbers = (violation.event for violation in found if violation.property.name == run.sought)
         return next((number for number in numbers if number >= first), None)
     if run.sought:
         condition = parse_condition(run.sought, session.history.settings.servers)

@@ -124,8 +124,8 @@ class ImportDialog(Dialog):
         self.hint = text_label(UNKNOWN_LOG.format(known_programs()))
         self.hint.hide()
         self.kinds = ComboBox("Pattern", [("For my own log", "")])
-        for one in shipped_patterns():
-            self.kinds.addItem(one.title, one.name)
+        for log_pattern in shipped_patterns():
+            self.kinds.addItem(log_pattern.title, log_pattern.name)
         self.kinds.activated.connect(self._take_kind)
         self.count = text_label(tone="strong")
         self.lines, self.editor = _text_area("Lines of the log"), _text_area("Pattern")
@@ -200,7 +200,7 @@ class ImportDialog(Dialog):
         patterns = possible_patterns(sources[0])
         self.names, self._sources = tuple(names), sources
         self.files.setText(inputs_title(names))
-        counts = {one.name: sum(1 for _ in one.facts_in(lines)) for one in patterns}
+        counts = {pattern.name: sum(1 for _ in pattern.facts_in(lines)) for pattern in patterns}
         best = max(counts, key=counts.__getitem__)
         self.kinds.setCurrentIndex(self.kinds.findData(best if counts[best] else ""))
         self.hint.setVisible(not counts[best])
@@ -273,9 +273,9 @@ class ImportDialog(Dialog):
             for file in read_log(source, pattern):
                 self._lines = lines + file.line_count
                 self._recognized = recognized + file.recognized
-                for one in file.observations.chosen(range(seen, len(file.observations))):
-                    self._facts.update(one.facts.keys())
-                    role = one.facts.get("role", "leader")
+                for observation in file.observations.chosen(range(seen, len(file.observations))):
+                    self._facts.update(observation.facts.keys())
+                    role = observation.facts.get("role", "leader")
                     if not role_in(role):
                         self._unknown_roles.add(role)
                 seen = len(file.observations)

@@ -51,13 +51,16 @@ class ReportRows:
     def statements(self) -> Iterator[ReportRow | str]:
         """Yield the state at the end, and then the other parts of the report with their titles."""
         report = self._report
-        yield from (self._row(one, is_strong=True) for one in report.headlines())
+        yield from (self._row(statement, is_strong=True) for statement in report.headlines())
         is_too_long = len(report.story.log) > 0 and not len(self._branch)
         about = [*report.summary(), *report.caveats(), *[TOO_LONG] * is_too_long]
         for title, rows in (
-            (SUSPICIONS, [self._row(one) for one in report.suspicions()]),
-            ("Problems", [self._row(one) for one in report.problems()]),
-            ("History", [self._row(one, is_history=True) for one in report.sentences()]),
+            (SUSPICIONS, [self._row(statement) for statement in report.suspicions()]),
+            ("Problems", [self._row(statement) for statement in report.problems()]),
+            (
+                "History",
+                [self._row(statement, is_history=True) for statement in report.sentences()],
+            ),
             (UNEXPLAINED, [*self._unexplained()]),
             ("What to fetch next", [*map(ReportRow, report.advice())]),
         ):
@@ -66,8 +69,8 @@ class ReportRows:
                 yield from rows
         for other in reversed(report.earlier):
             yield f"Another cluster or test ({other.story.log.title})"
-            for one in (*other.headlines(), *other.suspicions(), *other.problems()):
-                yield ReportRow(marked(one), sentence=one)
+            for statement in (*other.headlines(), *other.suspicions(), *other.problems()):
+                yield ReportRow(marked(statement), sentence=statement)
         yield "About the logs"
         yield from map(ReportRow, about)
 
@@ -78,16 +81,18 @@ class ReportRows:
         yield from map(ReportRow, omission_notes(quotations))
 
     def _row(
-        self, one: Statement, *, is_strong: bool = False, is_history: bool = False
+        self, statement: Statement, *, is_strong: bool = False, is_history: bool = False
     ) -> ReportRow:
-        time = self._report.time_of(one) if is_history else ""
+        time = self._report.time_of(statement) if is_history else ""
         # A line that is not about Raft has no event.
-        event = next((found for found in map(self._event, one.lines) if found is not None), None)
-        return ReportRow(marked(one), time, one, event, is_strong, is_history)
+        event = next(
+            (found for found in map(self._event, statement.lines) if found is not None), None
+        )
+        return ReportRow(marked(statement), time, statement, event, is_strong, is_history)
 
-    def lines(self, one: Statement) -> Iterator[ReportRow]:
+    def lines(self, statement: Statement) -> Iterator[ReportRow]:
         """Yield the lines that support a statement."""
-        for line in sorted(one.lines, key=lambda line: (line.time_us, line.line)):
+        for line in sorted(statement.lines, key=lambda line: (line.time_us, line.line)):
             start, event = quote_start(line.file, line.line), self._event(line)
             if event is None:
                 yield ReportRow(start.removesuffix(": "))

@@ -39,9 +39,9 @@ class FindForm(QWidget):
         self.mistake = ComboBox()
         self.mistake.currentIndexChanged.connect(self._set_default_bounds)
         self.falls = ComboBox("", [("Default", ""), ("Any property", ANY_PROPERTY)])
-        for at, one in enumerate(PROPERTIES, self.falls.count()):
-            self.falls.addItem(one.title, one.name)
-            self.falls.setItemData(at, one.statement, Qt.ItemDataRole.ToolTipRole)
+        for at, raft_property in enumerate(PROPERTIES, self.falls.count()):
+            self.falls.addItem(raft_property.title, raft_property.name)
+            self.falls.setItemData(at, raft_property.statement, Qt.ItemDataRole.ToolTipRole)
         for box in (self.mistake, self.falls):
             box.setSizeAdjustPolicy(
                 QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon
@@ -120,7 +120,7 @@ class FindForm(QWidget):
         """The bug, the property and the limits that the user has chosen in the form."""
         variant = str(self.mistake.currentData())
         _, options = bounds.default_bounds(self._aim_variants())
-        chosen = bounds.Bounds(**{what: one.currentData() for what, one in self.bounds.items()})
+        chosen = bounds.Bounds(**{what: box.currentData() for what, box in self.bounds.items()})
         falls = str(self.falls.currentData())
         return SearchRequest(variant, self.of_all.isChecked(), chosen, options, falls=falls)
 
@@ -131,7 +131,10 @@ class FindForm(QWidget):
     def _show_default_property(self) -> None:
         """In the list of properties, show which property the selected bug usually violates."""
         usually = SearchGoal.of(str(self.mistake.currentData())).property_name
-        title = next((one.title for one in PROPERTIES if one.name == usually), "")
+        title = next(
+            (raft_property.title for raft_property in PROPERTIES if raft_property.name == usually),
+            "",
+        )
         self.falls.setItemText(0, f"Default: {title or 'any property'}")
 
     def _show_estimate(self) -> None:

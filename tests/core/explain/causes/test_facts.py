@@ -18,7 +18,12 @@ def test_the_explanation_of_an_event_does_not_reveal_the_hidden_bug(
     world.history.is_bug_hunt = True
     do(world, "timeout S1")
     run(world, 200)
-    told = [one for one in world.branch.records() for why in one.because if why.reason is reason]
+    told = [
+        record
+        for record in world.branch.records()
+        for why in record.because
+        if why.reason is reason
+    ]
     assert told
     for record in told:
         texts = (

@@ -405,11 +405,19 @@ class TestRecordings:
         history = run_random(seed, 30).history
         read = read_bytes(write_recording(history)).history
         pages = []
-        for one in (history, read):
-            threads = CausalityIndex(one, one.root)
-            moment = Moment(one, one.root, len(one.root), one.root.time_at(len(one.root)))
+        for either_history in (history, read):
+            threads = CausalityIndex(either_history, either_history.root)
+            moment = Moment(
+                either_history,
+                either_history.root,
+                len(either_history.root),
+                either_history.root.time_at(len(either_history.root)),
+            )
             pages.append(
-                [build_page(threads, moment, PickedEvent(n)) for n in range(len(one.root))]
+                [
+                    build_page(threads, moment, PickedEvent(n))
+                    for n in range(len(either_history.root))
+                ]
             )
         assert pages[0] == pages[1]
 

@@ -25,7 +25,7 @@ def pages(request: pytest.FixtureRequest) -> list[ExplanationPage]:
     for number in range(min(len(branch), 250)):
         moment = Moment(history, branch, number + 1, branch[number].time_us)
         subjects = [PickedEvent(number), PickedEvent(number, server=1)]
-        subjects += [PickedMessage(one.id) for one in branch[number].flights[:1]]
+        subjects += [PickedMessage(flight.id) for flight in branch[number].flights[:1]]
         found += [build_page(causality, moment, subject) for subject in subjects]
     assert len(found) > 100
     return found
@@ -51,9 +51,9 @@ def test_the_page_still_leads_to_all_events_and_rules(pages: list[ExplanationPag
     for page in pages:
         short = without_repetitions(page)
         assert set(short.events) == set(page.events)
-        assert {one.rule for one in short.reasons} - {""} == {one.rule for one in page.reasons} - {
-            ""
-        }
+        assert {reason.rule for reason in short.reasons} - {""} == {
+            reason.rule for reason in page.reasons
+        } - {""}
 
 
 def test_the_clauses_of_a_title_are_not_repeated_in_the_reasons() -> None:
@@ -65,7 +65,7 @@ def test_the_clauses_of_a_title_are_not_repeated_in_the_reasons() -> None:
     page = ExplanationPage(
         PickedEvent(0), "S3 moved to term 2 and voted for S1", "", reasons, (), ()
     )
-    assert [one.sentence for one in without_repetitions(page).reasons] == [
+    assert [reason.sentence for reason in without_repetitions(page).reasons] == [
         "Its term was 1.",
         "S3 voted.",
     ]

@@ -43,7 +43,7 @@ def played(script: str) -> Session:
 
 def test_a_second_vote_elects_a_second_leader() -> None:
     violations = played(DOUBLE_VOTE + "run 20ms").violations
-    assert ELECTION_SAFETY in {one.property for one in violations}
+    assert ELECTION_SAFETY in {violation.property for violation in violations}
 
 
 def test_a_leader_that_keeps_its_role_in_a_higher_term_is_a_second_leader() -> None:
@@ -51,14 +51,16 @@ def test_a_leader_that_keeps_its_role_in_a_higher_term_is_a_second_leader() -> N
         "timeout S1\nrun 50ms\npartition S1\ntimeout S2\nrun 50ms\nheal\ntimeout S2\n"
         "decide AppendEntries S2 -> S1 with step-down no"
     )
-    assert ELECTION_SAFETY in {one.property for one in session.violations}
+    assert ELECTION_SAFETY in {violation.property for violation in session.violations}
 
 
 def test_the_sentence_names_the_decision_and_does_not_defend_it() -> None:
     moment = played(DOUBLE_VOTE).moment
     assert moment_headline(moment, []).sentence == f"{moment.last.because[0].summary}."
     assert moment.last.because[0].reason is DECIDED
-    assert "had not voted" not in " ".join(one.sentence for one in moment.last.because)
+    assert "had not voted" not in " ".join(
+        explanation.sentence for explanation in moment.last.because
+    )
 
 
 def test_the_story_names_the_decision() -> None:
@@ -127,11 +129,11 @@ def decide_at_random(seed: int, *, is_right: bool, only_delivers: bool = False) 
     for _ in range(30):
         user.visit(1)
         found = [
-            one
+            decision
             for flight in world.flights.values()
-            for one in open_decisions(world, flight).values()
+            for decision in open_decisions(world, flight).values()
         ]
-        found = [one for one in found if not one.is_trivial] or found
+        found = [decision for decision in found if not decision.is_trivial] or found
         for decision in found and [chance.choice(found)]:
             decision_text.known_facts(decision, len(world.hosts))
             decision_text.arrival_text(decision)

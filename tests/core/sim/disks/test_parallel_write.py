@@ -21,7 +21,7 @@ def test_a_slow_disk_of_the_leader_delays_no_commit(scope):
     it, took_us = commit_with_slow_leader(f"option parallel_write on{scope}")
     assert took_us < ms(60)
     assert COMMIT_WITHOUT_OWN_COPY in [
-        one.reason for one in it.world.branch[len(it.world.branch) - 1].because
+        explanation.reason for explanation in it.world.branch[len(it.world.branch) - 1].because
     ]
 
 

@@ -51,8 +51,8 @@ def test_a_side_can_commit_if_one_of_its_servers_reaches_a_majority() -> None:
 
 def test_a_side_without_a_server_that_reaches_a_majority_cannot_commit() -> None:
     """Each of S2 … S7 exchanges messages with its two neighbours only."""
-    far = [(one, other) for one in range(2, 8) for other in range(one + 2, 8)]
-    chain = [f"cut S{one} <-> S{other}" for one, other in far]
+    far = [(server, other) for server in range(2, 8) for other in range(server + 2, 8)]
+    chain = [f"cut S{server} <-> S{other}" for server, other in far]
     sides = sides_after("partition S1 | S2 S3 S4 S5 S6 S7", *chain, servers=7)
     assert sides == [((1,), False), ((2, 3, 4, 5, 6, 7), False)]
 

@@ -30,7 +30,7 @@ def session_of(name: str) -> Session:
 def test_a_lesson_begins_with_the_servers_of_the_run(name: str) -> None:
     session = session_of(name)
     run = LessonRun(read_lesson(templates.lesson_from(templates.start_of(session)), "mine"))
-    before, after = (one.moment.state.hosts.values() for one in (session, run.session))
+    before, after = (session.moment.state.hosts.values() for session in (session, run.session))
     assert [host.server for host in after] == [host.server for host in before]
 
 

@@ -22,19 +22,23 @@ def damaged_lesson(seed: int) -> bytes:
     dice = random.Random(seed)
     lines = dice.choice(TEXTS).split(b"\n")
     for _ in range(dice.randint(1, 5)):
-        one, other = dice.randrange(len(lines)), dice.randrange(len(lines))
+        line_number, other = dice.randrange(len(lines)), dice.randrange(len(lines))
         match dice.randrange(4):
             case 0:
-                lines[one], lines[other] = lines[other], lines[one]
+                lines[line_number], lines[other] = lines[other], lines[line_number]
             case 1:
-                words = lines[one].split(b" ")
+                words = lines[line_number].split(b" ")
                 words[dice.randrange(len(words))] = dice.choice(WORDS)
-                lines[one] = b" ".join(words)
+                lines[line_number] = b" ".join(words)
             case 2 if len(lines) > 1:
-                del lines[one]
+                del lines[line_number]
             case _:
-                at = dice.randrange(len(lines[one]) + 1)
-                lines[one] = lines[one][:at] + bytes([dice.randrange(256)]) + lines[one][at + 1 :]
+                at = dice.randrange(len(lines[line_number]) + 1)
+                lines[line_number] = (
+                    lines[line_number][:at]
+                    + bytes([dice.randrange(256)])
+                    + lines[line_number][at + 1 :]
+                )
     return b"\n".join(lines)
 
 

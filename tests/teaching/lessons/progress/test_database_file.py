@@ -131,7 +131,9 @@ def test_a_file_with_the_name_of_the_progress_folder_is_reported(path: Path) -> 
 
 def test_a_missing_drive_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path, exists = tmp_path / "progress.sqlite", Path.exists
-    monkeypatch.setattr(Path, "exists", lambda one: one not in path.parents and exists(one))
+    monkeypatch.setattr(
+        Path, "exists", lambda other_path: other_path not in path.parents and exists(other_path)
+    )
     progress = DatabaseFile(path)
     assert progress.execute("SELECT 1") == [(1,)]
     assert f" {tmp_path.anchor} cannot be used" in progress.problem

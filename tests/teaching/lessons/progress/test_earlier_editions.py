@@ -27,7 +27,9 @@ from tests.course import SAMPLES, shipped_lessons
 
 pytestmark = pytest.mark.usefixtures("shipped")
 
-TODAY = {one.name: one.lesson for one in shipped_lessons() if one.lesson}
+TODAY = {
+    lesson_file.name: lesson_file.lesson for lesson_file in shipped_lessons() if lesson_file.lesson
+}
 
 TEXTS = {
     name_of(Path(file.name)): file.read_text(encoding="utf-8")
@@ -45,7 +47,7 @@ def earlier(name: str) -> list[Lesson]:
 
 
 def questions(lesson: Lesson) -> dict[str, Question]:
-    return {one.id: one for step in lesson.steps for one in step.predictions}
+    return {question.id: question for step in lesson.steps for question in step.predictions}
 
 
 def store_with(share: float) -> ProgressStore:
@@ -58,7 +60,7 @@ def store_with(share: float) -> ProgressStore:
 
 
 def items(store: ProgressStore) -> list[CourseItem]:
-    return [one for part in Course(store).chapters.values() for one in part if one.name in STEPS]
+    return [item for part in Course(store).chapters.values() for item in part if item.name in STEPS]
 
 
 def test_each_earlier_id_of_a_step_leads_to_a_step() -> None:

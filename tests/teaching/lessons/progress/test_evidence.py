@@ -76,7 +76,9 @@ class Student:
                 run.reset()
             self.answer_all(chance)
             for placed in (
-                one for block in run.current.step.all(Solution) for one in block.statements
+                statement
+                for block in run.current.step.all(Solution)
+                for statement in block.statements
             ):
                 if chance.random() < extras:
                     self.wait(chance.uniform(0, 3_000))
@@ -182,15 +184,18 @@ class TestWhatCounts:
         ("detour", "cause"),
         [
             (Student.show_me, Forfeit.SHOW_ME),
-            (lambda one: (one.run.go(1), one.run.go(0), one.save()), Forfeit.SKIPPED),
-            (lambda one: (one.run.go(1), one.answer(YES, Poll((1, 0)))), Forfeit.VOTE),
+            (
+                lambda student: (student.run.go(1), student.run.go(0), student.save()),
+                Forfeit.SKIPPED,
+            ),
+            (lambda student: (student.run.go(1), student.answer(YES, Poll((1, 0)))), Forfeit.VOTE),
         ],
     )
     def test_a_forfeit_is_stored_with_its_cause(self, detour, cause: Forfeit) -> None:
         student = Student(TWO_STEPS)
         detour(student)
         stored = student.store.evidence.stored(work_keys(TWO_STEPS))
-        assert [one.forfeit for one in stored.values()] == [cause]
+        assert [first_try.forfeit for first_try in stored.values()] == [cause]
 
     def test_a_slide_forfeits_nothing(self) -> None:
         student = Student(TWO_STEPS)

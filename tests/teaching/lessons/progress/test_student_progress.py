@@ -256,7 +256,10 @@ class TestOlderFiles:
             base.execute("PRAGMA user_version = 3")
         ProgressStore(path).answered("terms", "second", right=False, chosen="No")
         answers = ProgressStore(path).first_answers(TERMS)
-        assert [(one.question, one.chosen) for one in answers] == [("first", ""), ("second", "No")]
+        assert [(answer.question, answer.chosen) for answer in answers] == [
+            ("first", ""),
+            ("second", "No"),
+        ]
 
 
 def read_everything(progress: ProgressStore, lessons: list[LessonIds]) -> list[object]:

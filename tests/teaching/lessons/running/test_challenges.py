@@ -239,8 +239,15 @@ def test_playback_stops_only_at_the_first_violation_of_a_step() -> None:
     for _ in run.solving(run.current.step):
         pass
     session = run.session
-    events = [one.event for one in session.checker.violations_at(session.branch, session.count)]
-    stops = {one.event for one in session.checker.violations if run.questions.stops_at(one)}
+    events = [
+        violation.event
+        for violation in session.checker.violations_at(session.branch, session.count)
+    ]
+    stops = {
+        violation.event
+        for violation in session.checker.violations
+        if run.questions.stops_at(violation)
+    }
     assert len(set(events)) > 1
     assert stops == {events[0]}
 

@@ -59,14 +59,14 @@ def test_the_time_cannot_pass_an_open_decision():
 
 def test_the_run_is_the_same_after_wrong_answers():
     right, wrong = answered(*RAFTS), answered(YES, NO, 0)
-    assert [one.is_right for one in right.current.answers.values()] == [True] * 3
-    assert [one.is_right for one in wrong.current.answers.values()] == [False] * 3
+    assert [answer.is_right for answer in right.current.answers.values()] == [True] * 3
+    assert [answer.is_right for answer in wrong.current.answers.values()] == [False] * 3
     assert wrong.is_finished
     assert wrong.session.moment.state.hosts == right.session.moment.state.hosts
 
 
 def test_a_later_decision_of_the_receiver_is_about_the_same_message():
-    first, second, third = (one.decision for one in answered(*RAFTS).current.answers.values())
+    first, second, third = (answer.decision for answer in answered(*RAFTS).current.answers.values())
     assert first.flight.id != second.flight.id == third.flight.id
 
 
@@ -77,7 +77,7 @@ def test_a_question_after_a_rejection_can_ask_for_the_leaders_next_entry():
     run.solve(run.current.step)
     answers = [*run.current.answers.values()]
     assert answers[1].question.asks_for_entry
-    assert [one.correct.value for one in answers] == [NO, 2, YES, 2]
+    assert [answer.correct.value for answer in answers] == [NO, 2, YES, 2]
 
 
 def test_the_example_of_the_editor_can_be_asked():
@@ -135,9 +135,11 @@ def test_the_class_report_names_a_wrong_decision():
 
 
 def test_a_page_asks_each_decision_with_its_answers():
-    asked = [one for one in shared_step(LESSON, 0).passages if isinstance(one, Prediction)]
-    assert tuple(one.correct for one in asked) == RAFTS
-    assert all(one.correct in one.question.choices(3) for one in asked)
+    asked = [
+        passage for passage in shared_step(LESSON, 0).passages if isinstance(passage, Prediction)
+    ]
+    assert tuple(prediction.correct for prediction in asked) == RAFTS
+    assert all(prediction.correct in prediction.question.choices(3) for prediction in asked)
 
 
 def test_a_slide_stops_at_each_decision_and_at_its_answer(tmp_path):
@@ -177,7 +179,9 @@ def test_the_checker_says_why_a_decision_cannot_be_asked(lines, word):
 @pytest.mark.slow
 def test_the_checker_warns_if_no_answer_has_an_effect():
     harmless = asking("message: 3rd Heartbeat S3 -> S2", "decision: commit")
-    assert harmless.steps[0].predictions[0].line in {one.line for one in find_warnings(harmless)}
+    assert harmless.steps[0].predictions[0].line in {
+        fault.line for fault in find_warnings(harmless)
+    }
 
 
 @pytest.mark.slow

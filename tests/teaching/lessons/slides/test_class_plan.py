@@ -27,7 +27,7 @@ def test_each_part_of_a_class_plan_has_minutes_a_text_and_a_lesson() -> None:
     "part", ["– 5 min: Vote.", "* 5 Minutes: Vote.", "•\u00a05\u00a0min : Vote."]
 )
 def test_a_part_of_a_class_plan_can_come_from_a_word_processor(part: str) -> None:
-    assert [one.minutes for one in read_plan((HEAD + part).encode()).slides] == [5]
+    assert [slide.minutes for slide in read_plan((HEAD + part).encode()).slides] == [5]
 
 
 @pytest.mark.parametrize("text", ["", "- Vote.\n", "- 5 min:\n", "Vote.\n"])

@@ -51,7 +51,7 @@ def test_a_comparison_stops_at_the_violation_in_either_branch() -> None:
 
 
 @pytest.mark.usefixtures("shipped")
-@pytest.mark.parametrize("name", [one.name for one in shipped_lessons()[:10]])
+@pytest.mark.parametrize("name", [lesson_file.name for lesson_file in shipped_lessons()[:10]])
 def test_a_lesson_stops_at_each_question_and_reaches_its_end(name: str) -> None:
     slide = prepared(Slide(1, "", lesson=name))
     states = [stop.state for stop in slide.stops]

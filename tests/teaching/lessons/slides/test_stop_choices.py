@@ -19,7 +19,7 @@ def figure(number: int) -> Slide:
 def test_figure_8_has_the_five_pictures_of_the_paper_with_a_vote_at_the_third() -> None:
     pages = result(stop_pages("", prepared(figure(8))))
     hosts = (page.sides[0].moment.state.hosts.values() for page in pages)
-    assert [[one.server.log.last_term for one in some] for some in hosts] == [
+    assert [[host.server.log.last_term for host in some] for some in hosts] == [
         [2, 2, 1, 1, 1], [2, 2, 1, 1, 3], [4, 2, 2, 1, 3], [3, 3, 3, 3, 3], [4, 4, 4, 1, 3],
     ]  # fmt: skip
     assert [at for at, page in enumerate(pages) if page.choices] == [2]
@@ -29,7 +29,7 @@ def test_figure_8_has_the_five_pictures_of_the_paper_with_a_vote_at_the_third() 
 def test_the_marked_answer_about_figure_7_names_the_voters() -> None:
     answered = result(stop_pages("", prepared(figure(7))))[1]
     hosts = list(answered.sides[0].moment.state.hosts.values())[1:]
-    assert all((f"S{one.id}" in answered.answer) == (one.server.voted_for == 1) for one in hosts)
+    assert all((f"S{host.id}" in answered.answer) == (host.server.voted_for == 1) for host in hosts)
 
 
 def test_the_note_of_a_bookmark_is_its_sentence_except_at_a_question() -> None:

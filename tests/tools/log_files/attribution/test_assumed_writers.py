@@ -31,7 +31,7 @@ def test_the_report_says_that_it_assumes_one_writer_in_a_file_without_names(tmp_
 def test_a_timeout_between_close_lines_of_a_leader_shows_two_writers(tmp_path, again, is_certain):
     text = warning(1, LEADING) + warning(1.1, TIMEOUT) + warning(again, LEADING)
     (log,) = cluster_logs(tmp_path, n1=text)
-    assert {one.is_certain for one in log.sights()} == {is_certain}
+    assert {sight.is_certain for sight in log.sights()} == {is_certain}
 
 
 def test_a_restart_in_the_second_of_the_last_line_is_no_second_server(tmp_path):

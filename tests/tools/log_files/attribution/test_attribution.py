@@ -17,8 +17,10 @@ WINNERS = [(2, "n1"), (3, "n2")]
 
 
 def winners(log):
-    wins = (one for one in log.sights() if one.facts.get("role") == "leader" and one.is_certain)
-    return [(one.facts["term"], log.servers[one.server - 1]) for one in wins if "term" in one.facts]
+    wins = (
+        sight for sight in log.sights() if sight.facts.get("role") == "leader" and sight.is_certain
+    )
+    return [(win.facts["term"], log.servers[win.server - 1]) for win in wins if "term" in win.facts]
 
 
 def summary(logs):
@@ -45,7 +47,9 @@ def campaign(at, address, term):
 
 
 def members(at, **addresses):
-    servers = (f"{{Suffrage:Voter ID:{name} Address:{one}}}" for name, one in addresses.items())
+    servers = (
+        f"{{Suffrage:Voter ID:{name} Address:{address}}}" for name, address in addresses.items()
+    )
     return at, f'initial configuration: index=1 servers="[{" ".join(servers)}]"'
 
 
@@ -88,7 +92,7 @@ def test_a_line_without_a_name_among_several_servers_is_never_certain(tmp_path):
     timeout = 3, "heartbeat timeout reached, starting election: last-leader="
     text = hclog(*campaign(1, "a:1", 2), timeout, follower(3, "b:1"), *campaign(4, "b:1", 3))
     (log,) = cluster_logs(tmp_path, all=text)
-    assert [one.is_certain for one in log.sights(frozenset({"event"}))] == [False]
+    assert [sight.is_certain for sight in log.sights(frozenset({"event"}))] == [False]
     assert (winners(log), log.notes) == ([(2, "a:1"), (3, "b:1")], [MIXED.format("all.log")])
 
 
@@ -97,7 +101,9 @@ def test_the_timeout_just_before_a_campaign_is_that_of_the_candidate(tmp_path):
     (log,) = cluster_logs(
         tmp_path, all=hclog(*campaign(1, "a:1", 2), timeout, *campaign(3, "b:1", 3))
     )
-    assert [(one.server, one.is_certain) for one in log.sights(frozenset({"event"}))] == [(2, True)]
+    assert [(sight.server, sight.is_certain) for sight in log.sights(frozenset({"event"}))] == [
+        (2, True)
+    ]
 
 
 def test_a_shutdown_without_a_name_is_not_guessed(tmp_path):
@@ -112,7 +118,7 @@ def test_a_shutdown_without_a_name_is_not_guessed(tmp_path):
 def test_a_victory_is_not_guessed_if_two_servers_are_candidates(tmp_path):
     first, won, _ = campaign(1, "a:1", 2)
     (log,) = cluster_logs(tmp_path, all=hclog(first, campaign(1.01, "b:1", 2)[0], won))
-    assert not any(one.facts.get("role") == "leader" for one in log.sights())
+    assert not any(sight.facts.get("role") == "leader" for sight in log.sights())
 
 
 def test_mixed_lines_without_any_name_are_refused(tmp_path):
@@ -174,7 +180,7 @@ PIECES = {
 def test_each_line_of_a_server_counts_once(tmp_path, pieces):
     (whole,) = cluster_logs(tmp_path, n1="".join(LINES))
     (log,) = cluster_logs(tmp_path, one="".join(pieces[0]), other="".join(pieces[1]))
-    assert [one.facts for one in log.sights()] == [one.facts for one in whole.sights()]
+    assert [sight.facts for sight in log.sights()] == [sight.facts for sight in whole.sights()]
 
 
 def test_two_different_logs_of_a_server_at_one_time_prove_nothing(tmp_path):
@@ -241,7 +247,7 @@ def test_an_address_means_the_member_that_had_it_at_the_time(tmp_path):
         (5, 'failed to heartbeat to: peer=b:1 error="EOF"'),
     )
     (log,) = cluster_logs(tmp_path, n1=text)
-    lost = [one.facts["unreachable"] for one in log.sights(frozenset({"unreachable"}))]
+    lost = [sight.facts["unreachable"] for sight in log.sights(frozenset({"unreachable"}))]
     assert [log.servers[server - 1] for server in lost] == ["old", "new"]
 
 
@@ -291,7 +297,8 @@ SEVERAL = {
     ),
     "fresh start": FIRST
     + library(
-        *((5, f"{one} became follower at term 0") for one in "12"), (6, "2 became leader at term 2")
+        *((5, f"{server} became follower at term 0") for server in "12"),
+        (6, "2 became leader at term 2"),
     ),
 }
 
@@ -367,7 +374,7 @@ def test_a_member_that_is_removed_and_added_again_did_not_crash(tmp_path):
     added = '{"level":"info","ts":"2026-05-06T07:02:30.001Z","msg":"added member","added-peer-id":"d4d4d4d4"}\n'
     path = tmp_path / "host.log"
     path.write_text(member(2, "old", "b2b2b2b2") + added + member(3, "old", "d4d4d4d4"))
-    assert "crashed" not in [one["kind"] for one in report(path).as_json()["events"]]
+    assert "crashed" not in [event["kind"] for event in report(path).as_json()["events"]]
 
 
 def test_0_is_a_server_if_the_program_counts_from_0(tmp_path):

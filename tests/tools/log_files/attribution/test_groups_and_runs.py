@@ -30,7 +30,7 @@ def wins(seconds):
 )
 def test_leaders_of_two_runs_are_no_violation(tmp_path, rest, doubt):
     story = story_of(tmp_path, "etcd", *FIRST, *rest)
-    assert (story.violations, [one.doubt for one in story.suspicions]) == ([], [doubt])
+    assert (story.violations, [suspicion.doubt for suspicion in story.suspicions]) == ([], [doubt])
 
 
 def test_terms_of_two_runs_are_no_violation(tmp_path):
@@ -71,7 +71,7 @@ NAMED = [*member(0, "a1"), *member(0, "c3"), *FIRST, at(1, "c3 became follower a
 )
 def test_two_leaders_of_a_named_cluster_are_a_violation_across_a_restart(tmp_path, rest):
     story = story_of(tmp_path, "etcd", *NAMED, *rest)
-    assert [one.property.name for one in story.violations] == ["election_safety"]
+    assert [violation.property.name for violation in story.violations] == ["election_safety"]
 
 
 @pytest.mark.parametrize(
@@ -95,7 +95,9 @@ def test_lost_data_explains_two_leaders_of_a_named_cluster(tmp_path, starts):
 def test_mixed_groups_have_no_common_state(tmp_path, texts):
     lines = [at(1 + step / 10, f"2 {text}") for step, text in enumerate(texts)]
     story = story_of(tmp_path, "etcd", *lines)
-    assert [one.text for one in LogReport(story).headlines()] == [MIXED_GROUPS.format("Server 2")]
+    assert [statement.text for statement in LogReport(story).headlines()] == [
+        MIXED_GROUPS.format("Server 2")
+    ]
     assert [*story.outages, *story.elections, *story.violations] == []
 
 
@@ -107,7 +109,9 @@ def test_a_victory_in_one_of_the_groups_is_told(tmp_path):
 
 @pytest.mark.parametrize("form", ["group={}", "[shard {}]", "region_id: {}"])
 def test_named_groups_are_clusters(tmp_path, form):
-    lines = [at(one, f"{form.format(one)} {one} became leader at term 3") for one in (1, 2)]
+    lines = [
+        at(server, f"{form.format(server)} {server} became leader at term 3") for server in (1, 2)
+    ]
     story = story_of(tmp_path, "etcd", *lines)
     assert (story.log.title, story.violations) == ("cluster 2", [])
 

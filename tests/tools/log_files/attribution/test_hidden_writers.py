@@ -20,7 +20,7 @@ NO_LEADER = 2, "not part of stable configuration, aborting election"
 
 
 def certainties(log):
-    return [one.is_certain for one in log.sights(frozenset({"event"}))]
+    return [sight.is_certain for sight in log.sights(frozenset({"event"}))]
 
 
 @pytest.mark.parametrize(("file", "is_certain"), [("all", False), ("n1", True), ("vault", True)])
@@ -42,7 +42,7 @@ def test_a_line_between_two_lines_that_name_the_server_is_certain(tmp_path):
 def test_a_line_that_contradicts_the_role_shows_a_second_writer(tmp_path, line):
     text = hclog(follower(1, "a:1"), (2, line), follower(3, "a:1"))
     (log,) = cluster_logs(tmp_path, all=text)
-    assert {one.line for one in log.sights() if not one.is_certain} == {2}
+    assert {sight.line for sight in log.sights() if not sight.is_certain} == {2}
 
 
 def test_a_shutdown_at_the_moment_of_a_named_line_can_be_that_of_another_server(tmp_path):
@@ -59,12 +59,12 @@ def test_a_heartbeat_after_a_campaign_without_a_victory_shows_a_second_writer(tm
     heartbeat = 2, 'failed to heartbeat to: peer=b:1 error="EOF"'
     text = hclog(campaign(1, "a:1", 2)[0], heartbeat, follower(3, "a:1"))
     (log,) = cluster_logs(tmp_path, all=text)
-    assert {one.line for one in log.sights() if not one.is_certain} == {2}
+    assert {sight.line for sight in log.sights() if not sight.is_certain} == {2}
 
 
 def test_a_decreasing_term_shows_a_second_writer(tmp_path):
     text = hclog(campaign(1, "[::]:8201", 9)[0], campaign(2, "[::]:8201", 4)[0])
-    assert not any(one.is_certain for one in cluster_logs(tmp_path, all=text)[0].sights())
+    assert not any(sight.is_certain for sight in cluster_logs(tmp_path, all=text)[0].sights())
 
 
 def test_the_name_in_a_cut_start_is_not_that_of_the_next_server(tmp_path):

@@ -61,7 +61,7 @@ RESETS = {
 @pytest.mark.parametrize(("first", "time", "second"), RESETS.values(), ids=RESETS)
 def test_terms_that_begin_again_are_another_cluster(read, first, time, second):
     found = read(lines(SPRING, *first), lines(time, *second))
-    assert [len(one.story.log) for one in (*found.earlier, found)] == [len(first), len(second)]
+    assert [len(part.story.log) for part in (*found.earlier, found)] == [len(first), len(second)]
 
 
 ONE_CLUSTER = {
@@ -106,7 +106,7 @@ def test_starts_with_clocks_that_cannot_be_compared_are_not_joined(read):
 
 def test_a_limit_of_many_days_still_holds():
     duration_us = (10 * 24 * 60 + 1) * 60_000_000
-    limits = [limit_text(duration_us, is_upper=one) for one in (False, True)]
+    limits = [limit_text(duration_us, is_upper=is_upper) for is_upper in (False, True)]
     assert limits == ["10 days 0 h", "10 days 1 h"]
 
 

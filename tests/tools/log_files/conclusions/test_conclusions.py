@@ -132,7 +132,10 @@ class TestTypes:
 
 class TestElections:
     def outcomes(self, folder, lines):
-        return {one["term"]: one["outcome"] for one in etcd(folder, *lines).as_json()["elections"]}
+        return {
+            election["term"]: election["outcome"]
+            for election in etcd(folder, *lines).as_json()["elections"]
+        }
 
     def test_a_candidate_alone_does_not_show_the_outcome(self, tmp_path):
         lines = [*campaign(1, "A", 8), *campaign(3, "A", 9)]
@@ -236,7 +239,9 @@ class TestOutages:
 
 class TestEvents:
     def kinds(self, folder, *lines):
-        return [(one["server"], one["kind"]) for one in etcd(folder, *lines).as_json()["events"]]
+        return [
+            (event["server"], event["kind"]) for event in etcd(folder, *lines).as_json()["events"]
+        ]
 
     def test_a_closed_connection_is_no_crash(self, tmp_path):
         assert (A, "crashed") not in self.kinds(tmp_path, *A_LEADS, closed(4, "B", "A"))
@@ -286,8 +291,8 @@ class TestText:
     def test_each_statement_leads_to_lines_of_the_files(self, tmp_path):
         for statement in etcd(tmp_path, *A_LEADS, *GIVES_UP).as_json()["statements"]:
             assert statement["lines"]
-            for one in statement["lines"]:
-                assert one["line"] <= len((tmp_path / one["file"]).read_text().splitlines())
+            for cited in statement["lines"]:
+                assert cited["line"] <= len((tmp_path / cited["file"]).read_text().splitlines())
 
     def test_many_elections_without_a_winner_are_one_statement(self, tmp_path):
         lines = [line for term in range(3, 40) for line in campaign(term, "A", term)]

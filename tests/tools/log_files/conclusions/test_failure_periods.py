@@ -38,11 +38,11 @@ def report(tmp_path):
 
 
 def periods(report):
-    return sorted([line.line for line in one.lines] for one in report.problems())
+    return sorted([line.line for line in problem.lines] for problem in report.problems())
 
 
 def statement(report, words):
-    (found,) = [one for one in report.sentences() if words in one.text]
+    (found,) = [sentence for sentence in report.sentences() if words in sentence.text]
     return found
 
 
@@ -70,7 +70,7 @@ def test_many_periods_are_counted(report):
     lines = ["vote granted: from=n2:1 term=3", refused("n2")] * 5
     found = report(n1=enumerate(lines))
     assert periods(found) == [[6], [8], [10]]
-    assert any("2 earlier periods" in one.text for one in found.problems())
+    assert any("2 earlier periods" in problem.text for problem in found.problems())
 
 
 def test_an_end_is_at_the_first_failed_connection(report):
@@ -78,7 +78,7 @@ def test_an_end_is_at_the_first_failed_connection(report):
     closed = 'failed to heartbeat to: peer=n1:1 error="EOF"'
     found = report(n1=n1, n2=[(5, refused("n1")), (8, closed)])
     end = statement(found, "before its next start")
-    assert [(one.file, one.line) for one in end.lines] == [
+    assert [(line.file, line.line) for line in end.lines] == [
         ("n2.log", 1), ("n1.log", 5), ("n1.log", 4), ("n1.log", 6),
     ]  # fmt: skip
 
@@ -88,7 +88,7 @@ SILENT = [*wins(1, "n1", 2), (3, "other work"), (20, "other work"), (21, FOLLOWS
 
 def test_a_silence_names_the_lines_around_it(report):
     silence = statement(report(n1=SILENT, n2=wins(9, "n2", 3)), "probably paused")
-    assert [one.line for one in silence.lines] == [4, 3, 5]
+    assert [line.line for line in silence.lines] == [4, 3, 5]
 
 
 def test_a_server_that_refuses_connections_is_not_paused(report):

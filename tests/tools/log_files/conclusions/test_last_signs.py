@@ -68,7 +68,7 @@ class TestClocksThatMayDiffer:
         }
         for name, lines in logs.items():
             text = "".join(
-                f"2026-05-06T07:08:{at:06.3f}Z [INFO]  raft: {one}\n" for at, one in lines
+                f"2026-05-06T07:08:{at:06.3f}Z [INFO]  raft: {text}\n" for at, text in lines
             )
             (folder / f"{name}.log").write_text(text)
         return report(*sorted(folder.iterdir())).as_json()["elections"][1]["without_leader_ms"]
@@ -90,7 +90,7 @@ def test_a_server_that_learns_of_a_leader_late_does_not_show_when_the_outage_was
         for at, leader, term in ((1, "A", 5), (9, "B", 6))
     ]
     (outage,) = etcd(tmp_path, *lines).as_json()["outages"]
-    assert {one["line"] for one in outage["lines"]} == {1, 2}
+    assert {line["line"] for line in outage["lines"]} == {1, 2}
 
 
 def test_a_lost_request_to_take_over_is_no_transfer(tmp_path):
@@ -107,7 +107,7 @@ def test_a_removal_on_a_clock_that_nothing_checks_is_no_cause(tmp_path):
 
 def test_lines_of_one_moment_in_any_order_show_no_crash(tmp_path):
     lines = [(1, server, text) for _, server, text in reversed(start(0, "A", 5))]
-    assert "crashed" not in [one["kind"] for one in etcd(tmp_path, *lines).as_json()["events"]]
+    assert "crashed" not in [event["kind"] for event in etcd(tmp_path, *lines).as_json()["events"]]
 
 
 class TestBannersInTheJournal:
@@ -116,7 +116,7 @@ class TestBannersInTheJournal:
     def start_time(self, folder, text):
         (folder / "n1.log").write_text(text)
         events = report(folder / "n1.log").as_json()["events"]
-        return [one["time"] for one in events if one["kind"] == "started"][-1]
+        return [event["time"] for event in events if event["kind"] == "started"][-1]
 
     def test_a_banner_alone_has_no_year_and_no_zone(self, tmp_path):
         assert self.start_time(tmp_path, self.BANNER.format("May 06 09:08:24", 1)) is None
@@ -133,7 +133,7 @@ class TestBannersInTheJournal:
 def test_two_lines_about_one_victory_have_no_outage_between_them(tmp_path):
     lines = 'entering leader state: leader="Node at a:1 [Leader]"', "election won: term=4 tally=2"
     path = tmp_path / "a.log"
-    path.write_text("".join(f"2026-05-06T07:08:16.358Z [INFO]  raft: {one}\n" for one in lines))
+    path.write_text("".join(f"2026-05-06T07:08:16.358Z [INFO]  raft: {line}\n" for line in lines))
     assert report(path).as_json()["outages"] == []
 
 

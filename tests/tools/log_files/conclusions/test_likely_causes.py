@@ -43,7 +43,7 @@ LIKELY = {
 @pytest.mark.parametrize("problems", LIKELY.values(), ids=LIKELY)
 def test_a_problem_of_the_leader_is_the_likely_cause(tmp_path, problems):
     report = etcd(tmp_path, *ELECTIONS, *problems)
-    (outage,) = [one for one in report.headlines() if "term 6." in one.text]
+    (outage,) = [statement for statement in report.headlines() if "term 6." in statement.text]
     assert "likely" in cause(report)
     assert "likely" in outage.text
 

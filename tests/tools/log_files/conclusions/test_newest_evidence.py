@@ -18,7 +18,7 @@ FOLLOWS = "JetStream cluster new metadata leader: {}/c".format
 
 def nats(folder, *texts):
     """Return the story of lines that are 10 s apart."""
-    lines = (f"[1] 2026/01/06 10:00:{step}0.000000 [INF] {one}" for step, one in enumerate(texts))
+    lines = (f"[1] 2026/01/06 10:00:{step}0.000000 [INF] {text}" for step, text in enumerate(texts))
     return story_of(folder, "nats", *lines)
 
 
@@ -47,7 +47,7 @@ def test_a_leader_that_returns_is_the_last_one(tmp_path):
 @pytest.mark.parametrize("leader", [LEADS, FOLLOWS("n2")])
 def test_the_same_leader_between_two_failures_keeps_them_apart(tmp_path, leader):
     story = nats(tmp_path, leader, NONE, leader, NONE, leader)
-    assert [(one.first.line, one.end.line) for one in story.outages] == [(2, 3), (4, 5)]
+    assert [(outage.first.line, outage.end.line) for outage in story.outages] == [(2, 3), (4, 5)]
 
 
 def test_a_server_that_loses_its_leader_twice_has_had_one_in_between(tmp_path):
@@ -75,7 +75,7 @@ def test_a_series_of_elections_ends_at_a_long_pause(tmp_path):
     times = enumerate((1, 3, 5, 900, 902, 904), 5)
     lines = (at(time, f"a1 became candidate at term {term}") for term, time in times)
     told = LogReport(story_of(tmp_path, "etcd", *lines)).sentences()
-    assert [one.lines[0].line for one in told if "followed" in one.text] == [2, 5]
+    assert [statement.lines[0].line for statement in told if "followed" in statement.text] == [2, 5]
 
 
 def test_the_window_shows_no_leader_that_knows_none(tmp_path):
@@ -88,7 +88,7 @@ def test_the_window_shows_no_leader_that_knows_none(tmp_path):
 def test_a_log_that_ends_without_a_leader_does_not_begin_a_much_later_outage(tmp_path):
     later = (1800, "B", "B became candidate at term 9"), (1801, "B", "B became leader at term 9")
     story = etcd(tmp_path, (1, "A", "A became candidate at term 5"), *later).story
-    assert [one.first.server for one in story.outages] == [2]
+    assert [outage.first.server for outage in story.outages] == [2]
 
 
 @pytest.mark.parametrize(("last_line", "leads"), [(11, False), (49, True)])

@@ -55,7 +55,7 @@ def test_a_proof_is_the_same_in_the_report_and_in_the_window(tmp_path, lines, na
     (found,), (shown,) = opening.report.as_json()["violations"], opening.session.checker.violations
     assert (found["property"], shown.property.name) == (name, name)
     assert found["explanation"] == shown.explanation
-    assert max(one["line"] for one in found["lines"]) == lines.count(",") + 1
+    assert max(line["line"] for line in found["lines"]) == lines.count(",") + 1
 
 
 SUSPICIOUS = {
@@ -71,13 +71,13 @@ SUSPICIOUS = {
 @pytest.mark.parametrize(("lines", "doubt"), SUSPICIOUS.items())
 def test_a_suspicion_is_no_violation(tmp_path, lines, doubt):
     opening = read(tmp_path, lines)
-    assert [one.doubt for one in opening.report.story.suspicions] == [doubt]
+    assert [finding.doubt for finding in opening.report.story.suspicions] == [doubt]
     assert opening.report.violations == opening.session.checker.violations == []
 
 
 def test_a_term_that_was_not_stored_does_not_excuse_two_leaders(tmp_path):
     story = read(tmp_path, "S1 leader T2, S2 T2, S2 start, S2 T0, S2 leader T2").report.story
-    assert [one.property.name for one in story.violations] == ["election_safety"]
+    assert [finding.property.name for finding in story.violations] == ["election_safety"]
 
 
 @pytest.mark.parametrize(("between", "count"), [("the test restarts a server", 1), ("...", 0)])
@@ -117,7 +117,7 @@ def test_a_saved_recording_keeps_exactly_its_violations(tmp_path):
     for _ in again.working():
         pass
     assert again.session.checker.violations == session.checker.violations
-    assert [one.servers for one in session.checker.violations] == [{2, 3}]
+    assert [violation.servers for violation in session.checker.violations] == [{2, 3}]
 
 
 def test_a_filtered_log_can_hide_a_start(tmp_path):
@@ -126,7 +126,9 @@ def test_a_filtered_log_can_hide_a_start(tmp_path):
         "2026-05-06 07:08:01.1 I | raft: a1 became leader at term 7\n"
         "2026-05-06 07:08:09.2 I | raft: a1 became follower at term 4\n"
     )
-    assert [one.doubt for one in opened(path).report.story.suspicions] == [proofs.UNSEEN_START]
+    assert [finding.doubt for finding in opened(path).report.story.suspicions] == [
+        proofs.UNSEEN_START
+    ]
 
 
 LAB = (
@@ -153,10 +155,10 @@ def test_the_suggested_pattern_turns_free_text_into_a_proof(lab, tmp_path):
 
 def test_each_test_of_a_lab_has_its_own_cluster(tmp_path):
     (tmp_path / "lab.log").write_text(
-        "".join(f"Test (3A): x ...\n{one}" for one in LAB.splitlines(True))
+        "".join(f"Test (3A): x ...\n{line}" for line in LAB.splitlines(True))
     )
     found = opened(tmp_path / "lab.log").report.as_json()
-    assert [one["suspicions"] for one in found["clusters"]] == [[], []]
+    assert [cluster["suspicions"] for cluster in found["clusters"]] == [[], []]
 
 
 def last_state(folder: Path, lines: str):

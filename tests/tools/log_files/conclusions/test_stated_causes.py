@@ -31,13 +31,13 @@ def test_a_request_for_a_vote_shows_an_election(tmp_path):
     line = (
         "2026/01/06 10:00:00 INFO: a1 [logterm: 1, index: 2] sent MsgVote request to b2 at term 7"
     )
-    assert [one.term for one in story_of(tmp_path, "etcd", line).elections] == [7]
+    assert [election.term for election in story_of(tmp_path, "etcd", line).elections] == [7]
 
 
 def test_a_slow_sync_is_a_slow_disk_with_any_prefix(tmp_path):
     line = "2026/01/06 10:00:00 disk.go:1: Warning: sync duration of 1m2s, expected less than 1s"
     events = story_of(tmp_path, "etcd", line).events
-    assert [(one.kind, one.longest_us) for one in events] == [("slow_disk", 62_000_000)]
+    assert [(event.kind, event.longest_us) for event in events] == [("slow_disk", 62_000_000)]
 
 
 @pytest.mark.parametrize(
@@ -56,4 +56,6 @@ def test_the_history_names_the_server_with_a_newer_term(tmp_path, text):
 def test_a_brief_candidate_of_a_version_without_pre_votes_shows_an_election(tmp_path):
     line = "2026/01/06 10:00:00 [INFO] raft: Node at a:8300 [{0}] entering {0} state{1}".format
     lines = line("Candidate", " in term 7"), line("Follower", ' (Leader: "b:8300")')
-    assert [one.term for one in story_of(tmp_path, "hashicorp-raft", *lines).elections] == [7]
+    assert [
+        election.term for election in story_of(tmp_path, "hashicorp-raft", *lines).elections
+    ] == [7]

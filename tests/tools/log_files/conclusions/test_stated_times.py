@@ -17,7 +17,7 @@ def rough(second, text):
 
 def test_a_gap_within_one_rough_second_is_not_before_it(report):
     texts = "a1 lost leader a1 at term 4", "a1 elected leader b2 at term 4"
-    text = report("etcd", *(rough(9, f"raft.node: {one}") for one in texts))
+    text = report("etcd", *(rough(9, f"raft.node: {text}") for text in texts))
     assert "Around 10:00:09, a1 had no leader." in text
 
 
@@ -73,7 +73,7 @@ def test_the_history_shows_that_a_leader_without_a_term_stepped_down(report):
         rough(1, "[INFO] raft: Node at 10.0.0.1:8300 [Leader] entering Leader state"),
         rough(7, "[ERR] raft: peer 10.0.0.2:8300 has newer term, stopping replication"),
     )
-    assert any("10:00:07" in one and "no longer the leader" in one for one in text.splitlines())
+    assert any("10:00:07" in line and "no longer the leader" in line for line in text.splitlines())
 
 
 def test_the_search_of_an_editor_hides_no_time(report):

@@ -74,7 +74,10 @@ def test_a_report_begins_with_what_the_lines_are_about(log, line, value):
 def test_a_topic_does_not_hide_an_outage(log):
     stream = "JetStream cluster stream 'A > B' has NO quorum, stalled"
     found = report(log(NATS(1, "JetStream cluster no metadata leader"), NATS(2, stream)))
-    assert [one.lines[0].line for one in (found.headlines()[0], *found.problems())] == [1, 2]
+    assert [statement.lines[0].line for statement in (found.headlines()[0], *found.problems())] == [
+        1,
+        2,
+    ]
 
 
 def test_a_panic_of_a_known_program_is_reported(log):
@@ -89,7 +92,7 @@ def test_a_topic_needs_a_sentence():
 
 def test_kafka_can_leave_out_the_space_before_the_epoch(log):
     line = KAFKA("[RaftManager id=1] Completed transition to CandidateState(localId=1, localDirectoryId=x,epoch=9, retries=1)")  # fmt: skip
-    assert [one.term for one in report(log(line)).story.elections] == [9]
+    assert [election.term for election in report(log(line)).story.elections] == [9]
 
 
 def test_a_caveat_about_several_files_stands_once(log):
@@ -112,7 +115,7 @@ def test_an_unknown_cause_is_one_caveat_for_all_elections(log):
             *(f"2026-02-03 08:00:0{at} I | raft: a1 became candidate at term {at}" for at in (3, 7))
         )
     )
-    assert UNKNOWN_CAUSE not in " ".join(one.text for one in found.sentences())
+    assert UNKNOWN_CAUSE not in " ".join(statement.text for statement in found.sentences())
     assert UNKNOWN_CAUSES.format("2 elections") in found.summary()
 
 

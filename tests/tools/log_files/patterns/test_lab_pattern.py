@@ -69,13 +69,13 @@ UNCLEAR = (
 
 @pytest.fixture(scope="module")
 def said():
-    (lab,) = (one for one in shipped_patterns() if one.name == "lab")
+    (lab,) = (pattern for pattern in shipped_patterns() if pattern.name == "lab")
 
     def facts_of(text: str) -> str:
         ((_, (found,)),) = lab.facts_in([f"000100 INFO S1 {text}".encode()])
-        facts = {key: role_in(one) if key == "role" else one for key, one in found.items()}
+        facts = {key: role_in(fact) if key == "role" else fact for key, fact in found.items()}
         assert facts.pop("server") == "S1"
-        return " ".join(f"{key}={one}" for key, one in sorted(facts.items()))
+        return " ".join(f"{key}={fact}" for key, fact in sorted(facts.items()))
 
     return facts_of
 

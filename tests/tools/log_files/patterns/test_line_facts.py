@@ -114,11 +114,11 @@ def facts_of(pattern, line: str) -> list:
 
 
 @pytest.mark.parametrize(
-    ("name", "line", "expected"), [(name, *one) for name, lines in LINES.items() for one in lines]
+    ("name", "line", "expected"), [(name, *line) for name, lines in LINES.items() for line in lines]
 )
 def test_a_line_says_what_the_program_means(patterns, name, line, expected):
     told = {
-        key: value for one in facts_of(patterns[name], line)[::-1] for key, value in one.items()
+        key: value for fact in facts_of(patterns[name], line)[::-1] for key, value in fact.items()
     }
     assert {key: told.get(key) for key in expected} == expected
 
@@ -129,8 +129,15 @@ def test_a_line_that_only_resembles_an_event_says_nothing(patterns, name, line):
 
 
 def test_shipped_patterns_use_only_known_events(patterns):
-    lines = [one for pattern in patterns.values() for _, row in pattern.lines for one in row]
-    events = {one.constants.get("event") for line in lines for one in (line, *line.also)}
+    lines = [
+        line_pattern
+        for pattern in patterns.values()
+        for _, row in pattern.lines
+        for line_pattern in row
+    ]
+    events = {
+        line_pattern.constants.get("event") for line in lines for line_pattern in (line, *line.also)
+    }
     assert events - {None} <= EVENTS.keys()
 
 

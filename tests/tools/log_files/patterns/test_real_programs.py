@@ -45,12 +45,12 @@ def test_a_lost_pre_vote_is_no_election(tmp_path):
         (1.2, LEADER),
         (5, CANDIDATE.format(8)),
     )
-    assert [one.term for one in told(tmp_path, lines).story.elections] == [7]
+    assert [election.term for election in told(tmp_path, lines).story.elections] == [7]
 
 
 def test_versions_without_pre_votes_keep_their_elections(tmp_path):
     lines = hclog((1, CANDIDATE.format(7)), (3, CANDIDATE.format(8)), (3.2, LEADER))
-    assert [one.term for one in told(tmp_path, lines).story.elections] == [7, 8]
+    assert [election.term for election in told(tmp_path, lines).story.elections] == [7, 8]
 
 
 def test_a_pre_vote_is_no_vote(tmp_path):
@@ -86,9 +86,9 @@ def outages(folder: Path, lines: str) -> list[tuple[str, int]]:
     """Return why the servers stopped, and the second of the last sign of life."""
     story = told(folder, lines).story
     return [
-        (one.kind, one.first.time_us // 1_000_000 % 60)
-        for one in story.events
-        if one.kind != "started"
+        (event.kind, event.first.time_us // 1_000_000 % 60)
+        for event in story.events
+        if event.kind != "started"
     ]
 
 

@@ -30,9 +30,9 @@ def write(folder: Path, name: str, text: str) -> Path:
 
 
 def test_logs_of_different_clusters(tmp_path: Path) -> None:
-    one, two, _ = write_etcd_logs(tmp_path)
+    path, two, _ = write_etcd_logs(tmp_path)
     two.write_text(two.read_text().replace("c0ffee", "beef"))
-    assert fault(one, two) == (
+    assert fault(path, two) == (
         "n2.log, line 2: this server is in the cluster beef, but n1.log is from the cluster c0ffee. Open only "
         "the logs of one cluster."
     )

@@ -110,11 +110,11 @@ def test_an_address_on_the_host_of_a_server_means_this_server(pasted):
     ],
 )  # fmt: skip
 def test_a_problem_is_reported_although_its_server_is_unknown(pasted, line, value):
-    texts = [one.text for one in pasted(*ELECTION, line).problems()]
+    texts = [problem.text for problem in pasted(*ELECTION, line).problems()]
     assert any(value in text and WRITER_UNKNOWN in text for text in texts)
 
 
 def test_a_panic_that_go_repeats_counts_once(pasted):
     error = "tocommit(9) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?"
     found = pasted(ELECTION[0], f"2026-02-03 08:00:01.001000 C | raft: {error}", f"panic: {error}")
-    assert [one.count for one in found.story.events if one.kind == "panic"] == [1]
+    assert [event.count for event in found.story.events if event.kind == "panic"] == [1]

@@ -17,7 +17,9 @@ from tests.work_counter import work_of
 
 
 def elections(*paths: Path) -> list[tuple[int, str | None]]:
-    return [(one["term"], one["leader"]) for one in report(*paths).as_json()["elections"]]
+    return [
+        (election["term"], election["leader"]) for election in report(*paths).as_json()["elections"]
+    ]
 
 
 def write(folder: Path, name: str, text: str) -> Path:
@@ -138,7 +140,7 @@ def test_the_work_grows_linearly_with_the_length_of_a_word(tmp_path: Path) -> No
 @pytest.mark.slow
 def test_a_log_without_recognized_lines_is_read_in_small_steps(tmp_path: Path) -> None:
     path = write(tmp_path, "x.log", "GET / 200\n" * 10_000)
-    (etcd,) = (one for one in shipped_patterns() if one.name == "etcd")
+    (etcd,) = (pattern for pattern in shipped_patterns() if pattern.name == "etcd")
     assert sum(1 for _ in read_log(LogSource.of(path), etcd)) >= 5
 
 

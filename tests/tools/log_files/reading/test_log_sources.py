@@ -75,7 +75,7 @@ def write(folder, files):
 
 
 def leaders_in(told):
-    return [(one["term"], one["leader"]) for one in told["elections"]]
+    return [(election["term"], election["leader"]) for election in told["elections"]]
 
 
 def fault(*paths):
@@ -227,7 +227,9 @@ def test_other_encodings_are_converted_piece_by_piece(tmp_path, encoding):
     wanted = io.BytesIO(text.encode())
     tracemalloc.start()
     with LogSource.of(path).open() as file:
-        assert all(file.read(len(one)) == one for one in iter(lambda: wanted.read(9_999), b""))
+        assert all(
+            file.read(len(chunk)) == chunk for chunk in iter(lambda: wanted.read(9_999), b"")
+        )
     peak = tracemalloc.get_traced_memory()[1]
     tracemalloc.stop()
     assert peak < len(text)
@@ -345,7 +347,7 @@ def test_logs_of_different_programs_are_refused(tmp_path):
 
 def test_an_unknown_log_gets_the_known_programs_and_the_option(tmp_path):
     message = fault(*write(tmp_path, {"web.log": b"GET / 200\n"}))
-    assert all(one.title in message for one in shipped_patterns())
+    assert all(pattern.title in message for pattern in shipped_patterns())
     assert "--pattern" in message
 
 

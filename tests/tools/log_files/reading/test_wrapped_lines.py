@@ -43,7 +43,7 @@ def rewritten(line: str, **options) -> str:
 
 
 def before(prefix: str):
-    return lambda line: "\n".join(prefix + one for one in line.split("\n"))
+    return lambda line: "\n".join(prefix + line for line in line.split("\n"))
 
 
 WRAPPERS = {
@@ -118,7 +118,10 @@ WRAPPERS = {
 
 def seen(folder: Path, text: str, pattern) -> list:
     file = read_text(folder, text, pattern)
-    return [(one.time_us, one.is_timed, one.section, one.facts) for one in file.observations]
+    return [
+        (observation.time_us, observation.is_timed, observation.section, observation.facts)
+        for observation in file.observations
+    ]
 
 
 def wrapped(text: str, *wrappers) -> str:
@@ -181,7 +184,7 @@ def test_a_large_log_keeps_its_line_numbers_and_its_last_time(tmp_path: Path) ->
 )
 def test_the_wrapper_names_the_writer(tmp_path: Path, name: str, writer: Writer) -> None:
     file = read_text(tmp_path, wrapped(HCLOG, WRAPPERS[name]), "hashicorp-raft")
-    assert {one.writer for one in file.observations} == {writer}
+    assert {observation.writer for observation in file.observations} == {writer}
 
 
 @pytest.mark.parametrize(
@@ -205,7 +208,7 @@ def test_a_pattern_can_describe_what_looks_like_a_wrapper(
     tmp_path: Path, time, expression, line
 ) -> None:
     pattern = read_pattern(f"time = '{time}'\n[[line]]\nexpression = '{expression}'", "own")
-    assert [(one[1], one[3]) for one in seen(tmp_path, line, pattern)] == [(True, {"server": "n1"})]
+    assert [(row[1], row[3]) for row in seen(tmp_path, line, pattern)] == [(True, {"server": "n1"})]
 
 
 def test_the_time_of_the_wrapper_is_used_if_the_line_has_none(tmp_path: Path) -> None:
@@ -215,10 +218,10 @@ def test_the_time_of_the_wrapper_is_used_if_the_line_has_none(tmp_path: Path) ->
 
 
 def test_a_log_for_shiviz_can_have_the_line_ends_of_windows(tmp_path: Path) -> None:
-    (one,) = read_text(
+    (observation,) = read_text(
         tmp_path, 'S1 {"S1":1}\r\nbecomes leader in term 2\r\n', "shiviz"
     ).observations
-    assert (one.writer.name, one.facts["term"]) == ("S1", "2")
+    assert (observation.writer.name, observation.facts["term"]) == ("S1", "2")
 
 
 def test_lines_that_journalctl_hides_are_named(tmp_path: Path) -> None:

@@ -38,7 +38,7 @@ def main(programs: tuple[str, ...], situations: tuple[str, ...], keep: Path | No
                 folder = (keep or Path(temporary)) / f"{program}-{situation}"
                 if not (folder / TRUTH).exists():
                     needed = PROGRAMS[program].programs + ("strace",) * (situation == "slow-disk")
-                    if absent := [one for one in needed if not shutil.which(one)]:
+                    if absent := [program for program in needed if not shutil.which(program)]:
                         click.echo(f"{folder.name}: skipped, {absent[0]} is not installed")
                         continue
                     if folder.exists():

@@ -28,9 +28,9 @@ _Result = TypeVar("_Result")
 def free_ports(count: int) -> list[int]:
     """Return ports that no program uses."""
     sockets = [socket.create_server((HOST, 0)) for _ in range(count)]
-    ports = [one.getsockname()[1] for one in sockets]
-    for one in sockets:
-        one.close()
+    ports = [connection.getsockname()[1] for connection in sockets]
+    for connection in sockets:
+        connection.close()
     return ports
 
 

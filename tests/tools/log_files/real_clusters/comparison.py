@@ -43,28 +43,28 @@ def false_statements(told: Any, truth: Any) -> Iterator[str]:
     done = {action["kind"] for action in truth["actions"]}
     if told["violations"]:
         yield "Raft was violated"
-    for one in told["elections"]:
-        leader = truth["leaders"].get(str(one["term"]))
-        if leader and (_is_other(one["leader"], leader) or one["outcome"] == "failed"):
-            yield f"term {one['term']}: {one['outcome']} by {one['leader']}, but {leader} led it"
-        if done.isdisjoint(_KINDS.get(one["kind"], done)):
-            yield f"term {one['term']} began with a {one['kind']}"
-    for one in told["events"]:
-        if one["kind"] in _CAUSES and not any(
-            action["kind"] in _CAUSES[one["kind"]]
-            and not _is_other(one["server"], action["server"])
+    for election in told["elections"]:
+        leader = truth["leaders"].get(str(election["term"]))
+        if leader and (_is_other(election["leader"], leader) or election["outcome"] == "failed"):
+            yield f"term {election['term']}: {election['outcome']} by {election['leader']}, but {leader} led it"
+        if done.isdisjoint(_KINDS.get(election["kind"], done)):
+            yield f"term {election['term']} began with a {election['kind']}"
+    for election in told["events"]:
+        if election["kind"] in _CAUSES and not any(
+            action["kind"] in _CAUSES[election["kind"]]
+            and not _is_other(election["server"], action["server"])
             # The last line before a crash is earlier than the crash.
             and (
-                one["kind"] == "crashed"
-                or not one["time"]
-                or _time(action["time"]) - _SLACK < _time(one["time"])
+                election["kind"] == "crashed"
+                or not election["time"]
+                or _time(action["time"]) - _SLACK < _time(election["time"])
             )
             for action in truth["actions"]
         ):
-            yield f"{one['server']}: {one['kind']} at {one['time']}"
-    for one in told["outages"]:
-        if not _is_possible(one, truth):
-            yield f"no leader from {one['from']} to {one['to']}, for {one['min_ms']} to {one['max_ms']} ms"
+            yield f"{election['server']}: {election['kind']} at {election['time']}"
+    for election in told["outages"]:
+        if not _is_possible(election, truth):
+            yield f"no leader from {election['from']} to {election['to']}, for {election['min_ms']} to {election['max_ms']} ms"
 
 
 def _is_possible(outage: Any, truth: Any) -> bool:
@@ -76,9 +76,9 @@ def _is_possible(outage: Any, truth: Any) -> bool:
         return outage["scope"] == "server" or truth["last_leader"] is None
     end = _time(outage["to"])
     earlier = [
-        one
-        for one in truth["actions"]
-        if one["kind"] not in ("started", "added") and _time(one["time"]) < end
+        action
+        for action in truth["actions"]
+        if action["kind"] not in ("started", "added") and _time(action["time"]) < end
     ]
     if not earlier or outage["scope"] == "server":
         return True
@@ -91,20 +91,20 @@ def _is_possible(outage: Any, truth: Any) -> bool:
 
 def omissions(told: Any, truth: Any, logged: Sequence[str]) -> Iterator[str]:
     """Yield what the report about all logs must say, but does not."""
-    leaders = {str(one["term"]): one["leader"] for one in told["elections"]}
+    leaders = {str(election["term"]): election["leader"] for election in told["elections"]}
     for term, leader in truth["leaders"].items():
         if leaders.get(term) != leader:
             yield f"{leader} led term {term}"
     if told["state"]["leader"] != truth["last_leader"]:
         yield f"the last leader is {truth['last_leader']}, not {told['state']['leader']}"
-    if any(one["to"] is None for one in told["outages"]) != (truth["last_leader"] is None):
+    if any(outage["to"] is None for outage in told["outages"]) != (truth["last_leader"] is None):
         yield "there is a leader at the end" if truth["last_leader"] else "the outage lasts"
-    events = {(one["kind"], one["server"]) for one in told["events"]}
+    events = {(event["kind"], event["server"]) for event in told["events"]}
     for action in truth["actions"]:
         kind, server = action["kind"], action["server"]
         if kind in logged and events.isdisjoint({(kind, server), ("removed", server)}):
             yield f"{server}: {kind}"
-        if kind == "transfer" and all(one["kind"] != kind for one in told["elections"]):
+        if kind == "transfer" and all(election["kind"] != kind for election in told["elections"]):
             yield f"{server} handed over its role"
 
 
@@ -112,9 +112,11 @@ def differences(folder: Path, logged: Sequence[str]) -> Sequence[str]:
     """Return the differences for all logs in a folder together, and for each log alone."""
     truth, logs = json.loads((folder / TRUTH).read_text()), sorted(folder.glob("*.log"))
     told = report(*logs).as_json()
-    found = [f"false: {one}" for one in false_statements(told, truth)]
-    found += [f"missing: {one}" for one in omissions(told, truth, logged)]
+    found = [f"false: {statement}" for statement in false_statements(told, truth)]
+    found += [f"missing: {omission}" for omission in omissions(told, truth, logged)]
     for log in logs:
         alone = report(log).as_json()
-        found += [f"false, {log.name} alone: {one}" for one in false_statements(alone, truth)]
+        found += [
+            f"false, {log.name} alone: {statement}" for statement in false_statements(alone, truth)
+        ]
     return found

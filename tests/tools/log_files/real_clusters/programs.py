@@ -38,7 +38,7 @@ class Etcd(Cluster):
             "advertise-client-urls": self._url(name, 0),
             "listen-peer-urls": self._url(name, 1),
             "initial-advertise-peer-urls": self._url(name, 1),
-            "initial-cluster": ",".join(f"{one}={self._url(one, 1)}" for one in members),
+            "initial-cluster": ",".join(f"{member}={self._url(member, 1)}" for member in members),
             "initial-cluster-state": "existing" if self.leaders else "new",
         }
         return ["etcd", *(f"--{option}={value}" for option, value in options.items())]
@@ -141,7 +141,7 @@ class Nomad(Cluster):
     programs = ("nomad",)
 
     def command(self, name: str) -> list[str]:
-        others = [f"{HOST}:{self.ports[one][2]}" for one in FIRST_MEMBERS if one != name]
+        others = [f"{HOST}:{self.ports[member][2]}" for member in FIRST_MEMBERS if member != name]
         # The id is the same after the loss of all data.
         (self.data / name / "server").mkdir(exist_ok=True)
         (self.data / name / "server" / "node-id").write_text(self._id(name))

@@ -99,8 +99,8 @@ WITHOUT_LEADER = (majority_down, one_follower_left)
 """The situations that end without a leader."""
 
 SITUATIONS = {
-    one.__name__.replace("_", "-"): one
-    for one in (
+    situation.__name__.replace("_", "-"): situation
+    for situation in (
         leader_killed, *WITHOUT_LEADER, power_failure, leader_stopped, leader_paused, follower_paused,
         transfer, member_added, follower_removed, leader_removed, lost_data, slow_disk,
     )

@@ -33,8 +33,8 @@ def main(runs, seed, keep):
     """Print each kind of false statement, and how much of the truth the reports find."""
     totals, failures = defaultdict(Counter), defaultdict(dict)
     unused = set(CLAIMS)
-    for one in range(seed, seed - (-runs // DAMAGED_PER_RUN)):
-        for trial in trials(one):
+    for run_seed in range(seed, seed - (-runs // DAMAGED_PER_RUN)):
+        for trial in trials(run_seed):
             totals["clean" if trial.is_clean else "damaged"].update(
                 trial.counts, false=bool(trial.falsehoods)
             )

@@ -13,7 +13,7 @@ _NAMES = rf"(?:{_NAME}(?:, {_NAME})* and )?{_NAME}"
 
 def _won(truth, servers, term, until):
     terms = [truth.terms.get(term)] if term else truth.terms.values()
-    return any(one and servers & one.leaders.keys() for one in terms)
+    return any(other_term and servers & other_term.leaders.keys() for other_term in terms)
 
 
 def _led(truth, servers, term, until):

@@ -16,15 +16,15 @@ def count_findings(run, logs, oracle, report):
         times[line.server].append(line.time_us)
     covered = [Span(min(own), max(own)).widened(1_000) for own in times.values()]
     counts = Counter()
-    leaders = {one["term"]: one["leader"] or "" for one in report["elections"]}
+    leaders = {election["term"]: election["leader"] or "" for election in report["elections"]}
     for number, term in run.truth.terms.items():
-        wins = [Span(one.start, one.start) for one in term.leaders.values()]
+        wins = [Span(leader.start, leader.start) for leader in term.leaders.values()]
         if any(win.overlaps(span) for win in wins for span in covered):
             counts["elections"] += 1
             counts["elections found"] += bool(
                 oracle.servers_named(leaders.get(number, "")) & term.leaders.keys()
             )
-    told = [oracle.cited_span(one) for one in report.get("outages", ())]
+    told = [oracle.cited_span(outage) for outage in report.get("outages", ())]
     for outage in run.truth.certain_outages[1:]:
         if any(
             min(outage.end, span.end) - max(outage.start, span.start) >= _NOTICEABLE_US

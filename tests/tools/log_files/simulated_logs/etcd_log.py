@@ -59,8 +59,8 @@ class EtcdLog(EtcdConnections):
         name, state = self.identities[me].name, self.view.server(me)
         is_new, is_founder = me not in self._has_data, self.view.now == 0
         peers = ",".join(
-            f"{self.identities[one].name}={self._url(one)}"
-            for one in sorted({*self._first.voters, me})
+            f"{self.identities[server].name}={self._url(server)}"
+            for server in sorted({*self._first.voters, me})
         )
         single_port = (
             "Running http and grpc server on single port. This is not recommended for production."
@@ -284,7 +284,11 @@ class EtcdLog(EtcdConnections):
         if state.commit_index <= step.before.commit_index:
             return
         self._commits[me] = max(self._commits[me], state.commit_index)
-        committed = [one for index, one in state.log.configurations if index <= state.commit_index]
+        committed = [
+            configuration
+            for index, configuration in state.log.configurations
+            if index <= state.commit_index
+        ]
         for number, configuration in enumerate([self._first, *committed]):
             if number >= len(self._applied[me]):
                 self._apply(me, configuration, is_news=number > 0)
@@ -328,7 +332,7 @@ class EtcdLog(EtcdConnections):
 
     def _switch(self, me, voters, learners):
         def numbers(servers):
-            return " ".join(map(str, sorted(self.identities[one].number for one in servers)))
+            return " ".join(map(str, sorted(self.identities[server].number for server in servers)))
 
         more = f" learners=({numbers(learners)})" if learners else ""
         self._raft(me, f"switched to configuration voters=({numbers(voters)}){more}")

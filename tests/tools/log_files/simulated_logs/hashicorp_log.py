@@ -98,9 +98,9 @@ class HashicorpLog(ProgramLog):
 
     def _servers(self, configuration):
         servers = (
-            f"{{Suffrage:{'Voter' if configuration.has_vote(one) else 'Nonvoter'} ID:{self._id(one)} "
-            f"Address:{self._address(one)}}}"
-            for one in configuration.members
+            f"{{Suffrage:{'Voter' if configuration.has_vote(member) else 'Nonvoter'} ID:{self._id(member)} "
+            f"Address:{self._address(member)}}}"
+            for member in configuration.members
         )
         return f"[{' '.join(servers)}]"
 
@@ -370,9 +370,11 @@ class HashicorpLog(ProgramLog):
                 self._raft(me, "info", "pipelining replication", peer)
 
     def _change_members(self, me, old, new):
-        changes = [("AddNonvoter", one) for one in new.learners if one not in old.members]
-        changes += [("AddVoter", one) for one in new.voters if one not in old.voters]
-        changes += [("RemoveServer", one) for one in old.members if one not in new.members]
+        changes = [
+            ("AddNonvoter", learner) for learner in new.learners if learner not in old.members
+        ]
+        changes += [("AddVoter", voter) for voter in new.voters if voter not in old.voters]
+        changes += [("RemoveServer", member) for member in old.members if member not in new.members]
         for command, other in changes:
             is_removed = command == "RemoveServer"
             self.truth.add_event("removed" if is_removed else "added", other, self.view.now)

@@ -59,12 +59,14 @@ class Oracle:
         }
         for key, check in parts.items():
             statements = report.get(key, [])
-            for one in [statements] if isinstance(statements, dict) else statements:
-                if any(self._line(cited) is None for cited in one.get("lines", ())):
-                    found.append(Falsehood("cited line does not exist", one))
+            for statement in [statements] if isinstance(statements, dict) else statements:
+                if any(self._line(cited) is None for cited in statement.get("lines", ())):
+                    found.append(Falsehood("cited line does not exist", statement))
                 # The limits of an outage are a guess if the clocks may differ. They must hold if the clocks agree.
-                elif one.get("basis") != "guess" or (one.get("max_ms") and not self._is_shifted):
-                    found += [Falsehood(kind, one) for kind in check(one)]
+                elif statement.get("basis") != "guess" or (
+                    statement.get("max_ms") and not self._is_shifted
+                ):
+                    found += [Falsehood(kind, statement) for kind in check(statement)]
         return found
 
     # What the names, times and lines of a report mean
@@ -143,7 +145,7 @@ class Oracle:
         if outcome == "failed" and term.leaders:
             yield "election: not failed"
         voters = [self.servers_named(name) for name in election["votes"]]
-        tallies = [term.votes[one] for one in leaders or term.candidates]
+        tallies = [term.votes[candidate] for candidate in leaders or term.candidates]
         if voters and not any(all(voter & tally for voter in voters) for tally in tallies):
             yield "election: wrong votes"
         if election.get("kind", "unknown") not in {"unknown", *term.kinds}:
@@ -161,7 +163,7 @@ class Oracle:
             )
 
     def _check_gap(self, won_us, longest_ms):
-        true = [one.length for one in self._truth.certain_outages[1:] if one.end == won_us]
+        true = [outage.length for outage in self._truth.certain_outages[1:] if outage.end == won_us]
         if longest_ms * 1_000 + _SLACK_US < max(true, default=0):
             yield "election: time without a leader too short"
 
@@ -179,19 +181,21 @@ class Oracle:
         servers = self.servers_named(outage["server"] or "")
         if len(servers) > 1:  # a part of a common file is the server that wrote these lines
             servers = servers & {line.server for _, line in self._cited(outage)} or servers
-        true = [one for server in servers for one in self._truth.without_leader[server]]
-        true = [one for one in true or self._truth.possible_outages if one.overlaps(told)]
+        true = [span for server in servers for span in self._truth.without_leader[server]]
+        true = [span for span in true or self._truth.possible_outages if span.overlaps(told)]
         last_us = max(
             line.time_us for line in self._logs.lines if not servers or line.server in servers
         )
         if not true:
             yield "outage: invented"
-        elif shortest_us - _SLACK_US > max(one.length for one in true):
+        elif shortest_us - _SLACK_US > max(span.length for span in true):
             yield "outage: minimum too long"
-        elif outage["lasts"] and max(one.end for one in true) + _SLACK_US < last_us:
+        elif outage["lasts"] and max(span.end for span in true) + _SLACK_US < last_us:
             yield "outage: has ended"
         ended = [
-            one for one in self._truth.certain_outages[1:] if told.start <= one.end <= told.end
+            other_outage
+            for other_outage in self._truth.certain_outages[1:]
+            if told.start <= other_outage.end <= told.end
         ]
         if ended and longest_us + _SLACK_US < ended[-1].length:
             yield "outage: maximum too short"
@@ -233,9 +237,9 @@ class Oracle:
             )
             last = Span(last_us, last_us).widened(_SLACK_US)
             if not any(
-                one.overlaps(last)
+                span.overlaps(last)
                 for server in servers
-                for one in self._truth.without_leader[server]
+                for span in self._truth.without_leader[server]
             ):
                 yield "state: the server knows a leader"
         if not state["leader"]:
@@ -270,10 +274,13 @@ class Oracle:
                 abs(shift_ms) * 1_000, math.inf if error_ms is None else abs(shift_ms) * 1_000
             )
             true = [
-                shifts[one] - other for one in self.servers_named(name) for other in shifts.values()
+                shifts[server] - other
+                for server in self.servers_named(name)
+                for other in shifts.values()
             ]
             if not any(
-                one * shift_ms > 0 and told.widened(error_us).overlaps(Span(abs(one), abs(one)))
-                for one in true
+                shift_us * shift_ms > 0
+                and told.widened(error_us).overlaps(Span(abs(shift_us), abs(shift_us)))
+                for shift_us in true
             ):
                 yield "wrong clock"

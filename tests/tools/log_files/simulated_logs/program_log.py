@@ -56,7 +56,7 @@ class Step:
             flight.source if flight else 0,
             flight.message if flight else None,
             record.flights,
-            frozenset(one.reason.id for one in record.because),
+            frozenset(explanation.reason.id for explanation in record.because),
         )
 
     @property

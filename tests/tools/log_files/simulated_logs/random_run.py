@@ -208,12 +208,14 @@ class RandomRun:
     def _fault(self):
         chance, running = (
             self._chance,
-            [one for one in self._view.running() if one not in self._leaving],
+            [server for server in self._view.running() if server not in self._leaving],
         )
         if not running:
             return
-        leaders = [one for one in running if isinstance(self._view.server(one).role, Leader)]
-        leader = max(leaders, key=lambda one: self._view.server(one).current_term, default=0)
+        leaders = [
+            server for server in running if isinstance(self._view.server(server).role, Leader)
+        ]
+        leader = max(leaders, key=lambda server: self._view.server(server).current_term, default=0)
         victim = leader if leader and chance.random() < 0.6 else chance.choice(running)
         faults = [
             self._kill,
@@ -278,7 +280,9 @@ class RandomRun:
         self._view.sides = {server: server in side for server in servers}
         self._view.resets = self._chance.random() < 0.3
         self._act(
-            Partition((tuple(sorted(side)), tuple(one for one in servers if one not in side)))
+            Partition(
+                (tuple(sorted(side)), tuple(server for server in servers if server not in side))
+            )
         )
         self._later(duration_us, self._heal)
 
@@ -301,7 +305,7 @@ class RandomRun:
         self._later(duration_us + ms(2_500), self.truth.slow_disks.discard, victim)
 
     def _transfer(self, victim, leader, duration_us):
-        others = [one for one in self._view.configuration(leader).voters if one != leader]
+        others = [voter for voter in self._view.configuration(leader).voters if voter != leader]
         self._act(TransferLeadership(self._chance.choice(others)))
 
     def _add(self, victim, leader, duration_us):
@@ -312,6 +316,8 @@ class RandomRun:
                 self._later(ms(600), self._restart, self._spare)
 
     def _remove(self, victim, leader, duration_us):
-        voters = tuple(one for one in self._view.configuration(leader).voters if one != victim)
+        voters = tuple(
+            voter for voter in self._view.configuration(leader).voters if voter != victim
+        )
         if len(voters) >= 2:
             self._act(ChangeMembers(voters))

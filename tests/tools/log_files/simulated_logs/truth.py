@@ -126,7 +126,7 @@ class Truth:
         """Note whether the cluster has a leader now, and which servers cannot be reached."""
         view = self._view
         running = view.running()
-        leaders = [one for one in running if isinstance(view.server(one).role, Leader)]
+        leaders = [server for server in running if isinstance(view.server(server).role, Leader)]
         _switch(self.certain_outages, view.now, is_on=not any(map(self._is_accepted, leaders)))
         _switch(self.possible_outages, view.now, is_on=not any(map(self._works, leaders)))
         for server in view.identities:
@@ -136,17 +136,19 @@ class Truth:
 
     def _is_accepted(self, leader):
         view, term = self._view, self._view.server(leader).current_term
-        accepting = {one for one in view.identities if view.server(one).current_term <= term}
+        accepting = {
+            identity for identity in view.identities if view.server(identity).current_term <= term
+        }
         return is_quorum(frozenset(accepting), view.configuration(leader))
 
     def _works(self, leader):
         view, term = self._view, self._view.server(leader).current_term
         following = {
-            one
-            for one in view.running()
-            if (view.server(one).leader_id, view.server(one).current_term) == (leader, term)
-            and not view.obstacle(leader, one)
-            and one not in self.slow_disks
+            server
+            for server in view.running()
+            if (view.server(server).leader_id, view.server(server).current_term) == (leader, term)
+            and not view.obstacle(leader, server)
+            and server not in self.slow_disks
         }
         is_followed = is_quorum(frozenset(following), view.configuration(leader))
         return is_followed and leader not in self.slow_disks

@@ -45,7 +45,7 @@ def test_without_a_sign_of_a_wrong_clock_the_clocks_only_count_as_equal(tmp_path
 def test_a_clock_that_is_wrong_by_an_unknown_time_gives_no_error(tmp_path):
     log = two_servers(tmp_path, ASKS, [("09:59:58.000001", VOTES)])
     assert (log.clock_error_us(1, 2), AMBIGUOUS_CLOCKS in log.notes) == (None, True)
-    assert [one.server for one in log.sights()] == [1, 2]
+    assert [sight.server for sight in log.sights()] == [1, 2]
 
 
 def test_local_times_that_are_hours_apart_are_not_compared(tmp_path):
@@ -73,4 +73,4 @@ def test_two_servers_that_notice_a_leader_late_show_that_its_clock_is_behind(tmp
 def test_a_clock_between_wide_limits_is_corrected_only_as_far_as_they_prove(tmp_path):
     counts = ("10:00:04.000001", "received MsgVoteResp from a2 at term 2")
     log = two_servers(tmp_path, [*ASKS, counts], [("10:00:09.000001", VOTES)])
-    assert [abs(one) for one in log.shifted_clocks.values()] == [pytest.approx(5e6, abs=10)]
+    assert [abs(clock) for clock in log.shifted_clocks.values()] == [pytest.approx(5e6, abs=10)]

@@ -31,8 +31,11 @@ def log(folder: Path, *times: str, terms=(1, 2, 3, 4), servers=(1, 1, 1, 1)):
 
 
 def seconds(file) -> list[float | None]:
-    first = next(one.time_us for one in file.observations if one.is_timed)
-    return [(one.time_us - first) / 1e6 if one.is_timed else None for one in file.observations]
+    first = next(observation.time_us for observation in file.observations if observation.is_timed)
+    return [
+        (observation.time_us - first) / 1e6 if observation.is_timed else None
+        for observation in file.observations
+    ]
 
 
 @pytest.mark.parametrize(
@@ -106,7 +109,9 @@ def test_months_in_other_languages(month: str) -> None:
 def test_time_continues_if_the_clock_wraps(tmp_path: Path, times, step: int) -> None:
     file = log(tmp_path, *times[::step], terms=(1, 2, 3)[::step])
     assert seconds(file) == [0, 1.5, 2.7]
-    assert [(one.facts["term"], one.section) for one in file.observations] == [
+    assert [
+        (observation.facts["term"], observation.section) for observation in file.observations
+    ] == [
         ("1", 0),
         ("2", 0),
         ("3", 0),
@@ -127,14 +132,19 @@ def test_a_clock_that_is_set_back_keeps_the_order(tmp_path: Path) -> None:
 def test_another_log_begins_a_section(tmp_path: Path) -> None:
     times = ("10:00:00.0", "10:00:09.0") * 2
     file = log(tmp_path, *times, servers=(1, 1, 2, 2))
-    assert {one.line: one.section for one in file.observations} == {1: 0, 2: 0, 3: 1, 4: 1}
+    assert {observation.line: observation.section for observation in file.observations} == {
+        1: 0,
+        2: 0,
+        3: 1,
+        4: 1,
+    }
 
 
 def test_a_boundary_begins_a_section(tmp_path: Path) -> None:
     file = read_text(
         tmp_path, "Test A\n1 S1 leader 1\n2 S1 leader 2\nTest B\n3 S2 leader 1\n", PATTERN
     )
-    assert [one.section for one in file.observations] == [0, 0, 0, 1, 1]
+    assert [observation.section for observation in file.observations] == [0, 0, 0, 1, 1]
     assert file.boundaries == {0, 1}
 
 
@@ -150,7 +160,10 @@ def test_a_time_that_cannot_be_used_is_unknown(tmp_path: Path, bad: str) -> None
 def test_a_log_without_times_says_so(tmp_path: Path) -> None:
     file = log(tmp_path, "soon", "later")
     assert (file.time_kind, file.notes) == ("none", [NO_TIMES.format(file="x.log")])
-    assert [(one.line, one.is_timed) for one in file.observations] == [(1, False), (2, False)]
+    assert [(observation.line, observation.is_timed) for observation in file.observations] == [
+        (1, False),
+        (2, False),
+    ]
 
 
 def test_the_wrapper_supplies_the_date_and_the_zone(tmp_path: Path) -> None:
@@ -167,12 +180,12 @@ def test_the_precision_is_that_of_the_digits(tmp_path: Path, time: str, precisio
 
 
 @pytest.mark.parametrize(
-    ("one", "two"), [("23:59:59", "00:00:01"), ("Dec 31 23:59:59", "Jan 01 00:00:01")]
+    ("first", "two"), [("23:59:59", "00:00:01"), ("Dec 31 23:59:59", "Jan 01 00:00:01")]
 )
 def test_one_file_can_begin_before_midnight_and_another_after_it(
-    tmp_path: Path, one: str, two: str
+    tmp_path: Path, first: str, two: str
 ) -> None:
-    files = [log(tmp_path, one), log(tmp_path, two)]
+    files = [log(tmp_path, first), log(tmp_path, two)]
     align_days(files)
     assert files[1].span_us[0] - files[0].span_us[0] == 2_000_000
 

@@ -57,9 +57,9 @@ def test_a_time_with_a_zone_is_in_utc(tmp_path: Path) -> None:
 def test_the_report_says_what_it_assumes_for_a_missing_zone(
     tmp_path: Path, zone: str, *, is_noted: bool
 ) -> None:
-    one = write(tmp_path / "n1.log", f"2026-03-04T10:00:00.100{zone}")
+    path = write(tmp_path / "n1.log", f"2026-03-04T10:00:00.100{zone}")
     two = write(tmp_path / "n2.log", "2026-03-04T10:00:00.200", server="b2")
-    assert (NO_ZONE.format(files="n2.log") in report(one, two).notes) is is_noted
+    assert (NO_ZONE.format(files="n2.log") in report(path, two).notes) is is_noted
 
 
 @pytest.mark.parametrize("control", ["\a", "\b", "\x01"])

@@ -76,7 +76,7 @@ def test_a_file_from_1970_gives_no_duration(tmp_path):
     old, new = resigns("1970-01-01 00:00:07.000"), wins("2025-06-01 10:00:00.000")
     found = report(tmp_path, one=old, two=new)
     assert span_ms(found) == 0
-    assert not any(one["min_ms"] for one in found.as_json()["outages"])
+    assert not any(outage["min_ms"] for outage in found.as_json()["outages"])
 
 
 def test_logs_that_cover_more_years_than_a_recording_are_reported(tmp_path):

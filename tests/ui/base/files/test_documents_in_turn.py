@@ -19,7 +19,7 @@ def in_every_order(kinds: list[str]) -> list[str]:
     """Return a shortest sequence in which each kind follows each kind (a de Bruijn sequence)."""
     order = []
     for at, kind in enumerate(kinds):
-        order += [kind, *(one for later in kinds[at + 1 :] for one in (kind, later))]
+        order += [kind, *(other_kind for later in kinds[at + 1 :] for other_kind in (kind, later))]
     return [*order, kinds[0]]
 
 

@@ -175,8 +175,8 @@ class TestSavingAndReopening:
             choose_file(person, tmp_path / f"{name}.raft")
             person.press("Ctrl+O")
             choose_file(person, tmp_path / f"{name}.raft")
-        one, two = (tmp_path / f"{name}.raft" for name in ("one", "two"))
-        assert one.read_bytes() == two.read_bytes()
+        path, two = (tmp_path / f"{name}.raft" for name in ("one", "two"))
+        assert path.read_bytes() == two.read_bytes()
 
     def test_a_scenario_that_ships_is_saved_elsewhere(self, person: Person, tmp_path: Path) -> None:
         path = shipped_scenarios()["split-vote"]

@@ -55,8 +55,12 @@ def spoken(view: QWidget) -> list[QAccessibleInterface]:
 
 
 def thing(person: Person, begins: str) -> QAccessibleInterface:
-    found = [one for one in spoken(person.window.canvas) if one.text(NAME).startswith(begins)]
-    assert found, [one.text(NAME) for one in spoken(person.window.canvas)]
+    found = [
+        interface
+        for interface in spoken(person.window.canvas)
+        if interface.text(NAME).startswith(begins)
+    ]
+    assert found, [interface.text(NAME) for interface in spoken(person.window.canvas)]
     return found[0]
 
 
@@ -64,7 +68,7 @@ def thing(person: Person, begins: str) -> QAccessibleInterface:
 def test_the_accessible_name_of_a_server_contains_role_term_and_commit_index(
     person: Person,
 ) -> None:
-    names = [one.text(NAME) for one in spoken(person.window.canvas)]
+    names = [interface.text(NAME) for interface in spoken(person.window.canvas)]
     assert "S4, leader, term 2, commit index 3" in names
     assert "S2, crashed" in names
     assert "3 entries" in thing(person, "S4").text(MORE)
@@ -73,14 +77,14 @@ def test_the_accessible_name_of_a_server_contains_role_term_and_commit_index(
 @pytest.mark.slow
 def test_messages_and_clients_are_accessible_objects(person: Person) -> None:
     flights = person.state.flights
-    names = [one.text(NAME) for one in spoken(person.window.canvas)]
+    names = [interface.text(NAME) for interface in spoken(person.window.canvas)]
     assert len(names) == 5 + len(person.state.clients) + len(flights)
     assert any(name.startswith("AppendEntries from S4 to S2, term 2") for name in names)
 
 
 def test_the_press_action_selects_a_server(person: Person) -> None:
-    one = thing(person, "S3")
-    actions = one.actionInterface()
+    interface = thing(person, "S3")
+    actions = interface.actionInterface()
     assert actions is not None
     actions.doAction(actions.pressAction())
     assert person.selected_server() == 3
@@ -114,12 +118,12 @@ def test_an_accessible_action_runs_the_command_of_the_menu(person: Person) -> No
 
 @pytest.mark.slow
 def test_the_accessible_name_of_a_message_changes_when_it_is_held(person: Person) -> None:
-    one = thing(person, "AppendEntries from S4")
-    actions = one.actionInterface()
+    interface = thing(person, "AppendEntries from S4")
+    actions = interface.actionInterface()
     assert actions is not None
     actions.doAction("Hold")
     assert any(isinstance(flight, HeldFlight) for flight in person.state.flights.values())
-    assert any(", held" in one.text(NAME) for one in spoken(person.window.canvas))
+    assert any(", held" in interface.text(NAME) for interface in spoken(person.window.canvas))
     assert isinstance(
         person.session.history.branches[-1][person.session.count - 1].event.act, Hold
     )  # an act was the last event
@@ -197,10 +201,12 @@ def test_each_accessible_object_has_the_cluster_as_its_parent(person: Person) ->
 
 
 def test_log_entries_have_accessible_names(person: Person) -> None:
-    names = [one.text(NAME) for one in spoken(person.window.logs)]
+    names = [interface.text(NAME) for interface in spoken(person.window.logs)]
     assert "S3: Entry 2, term 1, x=1" in names
     entry = next(
-        one for one in spoken(person.window.logs) if one.text(NAME).startswith("S2: Entry 3")
+        interface
+        for interface in spoken(person.window.logs)
+        if interface.text(NAME).startswith("S2: Entry 3")
     )
     assert "Not committed" in entry.text(MORE)
     assert entry.role() is QAccessible.Role.Cell

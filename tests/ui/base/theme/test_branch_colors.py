@@ -63,11 +63,11 @@ def oklab(rgb: Color) -> Color:
     )
 
 
-def apart(one: str, other: str) -> float:
+def apart(left: str, other: str) -> float:
     """Return the smallest difference between two colours for all kinds of colour blindness."""
     distances = []
     for sight in SIGHTS.values():
-        a, b = oklab(times(sight, linear(one))), oklab(times(sight, linear(other)))
+        a, b = oklab(times(sight, linear(left))), oklab(times(sight, linear(other)))
         distances.append(dist(a, b))
     return min(distances)
 
@@ -95,7 +95,7 @@ def test_branch_colors_differ_from_the_violation_color_and_the_accent_color(
 def test_branch_colors_differ_with_color_blindness(theme: Theme) -> None:
     pairs = combinations([theme.branch(place) for place in PLACES], 2)
 
-    assert min(apart(one, other) for one, other in pairs) > 0.045
+    assert min(apart(left, other) for left, other in pairs) > 0.045
 
 
 @THEMES_ALL

@@ -75,9 +75,9 @@ def neighbors(theme: Theme) -> list[tuple[TermColor, TermColor]]:
 @pytest.mark.parametrize("blindness", BLINDNESS)
 @themes
 def test_consecutive_terms_differ_with_color_blindness(theme: Theme, blindness: str) -> None:
-    for one, other in neighbors(theme):
-        assert distance(blindness, one.solid, other.solid) > 8 * JUST_TOLD_APART, (one, other)
-        assert distance(blindness, one.fill, other.fill) > 3 * JUST_TOLD_APART, (one, other)
+    for color, other in neighbors(theme):
+        assert distance(blindness, color.solid, other.solid) > 8 * JUST_TOLD_APART, (color, other)
+        assert distance(blindness, color.fill, other.fill) > 3 * JUST_TOLD_APART, (color, other)
 
 
 @themes
@@ -85,16 +85,16 @@ def test_consecutive_terms_differ_in_gray(theme: Theme) -> None:
     def lightness(color: str) -> float:
         return seen_with("none", color)[0]
 
-    for one, other in neighbors(theme):
-        assert abs(lightness(one.solid) - lightness(other.solid)) > 10, (one, other)
-        assert abs(lightness(one.fill) - lightness(other.fill)) > 5, (one, other)
+    for term_color, other in neighbors(theme):
+        assert abs(lightness(term_color.solid) - lightness(other.solid)) > 10, (term_color, other)
+        assert abs(lightness(term_color.fill) - lightness(other.fill)) > 5, (term_color, other)
 
 
 @pytest.mark.parametrize("blindness", BLINDNESS)
 @themes
 def test_all_terms_differ_with_color_blindness(theme: Theme, blindness: str) -> None:
-    for one, other in combinations(theme.terms, 2):
-        assert distance(blindness, one.solid, other.solid) > 3 * JUST_TOLD_APART, (one, other)
+    for color, other in combinations(theme.terms, 2):
+        assert distance(blindness, color.solid, other.solid) > 3 * JUST_TOLD_APART, (color, other)
 
 
 @themes

@@ -18,6 +18,6 @@ def test_a_wide_column_keeps_the_code_unchanged():
 def test_the_rest_of_a_signature_is_indented_further_than_the_body():
     for letters in (26, 40):
         code = "def accepts_leader(current_term, leader_term):\n    return True"
-        _, rest, *_, body = (len(one) - len(one.lstrip()) for one in code_lines(code, letters))
+        _, rest, *_, body = (len(line) - len(line.lstrip()) for line in code_lines(code, letters))
         assert rest >= body + 4
         assert "current_term," in " ".join(code_lines(code, letters)).split()

@@ -75,7 +75,9 @@ crashed(S1)
 
 def file_name(text: str) -> str:
     """Return a text without the characters that this system forbids in the name of a file."""
-    return "".join(one for one in text if one != "/" and not file_name_fault(one))
+    return "".join(
+        character for character in text if character != "/" and not file_name_fault(character)
+    )
 
 
 @pytest.fixture

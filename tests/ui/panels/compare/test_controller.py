@@ -404,18 +404,18 @@ class TestMouse:
     def test_the_wheel_zooms_both_timelines(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
-        one, other = (pane(person, kind).timeline for kind in BOTH_SIDES)
-        before = one.scale
-        middle = QPointF(one.width() / 2, one.height() / 2)
+        view, other = (pane(person, kind).timeline for kind in BOTH_SIDES)
+        before = view.scale
+        middle = QPointF(view.width() / 2, view.height() / 2)
         event = QWheelEvent(
-            middle, one.mapToGlobal(middle), QPoint(), QPoint(0, 240), Qt.MouseButton.NoButton,
+            middle, view.mapToGlobal(middle), QPoint(), QPoint(0, 240), Qt.MouseButton.NoButton,
             Qt.KeyboardModifier.NoModifier, Qt.ScrollPhase.NoScrollPhase, False,
         )  # fmt: skip
-        QApplication.sendEvent(one.viewport(), event)
-        assert one.scale.us_per_px < before.us_per_px
-        assert other.scale == one.scale
+        QApplication.sendEvent(view.viewport(), event)
+        assert view.scale.us_per_px < before.us_per_px
+        assert other.scale == view.scale
         person.press("F")
-        assert other.scale == one.scale
+        assert other.scale == view.scale
 
     @pytest.mark.slow
     def test_the_context_menu_of_the_tree_offers_a_comparison(self, person: Person) -> None:
@@ -435,8 +435,8 @@ class TestDisplay:
         person.window.compare.compare_with(new)
         person.window.controller.seek(ms(780))
         for kind in BOTH_SIDES:
-            one = pane(person, kind)
-            assert len(list(one._server_marks.places())) >= 1
+            opened_pane = pane(person, kind)
+            assert len(list(opened_pane._server_marks.places())) >= 1
         entries = [list(pane(person, kind)._entry_marks.places()) for kind in BOTH_SIDES]
         assert len(entries[0]) == len(entries[1])
 
@@ -462,8 +462,8 @@ class TestDisplay:
         person.window.compare.compare_with(new)
         person.window.controller.seek(ms(300))
         for kind in BOTH_SIDES:
-            one = pane(person, kind)
-            assert not list(one._server_marks.places())
+            opened_pane = pane(person, kind)
+            assert not list(opened_pane._server_marks.places())
         assert view_of(person).summary.text() == IDENTICAL
         assert view_of(person).differences.topLevelItemCount() == 0
 

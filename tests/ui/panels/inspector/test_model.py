@@ -37,7 +37,7 @@ def test_initial_values_have_no_explanation() -> None:
 
 
 def test_a_leaders_row_about_a_follower_explains_its_match_index() -> None:
-    rows = [one.match_index for one in inspect(now(led_by(1, 3)), PickedServer(1)).followers]
+    rows = [row.match_index for row in inspect(now(led_by(1, 3)), PickedServer(1)).followers]
     asked = [row.field for row in rows if row.field is not None]
     assert [field.of for field in asked if field.field == "match_index"] == [2, 3]
 
@@ -57,7 +57,8 @@ def test_only_a_running_leader_has_a_table_of_followers() -> None:
     role = world.hosts[1].server.role
     table = inspect(now(world), PickedServer(1)).followers
     assert [(row.name, row.next_index.text, row.match_index.text) for row in table] == [
-        (f"S{one}", str(role.next_index[one]), str(role.match_index[one])) for one in (2, 3)
+        (f"S{server}", str(role.next_index[server]), str(role.match_index[server]))
+        for server in (2, 3)
     ]
     assert not inspect(now(world), PickedServer(2)).followers
     do(world, "crash S1")

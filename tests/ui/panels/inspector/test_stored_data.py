@@ -39,5 +39,7 @@ def test_a_message_on_a_cut_link_does_not_arrive():
     world = watched_with_leader(3).world
     do(world, "partition S2", "timeout S2")
     run(world, 3)
-    flight = next(one for one in world.flights.values() if one.source == 2 and one.lost_us)
+    flight = next(
+        flight for flight in world.flights.values() if flight.source == 2 and flight.lost_us
+    )
     assert "arrives in" not in rows(world, PickedMessage(flight.id))

@@ -43,7 +43,8 @@ def performed(person):
 
 def drag(slider, start, *numbers, handle=0, releases=True):
     places = [
-        QPoint(round(slider.x_of(one, handle)), slider.height() // 2) for one in (start, *numbers)
+        QPoint(round(slider.x_of(number, handle)), slider.height() // 2)
+        for number in (start, *numbers)
     ]
     QTest.mousePress(slider, LEFT, pos=places[0])
     for place in places[1:]:

@@ -105,7 +105,7 @@ def test_only_the_chosen_event_happens_and_the_time_does_not_advance(
         assert isinstance(record.event, Acted)
         assert not record.event.note
         new = list(session.branch.records(count))
-        assert {one.time_us for one in new} == {time_us} == {session.time_us}
+        assert {record.time_us for record in new} == {time_us} == {session.time_us}
         assert len(new) <= 2
         if choice % len(choices(row)) == 0:
             assert happened(new) == row.key

@@ -433,8 +433,8 @@ class TestWaysToOpen:
         picture = person.window.canvas.picture
         assert picture is not None
         pip = max(
-            (one for sign in picture.servers for one in sign.vote_signs),
-            key=lambda one: one.picked.voter,
+            (vote_sign for sign in picture.servers for vote_sign in sign.vote_signs),
+            key=lambda sign: sign.picked.voter,
         )
         QTest.mouseClick(person.window.canvas, LEFT, pos=QPoint(round(pip.x), round(pip.y)))
         assert person.window.controller.selected == pip.picked
@@ -535,9 +535,9 @@ class TestDisplay:
         step_to_a_commit(person)
         person.press("Q")
         lit = {
-            one.id
-            for one in person.window.canvas.picture.marks.highlighted
-            if isinstance(one, PickedServer)
+            picked.id
+            for picked in person.window.canvas.picture.marks.highlighted
+            if isinstance(picked, PickedServer)
         }
         assert person.leader().id in lit
         assert person.window.timeline._lit[0] == person.session.count - 1

@@ -35,7 +35,9 @@ def table_at(moment, selected=0):
 
 def pieces(moment, kind=object, room=ROOM):
     table = table_at(moment)
-    return [one for one in logs_pieces(table, grid_for(table, room)) if isinstance(one.look, kind)]
+    return [
+        piece for piece in logs_pieces(table, grid_for(table, room)) if isinstance(piece.look, kind)
+    ]
 
 
 def all_words(moment) -> list[str]:

@@ -85,7 +85,7 @@ def test_an_entry_that_is_lost_in_a_crash_is_shown_as_deleted():
 
 
 def test_deleted_entries_stay_while_they_are_the_subject():
-    [deleting] = [one for one in moments(repair()) if table_at(one).focus.deletion]
+    [deleting] = [moment for moment in moments(repair()) if table_at(moment).focus.deletion]
     state, subject = stage_state(now(repair())), SentenceSubject(deleting.count - 1, (3,))
     assert logs_table(state, subject).focus.deletion.first == 3
     assert logs_table(state).focus.deletion is None
@@ -144,12 +144,12 @@ def test_no_entry_is_on_its_way_to_a_server_that_cannot_get_it(fault):
 
 def test_each_of_two_leaders_counts_the_copies_that_it_knows_of():
     tallies = table_at(now(two_leaders())).tallies
-    assert [one.leader for one in tallies] == [4, 1]
+    assert [tally.leader for tally in tallies] == [4, 1]
     assert tallies[1].copies(2) == [(2, 3)]
 
 
 def test_entries_of_an_earlier_term_are_not_counted():
-    tally = next(one for moment in moments(repair()) for one in table_at(moment).tallies)
+    tally = next(tally for moment in moments(repair()) for tally in table_at(moment).tallies)
     assert [tally.is_old(index) for index in (4, 5)] == [True, False]
 
 
@@ -157,13 +157,13 @@ def test_joint_consensus_counts_the_old_and_the_new_members():
     world = led_by(1, 5, members=3)
     do(world, "members S1 S2 S3 S4 S5")
     run(world, 200)
-    tallies = [one for moment in moments(world) for one in table_at(moment).tallies]
-    assert (2, 3) in {tuple(needed for _, needed in one.copies(one.first)) for one in tallies}
+    tallies = [tally for moment in moments(world) for tally in table_at(moment).tallies]
+    assert (2, 3) in {tuple(needed for _, needed in tally.copies(tally.first)) for tally in tallies}
 
 
 def test_a_repair_shows_each_result_of_the_consistency_check():
     checks = [table_at(moment).focus.check for moment in moments(repair())]
-    results = {(one.matches, one.found is None) for one in checks if one}
+    results = {(check.matches, check.found is None) for check in checks if check}
     assert results == {(True, False), (False, False), (False, True)}
 
 
@@ -171,7 +171,7 @@ def test_an_open_question_hides_counts_and_predictions():
     for moment in moments(repair()):
         table = table_at(attrs.evolve(moment, secrecy=OPEN_QUESTION))
         assert not table.tallies
-        assert not any(one.conflict for row in table.rows for one in row.arrivals)
+        assert not any(arrival.conflict for row in table.rows for arrival in row.arrivals)
 
 
 def test_a_hidden_bug_hides_counts_and_checks():
@@ -181,7 +181,7 @@ def test_a_hidden_bug_hides_counts_and_checks():
     do(world, "restart S3", "timeout S2")
     run(world, 100)
     world.history.hidden_variants = frozenset({"no_no_op"})
-    assert not any(one.tallies or one.focus.check for one in map(table_at, moments(world)))
+    assert not any(table.tallies or table.focus.check for table in map(table_at, moments(world)))
 
 
 def test_a_heartbeat_does_not_change_the_table():
@@ -199,7 +199,7 @@ def test_the_words_of_an_entry_name_the_servers_that_know_its_commit():
 
 
 def test_the_words_of_a_conflicting_entry_name_the_leader():
-    moment = next(one for one in moments(repair()) if table_at(one).rows[0].head.sign)
+    moment = next(moment for moment in moments(repair()) if table_at(moment).rows[0].head.sign)
     assert ["S1" in words_at(moment, 2, index) for index in (2, 3)] == [False, True]
 
 

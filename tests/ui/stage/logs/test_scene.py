@@ -67,18 +67,18 @@ def check_picture(moment, table, room):
     grid = grid_for(table, room)
     shown = logs_pieces(table, grid)
     written = [
-        one
-        for one in shown
-        if isinstance(one.look, TextLook | TileLook | BlockLook)
-        and not (one.motion and one.motion.kind == "fly")
+        piece
+        for piece in shown
+        if isinstance(piece.look, TextLook | TileLook | BlockLook)
+        and not (piece.motion and piece.motion.kind == "fly")
     ]
-    boxes = [one.box.grown(-1, -1) for one in written]
+    boxes = [piece.box.grown(-1, -1) for piece in written]
     assert not [pair for pair in combinations(boxes, 2) if pair[0].touches(pair[1])]
     assert all(0 <= x <= room.width - w and 0 <= y <= room.height - h for x, y, w, h in boxes)
     assert min(grid.shape.size, grid.shape.small) >= room.least
     assert {*table.extent.conflicts, table.commit.index} - {0} <= {*grid.indexes}
-    for band in (one for one in shown if isinstance(one.look, BandLook)):
-        for tile in (one for one in written if isinstance(one.look, TileLook)):
+    for band in (piece for piece in shown if isinstance(piece.look, BandLook)):
+        for tile in (piece for piece in written if isinstance(piece.look, TileLook)):
             entry = tile.entry
             is_committed = entry and moment.committed.event_of(entry.index, entry.term) is not None
             if entry or not tile.look.is_struck:
@@ -109,26 +109,28 @@ def test_a_conflict_and_the_named_entry_stay_visible_in_a_long_log():
 
 
 def test_a_no_op_is_narrower_than_a_command():
-    no_op, command = (one for one in pieces(now(sending()), TileLook)[:2])
+    no_op, command = (piece for piece in pieces(now(sending()), TileLook)[:2])
     assert no_op.box.w < command.box.w
 
 
 def test_committed_entries_show_their_term_once_for_each_run():
     tiles = pieces(now(repair()), TileLook)[:5]
-    assert [one.look.has_term for one in tiles] == [True, False, True, False, True]
+    assert [tile.look.has_term for tile in tiles] == [True, False, True, False, True]
 
 
 def test_the_lowest_level_has_no_terms_no_band_and_no_dashes():
     moment = attrs.evolve(now(sending()), secrecy=Secrecy(details=LEVELS[0]))
     assert not pieces(moment, BandLook)
-    assert not any(one.look.has_term or one.look.is_dashed for one in pieces(moment, TileLook))
+    assert not any(
+        piece.look.has_term or piece.look.is_dashed for piece in pieces(moment, TileLook)
+    )
 
 
 def test_the_subject_has_halos_around_its_name_and_its_entry():
     world = led_by()
     do(world, "request x=5 to S1")
     wait(world, "S1.last_log_index == 2")
-    assert sum(one.look.shape == "halo" for one in pieces(now(world), SignLook)) == 2
+    assert sum(piece.look.shape == "halo" for piece in pieces(now(world), SignLook)) == 2
 
 
 def test_logs_alone_are_centered():
@@ -141,9 +143,9 @@ def moving(moment, later_us):
     time_us = moment.time_us + later_us
     clock = MotionClock(time_us, ms(10), settled=moment.count - 1)
     frame = StageFrame(stage_state(moment), time_us, clock=clock, is_still=False)
-    found = [one for one in pieces(moment) if one.motion and one.motion.remaining(frame)]
-    assert not any(one.motion.remaining(still_frame(moment)) for one in found)
-    return [type(one.look) for one in found]
+    found = [piece for piece in pieces(moment) if piece.motion and piece.motion.remaining(frame)]
+    assert not any(piece.motion.remaining(still_frame(moment)) for piece in found)
+    return [type(piece.look) for piece in found]
 
 
 def test_an_entry_flies_to_each_follower():
@@ -158,9 +160,9 @@ def test_the_band_grows_after_a_commit():
 
 
 def test_deleted_entries_fall_out():
-    moment = next(one for one in moments(repair()) if table_at(one).focus.deletion)
-    fallen = [one for one in pieces(moment, TileLook) if one.look.is_struck]
-    assert [one.motion.distance < 0 for one in fallen] == [True] * 3
+    moment = next(moment for moment in moments(repair()) if table_at(moment).focus.deletion)
+    fallen = [piece for piece in pieces(moment, TileLook) if piece.look.is_struck]
+    assert [piece.motion.distance < 0 for piece in fallen] == [True] * 3
 
 
 def test_a_snapshot_grows():

@@ -88,14 +88,14 @@ def test_the_previous_state_reveals_no_secret() -> None:
 def test_only_cuts_in_both_directions_make_islands(actions, islands) -> None:
     world = a_world(3)
     do(world, *actions)
-    assert {one.servers: one.can_commit for one in state_of(world).islands} == islands
+    assert {island.servers: island.can_commit for island in state_of(world).islands} == islands
 
 
 @pytest.mark.parametrize("secrecy", [OPEN_QUESTION, BASIC])
 def test_an_island_can_hide_whether_it_can_commit(secrecy: Secrecy) -> None:
     world = a_world()
     do(world, "partition S1")
-    assert [one.can_commit for one in state_of(world, secrecy).islands] == [None, None]
+    assert [island.can_commit for island in state_of(world, secrecy).islands] == [None, None]
 
 
 def test_another_change_of_the_network_does_not_regroup_the_servers() -> None:
@@ -117,7 +117,9 @@ def test_terms_and_votes_are_shown_from_the_normal_level_on(secrecy: Secrecy, is
 
 
 def test_a_lesson_without_terms_shows_no_terms_at_the_normal_level() -> None:
-    assert {one.term_text for one in state_of(led_by(), Secrecy(hides_terms=True)).servers} == {""}
+    assert {state.term_text for state in state_of(led_by(), Secrecy(hides_terms=True)).servers} == {
+        ""
+    }
 
 
 def test_at_the_normal_level_a_healthy_cluster_has_no_notes() -> None:
@@ -132,7 +134,7 @@ def test_the_full_level_shows_the_vote_of_a_server_in_its_memory_and_on_its_disk
 def test_unfinished_writes_are_marked_if_disks_are_shown(secrecy: Secrecy, writing) -> None:
     world = a_world()
     do(world, "timeout S1")
-    assert [one.id for one in state_of(world, secrecy).servers if one.is_writing] == writing
+    assert [state.id for state in state_of(world, secrecy).servers if state.is_writing] == writing
 
 
 def test_a_crashed_server_shows_the_term_on_its_disk() -> None:
@@ -199,9 +201,9 @@ def test_hidden_servers_and_their_messages_are_not_on_the_stage() -> None:
     world = led_by(1, 3)
     do(world, "timeout S1")
     state = state_of(world, without("other_servers"))
-    assert ([one.id for one in state.servers], state.cluster.flights) == ([1], {})
+    assert ([state.id for state in state.servers], state.cluster.flights) == ([1], {})
 
 
 def test_hidden_roles_make_all_servers_look_alike() -> None:
     state = state_of(led_by(1, 3), without("roles"))
-    assert {one.role for one in state.servers} == {"follower"}
+    assert {state.role for state in state.servers} == {"follower"}

@@ -58,7 +58,7 @@ def test_the_buttons_stay_where_they_are(person: Person) -> None:
     def places() -> list[tuple[QPoint, bool]]:
         QApplication.processEvents()
         buttons = person.window.transport.acts.findChildren(QToolButton)
-        return [(one.mapTo(person.window, QPoint()), one.isVisible()) for one in buttons]
+        return [(button.mapTo(person.window, QPoint()), button.isVisible()) for button in buttons]
 
     before = places()
     for key in ("C", "M", "D", "!", "2", "K", "X", "X", "H"):

@@ -24,7 +24,7 @@ def shown_after(text, **looks):
 
 
 def words_of(shown):
-    return [one.face.words for one in shown.capsules]
+    return [capsule.face.words for capsule in shown.capsules]
 
 
 def said(text):
@@ -107,8 +107,10 @@ def test_a_message_that_waits_for_a_short_write_is_shown_but_cannot_be_selected(
 @pytest.mark.parametrize("secrecy", [Secrecy(hides_terms=True), Secrecy(details=BASIC_DETAILS)])
 def test_no_message_names_a_hidden_term(secrecy):
     seen = played("cluster 3 seed=1\nserver S2 term=5\ntimeout S1\nrun 40ms").world
-    moments = [attrs.evolve(one, secrecy=secrecy) for one in every_moment(seen)]
-    words = [text for one in moments for text in words_of(picture(one, subject=subject_of(one)))]
+    moments = [attrs.evolve(moment, secrecy=secrecy) for moment in every_moment(seen)]
+    words = [
+        text for moment in moments for text in words_of(picture(moment, subject=subject_of(moment)))
+    ]
     assert "no" in words
     assert not any("term" in text for text in words)
 
@@ -116,7 +118,7 @@ def test_no_message_names_a_hidden_term(secrecy):
 @pytest.mark.parametrize("fault", ["crash S2", "partition S1"])
 def test_a_lost_request_has_words(fault):
     shown = shown_after(f"cluster 3 seed=1\n{fault}\ntimeout S1\nrun 20ms", is_still=False)
-    assert any(one.face.outline == "lost" and one.face.rows for one in shown.capsules)
+    assert any(capsule.face.outline == "lost" and capsule.face.rows for capsule in shown.capsules)
 
 
 def test_a_request_to_another_island_has_words_and_stays_off_that_island():
@@ -124,7 +126,7 @@ def test_a_request_to_another_island_has_words_and_stays_off_that_island():
     for later_us in (0, 2_000):
         shown = picture(seen, seen.time_us + later_us, size=STAGE, is_still=False)
         (capsule,) = shown.capsules
-        assert [one.servers for one in shown.islands if one.box.touches(capsule.box)] == [(1,)]
+        assert [sign.servers for sign in shown.islands if sign.box.touches(capsule.box)] == [(1,)]
 
 
 def test_a_click_on_the_edge_of_a_capsule_selects_its_message():

@@ -50,7 +50,7 @@ def step_until_voters_change(person: Person) -> None:
 
 def choose_in_inspector(person: Person) -> None:
     """Click the visible button for the members of the cluster."""
-    (button,) = (one for one in person.inspector.member_buttons if one.isVisible())
+    (button,) = (button for button in person.inspector.member_buttons if button.isVisible())
     QTest.mouseClick(button, Qt.MouseButton.LeftButton)
 
 

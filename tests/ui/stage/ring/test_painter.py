@@ -65,14 +65,14 @@ def channels(image: QImage) -> npt.NDArray[np.int64]:
     return values.reshape(image.height(), image.width(), 4)
 
 
-def largest_difference(one: QImage, other: QImage) -> int:
+def largest_difference(image: QImage, other: QImage) -> int:
     """Return the largest difference between two pixels, per channel, from 0 to 255."""
-    return int(np.abs(channels(one) - channels(other)).max())
+    return int(np.abs(channels(image) - channels(other)).max())
 
 
-def red_green_difference(one: QImage, other: QImage) -> npt.NDArray[np.int64]:
+def red_green_difference(image: QImage, other: QImage) -> npt.NDArray[np.int64]:
     """Return by row and column how much the red or the green of two images differs."""
-    difference = np.abs(channels(one) - channels(other))
+    difference = np.abs(channels(image) - channels(other))
     larger: npt.NDArray[np.int64] = np.maximum(difference[..., 1], difference[..., 2])
     return larger
 

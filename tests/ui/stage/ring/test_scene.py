@@ -76,8 +76,8 @@ def test_a_lane_leads_from_the_rim_of_its_sender_to_the_rim_of_its_receiver(serv
 
 def test_each_direction_of_a_link_has_its_own_lane() -> None:
     plan = picture(world()).plan
-    for one, other in combinations(plan.servers, 2):
-        middles = lane_of(plan, one, other).at(0.5), lane_of(plan, other, one).at(0.5)
+    for server, other in combinations(plan.servers, 2):
+        middles = lane_of(plan, server, other).at(0.5), lane_of(plan, other, server).at(0.5)
         assert dist(*middles) > 2 * plan.token
 
 
@@ -342,7 +342,7 @@ def test_each_server_is_on_its_island_and_no_barriers_are_needed(groups: str, si
     for island in shown.islands:
         inner = island.box.grown(-shown.plan.radius, -shown.plan.radius)
         assert {s.id for s in shown.servers if inner.contains(s.x, s.y)} == {*island.servers}
-    assert not any(one.box.touches(other.box) for one, other in combinations(shown.islands, 2))
+    assert not any(sign.box.touches(other.box) for sign, other in combinations(shown.islands, 2))
     assert not shown.links
 
 
@@ -351,7 +351,7 @@ def test_each_server_is_on_its_island_and_no_barriers_are_needed(groups: str, si
 def test_both_islands_of_a_partition_have_room_for_their_words(servers: int, size) -> None:
     seen, ids = world(servers), tuple(range(1, servers + 1))
     perform(seen, acts.Partition((ids[: servers // 2],)))
-    assert [bool(one.area.caption.h) for one in picture(seen, size=size).islands] == [True, True]
+    assert [bool(sign.area.caption.h) for sign in picture(seen, size=size).islands] == [True, True]
 
 
 @pytest.mark.parametrize("size", [SIZE, (580.0, 460.0)])
@@ -361,13 +361,13 @@ def test_a_message_to_another_island_is_lost_between_the_islands(size) -> None:
     assert {sign.face.outline for sign in shown.messages} == {"lost"}
     for sign in shown.messages:
         end = sign.lane.at(sign.way.part(seen.time_us))
-        assert all(0 < hypot(*one.box.distances(*end)) < 20 for one in shown.islands)
+        assert all(0 < hypot(*sign.box.distances(*end)) < 20 for sign in shown.islands)
 
 
 def test_a_drawn_line_divides_the_servers_into_two_groups() -> None:
     shown = picture(quiet_world())
-    one = shown.server(1)
-    line = Line(one.x - 300, one.y + 90, one.x + 300, one.y + 90)
+    sign = shown.server(1)
+    line = Line(sign.x - 300, sign.y + 90, sign.x + 300, sign.y + 90)
     assert groups_split_by(shown, line) == ((1,), (2, 3, 4, 5))
 
 
@@ -379,7 +379,10 @@ def test_each_side_of_a_partition_shows_the_members_in_its_own_logs() -> None:
     """S1 leads the latest term. In its log, S4 and S5 are learners, but they vote for S3."""
     seen = played(SEPARATE_MAJORITIES).world
     shown = picture(seen)
-    assert {one.island.size_words for one in shown.islands} == {"2 of 3 members", "3 of 5 members"}
+    assert {sign.island.size_words for sign in shown.islands} == {
+        "2 of 3 members",
+        "3 of 5 members",
+    }
     assert [server.face.role for server in shown.servers[3:]] == ["follower", "follower"]
     assert "learner" not in item_lines(now(seen), seen.time_us, PickedServer(4))
     assert "learner" not in summary(now(seen))
@@ -421,7 +424,9 @@ def test_the_crown_comes_with_the_deciding_vote_and_leaves_when_time_goes_back()
     seen = a_world()
     do(seen, "timeout S1")
     step_until(seen, lambda it: picture(it).server(1).face.has_crown)
-    start, half, end, half_again = (one.server(1) for one in _in_motion(seen, (0, 0.5, 1, 0.5)))
+    start, half, end, half_again = (
+        cluster_picture.server(1) for cluster_picture in _in_motion(seen, (0, 0.5, 1, 0.5))
+    )
     lane = lane_of(picture(seen).plan, now(seen).last.event.flight.source, 1)
     assert (
         lane.distance(start.x + start.crown[0], start.y + start.face.crown_y + start.crown[1]) < 1
@@ -602,11 +607,13 @@ def test_a_cluster_of_20_servers_has_no_notes_and_no_capsules() -> None:
 @pytest.mark.parametrize("servers", [1, 3, 5, 7])
 def test_the_name_of_each_property_fits_beside_each_server(servers: int, size) -> None:
     seen = world(servers)
-    for one in PROPERTIES:
-        shown = picture(seen, size=size, broken=dict.fromkeys(seen.hosts, one.title))
-        assert texts_of(shown) == [one.title] * servers
-        assert all(shown.plan.is_free(note.box) for note in shown.notes), one.title
-        assert not any(a.box.touches(b.box) for a, b in combinations(shown.notes, 2)), one.title
+    for raft_property in PROPERTIES:
+        shown = picture(seen, size=size, broken=dict.fromkeys(seen.hosts, raft_property.title))
+        assert texts_of(shown) == [raft_property.title] * servers
+        assert all(shown.plan.is_free(note.box) for note in shown.notes), raft_property.title
+        assert not any(a.box.touches(b.box) for a, b in combinations(shown.notes, 2)), (
+            raft_property.title
+        )
 
 
 def test_large_text_leaves_room_for_the_servers() -> None:

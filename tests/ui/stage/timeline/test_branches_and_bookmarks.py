@@ -296,7 +296,7 @@ PILLS = LabelSizes(lambda text: text_width(text, 10), 13, 1)
 
 def labels(shown: TimelinePicture, said: Sequence[Saying], lanes: Lanes) -> list[tuple[str, Box]]:
     """Return every label with its rectangle."""
-    acted = frozenset(one.event for one in shown.marks)
+    acted = frozenset(action_mark.event for action_mark in shown.marks)
     some = pills(shown.bands, acted, lanes, shown.scale.width, PILLS)
     found = [(pill.text, pill.box) for pill in some]
     found += [(w.text, w.box) for w in placed_words(said, lanes, shown.scale.width, SIZES, some)]
@@ -312,7 +312,10 @@ def overlaps(found: Sequence[tuple[str, Box]]) -> list[str]:
 
 def event_labels_of(shown: TimelinePicture) -> list[Saying]:
     violated = Saying.of_violation((ms(450), (1, 2), "Election Safety"), shown.scale)
-    marks = [Saying(one.x, one.lane, f"you did something at {one.event}") for one in shown.marks]
+    marks = [
+        Saying(action_mark.x, action_mark.lane, f"you did something at {action_mark.event}")
+        for action_mark in shown.marks
+    ]
     return [violated, *marks]
 
 
@@ -359,10 +362,10 @@ def test_tracks_do_not_overlap_and_connecting_lines_cross_no_names(
     for at, time in forks:
         grow(fork(history.visible[at % len(history.visible)], time, history), events=30)
     tracks = picture(history).tracks.tracks
-    for one, other in combinations(tracks, 2):
-        if one.y == other.y:
-            assert one.x1 < other.x0 or other.x1 < one.x0
-        upper, lower = (one, other) if one.y < other.y else (other, one)
+    for track, other in combinations(tracks, 2):
+        if track.y == other.y:
+            assert track.x1 < other.x0 or other.x1 < track.x0
+        upper, lower = (track, other) if track.y < other.y else (other, track)
         crossed = upper.label.x < lower.x0 < upper.label.x + upper.label.w
         assert upper.y == lower.y or not crossed
 

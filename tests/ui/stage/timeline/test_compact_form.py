@@ -88,7 +88,7 @@ def test_labels_of_actions_do_not_cover_the_lines_of_servers(style: Style) -> No
 def test_every_server_has_its_name(style: Style, servers: int) -> None:
     names = server_names(style.lanes(servers, HEIGHT, flags=True), style, STANDARD_NAMING)
     assert [name.is_shown for name in names] == [True] * servers
-    assert not any(one.box.intersects(other.box) for one, other in combinations(names, 2))
+    assert not any(name.box.intersects(other.box) for name, other in combinations(names, 2))
 
 
 def test_another_branch_has_a_row(style: Style) -> None:

@@ -12,7 +12,7 @@ LATE = TimeDisplay(DAY_US - 1_500_000)
 
 def test_ticks_stand_at_round_times_of_day():
     found = ticks(TimeScale(0, 10_000, 300), 80, LATE)
-    assert [(one.time_us, one.label) for one in found] == [
+    assert [(tick.time_us, tick.label) for tick in found] == [
         (500_000, "23:59:59"),
         (1_500_000, "00:00:00"),
         (2_500_000, "00:00:01"),
@@ -21,7 +21,7 @@ def test_ticks_stand_at_round_times_of_day():
 
 @pytest.mark.parametrize("us_per_px", [0.5, 30, 4e4, 3e5, 2e7, 1e8])
 def test_neighboring_ticks_differ_at_each_zoom(us_per_px):
-    labels = [one.label for one in ticks(TimeScale(0, us_per_px, 400), 80, LATE)]
+    labels = [tick.label for tick in ticks(TimeScale(0, us_per_px, 400), 80, LATE)]
     assert len(labels) == len(set(labels)) > 1
 
 

@@ -440,7 +440,7 @@ def fresh(qtbot: QtBot, view: TimelineView, moment: Moment) -> QImage:
     return image
 
 
-def largest_difference(one: QImage, other: QImage) -> int:
+def largest_difference(left: QImage, other: QImage) -> int:
     """Return the largest difference of any color channel, up to 255.
 
     The edges are ignored, because they show the focus, and Qt restarts dashed lines at the clip.
@@ -449,7 +449,7 @@ def largest_difference(one: QImage, other: QImage) -> int:
         np.frombuffer(image.constBits(), np.uint8)
         .reshape(image.height(), image.width(), 4)[5:-5, 110:-5]
         .astype(int)
-        for image in (one, other)
+        for image in (left, other)
     )
     return int(np.abs(first - second).max())
 

@@ -67,7 +67,7 @@ def press(person: Person, *commands: str) -> None:
 
 
 def dialog_of(person: Person) -> SlideDialog:
-    return next(one for one in person.window.findChildren(SlideDialog) if one.isVisible())
+    return next(dialog for dialog in person.window.findChildren(SlideDialog) if dialog.isVisible())
 
 
 def add_crash(person: Person, *, asks: bool = False) -> SlideShow:
@@ -93,7 +93,9 @@ def to_next_stop(person: Person) -> None:
 
 
 def projected(person: Person) -> str:
-    return " ".join(one.text() for one in person.window.findChildren(QLabel) if one.isVisible())
+    return " ".join(
+        label.text() for label in person.window.findChildren(QLabel) if label.isVisible()
+    )
 
 
 def titles(path: Path) -> list[str]:
@@ -226,7 +228,7 @@ class TestShowing:
         show = add_crash(person)
         show.open(0)
         roles = []
-        while not any("Leader" in one for one in roles):
+        while not any("Leader" in role for role in roles):
             to_next_stop(person)
             hosts = [host for host in person.state.hosts.values() if host.is_up]
             roles.append(" ".join(type(host.server.role).__name__ for host in hosts))
@@ -311,7 +313,7 @@ class TestShowing:
         show = begin(person)
         press(person, "present", "add-slide")
         assert (len(show.slides), show.number) == (3, 0)
-        assert not any(one.isVisible() for one in person.window.findChildren(SlideDialog))
+        assert not any(dialog.isVisible() for dialog in person.window.findChildren(SlideDialog))
 
     @pytest.mark.slow
     def test_the_timeline_does_not_show_the_answer(self, person: Person) -> None:
@@ -477,7 +479,10 @@ class TestExports:
     @pytest.mark.parametrize("saved", [exports.ask_for_handout], indirect=True)
     def test_the_handout_has_all_slides_but_no_notes(self, saved: Path) -> None:
         text = saved.read_text("utf-8")
-        assert all(one in text for one in ("The leader crashes", "Predict", "On paper.", "<img"))
+        assert all(
+            other_text in text
+            for other_text in ("The leader crashes", "Predict", "On paper.", "<img")
+        )
         assert "SECRET" not in text
 
     @pytest.mark.slow

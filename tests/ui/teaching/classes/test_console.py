@@ -24,7 +24,7 @@ def present(person: Person) -> Console:
 
 def click_server(console: Console, server: int) -> None:
     canvas = console.cluster.stage.canvas
-    sign = next(one for one in canvas.picture.servers if one.id == server)
+    sign = next(sign for sign in canvas.picture.servers if sign.id == server)
     QTest.mouseClick(canvas, Qt.MouseButton.LeftButton, pos=QPoint(int(sign.x), int(sign.y)))
 
 

@@ -40,14 +40,16 @@ def write_question(dialog: SlideDialog, answers: list[str], right: int | None) -
 
 def question_dialog(person: Person) -> SlideDialog:
     begin(person)
-    next(one for one in adding(person).actions() if one.text() == "Question…").trigger()
+    next(action for action in adding(person).actions() if action.text() == "Question…").trigger()
     return dialog_of(person)
 
 
 def test_add_offers_a_single_step_with_a_preview(person: Person) -> None:
     show = begin(person)
-    lesson = next(one for one in person.window.lessons.known_lessons() if one.name == "split-votes")
-    menu = next(one for one in adding(person).findChildren(QMenu) if one.title() == lesson.title)
+    lesson = next(
+        lesson for lesson in person.window.lessons.known_lessons() if lesson.name == "split-votes"
+    )
+    menu = next(menu for menu in adding(person).findChildren(QMenu) if menu.title() == lesson.title)
     menu.actions()[-1].trigger()
     dialog = person.window.findChild(StepDialog)
     dialog.list.setCurrentRow(2)
@@ -77,7 +79,11 @@ class TestOwnQuestions:
         show = person.window.class_plans.show
         show.open(show.number)
         asked = show.shown.moment.prediction
-        assert [one.text for one in asked.question.options] == ["[x] A", "B 'if term > 0'", "C"]
+        assert [option.text for option in asked.question.options] == [
+            "[x] A",
+            "B 'if term > 0'",
+            "C",
+        ]
         assert (asked.correct, asked.question.because) == (2, "EXPLANATION")
 
     @pytest.mark.parametrize(
@@ -101,7 +107,7 @@ class TestOwnQuestions:
         edit_slide(person.window.context, person.window.class_plans, 2)
         dialog_of(person).question.form.answers[0].setText("Changed")
         dialog_of(person).submit()
-        assert all(one in show.slide.text for one in ("2 points", "- [x] Changed", *hidden))
+        assert all(text in show.slide.text for text in ("2 points", "- [x] Changed", *hidden))
 
 
 class TestUndo:

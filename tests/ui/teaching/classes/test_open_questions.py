@@ -77,7 +77,7 @@ def reveal(person: Person) -> None:
 
 
 def says_who_commits(person: Person) -> bool:
-    return any(one.island.can_commit is not None for one in person.window.canvas.picture.islands)
+    return any(sign.island.can_commit is not None for sign in person.window.canvas.picture.islands)
 
 
 def test_an_experiment_of_the_teacher_reveals_nothing(person: Person) -> None:
@@ -126,9 +126,12 @@ def test_no_tooltip_of_the_timeline_describes_a_later_event(person: Person) -> N
     timeline.fit_all()
     size = timeline.viewport().size()
     points = [QPointF(x, y) for x in range(0, size.width(), 12) for y in range(0, size.height(), 6)]
-    words = {*map(timeline.words_at, points), *(one.words for one in timeline.accessible_things())}
-    assert any("term 1" in one for one in words)
-    assert not any("term 2" in one or "has won" in one or "400" in one for one in words)
+    words = {
+        *map(timeline.words_at, points),
+        *(thing.words for thing in timeline.accessible_things()),
+    }
+    assert any("term 1" in word for word in words)
+    assert not any("term 2" in word or "has won" in word or "400" in word for word in words)
 
 
 def test_nothing_is_secret_after_the_class(person: Person) -> None:
@@ -144,7 +147,7 @@ def test_a_withheld_highlight_returns_after_the_answer(qtbot: QtBot, tmp_path: P
     with open_window(qtbot, Session.of_settings(Settings(seed=4))) as user:
         lessons, shown = user.window.lessons, []
         lessons.active.view.directed.connect(
-            lambda _, servers: shown.append({one.id for one in servers})
+            lambda _, servers: shown.append({server.id for server in servers})
         )
         assert lessons.open(str(file))
         lessons.steps.answer(1)

@@ -43,7 +43,7 @@ def logs(person: Person, tmp_path: Path) -> Session:
 
 def shown(person: Person) -> object:
     servers = [host.server for host in person.state.hosts.values()]
-    return person.session.time_us, [(type(one.role), one.current_term) for one in servers]
+    return person.session.time_us, [(type(server.role), server.current_term) for server in servers]
 
 
 def add_and_open(person: Person) -> None:

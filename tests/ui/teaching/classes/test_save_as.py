@@ -42,7 +42,7 @@ def plans(person: Person, tmp_path: Path) -> ClassPlans:
 
 
 def files_in(folder: Path) -> set[str]:
-    return {one.relative_to(folder).as_posix() for one in folder.rglob("*") if one.is_file()}
+    return {path.relative_to(folder).as_posix() for path in folder.rglob("*") if path.is_file()}
 
 
 def test_the_saved_plan_has_its_files(person: Person, plans: ClassPlans, tmp_path: Path) -> None:

@@ -57,7 +57,7 @@ def test_ticked_items_and_a_question_are_saved_in_one_file(dialog, tmp_path: Pat
     asking.form.marks[2].click()
     asking.submit()
     found = saved(dialog, tmp_path / "week.plan.md", qtbot)
-    assert [(one.id, one.points) for one in found.items] == [
+    assert [(item.id, item.points) for item in found.items] == [
         ("lesson:mine", 7), ("exercise:may_vote", 3), ("test:personal-2", 10), ("question:how-many", 1),
     ]  # fmt: skip
 
@@ -129,7 +129,7 @@ def test_a_test_gets_the_chosen_topics_and_shows_their_questions(dialog, qtbot) 
     quiz.count.setValue(2)
     qtbot.waitUntil(lambda: quiz.preview.toHtml().count("<img") == 2, timeout=60_000)
     quiz.accept()
-    assert [(one.activity, one.points) for one in dialog.slides] == [
+    assert [(slide.activity, slide.points) for slide in dialog.slides] == [
         ("test:practice?topics=commit&questions=2", 2)
     ]
 
@@ -176,7 +176,12 @@ def test_a_misconception_stays_with_its_answer_when_the_question_is_edited(dialo
     for field, text in zip(asking.form.answers, ("One", "Two", "Three"), strict=False):
         field.setText(text)
     asking.form.marks[1].click()
-    assert [one.isVisible() for one in asking.misconceptions[:4]] == [True, False, True, False]
+    assert [misconception.isVisible() for misconception in asking.misconceptions[:4]] == [
+        True,
+        False,
+        True,
+        False,
+    ]
     asking.misconceptions[2].setText("All must agree.")
     asking.submit()
     dialog.edit()
@@ -184,7 +189,7 @@ def test_a_misconception_stays_with_its_answer_when_the_question_is_edited(dialo
     asking.form.answers[0].clear()
     asking.submit()
     answers = WrittenQuestion.of(dialog.slides[0]).answers
-    assert [(one.text, one.misconception) for one in answers] == [
+    assert [(answer.text, answer.misconception) for answer in answers] == [
         ("Two", ""),
         ("Three", "All must agree."),
     ]

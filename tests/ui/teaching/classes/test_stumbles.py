@@ -22,7 +22,7 @@ __all__ = ["one_screen", "person"]
 @pytest.mark.parametrize("has_leader", [False, True])
 def test_the_default_slide_needs_no_majority(person: Person, *, has_leader: bool) -> None:
     leader = person.elect() if has_leader else 0
-    for server in [one for one in person.state.hosts if one != leader][:3]:
+    for server in [server for server in person.state.hosts if server != leader][:3]:
         person.window.controller.dispatch(Crash(server))
     if has_leader:
         person.window.controller.dispatch(Request("x=1"))
@@ -67,7 +67,7 @@ def test_after_a_click_the_next_number_goes_to_the_next_answer(
     press(person, "present")
     for text in ("12\n", "3"):
         type_at(person.window.canvas, text)
-    assert [one.value() for one in person.window.findChild(PollForm).hands] == [12, 3]
+    assert [field.value() for field in person.window.findChild(PollForm).hands] == [12, 3]
 
 
 def test_another_field_keeps_its_digits(person: Person) -> None:
@@ -102,8 +102,13 @@ def test_after_a_vote_the_answer_comes_before_the_next_decision(
     person: Person, tmp_path: Path
 ) -> None:
     messages = "RequestVote S2 -> S3", "RequestVoteResponse S3 -> S2"
-    blocks = ["{do}\ncrash S1\ntimeout S2", *(f"{{decide}}\nmessage: {one}" for one in messages)]
-    text = "\n# Who will lead?\n\nS2 times out.\n" + "".join(f"\n```{one}\n```\n" for one in blocks)
+    blocks = [
+        "{do}\ncrash S1\ntimeout S2",
+        *(f"{{decide}}\nmessage: {message}" for message in messages),
+    ]
+    text = "\n# Who will lead?\n\nS2 times out.\n" + "".join(
+        f"\n```{block}\n```\n" for block in blocks
+    )
     (tmp_path / "mine.md").write_text(HEAD + text)
     begin(person)
     press(person, "present")

@@ -111,7 +111,7 @@ def test_a_review_plays_up_to_the_harm_and_then_without_it(person: Person) -> No
     view = panel(person).consequences
     assert all(row.isHidden() for row in view.rows)
     play(person)
-    assert {one.property for one in person.session.violations} <= {*HARMS}
+    assert {violation.property for violation in person.session.violations} <= {*HARMS}
     assert person.session.violations
     assert person.window.controller.caption == view.ending.text()
     view.main.click()

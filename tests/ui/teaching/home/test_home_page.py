@@ -32,7 +32,9 @@ def type_key(person: Person, key: str) -> None:
 
 
 def test_the_page_names_only_existing_commands_and_all_scenarios() -> None:
-    offered = {id_ for one in ENTRANCES.values() for ids in one.sections.values() for id_ in ids}
+    offered = {
+        id_ for entrance in ENTRANCES.values() for ids in entrance.sections.values() for id_ in ids
+    }
     assert offered | STAYING <= {command.id for command in COMMANDS}
     assert SCENARIOS.keys() == shipped_scenarios().keys()
 
@@ -97,7 +99,7 @@ def test_keys_for_dialogs_work(person: Person) -> None:
 
 
 def test_tab_visits_all_buttons_and_stays_on_the_page(person: Person) -> None:
-    buttons, visited = {one for one in person.home().values() if one.isVisible()}, set()
+    buttons, visited = {button for button in person.home().values() if button.isVisible()}, set()
     for _ in buttons:
         type_key(person, "Tab")
         visited.add(person.window.focusWidget())
@@ -142,4 +144,4 @@ def test_all_pictures_are_calculated_and_painted(person: Person, sheet: str) -> 
     home = person.window.home
     home.idle_work.finish()
     home.page.grab()
-    assert all(one.drawing for one in home.page.sheet.findChildren(Miniature))
+    assert all(miniature.drawing for miniature in home.page.sheet.findChildren(Miniature))

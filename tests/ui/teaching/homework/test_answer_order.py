@@ -21,4 +21,4 @@ def test_without_a_name_each_answer_can_come_first(person: Person, first: int) -
     button = person.window.findChild(PredictCard).choices[0]
     assert button.text() == question.options[first].text
     button.click()
-    assert [one.value for one in lessons.run.current.answers.values()] == [first]
+    assert [answer.value for answer in lessons.run.current.answers.values()] == [first]

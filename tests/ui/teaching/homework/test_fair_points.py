@@ -37,9 +37,9 @@ title: Week 3
 @pytest.fixture
 def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
     (tmp_path / "week.plan.md").write_text(ASSIGNMENT, encoding="utf-8")
-    with open_window(qtbot, Session.of_settings(Settings())) as one:
-        one.drop(tmp_path / "week.plan.md")
-        yield one
+    with open_window(qtbot, Session.of_settings(Settings())) as person:
+        person.drop(tmp_path / "week.plan.md")
+        yield person
 
 
 def state(person: Person, number: int):

@@ -45,9 +45,9 @@ ROSTER = "First name,Last name,ID number\nAda,Lovelace,1\nBob,Kahn,2\n"
 @pytest.fixture
 def person(shared_window: SharedWindow, monkeypatch: pytest.MonkeyPatch) -> Iterator[Person]:
     monkeypatch.setattr(grading_job, "grade_files", partial(grade_files, jobs=0))
-    one = shared_window.open(Session.of_settings(Settings()))
-    yield one
-    for dialog in one.window.findChildren(QDialog):
+    person = shared_window.open(Session.of_settings(Settings()))
+    yield person
+    for dialog in person.window.findChildren(QDialog):
         dialog.reject()
 
 
@@ -106,7 +106,7 @@ def wrong(grades_of) -> GradesDialog:
 
 def test_a_click_shows_the_given_and_the_correct_answer_as_plain_text(wrong: GradesDialog) -> None:
     open_first_student(wrong)
-    (label,) = (one for one in wrong.work.findChildren(QLabel) if "At most one" in one.text())
+    (label,) = (label for label in wrong.work.findChildren(QLabel) if "At most one" in label.text())
     assert label.isVisible()
     assert "<b>Two</b>" in label.text()
     assert label.textFormat() is Qt.TextFormat.PlainText
@@ -214,7 +214,7 @@ def test_only_the_window_tells_show_me_from_no_work(grades_of) -> None:
 
 def test_names_and_ids_are_sorted_as_people_expect(grades_of) -> None:
     names = ["ada", "Ærø", "Bob", "Émile", "Łukasz", "Mallory", "O'Neil", "Øystein", "Zoë", "李明"]
-    table = grades_of(*((str(14 - at), one, Evidence()) for at, one in enumerate(names))).grades
+    table = grades_of(*((str(14 - at), name, Evidence()) for at, name in enumerate(names))).grades
     assert [row[1] for row in cells(table)] == names
     table.sortByColumn(0, Qt.SortOrder.AscendingOrder)
     assert [row[1] for row in cells(table)] == names[::-1]

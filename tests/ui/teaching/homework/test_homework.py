@@ -54,15 +54,15 @@ def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
     """A student who has dropped the assignment on the window."""
     (tmp_path / "week.plan.md").write_text(ASSIGNMENT, encoding="utf-8")
     (tmp_path / "class").mkdir()
-    with open_window(qtbot, Session.of_settings(Settings())) as one:
-        one.drop(tmp_path / "week.plan.md")
-        yield one
-        for dialog in one.window.findChildren(QDialog):
+    with open_window(qtbot, Session.of_settings(Settings())) as person:
+        person.drop(tmp_path / "week.plan.md")
+        yield person
+        for dialog in person.window.findChildren(QDialog):
             dialog.reject()
 
 
 def shown(person: Person, kind: type[Shown]) -> Shown:
-    (dialog,) = (one for one in person.window.findChildren(kind) if one.isVisible())
+    (dialog,) = (widget for widget in person.window.findChildren(kind) if widget.isVisible())
     return dialog
 
 
@@ -74,7 +74,7 @@ def answer(person: Person, number: int, text: str) -> None:
     """Answer the question of an item, and go back to the list with the main button of the lesson."""
     open_item(person, number)
     lessons = person.window.lessons
-    options = [one.text for one in lessons.run.current.question.options]
+    options = [option.text for option in lessons.run.current.question.options]
     lessons.steps.answer(options.index(text))
     person.window.panels["lessons"].view.buttons.on.click()
 
@@ -111,7 +111,9 @@ def test_homework_gets_from_the_assignment_to_the_table(
     answer(person, 0, "Three")
     answer(person, 1, "Two")
     assert points(person) == [2, 0, 0, 0, 0]
-    assert [bool(one.left) for one in shown(person, ItemList).states] == [False] * 2 + [True] * 3
+    assert [bool(state.left) for state in shown(person, ItemList).states] == [False] * 2 + [
+        True
+    ] * 3
     shown(person, ItemList).hand_in.click()
     identify(person, "Zoë Ångström", "1815")
     file = save_in(person, tmp_path / "class")
@@ -220,7 +222,7 @@ def test_grading_can_be_canceled(
     shown(person, GradingDialog).start.click()
     person.question().buttons[0].click()  # ``answer`` would let the grading continue
     shown(person, QProgressDialog).reject()
-    assert not any(one.isVisible() for one in person.window.findChildren(QDialog))
+    assert not any(dialog.isVisible() for dialog in person.window.findChildren(QDialog))
     assert "canceled" in person.status
 
 
@@ -254,7 +256,7 @@ def test_show_me_does_not_ask_without_open_points(person: Person) -> None:
     answer(person, 0, "Three")
     open_item(person, 0)
     click_show_me(person)
-    assert not any(one.isVisible() for one in person.window.findChildren(QDialog))
+    assert not any(dialog.isVisible() for dialog in person.window.findChildren(QDialog))
 
 
 @pytest.mark.slow
@@ -262,7 +264,7 @@ def test_show_me_does_not_ask_in_another_lesson(person: Person) -> None:
     open_item(person, 0)
     assert person.window.lessons.open("split-votes")
     person.window.lessons.steps.show_me()
-    assert not any(one.isVisible() for one in person.window.findChildren(QDialog))
+    assert not any(dialog.isVisible() for dialog in person.window.findChildren(QDialog))
 
 
 @pytest.mark.slow

@@ -49,7 +49,9 @@ def window_of(qtbot: QtBot, folder: Path, student: str) -> Iterator[Person]:
 
 def wait_for_list(qtbot: QtBot, person: Person) -> None:
     lists = person.window.findChildren
-    qtbot.waitUntil(lambda: any(one.isVisible() for one in lists(ItemList)), timeout=60_000)
+    qtbot.waitUntil(
+        lambda: any(item_list.isVisible() for item_list in lists(ItemList)), timeout=60_000
+    )
 
 
 def answer_questions(person: Person, *, right: bool) -> None:
@@ -62,7 +64,7 @@ def answer_questions(person: Person, *, right: bool) -> None:
             continue
         value = run.questions.correct_answer(question).value
         others = question.choices(run.lesson.settings.servers) or (value + 1,)
-        lessons.steps.answer(value if right else next(one for one in others if one != value))
+        lessons.steps.answer(value if right else next(other for other in others if other != value))
         if waiting := run.current.hidden_answer:
             run.session.advance_to(waiting.correct.time_us)
             person.window.controller.refresh()
@@ -73,7 +75,9 @@ def do_steps(person: Person, count: int, wrong: int = -1) -> None:
     for _ in range(count):
         run = person.window.lessons.run
         answer_questions(person, right=run.number != wrong)
-        for placed in (one for part in run.current.step.all(Solution) for one in part.statements):
+        for placed in (
+            statement for part in run.current.step.all(Solution) for statement in part.statements
+        ):
             run.session.run_statements((placed,))
             person.window.controller.refresh()
             answer_questions(person, right=run.number != wrong)

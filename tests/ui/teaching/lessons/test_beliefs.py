@@ -89,7 +89,7 @@ def choose(person: Person, path: Path, body: str, text: str) -> None:
     path.write_text(HEAD + body, encoding="utf-8")
     assert person.window.lessons.open(str(path))
     (card,) = panel(person).findChildren(PredictCard)
-    button = next(one for one in card.choices if one.text() == text)
+    button = next(button for button in card.choices if button.text() == text)
     QTest.mouseClick(button, Qt.MouseButton.LeftButton)
     person.wait(1, frames=20)
 
@@ -192,8 +192,10 @@ def test_the_lesson_stays_closed_if_the_student_opens_something_else(
 def believed() -> set[str]:
     """The variants that answers in shipped lessons imply."""
     lessons = (found.lesson for found in shipped_lessons() if found.lesson is not None)
-    questions = (one for lesson in lessons for step in lesson.steps for one in step.predictions)
-    return {option.belief for one in questions for option in one.options if option.belief}
+    questions = (
+        question for lesson in lessons for step in lesson.steps for question in step.predictions
+    )
+    return {option.belief for question in questions for option in question.options if option.belief}
 
 
 @pytest.mark.slow

@@ -120,7 +120,9 @@ def test_a_wrong_answer_is_explained_and_leaves_the_other_answers_open(qtbot: Qt
         assert lessons.run is not None
         question = lessons.run.current.question
         assert question is not None
-        wrong = next(at for at, one in enumerate(question.options) if one.condition.text == "False")
+        wrong = next(
+            at for at, option in enumerate(question.options) if option.condition.text == "False"
+        )
         lessons.steps.answer(float(wrong))
         (card,) = person.window.findChildren(PredictCard)
         assert card.verdict.text().startswith(question.options[wrong].because)
@@ -157,7 +159,9 @@ def test_the_student_compares_both_runs_and_then_gets_another_bug(
             asked = lessons.run.current.question
             assert asked is not None
             assert asked.about_bug == question
-            right = next(at for at, one in enumerate(asked.options) if one.condition.text == "True")
+            right = next(
+                at for at, option in enumerate(asked.options) if option.condition.text == "True"
+            )
             lessons.steps.answer(float(right))
         assert lessons.run is not None
         lesson = lessons.run.lesson

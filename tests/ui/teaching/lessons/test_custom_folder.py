@@ -38,7 +38,7 @@ def title(person: Person) -> str:
 
 def words(person: Person) -> str:
     person.home("own-lessons")
-    return "\n".join(one.text() for one in person.window.home.page.sheet.findChildren(QLabel))
+    return "\n".join(label.text() for label in person.window.home.page.sheet.findChildren(QLabel))
 
 
 @pytest.mark.slow

@@ -49,7 +49,7 @@ def test_a_request_names_no_term(session):
 
 
 def test_the_diagram_describes_no_term(session):
-    tips = (item_lines(session.moment, session.time_us, one) for one in items(session))
+    tips = (item_lines(session.moment, session.time_us, item) for item in items(session))
     assert not terms_in(summary(session.moment), *tips)
 
 
@@ -66,7 +66,7 @@ def test_a_panel_names_no_term(shared_window, session, panel):
     for picked in (None, *items(session)):
         window.controller.select(picked)
         QApplication.processEvents()
-        labels = [one.text() for one in view.findChildren(QLabel) if one.isVisible()]
+        labels = [label.text() for label in view.findChildren(QLabel) if label.isVisible()]
         assert labels
         assert not terms_in(*labels)
 
@@ -85,8 +85,11 @@ def test_the_futures_of_an_entry_name_no_term(session):
     session.dispatch(Crash(1))
     found = summary_of(session, 2, duration_us=ms(800), followed=FollowedEntry(2, 1))
     sections = sections_of([found], session.moment)
-    bars = (bar for one in sections.values() for group in one.groups for bar in group.bars)
-    texts = [*(one.title for one in sections.values()), *(bar.run.name for bar in bars if bar.run)]
+    bars = (bar for section in sections.values() for group in section.groups for bar in group.bars)
+    texts = [
+        *(section.title for section in sections.values()),
+        *(bar.run.name for bar in bars if bar.run),
+    ]
     assert Topic.FATE in sections
     assert not [text for text in texts if "term" in text]
 
@@ -112,7 +115,7 @@ def compared(shared_window):
     session.go_to_end()
     session.spoilers.of_lesson = lambda: Secrecy(hides_terms=True)
     window = shared_window.open(session).window
-    other = next(one for one in session.history.visible if one is not session.branch)
+    other = next(branch for branch in session.history.visible if branch is not session.branch)
     window.controller.comparing.start(other)
     window.controller.go(session.branch, len(session.branch), ms(300))
     QApplication.processEvents()

@@ -23,7 +23,9 @@ def window(shared_window, tmp_path):
 def hunt(tmp_path, monkeypatch):
     """A file with a lesson that hides the second of its bugs."""
     monkeypatch.setattr(ProgressRecorder, "draw_number", lambda *_: 1)
-    shipped = next(one for one in all_lessons() if len(one.lesson.candidates) > 1)
+    shipped = next(
+        lesson_file for lesson_file in all_lessons() if len(lesson_file.lesson.candidates) > 1
+    )
     path = tmp_path / "my-hunt.md"
     path.write_bytes(shipped.path.read_bytes())
     return path

@@ -59,7 +59,7 @@ def card(place: LessonPanel) -> PredictCard:
 
 def choice(place: LessonPanel, text: str) -> OptionButton:
     """The answer with this text, wherever it stands."""
-    return next(one for one in card(place).choices if text in one.text().split())
+    return next(button for button in card(place).choices if text in button.text().split())
 
 
 def words(place: LessonPanel) -> str:
@@ -159,7 +159,7 @@ class TestTheOrderOfAnswers:
         return view
 
     def texts(self, place: LessonPanel) -> list[str]:
-        return [one.text() for one in card(place).choices]
+        return [button.text() for button in card(place).choices]
 
     def test_each_student_has_an_order_that_never_changes(
         self, person: Person, asked: LessonPanel, file: Path
@@ -184,7 +184,9 @@ class TestTheOrderOfAnswers:
         assert form is not None
         assert run is not None
         page = handout(run.lesson)
-        places = [page.index(one.accessibleName().split(": ")[1] + "</p>") for one in form.hands]
+        places = [
+            page.index(field.accessibleName().split(": ")[1] + "</p>") for field in form.hands
+        ]
         assert places == sorted(places)
 
 
@@ -267,7 +269,7 @@ class TestHelp:
         click(place.buttons.show_me)
         play(person)
         assert "No. It is down." in card(place).verdict.text()
-        assert not any(one.property("chosen") for one in card(place).choices)
+        assert not any(button.property("chosen") for button in card(place).choices)
         progress = person.window.lessons.progress.store
         assert progress is not None
         run = person.window.lessons.run
@@ -318,7 +320,7 @@ class TestPointing:
         self, person: Person, asked: LessonPanel
     ) -> None:
         person.window.controller.picture_question.choose(PickedServer(2))
-        assert [one.value for one in asked.lessons.run.current.answers.values()] == [2]
+        assert [answer.value for answer in asked.lessons.run.current.answers.values()] == [2]
 
     def test_an_entry_is_clicked_in_the_logs(self, person: Person, asked: LessonPanel) -> None:
         click(card(asked).pointer.buttons[1])
@@ -575,7 +577,7 @@ class TestMarks:
         click(place.buttons.on)
         click(choice(place, text))
         play(person)
-        return {one.accessibleName(): one for one in card(place).choices}
+        return {button.accessibleName(): button for button in card(place).choices}
 
     def test_a_wrong_answer_has_a_cross_and_the_right_one_a_tick(
         self, person: Person, place: LessonPanel
@@ -598,7 +600,7 @@ class TestMarks:
         assert isinstance(view, LessonPanel)
         person.window.lessons.steps.answer(3.0)
         person.wait(1)
-        names = [one.accessibleName() for one in card(view).choices]
+        names = [button.accessibleName() for button in card(view).choices]
         assert names == [f"3 · {YOUR_ANSWER}, wrong", "2, right"]
 
 

@@ -56,8 +56,10 @@ def test_the_answer_shows_right_wrong_and_missed_objects(person: Person) -> None
 def test_one_click_answers_a_question_with_one_right_object(person: Person) -> None:
     person.window.lessons.steps.go(1)
     asked = person.window.controller.picture_question
-    asked.choose(max(asked.candidates, key=lambda one: one.flight_id))
-    assert [one.is_right for one in person.window.lessons.run.current.answers.values()] == [True]
+    asked.choose(max(asked.candidates, key=lambda picked: picked.flight_id))
+    assert [answer.is_right for answer in person.window.lessons.run.current.answers.values()] == [
+        True
+    ]
 
 
 def test_a_poll_marks_each_right_object(person: Person) -> None:

@@ -72,7 +72,9 @@ def test_after_an_extra_crash_nothing_is_explained_marked_or_stored(person, open
     play(person)
     assert NO_MISTAKE in card(place).verdict.text()
     assert lessons.run.lesson.steps[0].predictions[0].because not in words(place)
-    assert not any(one.property("right") or one.property("wrong") for one in card(place).choices)
+    assert not any(
+        button.property("right") or button.property("wrong") for button in card(place).choices
+    )
     assert lessons.progress.answers(lessons.run) == {}
 
 
@@ -95,6 +97,6 @@ def test_the_marked_answers_stay_in_view(person, opened, enlarged):
     person.window.lessons.audience.set_polling(polling=False, enlarged=enlarged)
     click(choice(place, "6"))
     play(person)
-    shown = [is_in_view(one) for one in (*card(place).marked, card(place).verdict)]
+    shown = [is_in_view(widget) for widget in (*card(place).marked, card(place).verdict)]
     person.window.lessons.audience.set_polling(polling=False, enlarged=False)
     assert shown == [True] * 3

@@ -131,7 +131,9 @@ def release(person: Person, *, is_heartbeat: bool = False) -> None:
 
 
 @pytest.mark.usefixtures("shipped", "shared_plots")
-@pytest.mark.parametrize("name", [one.name for one in shipped_lessons()[: 18 : runs(4, 1)]])
+@pytest.mark.parametrize(
+    "name", [lesson_file.name for lesson_file in shipped_lessons()[: 18 : runs(4, 1)]]
+)
 def test_a_lesson_is_played_to_its_end(person: Person, name: str) -> None:
     lesson = Student(person, name).run.lesson
     do_steps(person, len(lesson.steps))

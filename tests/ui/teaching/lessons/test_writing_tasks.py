@@ -73,7 +73,7 @@ def show(person: Person, monkeypatch: pytest.MonkeyPatch) -> Show:
 def card(person: Person) -> WritingCard:
     view = person.window.panels["lessons"].view
     assert isinstance(view, LessonPanel)
-    return next(one for one in view.findChildren(WritingCard) if one.isVisible())
+    return next(card for card in view.findChildren(WritingCard) if card.isVisible())
 
 
 def click(button: object) -> None:

@@ -32,7 +32,9 @@ def open_round(person: Person, qtbot: QtBot, button: QAbstractButton) -> None:
 def decide(person: Person, *, right: bool) -> None:
     lessons = person.window.lessons
     decision = lessons.run.current.question.decision
-    wrong = next(one for one in decision.answers if one not in (decision.right, *decision.equal))
+    wrong = next(
+        answer for answer in decision.answers if answer not in (decision.right, *decision.equal)
+    )
     lessons.steps.answer(decision.right if right else wrong)
 
 
@@ -50,7 +52,12 @@ def test_a_sitting_repeats_a_mistake_and_ends_on_the_map(person: Person, qtbot: 
         assert not home.is_shown
         decide(person, right=number > 0)
     main_button(person).click()
-    assert [one.topic for one in store.reviews.all()] == ["terms", "one-vote", "terms", "majority"]
+    assert [review.topic for review in store.reviews.all()] == [
+        "terms",
+        "one-vote",
+        "terms",
+        "majority",
+    ]
     assert (home.is_shown, home.page.sheet.id) == (True, "practice")
 
 

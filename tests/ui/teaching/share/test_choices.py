@@ -29,7 +29,10 @@ QUIET = "cluster 3 seed=1\ntimeout S1\nat 100ms\n"
 def offers(choice: Choice) -> dict[float, list[str]]:
     """Return the buttons of each fork, by its time in ms."""
     return {
-        fork.position.time_us / ms(1): [fork.label, *(one.label for one in fork.choices)]
+        fork.position.time_us / ms(1): [
+            fork.label,
+            *(other_choice.label for other_choice in fork.choices),
+        ]
         for fork in choice.forks
     }
 
@@ -69,7 +72,9 @@ def test_added_choices_omit_what_the_run_has_and_what_has_no_effect():
 
 def test_isolating_a_server_keeps_the_existing_partition():
     session = session_of(f"{QUIET}partition S1\nat 300ms")
-    choices = {one.label: one.stretch for one in with_faults(session, 200).played.forks[0].choices}
+    choices = {
+        choice.label: choice.stretch for choice in with_faults(session, 200).played.forks[0].choices
+    }
     end = choices["Isolate S3"].end
     assert len(choices["Isolate S3"].history.network_at(end.branch, end.count).groups) == 3
     assert "Isolate S1" not in choices
@@ -111,8 +116,10 @@ def test_a_question_keeps_its_secrets_in_a_continued_run():
     prediction = shared_run.predicted(session, session.cursor, question)
     run = attrs.evolve(whole(session), passages=(prediction,))
     chosen = with_choices(run, session.cursor)
-    plain = [one.secrecy for one in run.moments(run.stretches[0])]
-    assert [one.secrecy for one in chosen.moments(chosen.played.stretch)][: len(plain)] == plain
+    plain = [moment.secrecy for moment in run.moments(run.stretches[0])]
+    assert [moment.secrecy for moment in chosen.moments(chosen.played.stretch)][
+        : len(plain)
+    ] == plain
 
 
 def test_the_choices_together_obey_the_limit_of_events(monkeypatch):

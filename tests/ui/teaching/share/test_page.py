@@ -165,7 +165,7 @@ class TestQuestions:
         session = crash()
         session.seek(ms(at_ms))
         questions = shared_run.suggested_questions(session.moment)
-        question = next(one for one in questions if words in one.question)
+        question = next(question for question in questions if words in question.question)
         return shared_run.predicted(session, session.cursor, question)
 
     @pytest.mark.parametrize(

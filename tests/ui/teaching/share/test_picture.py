@@ -67,7 +67,7 @@ def exported(command: str) -> bytes:
 
 
 def texts_of(svg: bytes) -> list[str]:
-    return [one.text or "" for one in ET.fromstring(svg).findall(".//{*}text")]
+    return [element.text or "" for element in ET.fromstring(svg).findall(".//{*}text")]
 
 
 def page_sizes(pdf: bytes) -> list[tuple[float, ...]]:
@@ -117,7 +117,7 @@ def test_a_png_has_the_colors_of_the_theme() -> None:
 
 def test_an_animation_has_no_link() -> None:
     picture = AnimationPicture(SIZE, LIGHT)
-    shown = [one.text() for one in picture.findChildren(QLabel) if one.isVisibleTo(picture)]
+    shown = [label.text() for label in picture.findChildren(QLabel) if label.isVisibleTo(picture)]
     assert not any("Why?" in text for text in shown)
 
 

@@ -151,9 +151,9 @@ def ring_of_page(ring, keys, count: int, time_us: int):
             route, _, _, short, full = ring["looks"][look]
             lane, token, *_ = ring["routes"][route]
             part = sum(rest[:1]) + (duration and (time_us - since_us) / duration)
-            faces = [keys[one[0]] for one in (short, full or short) if one]
+            faces = [keys[capsule[0]] for capsule in (short, full or short) if capsule]
             messages.append(((lane, keys[token][0], *faces), min(1, part)))
-    left = [one and max(0, 1 - (time_us - one[0]) / one[1]) for one in timers]
+    left = [timer and max(0, 1 - (time_us - timer[0]) / timer[1]) for timer in timers]
     return placed, left, sorted(messages, key=repr)
 
 
@@ -163,9 +163,9 @@ def ring_of_window(frame):
     for sign in picture.servers:
         placed += [shapes.server(sign), *([shapes.crown(sign)] if sign.face.has_crown else [])]
     laid, messages = trajectories(picture.plan, frame.state, None), []
-    for way in (*laid.flying, *(one for one in laid.losses if time_us < one.until_us)):
+    for way in (*laid.flying, *(way for way in laid.losses if time_us < way.until_us)):
         look = way.look
-        faces = [one.face for one in (look.short, look.full) if one]
+        faces = [capsule.face for capsule in (look.short, look.full) if capsule]
         lane = tuple(round(at, 1) for at in look.lane)
         messages.append(((lane, look.token, *faces), way.part(time_us)))
     return (
@@ -189,9 +189,9 @@ def logs_of_page(logs, keys, count: int):
 def logs_of_window(frame):
     table = logs_table(frame.state, frame.subject)
     return {
-        (one.look, round(one.box.x, 1), round(one.box.y, 1))
-        for one in logs_pieces(table, grid_for(table, LogsRoom(*AREAS.logs[2:])))
-        if one.look != SignLook("halo")
+        (piece.look, round(piece.box.x, 1), round(piece.box.y, 1))
+        for piece in logs_pieces(table, grid_for(table, LogsRoom(*AREAS.logs[2:])))
+        if piece.look != SignLook("halo")
     }
 
 
@@ -268,7 +268,7 @@ def test_a_long_page_keeps_all_sentences_and_the_steps_of_an_election(monkeypatc
     assert long_sentences == sentences
     assert steps == [decision_line(moment) for moment in stretch.moments()]
     assert any(long_steps[:20])
-    assert all(one in ("", other) for one, other in zip(long_steps, steps, strict=True))
+    assert all(long_step in ("", other) for long_step, other in zip(long_steps, steps, strict=True))
 
 
 class Compared(Drawings):
@@ -286,7 +286,7 @@ def written(drawings: Drawings, number: int) -> list[str]:
     *_, light, _, changes = drawings._symbols[number]
     parts = [drawings._parts.rows[part] for part in light]
     texts = [part[1] for part in parts if len(part) > 2]
-    return [re.sub(r"\d+", lambda old: (changes or {}).get(old[0], old[0]), one) for one in texts]
+    return [re.sub(r"\d+", lambda old: (changes or {}).get(old[0], old[0]), text) for text in texts]
 
 
 @pytest.mark.slow
@@ -309,5 +309,7 @@ def test_a_long_page_words_a_finished_disk_write_once_for_each_server(monkeypatc
     tracks = sentence_tracks.SentenceTracks(Table(""), stretch)
     for count, moment in enumerate(stretch.moments()):
         tracks.note(count, moment, (), lacks_leader=False)
-    writes = [one for one in worded if [why.reason for why in one.because] == [ALREADY_DURABLE]]
-    assert sorted(one.part for one in writes) == [1, 2, 3, 4, 5]
+    writes = [
+        record for record in worded if [why.reason for why in record.because] == [ALREADY_DURABLE]
+    ]
+    assert sorted(write.part for write in writes) == [1, 2, 3, 4, 5]

@@ -86,7 +86,7 @@ def test_a_counterexample_opens_before_the_rule_has_an_effect(person: Person) ->
     assert person.session.playback.playing
     for _ in range(100):
         person.wait(0.5, frames=5)
-    assert [one.property for one in person.session.violations] == [VOTE_ONCE]
+    assert [violation.property for violation in person.session.violations] == [VOTE_ONCE]
 
 
 def test_a_comparison_explains_the_violation_before_and_after_it(person: Person) -> None:

@@ -141,7 +141,7 @@ def test_the_last_program_is_suggested_and_runs_after_one_click(student: Student
     dialog = student.open_dialog()
     assert len(student.begun) == 1
     dialog.check_button.click()
-    assert [one.request for one in student.begun] == 2 * [
+    assert [check.request for check in student.begun] == 2 * [
         CheckTarget(student.folder, "python raft.py")
     ]
 
@@ -158,7 +158,7 @@ def test_an_incomplete_command_keeps_the_dialog_open(student: Student, command: 
 def test_another_program_needs_a_confirmation_and_cancels_the_check(student: Student) -> None:
     student.check()
     student.check(command="ruby raft.rb")
-    assert [one.has_ended for one in student.begun] == [True, False]
+    assert [check.has_ended for check in student.begun] == [True, False]
 
 
 @pytest.mark.slow

@@ -39,10 +39,10 @@ def test_a_curve_with_an_unfinished_election_does_not_reach_100_percent() -> Non
 
 
 def test_only_a_trial_near_the_mouse_is_found() -> None:
-    one = results(GRAPH.ranges[2], 100, 1_000)
-    curves = [curve_of(one, GRAPH)]
+    series = results(GRAPH.ranges[2], 100, 1_000)
+    curves = [curve_of(series, GRAPH)]
 
-    assert trial_near(curves, 2.05, 52, (0.1, 5)) == one.trials[0]
+    assert trial_near(curves, 2.05, 52, (0.1, 5)) == series.trials[0]
     assert trial_near(curves, 2.5, 52, (0.1, 5)) is None
 
 

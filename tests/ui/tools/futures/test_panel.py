@@ -258,8 +258,10 @@ def test_a_click_on_a_violated_property_shows_the_violation(shared_window) -> No
     for title, (bar,) in bars(view, Topic.VIOLATIONS).items():
         bar.click()
         session = person.session
-        shown = (one for one in session.violations if one.event == session.count - 1)
-        assert title in {one.property.title for one in shown}
+        shown = (
+            violation for violation in session.violations if violation.event == session.count - 1
+        )
+        assert title in {violation.property.title for violation in shown}
     assert bars(view, Topic.VIOLATIONS)
 
 

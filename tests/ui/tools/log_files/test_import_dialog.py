@@ -36,7 +36,9 @@ def dialog(person: Person, tmp_path: Path) -> ImportDialog:
 
 def shown(person: Person) -> ImportDialog:
     QApplication.processEvents()
-    (dialog,) = (one for one in person.window.findChildren(ImportDialog) if one.isVisible())
+    (dialog,) = (
+        dialog for dialog in person.window.findChildren(ImportDialog) if dialog.isVisible()
+    )
     return dialog
 
 

@@ -311,7 +311,9 @@ def test_a_user_finds_a_bug_and_compares_it_with_the_correct_rule(
     violations: set[tuple[int, str]] = set()
     for _ in range(400):
         beside.step()
-        violations = {(one.branch, one.property.name) for one in beside.all_violations}
+        violations = {
+            (violation.branch, violation.property.name) for violation in beside.all_violations
+        }
         if (broken.number, "state_machine_safety") in violations:
             break
     assert (broken.number, "state_machine_safety") in violations

@@ -37,7 +37,9 @@ class AnswerButtons(QWidget):
     def _follow(self) -> None:
         question, moment = self._canvas.answers.question, self._canvas.moment
         texts = (
-            [one.text for one in question.buttons] if question and question.correct is None else []
+            [button.text for button in question.buttons]
+            if question and question.correct is None
+            else []
         )
         viewpoint = moment.secrecy.viewpoint if moment else None
         picture = self._canvas.picture if texts and viewpoint else None

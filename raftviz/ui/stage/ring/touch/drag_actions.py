@@ -86,7 +86,9 @@ def _island_at(
     picture: ClusterPicture, path: Line, *, is_nearest_enough: bool = False
 ) -> tuple[int, ...]:
     """Return the servers of the island at the end of ``path``, or an empty tuple."""
-    away = [(hypot(*one.box.distances(path.x2, path.y2)), one.servers) for one in picture.islands]
+    away = [
+        (hypot(*sign.box.distances(path.x2, path.y2)), sign.servers) for sign in picture.islands
+    ]
     distance, servers = min(away, default=(0.0, ()))
     return servers if is_nearest_enough or not distance else ()
 

@@ -31,7 +31,9 @@ def move_to(state: State, server: int, island: tuple[int, ...]) -> Partition | H
     """
     servers, network = tuple(state.hosts), state.network
     before = groups_of(servers, network) or (servers,)
-    rest = [tuple(one for one in group if one != server) for group in before if group != island]
+    rest = [
+        tuple(member for member in group if member != server) for group in before if group != island
+    ]
     wanted = (*filter(None, rest), tuple(sorted({*island, server})))
     if {*wanted} == {*before}:
         return None
@@ -52,7 +54,9 @@ def _end_partition(servers: tuple[int, ...], network: Network, moved: int) -> Pa
     kept = sorted(link for link in one_way if moved not in link and min(link) > 0)
     if not kept:
         return Heal()
-    targets = tuple(one for one in servers if (kept[0][0], one) in one_way)
-    sources = tuple(one for one in servers if all((one, other) in one_way for other in targets))
+    targets = tuple(server for server in servers if (kept[0][0], server) in one_way)
+    sources = tuple(
+        server for server in servers if all((server, other) in one_way for other in targets)
+    )
     after = network.split((frozenset(sources), frozenset(targets)), one_way=True)
     return Heal() if groups_of(servers, after) else Partition((sources, targets), one_way=True)

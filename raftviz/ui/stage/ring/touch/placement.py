@@ -55,9 +55,11 @@ def free_place(
     """Return a box of this size beside a server or its note that covers nothing, or None."""
     sign = picture.server(server)
     disc = Box.around(sign.x, sign.y, picture.plan.reach, picture.plan.reach)
-    lanes = [Box.around(*at, 8, 8) for one in picture.lanes for at in one.lane.points(24)]
+    lanes = [Box.around(*at, 8, 8) for sign in picture.lanes for at in sign.lane.points(24)]
     # Close to another server, the buttons would seem to belong to that server.
-    others = [one.box.grown(24, 24) for one in picture.servers if one is not sign]
+    others = [
+        server_sign.box.grown(24, 24) for server_sign in picture.servers if server_sign is not sign
+    ]
     taken = [disc, *picture.keep_free, *lanes, *others]
     anchors = disc, *(note.box for note in picture.notes if note.server == server)
     boxes = (beside(anchor, side, size, room) for anchor in anchors for side in _SIDES)

@@ -39,17 +39,19 @@ def messages_html(moment: Moment) -> str:
     moment = attrs.evolve(as_seen(moment), secrecy=OPEN_QUESTION)
     messages = (inspect(moment, PickedMessage(number), ()) for number in moment.state.flights)
     return "".join(
-        f"<p><b>{escape(one.title)}</b>: "
-        + escape("; ".join(f"{row.title}: {row.text}" for row in one.rows))
+        f"<p><b>{escape(inspection.title)}</b>: "
+        + escape("; ".join(f"{row.title}: {row.text}" for row in inspection.rows))
         + "</p>"
-        for one in islice(messages, _MOST_MESSAGES)
+        for inspection in islice(messages, _MOST_MESSAGES)
     )
 
 
 def without_keys(text: str) -> str:
     """Return a text without instructions that need the window, such as keys to press."""
     titles = {
-        key: one.title for one in (*COMMANDS, *DISK_COMMANDS, *MESSAGE_COMMANDS) for key in one.keys
+        key: command.title
+        for command in (*COMMANDS, *DISK_COMMANDS, *MESSAGE_COMMANDS)
+        for key in command.keys
     }
     return on_paper(
         text,
@@ -92,7 +94,11 @@ def solution_html(block: model.Block) -> str:
             return text_html(f"*Notes:* {block.text}")
         case model.Solution():
             statements = (placed.statement for placed in block.statements)
-            acts = [act_to_text(one.act) for one in statements if isinstance(one, ActionStatement)]
+            acts = [
+                act_to_text(statement.act)
+                for statement in statements
+                if isinstance(statement, ActionStatement)
+            ]
             return f"<p><i>Solution:</i> {escape('; '.join(acts))}.</p>" if acts else ""
     return ""
 

@@ -189,7 +189,7 @@ class _Composer:
         # The title of a step can be the answer to its own question.
         sheet = title if public and not has_asked and not step.predictions else ""
         moment = solved.moments.get(step.line)
-        for block in [solved.questions.get(one.line, one) for one in step.blocks]:
+        for block in [solved.questions.get(block.line, block) for block in step.blocks]:
             if self._omits:
                 self._add_omitted(block, lesson, solved)
             elif isinstance(block, model.Question):
@@ -241,7 +241,7 @@ class _Composer:
 
     def _add_run(self, run: SharedRun) -> Generator[None, None, None]:
         sheet, has_asked = "", False
-        asked = [at for at, one in enumerate(run.passages) if isinstance(one, Prediction)]
+        asked = [at for at, passage in enumerate(run.passages) if isinstance(passage, Prediction)]
         for at, passage in enumerate(run.passages):
             if isinstance(passage, Prediction):
                 moments = [_moment_of(stretch, passage) for stretch in run.stretches]
@@ -262,7 +262,9 @@ class _Composer:
             yield
         if not has_asked:
             # What happens during this slide can be the answer to a later question about its cluster.
-            is_secret = any(_cluster_of(one) == self._cluster and _asks(one) for one in self.later)
+            is_secret = any(
+                _cluster_of(part) == self._cluster and _asks(part) for part in self.later
+            )
             moments = (start_moments if is_secret else key_moments)(run.stretches)
             self._add_to_sheets(sheet + self._run_picture(run, moments))
             yield
@@ -273,7 +275,7 @@ class _Composer:
         if not run.has_cluster:
             return ""
         secrecy = attrs.evolve(run.secrecy, viewpoint=viewpoint)
-        return self._new_picture([attrs.evolve(one, secrecy=secrecy) for one in moments])
+        return self._new_picture([attrs.evolve(moment, secrecy=secrecy) for moment in moments])
 
     def _new_picture(self, moments: Sequence[Moment]) -> str:
         """Return a picture of each branch, or a sentence if the previous picture is the same.
@@ -348,7 +350,9 @@ def _for_students(
     tasks: list[model.Block] = [block for block in before if isinstance(block, kinds)]
     if any(question.about_bug == "code" for question in step.predictions):
         return tasks  # The text describes versions of the code, which the sheets omit.
-    questions = [one.line for number in numbers for one in lesson.steps[number].predictions]
+    questions = [
+        question.line for number in numbers for question in lesson.steps[number].predictions
+    ]
     is_summary = questions and max(questions) < step.line
     # In a challenge or a search for a bug, the text says what the tasks allow.
     if is_summary and not (tasks and (lesson.is_challenge or lesson.hidden_variant)):

@@ -41,7 +41,7 @@ class VoteKeys(QObject):
         self._watched = focus = QApplication.focusWidget() or QApplication.activeWindow()
         if focus is not None:
             focus.installEventFilter(self)
-        self._field = next((one for one in self._fields if one is focus), self._field)
+        self._field = next((field for field in self._fields if field is focus), self._field)
 
     def _go_on(self) -> None:
         following = (self._fields.index(self._field) + 1) % len(self._fields)

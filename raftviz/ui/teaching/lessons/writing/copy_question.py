@@ -11,11 +11,11 @@ def confirm_copies(
     save: Callable[[Sequence[FileCopy]], object],
 ) -> None:
     """Call ``save`` with the copies to write. ``ask`` shows a question with answers, and adds *Cancel*."""
-    replacing = [one for one in copies if one.replaces]
+    replacing = [copy for copy in copies if copy.replaces]
     if not replacing:
         save(copies)
         return
-    others = [one for one in copies if one not in replacing]
+    others = [copy for copy in copies if copy not in replacing]
     ask(
         f"Replace {names_text(replacing)} in the chosen folder?",
         "Your document needs files with these names, but the files in the folder have other contents. "

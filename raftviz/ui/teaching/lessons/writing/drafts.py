@@ -92,12 +92,16 @@ class LessonDrafts(QObject):
 
     def offer(self) -> None:
         """Offer to restore the drafts that a crash has left, until the user restores one."""
-        self._offer([one for one in unsaved_sessions(self._folder) if one.origin])
+        self._offer([session for session in unsaved_sessions(self._folder) if session.origin])
 
     def offer_for(self, path: Path) -> None:
         """If a crash has left a draft of this lesson, offer to restore it."""
         self._offer(
-            [one for one in unsaved_sessions(self._folder) if one.origin == path.absolute()]
+            [
+                session
+                for session in unsaved_sessions(self._folder)
+                if session.origin == path.absolute()
+            ]
         )
 
     def _offer(self, drafts: list[UnsavedSession]) -> None:

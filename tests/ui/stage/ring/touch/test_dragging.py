@@ -35,7 +35,7 @@ def islands(person: Person) -> list[list[int]]:
 def request_in_flight(person: Person):
     """Send a request, and return the symbol of a message with the new entry in the middle of its lane."""
     person.press("C")
-    while not (sent := [one for one in person.state.flights.values() if one.source > 0]):
+    while not (sent := [flight for flight in person.state.flights.values() if flight.source > 0]):
         person.session.step()
     person.window.controller.seek((sent[0].sent_us + sent[0].arrives_us) // 2)
     return person.window.canvas.picture.message(sent[0].id)
