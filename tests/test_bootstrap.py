@@ -20,11 +20,11 @@ import pytest
 from raftviz import bootstrap
 from raftviz.bootstrap import facts as system_facts
 from raftviz.bootstrap import failures, steps, venv_folder
-from raftviz.bootstrap.plan import Facts, Goal, Refused, Step, Venv, choose_steps
+from raftviz.bootstrap.plan import Facts, Goal, InstallationStep, Refused, Venv, choose_steps
 from raftviz.system.platforms import installation, old_python
 
 CLONE = Path("/somewhere/raftviz")
-FRESH = [Step.MAKE_VENV, Step.INSTALL_PROJECT, Step.GO_INSIDE]
+FRESH = [InstallationStep.MAKE_VENV, InstallationStep.INSTALL_PROJECT, InstallationStep.GO_INSIDE]
 
 posix = pytest.mark.posix("sends signals")
 
@@ -42,12 +42,15 @@ def test_an_unusable_environment_is_created_again(venv: Venv) -> None:
 
 
 def test_after_a_change_of_the_dependencies_the_environment_is_updated() -> None:
-    assert choose_steps(facts(venv=Venv.OUTDATED)) == [Step.INSTALL_PROJECT, Step.GO_INSIDE]
+    assert choose_steps(facts(venv=Venv.OUTDATED)) == [
+        InstallationStep.INSTALL_PROJECT,
+        InstallationStep.GO_INSIDE,
+    ]
 
 
 @pytest.mark.parametrize("venv", [Venv.READY, Venv.FOREIGN])
 def test_a_usable_environment_is_only_activated(venv: Venv) -> None:
-    assert choose_steps(facts(venv=venv)) == [Step.GO_INSIDE]
+    assert choose_steps(facts(venv=venv)) == [InstallationStep.GO_INSIDE]
 
 
 def test_an_interpreter_with_all_dependencies_needs_no_environment() -> None:
@@ -66,7 +69,7 @@ def test_an_installed_wheel_cannot_run_the_tests() -> None:
 def test_root_installs_missing_system_packages_before_the_window_opens() -> None:
     lacking = facts(packages=("libegl1",), apt=True, root=True)
 
-    assert choose_steps(lacking) == [Step.INSTALL_PACKAGES, *FRESH]
+    assert choose_steps(lacking) == [InstallationStep.INSTALL_PACKAGES, *FRESH]
 
 
 @pytest.mark.parametrize("complete", [True, False])
@@ -126,7 +129,7 @@ def test_the_python_of_debian_needs_a_package_to_create_environments() -> None:
     lacking = facts(venv_pip=False, apt=True, root=True)
     package = f"python{sys.version_info.major}.{sys.version_info.minor}-venv"
 
-    assert choose_steps(lacking)[0] is Step.INSTALL_PACKAGES
+    assert choose_steps(lacking)[0] is InstallationStep.INSTALL_PACKAGES
     assert bootstrap.packages_to_install(lacking) == (package,)
     assert bootstrap.packages_to_install(lacking._replace(venv=Venv.READY)) == ()
 
@@ -144,7 +147,7 @@ def test_the_active_environment_is_not_replaced(venv: Venv, advice: str) -> None
 def test_the_active_environment_can_be_updated(venv: Venv) -> None:
     chosen = choose_steps(facts(inside=True, venv=venv))
 
-    assert chosen == [Step.INSTALL_PROJECT, Step.GO_INSIDE]
+    assert chosen == [InstallationStep.INSTALL_PROJECT, InstallationStep.GO_INSIDE]
 
 
 def test_only_the_window_needs_the_libraries_for_a_display(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -472,7 +475,7 @@ def test_the_first_start_installs_dependencies_and_runs_the_command(start: Start
     code, out, err = start("run", "x.raft")
 
     assert (code, out) == (0, f"raftviz run x.raft in {start.clone / '.venv'}\n")
-    assert Step.MAKE_VENV.value in err
+    assert InstallationStep.MAKE_VENV.value in err
     assert start.installed() == [str(start.clone)]
     assert venv_folder.venv_state(start.clone) is Venv.READY
 

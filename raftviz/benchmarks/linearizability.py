@@ -8,7 +8,12 @@ from collections.abc import Iterator
 from functools import partial
 
 from raftviz.benchmarks.workload import Figures, seconds
-from raftviz.core.properties.linearizability import Verdict, new_check, with_call, with_return
+from raftviz.core.properties.linearizability import (
+    ResponseVerdict,
+    new_check,
+    with_call,
+    with_return,
+)
 from raftviz.core.properties.order_search import Call, Return
 from raftviz.raft.state_machine import MACHINES
 
@@ -72,7 +77,7 @@ def _check(steps: _Steps) -> None:
     for key, step in steps:
         known = checks[key]
         checks[key] = with_call(known, step) if isinstance(step, Call) else with_return(known, step)
-        assert checks[key].verdict is Verdict.FINE
+        assert checks[key].verdict is ResponseVerdict.FINE
 
 
 def _execute(steps: _Steps) -> None:

@@ -9,7 +9,7 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.worker_pools import ProcessPool, WorkerPool, create_pool
 from raftviz.tools.search.random.search import search_randomly
-from raftviz.tools.search.results import SHRINKING, Finding, Progress, run_search
+from raftviz.tools.search.results import SHRINKING, SearchFinding, SearchProgress, run_search
 from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, PROPERTY_NAMES, SearchGoal
 
 SEEDS = 10
@@ -92,12 +92,14 @@ def row(name: str, seeds: int = SEEDS, jobs: int = JOBS) -> Figures:
     }
 
 
-def _search(goal: SearchGoal, seed: int, limit_s: float, pool: WorkerPool) -> tuple[Finding, float]:
+def _search(
+    goal: SearchGoal, seed: int, limit_s: float, pool: WorkerPool
+) -> tuple[SearchFinding, float]:
     """Run a search. Return the result, and the time in seconds until the search found a violation."""
     began = time.perf_counter()
     found_s: list[float] = []
 
-    def note(progress: Progress) -> None:
+    def note(progress: SearchProgress) -> None:
         if progress.phase == SHRINKING:
             found_s.append(time.perf_counter() - began)
 
@@ -122,7 +124,7 @@ def _runs_a_second(pool: WorkerPool) -> float:
     # Do not measure the first quarter, because the processes start then.
     counted: list[tuple[int, float]] = []
 
-    def note(progress: Progress) -> None:
+    def note(progress: SearchProgress) -> None:
         if progress.runs >= runs // 4:
             counted.append((progress.runs, time.perf_counter()))
 

@@ -14,7 +14,14 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from raftviz.bootstrap.facts import goal_of, look
-from raftviz.bootstrap.plan import Goal, Refused, Step, Venv, choose_steps, packages_to_install
+from raftviz.bootstrap.plan import (
+    Goal,
+    InstallationStep,
+    Refused,
+    Venv,
+    choose_steps,
+    packages_to_install,
+)
 from raftviz.bootstrap.steps import alone, install_packages, install_project, make_venv, say
 from raftviz.bootstrap.venv_folder import venv_python
 from raftviz.system.platforms.installation import become, usable_cpus
@@ -35,7 +42,7 @@ def prepare(arguments: Sequence[str]) -> int | None:
         steps = choose_steps(facts)
         if facts.clone is None:
             return None
-        if set(steps) > {Step.GO_INSIDE}:
+        if set(steps) > {InstallationStep.GO_INSIDE}:
             try:
                 steps = _set_up(facts.clone, goal)
             except KeyboardInterrupt:
@@ -49,7 +56,7 @@ def prepare(arguments: Sequence[str]) -> int | None:
         return 2
 
 
-def _set_up(clone: Path, goal: Goal) -> list[Step]:
+def _set_up(clone: Path, goal: Goal) -> list[InstallationStep]:
     """Run the missing installation steps, and return the list of these steps.
 
     If another process is installing, wait until it has finished.
@@ -58,21 +65,21 @@ def _set_up(clone: Path, goal: Goal) -> list[Step]:
         # While this process waited, another process may have finished the installation.
         facts = look(goal)
         steps = choose_steps(facts)
-        if Step.MAKE_VENV in steps:
+        if InstallationStep.MAKE_VENV in steps:
             size_mb = 500 if goal is Goal.TEST else 430
             say(f"Setting up raftviz. This is necessary only once and needs about {size_mb} MB.")
-        elif Step.INSTALL_PROJECT in steps and facts.venv is Venv.WITHOUT_TEST_TOOLS:
+        elif InstallationStep.INSTALL_PROJECT in steps and facts.venv is Venv.WITHOUT_TEST_TOOLS:
             say("The tests need more packages. Adding them to .venv.")
-        elif Step.INSTALL_PROJECT in steps:
+        elif InstallationStep.INSTALL_PROJECT in steps:
             say("This version of raftviz has other dependencies. Updating .venv.")
         for step in steps:
-            if step is not Step.GO_INSIDE:
+            if step is not InstallationStep.GO_INSIDE:
                 say(f"- {step.value}")
-            if step is Step.INSTALL_PACKAGES:
+            if step is InstallationStep.INSTALL_PACKAGES:
                 install_packages(packages_to_install(facts))
-            elif step is Step.MAKE_VENV:
+            elif step is InstallationStep.MAKE_VENV:
                 make_venv(clone)
-            elif step is Step.INSTALL_PROJECT:
+            elif step is InstallationStep.INSTALL_PROJECT:
                 install_project(clone, goal, lock)
         return steps
 

@@ -78,7 +78,7 @@ class Facts(NamedTuple):
     root: bool = False
 
 
-class Step(Enum):
+class InstallationStep(Enum):
     """The steps of the installation, in the order in which they run."""
 
     INSTALL_PACKAGES = "Installing system packages with apt-get"
@@ -91,7 +91,7 @@ class Refused(Exception):  # noqa: N818 - shown to the user, not a program error
     """The installation cannot continue. The error message says why, and what the user can do."""
 
 
-def choose_steps(facts: Facts) -> list[Step]:
+def choose_steps(facts: Facts) -> list[InstallationStep]:
     """Return the installation steps that are needed before the app or the tests can start.
 
     Raises Refused if the user must do something first.
@@ -106,21 +106,21 @@ def choose_steps(facts: Facts) -> list[Step]:
         return []
     if facts.inside and not facts.complete:
         return _plan_inside(facts.venv)
-    steps: list[Step] = []
+    steps: list[InstallationStep] = []
     wanted = packages_to_install(facts)
     if wanted:
         # Only a user who opens the window expects that raftviz changes the system.
         if not (facts.goal is Goal.WINDOW and facts.apt and facts.root):
             raise Refused(how_to_install(wanted, apt=facts.apt, root=facts.root))
-        steps.append(Step.INSTALL_PACKAGES)
+        steps.append(InstallationStep.INSTALL_PACKAGES)
     if facts.venv in MUST_BE_CREATED:
-        steps.append(Step.MAKE_VENV)
+        steps.append(InstallationStep.MAKE_VENV)
     if facts.venv in MUST_BE_CREATED | MUST_BE_UPDATED:
-        steps.append(Step.INSTALL_PROJECT)
-    return [*steps, Step.GO_INSIDE]
+        steps.append(InstallationStep.INSTALL_PROJECT)
+    return [*steps, InstallationStep.GO_INSIDE]
 
 
-def _plan_inside(venv: Venv) -> list[Step]:
+def _plan_inside(venv: Venv) -> list[InstallationStep]:
     """Choose the installation steps for the case that raftviz already runs in ``.venv``.
 
     The Python interpreter of ``.venv`` can install missing dependencies there, but it cannot delete
@@ -137,7 +137,7 @@ def _plan_inside(venv: Venv) -> list[Step]:
             "The virtual environment in .venv is incomplete or belongs to a different folder. To create it again,"
             f" run `deactivate` and then `{python_name()} -m raftviz`."
         )
-    return [Step.INSTALL_PROJECT, Step.GO_INSIDE]
+    return [InstallationStep.INSTALL_PROJECT, InstallationStep.GO_INSIDE]
 
 
 def packages_to_install(facts: Facts) -> tuple[str, ...]:

@@ -23,7 +23,7 @@ from raftviz.system.terminal_command import terminal_command
 from raftviz.tools.search.run_plan import ANY_PROPERTY, SearchGoal
 
 if TYPE_CHECKING:
-    from raftviz.tools.check.report import Finding, Progress, Report
+    from raftviz.tools.check.report import CheckProgress, Finding, Report
 
 # Import the check only when this command runs, because the import takes time.
 # ruff: noqa: PLC0415
@@ -194,11 +194,11 @@ def _advice_for(file: Path) -> str:
 
 
 @contextlib.contextmanager
-def _progress() -> Iterator[Callable[["Progress"], None]]:
+def _progress() -> Iterator[Callable[["CheckProgress"], None]]:
     """Yield a function that shows the progress, if the standard error is a terminal."""
     with progress_bar(leave=False, disable=None, bar_format="{desc}") as bar:
 
-        def show(progress: "Progress") -> None:
+        def show(progress: "CheckProgress") -> None:
             share = f": {progress.done} of {progress.total}" if progress.total else "…"
             bar.set_description_str(progress.activity + share)
 

@@ -17,7 +17,7 @@ from raftviz.system.progress_bar import progress_bar
 from raftviz.system.text_rules import without_control_characters
 from raftviz.teaching.homework.changed_points import changes_path, read_changes
 from raftviz.teaching.homework.grade_table import as_csv, import_hint, left_out
-from raftviz.teaching.homework.gradebook import Cause, FileChoice, Gradebook, GradeRow
+from raftviz.teaching.homework.gradebook import FileChoice, Gradebook, GradeRow, ProblemCause
 from raftviz.teaching.homework.roster import Roster, TableForm, read_roster
 
 if TYPE_CHECKING:
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 _MOST_QUESTIONS = 3
 
-_NO_POINTS = (Cause.UNCHECKED_CODE, Cause.CHANGED_ITEM, Cause.REPLAY)
+_NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCause.REPLAY)
 """The file is graded, but one of its items has no points."""
 
 
@@ -135,7 +135,7 @@ def _corrected(
     is_reworded: bool,
 ) -> "Assignment":
     from raftviz.teaching.homework.corrections import with_versions  # noqa: PLC0415
-    from raftviz.teaching.homework.translation import version_of  # noqa: PLC0415
+    from raftviz.teaching.homework.work_matching import version_of  # noqa: PLC0415
 
     old = _read(original) if original else homework
     if old.id != homework.id:

@@ -23,7 +23,14 @@ from raftviz.tools.search.exhaustive.bounds import (
 )
 from raftviz.tools.search.exhaustive.search import search_exhaustively
 from raftviz.tools.search.random.search import LIMIT_S, search_randomly
-from raftviz.tools.search.results import SHRINKING, Finding, Progress, Search, run_search, stopped
+from raftviz.tools.search.results import (
+    SHRINKING,
+    Search,
+    SearchFinding,
+    SearchProgress,
+    run_search,
+    stopped,
+)
 from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
 
 UNEXPECTED = 1
@@ -157,11 +164,13 @@ def _exhaustive_search(goal: SearchGoal, within: str, *, verbose: bool) -> Searc
     return search
 
 
-def run_until_stopped(search: Search, variant: str, show: Callable[[Progress], None]) -> Finding:
+def run_until_stopped(
+    search: Search, variant: str, show: Callable[[SearchProgress], None]
+) -> SearchFinding:
     """Run a search until it ends or the user presses Ctrl+C. Return the result of the search."""
-    last = Progress()
+    last = SearchProgress()
 
-    def report(progress: Progress) -> None:
+    def report(progress: SearchProgress) -> None:
         nonlocal last
         last = progress
         show(progress)
@@ -181,11 +190,11 @@ def _as_saved(session: str) -> str:
     return opening.writer.text
 
 
-def _progress_bar(unit: str, *, shown: bool) -> Callable[[Progress], None]:
+def _progress_bar(unit: str, *, shown: bool) -> Callable[[SearchProgress], None]:
     """Return a function that shows the progress of a search in the terminal."""
     bar = progress_bar(unit=unit, disable=None if shown else True, leave=False)
 
-    def show(progress: Progress) -> None:
+    def show(progress: SearchProgress) -> None:
         bar.update((progress.states or progress.runs) - bar.n)
         if progress.phase == SHRINKING:
             length = counted(progress.acts, "action")
@@ -196,7 +205,7 @@ def _progress_bar(unit: str, *, shown: bool) -> Callable[[Progress], None]:
     return show
 
 
-def _print_finding(finding: Finding, out: OutputFile | None, *, json_wanted: bool) -> None:
+def _print_finding(finding: SearchFinding, out: OutputFile | None, *, json_wanted: bool) -> None:
     if out is not None and finding.found:
         with writing(out) as path:
             write_atomically(path, finding.session.encode())

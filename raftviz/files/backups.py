@@ -36,7 +36,7 @@ _UNITS = (("day", 86_400), ("hour", 3_600), ("minute", 60), ("second", 1))
 """The units of ``_duration_text``, with their length in seconds."""
 
 
-class Backup:
+class SessionBackup:
     """The backup of one open session, in a folder of its own. ``parent`` contains all these folders.
 
     The folder is locked until the backup is closed or deleted, or until raftviz ends.
@@ -153,12 +153,12 @@ class UnsavedSession:
             return f"This copy is {age} older than the file {name}, so it can lack later changes."
         return f"This copy is {_duration_text(newer_s)} newer than the file {name}."
 
-    def take(self) -> Backup:
+    def take(self) -> SessionBackup:
         """Lock the backup, so that only this window uses it.
 
         If another window has locked the backup, raise OSError.
         """
-        own = Backup(self.folder.parent)
+        own = SessionBackup(self.folder.parent)
         own.lock_folder(self.folder)
         with contextlib.suppress(OSError):
             (self.folder / _CLOSED).unlink()
@@ -179,7 +179,7 @@ def unsaved_sessions(folder: Path) -> list[UnsavedSession]:
     """Return the backups of sessions that are not open in any window, newest first."""
     found = []
     for place in folder.glob("*"):
-        own = Backup(folder)
+        own = SessionBackup(folder)
         # Skip folders that another window uses and folders that cannot be read.
         with contextlib.suppress(OSError):
             own.lock_folder(place)

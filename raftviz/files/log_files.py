@@ -18,7 +18,7 @@ from raftviz.tools.log_files.reading.log_file import LogFile, align_days, note_z
 from raftviz.tools.log_files.reading.log_reader import read_logs
 from raftviz.tools.log_files.reading.source_names import inputs_title
 from raftviz.tools.log_files.reading.source_search import unreadable_text
-from raftviz.tools.log_files.story import Story
+from raftviz.tools.log_files.story import ClusterStory
 
 MAX_SHOWN = 100_000
 """If logs contain more lines about Raft, only the report is created, because a history needs much memory."""
@@ -59,7 +59,7 @@ class LogOpening:
         """Read the logs in small steps and check the properties of Raft. Raises UnreadableError."""
         try:
             files = yield from self._read()
-            stories = [Story(log) for log in (yield from clusters_in(files))]
+            stories = [ClusterStory(log) for log in (yield from clusters_in(files))]
             for story in stories:
                 yield from story.reading()
             earlier = [LogReport(story) for story in stories[:-1]]
@@ -91,7 +91,9 @@ class LogOpening:
         finally:
             reading.close()
 
-    def _create_session(self, story: Story, *, is_shown: bool) -> Generator[None, None, None]:
+    def _create_session(
+        self, story: ClusterStory, *, is_shown: bool
+    ) -> Generator[None, None, None]:
         checkers: list[Checker] = []
 
         def watch(history: History) -> Checker:

@@ -221,7 +221,7 @@ def _summarized(members: Configuration | None) -> object:
     return {name: it for name, it in fields.items() if name not in ("permanent", "promoted")}
 
 
-class EventReader:
+class EventFileReader:
     """Reads the events of all processes while they write them.
 
     ``servers[s]`` are the events of server s. The key 0 stands for the program that started the

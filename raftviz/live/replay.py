@@ -34,7 +34,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import Watcher, World
 from raftviz.live import event_file as events
-from raftviz.live.event_file import DiskState, EventError, EventReader, fingerprint
+from raftviz.live.event_file import DiskState, EventError, EventFileReader, fingerprint
 from raftviz.live.settings import live_snapshot_is_due
 from raftviz.raft.addresses import Address, name
 from raftviz.raft.cluster import Options
@@ -63,7 +63,7 @@ _NOT_LOST = "The clocks of the servers disagree. This message was not lost."
 
 
 @value
-class Beginning:
+class HistoryBeginning:
     """The start of a recorded history: the time ``begins_us``, and the first event of each server."""
 
     history: History
@@ -71,7 +71,7 @@ class Beginning:
     started: dict[int, Any]
 
 
-def read_beginning(settings: Settings, reader: EventReader) -> Beginning | None:
+def read_beginning(settings: Settings, reader: EventFileReader) -> HistoryBeginning | None:
     """Return the start of the history, or None if not all servers have started yet.
 
     Raises EventError if the events do not contain the start.
@@ -96,7 +96,7 @@ def read_beginning(settings: Settings, reader: EventReader) -> Beginning | None:
     network = Network(settings.quality)
     recording = Recording({}, _SIMULATED, complete=True, is_live=True)
     history = History(settings, State(0, hosts, {}, network, {}), recording)
-    return Beginning(history, begins_us, started)
+    return HistoryBeginning(history, begins_us, started)
 
 
 def _disk_state(recorded: Any, settings: Settings) -> Persistent:
@@ -129,7 +129,7 @@ class LiveWorld(World):
     """
 
     def __init__(
-        self, beginning: Beginning, reader: EventReader, watcher: Watcher | None = None
+        self, beginning: HistoryBeginning, reader: EventFileReader, watcher: Watcher | None = None
     ) -> None:
         history = beginning.history
         state = history.state_at(history.root, len(history.root))

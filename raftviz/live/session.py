@@ -27,8 +27,8 @@ from raftviz.core.sim.history import Branch
 from raftviz.core.sim.history_tail import HistoryTail
 from raftviz.core.sim.units import US_PER_S
 from raftviz.live.actions import POSSIBLE_ACTIONS
-from raftviz.live.event_file import EventReader
-from raftviz.live.replay import Beginning, LiveWorld
+from raftviz.live.event_file import EventFileReader
+from raftviz.live.replay import HistoryBeginning, LiveWorld
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.plurals import counted
@@ -75,8 +75,8 @@ class LiveSession(Session):
 
     def __init__(
         self,
-        beginning: Beginning,
-        reader: EventReader,
+        beginning: HistoryBeginning,
+        reader: EventFileReader,
         executor: ActionExecutor,
         title: str = "",
         clock: Callable[[], float] = time.monotonic,

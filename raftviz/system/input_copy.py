@@ -22,7 +22,7 @@ _DESCRIPTOR = re.compile(r"/dev/stdin|/dev/fd/\d+|/proc/self/fd/\d+")
 _AT_A_TIME = 1 << 20
 
 
-class TemporaryFolder:
+class SelfDeletingFolder:
     """A folder that is deleted when this object is no longer used, or when raftviz ends."""
 
     def __init__(self) -> None:
@@ -35,7 +35,7 @@ class InputCopy:
 
     def __init__(self, name: str, chunks: Iterable[bytes]) -> None:
         """Write the file. Raises OSError."""
-        self._name, self._folder = name, TemporaryFolder()
+        self._name, self._folder = name, SelfDeletingFolder()
         with Path(self).open("wb") as file:
             for chunk in chunks:
                 if file.tell() + len(chunk) > MAX_COPY:

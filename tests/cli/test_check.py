@@ -13,7 +13,7 @@ from raftviz.files.trace_files import open_recording
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.tools.check.program import Trouble
-from raftviz.tools.check.report import Problem, Progress, Report, Verdict
+from raftviz.tools.check.report import CheckProgress, Problem, Report, Verdict
 from raftviz.tools.check.report_text import rule_text
 from raftviz.tools.check.transcript import Transcript
 from tests.cli.test_run import raftviz
@@ -32,7 +32,7 @@ class FakeCheck:
 
     def __call__(self, target, mapping, on_progress, **options):
         self.options = options
-        on_progress(Progress("Trying", 1, 2))
+        on_progress(CheckProgress("Trying", 1, 2))
         self.arguments = target, mapping
         return self.report
 

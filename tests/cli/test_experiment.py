@@ -8,7 +8,7 @@ from click.testing import CliRunner, Result
 from raftviz.cli import commands as cli
 from raftviz.cli.experiment import _lines
 from raftviz.tools.experiments.failover import PARAMETERS, Elections
-from raftviz.tools.experiments.failover_trial import TimeoutRange, Trial
+from raftviz.tools.experiments.failover_trial import FailoverTrial, TimeoutRange
 
 
 def failover(*arguments: str) -> Result:
@@ -36,7 +36,10 @@ def test_the_table_shows_the_numbers_of_the_paper_and_the_chosen_parameters() ->
 
 def test_the_table_shows_no_mean_if_an_election_has_not_finished() -> None:
     timeouts = TimeoutRange(150, 151)
-    finished, unfinished = Trial(timeouts, 1, 0, 300_000), Trial(timeouts, 2, 0, None)
+    finished, unfinished = (
+        FailoverTrial(timeouts, 1, 0, 300_000),
+        FailoverTrial(timeouts, 2, 0, None),
+    )
     table = "\n".join(_lines([Elections(timeouts, [finished, unfinished])]))
     assert table.count(unfinished.downtime_text) == 1
 

@@ -15,7 +15,7 @@ from raftviz.resources import asset_path
 from raftviz.system import atomic_write
 from raftviz.teaching.write_raft.exercises import VIOLATES
 from raftviz.teaching.write_raft.rule_search import RuleResult
-from raftviz.tools.search.results import Finding
+from raftviz.tools.search.results import SearchFinding
 from tests.cli.test_run import raftviz
 
 pytestmark = pytest.mark.usefixtures("qapp")
@@ -72,7 +72,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     texts = {"a.raft": SCENARIO, "a.md": LESSON, "a.py": "", "p.toml": PATTERN}
     for name, text in (texts | {f"n{n}.log": LOG.format(f"a{n}") for n in (1, 2, 3)}).items():
         Path(name).write_text(text, encoding="utf-8")
-    finding = Finding(found=True, variant="no_log_check", session=SCENARIO)
+    finding = SearchFinding(found=True, variant="no_log_check", session=SCENARIO)
     monkeypatch.setattr(search, "run_until_stopped", lambda *_, **__: finding)
     result = RuleResult("rule", VIOLATES, "election_safety", session=RECORDING)
     monkeypatch.setattr(lab, "find_rules", lambda *_: [])

@@ -13,7 +13,7 @@ from raftviz.files.scenario_files import read_scenario
 from raftviz.files.session_file import SessionLoader
 from raftviz.tools.search.exhaustive.search import NONE_EXISTS
 from raftviz.tools.search.random.search import NONE_FOUND
-from raftviz.tools.search.results import SHRINKING, Finding, Progress
+from raftviz.tools.search.results import SHRINKING, SearchFinding, SearchProgress
 
 
 def search(*arguments: str) -> Result:
@@ -100,18 +100,18 @@ def test_a_file_that_cannot_be_written_is_reported(tmp_path: Path) -> None:
     assert "cannot be written" in result.output
 
 
-BEST = Finding(
+BEST = SearchFinding(
     found=True, variant="x", property="ordering", acts=4, session="raft 1\n", says="Found."
 )
 
 
-def interrupted_after(*reports: Progress) -> Iterator[Progress]:
+def interrupted_after(*reports: SearchProgress) -> Iterator[SearchProgress]:
     yield from reports
     raise KeyboardInterrupt
 
 
 def test_ctrl_c_keeps_the_counterexample_that_was_already_found() -> None:
-    search = interrupted_after(Progress(runs=5), Progress(SHRINKING, 5, best=BEST))
+    search = interrupted_after(SearchProgress(runs=5), SearchProgress(SHRINKING, 5, best=BEST))
     finding = cli_search.run_until_stopped(search, "x", lambda _: None)
     assert finding.found
     assert finding.session == BEST.session
@@ -120,7 +120,7 @@ def test_ctrl_c_keeps_the_counterexample_that_was_already_found() -> None:
 
 def test_ctrl_c_without_counterexample_reports_the_number_of_completed_runs() -> None:
     finding = cli_search.run_until_stopped(
-        interrupted_after(Progress(runs=500)), "x", lambda _: None
+        interrupted_after(SearchProgress(runs=500)), "x", lambda _: None
     )
     assert not finding.found
     assert finding.runs == 500

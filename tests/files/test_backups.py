@@ -8,7 +8,13 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.files.backups import FILE_IS_GONE, MOST_KEPT, Backup, UnsavedSession, unsaved_sessions
+from raftviz.files.backups import (
+    FILE_IS_GONE,
+    MOST_KEPT,
+    SessionBackup,
+    UnsavedSession,
+    unsaved_sessions,
+)
 
 TEXT = "raft 1\ncluster 3\n"
 
@@ -110,7 +116,7 @@ def test_a_process_killed_before_any_file_operation_leaves_only_complete_copies(
 
 
 def test_the_copy_of_an_open_session_is_not_listed(tmp_path: Path) -> None:
-    backup, other = Backup(tmp_path), Backup(tmp_path)
+    backup, other = SessionBackup(tmp_path), SessionBackup(tmp_path)
     backup.keep(TEXT, None)
     other.keep(TEXT, None)
     assert unsaved_sessions(tmp_path) == []
@@ -119,7 +125,7 @@ def test_the_copy_of_an_open_session_is_not_listed(tmp_path: Path) -> None:
 
 
 def test_a_session_without_unsaved_changes_leaves_no_files(tmp_path: Path) -> None:
-    copies = Backup(tmp_path)
+    copies = SessionBackup(tmp_path)
     copies.keep(TEXT, None)
     copies.keep(TEXT, None)
     copies.drop()
@@ -143,7 +149,7 @@ def test_a_copy_contains_the_title_and_the_number_of_servers(tmp_path: Path) -> 
 
 def abandon(folder: Path, text: str, origin: Path | None = None) -> None:
     """Leave a copy as a crash of the app does."""
-    copies = Backup(folder)
+    copies = SessionBackup(folder)
     copies.keep(text, origin)
     copies.release()
 
@@ -186,7 +192,7 @@ def test_only_the_newest_copies_are_kept_and_the_newest_is_listed_first(tmp_path
     for path in tmp_path.glob("*/session.raft"):
         number = int(path.read_text(encoding="utf-8").split()[2])
         os.utime(path, (number, number))
-    last = Backup(tmp_path)
+    last = SessionBackup(tmp_path)
     last.keep("raft 1\nlast\n", None)
     last.close()
     numbers = [text.split()[2] for text in copies_in(tmp_path)]
@@ -209,7 +215,7 @@ def test_unknown_files_in_the_folder_are_ignored(tmp_path: Path) -> None:
 def test_a_folder_that_cannot_be_created_is_reported(tmp_path: Path) -> None:
     (tmp_path / "file").touch()
     with pytest.raises(OSError, match=re.escape(tmp_path.name)):
-        Backup(tmp_path / "file").keep(TEXT, None)
+        SessionBackup(tmp_path / "file").keep(TEXT, None)
 
 
 @pytest.mark.parametrize(

@@ -22,7 +22,7 @@ import psutil
 
 from raftviz.live.client import LiveClient
 from raftviz.live.cluster import LiveCluster
-from raftviz.live.event_file import MAX_PART, EventReader
+from raftviz.live.event_file import MAX_PART, EventFileReader
 from raftviz.live.folder import create_or_open
 from raftviz.live.settings import live_settings
 
@@ -54,7 +54,7 @@ def memory_mb(process: int) -> float:
 async def _run(cluster: LiveCluster, recording: Path, seconds: float) -> dict[str, list[float]]:
     folder = cluster.folder
     client = LiveClient(folder, time_limit_s=60)
-    reader = EventReader(recording, deletes=True)
+    reader = EventFileReader(recording, deletes=True)
     end = time.monotonic() + seconds
     values: defaultdict[str, list[float]] = defaultdict(list)
     done = 0

@@ -5,7 +5,7 @@ from pathlib import Path
 from raftviz.core.properties.checker import Checker
 from raftviz.core.sim.settings import Settings
 from raftviz.live.database import Database
-from raftviz.live.event_file import EventReader
+from raftviz.live.event_file import EventFileReader
 from raftviz.live.folder import Folder
 from raftviz.live.replay import LiveWorld, read_beginning
 
@@ -15,7 +15,7 @@ def replayed(settings: Settings, recording: Path) -> tuple[LiveWorld, Checker]:
 
     If a server has recorded its state, the history is compared with this state.
     """
-    reader = EventReader(recording)
+    reader = EventFileReader(recording)
     try:
         beginning = read_beginning(settings, reader)
         assert beginning is not None, "not all servers have started"

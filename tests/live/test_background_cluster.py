@@ -14,7 +14,7 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.units import ms
 from raftviz.live.background_cluster import BackgroundCluster
-from raftviz.live.event_file import EventReader
+from raftviz.live.event_file import EventFileReader
 from raftviz.live.folder import create_or_open
 from raftviz.live.replay import LiveWorld, read_beginning
 from raftviz.live.settings import live_settings
@@ -43,7 +43,7 @@ def cluster() -> Iterator[BackgroundCluster]:
 
 
 def test_the_history_shows_the_effects_of_actions(cluster: BackgroundCluster) -> None:
-    with closing(EventReader(cluster.recording)) as reader:
+    with closing(EventFileReader(cluster.recording)) as reader:
         found = []
 
         def begins() -> bool:
@@ -105,7 +105,7 @@ def test_a_server_without_data_is_replaced(tmp_path: Path) -> None:
         return cluster.lost == {3}
 
     with (
-        closing(EventReader(cluster.recording)) as reader,
+        closing(EventFileReader(cluster.recording)) as reader,
         contextlib.ExitStack() as stack,
     ):
         stack.callback(cluster.close, wait=True)

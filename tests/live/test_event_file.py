@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.live.event_file import ACTED, STARTED, EventError, EventReader, EventWriter
+from raftviz.live.event_file import ACTED, STARTED, EventError, EventFileReader, EventWriter
 
 TEXT = "x" * 1_000
 
@@ -18,7 +18,7 @@ def written(folder: Path, *texts: str, process: int = 1) -> EventWriter:
     return writer
 
 
-def read(reader: EventReader) -> list[str]:
+def read(reader: EventFileReader) -> list[str]:
     """Return the texts of all new events."""
     reader.poll()
     events = reader.servers[1]
@@ -29,7 +29,7 @@ def read(reader: EventReader) -> list[str]:
 
 
 def test_a_reader_follows_a_server_that_writes_events(tmp_path: Path) -> None:
-    writer, reader = written(tmp_path, "a", "b"), EventReader(tmp_path)
+    writer, reader = written(tmp_path, "a", "b"), EventFileReader(tmp_path)
     assert read(reader) == ["a", "b"]
     assert read(reader) == []
     writer.add((ACTED, 0, "c"))
@@ -44,7 +44,7 @@ def test_a_reader_waits_for_the_rest_of_an_incomplete_event(tmp_path: Path) -> N
     (file,) = tmp_path.iterdir()
     data = file.read_bytes()
     file.write_bytes(data[:-1])
-    reader = EventReader(tmp_path)
+    reader = EventFileReader(tmp_path)
     assert read(reader) == ["a"]
     with file.open("ab") as opened:
         opened.write(data[-1:])
@@ -57,7 +57,7 @@ def test_an_event_that_a_killed_process_did_not_finish_is_skipped(tmp_path: Path
     (file,) = tmp_path.iterdir()
     file.write_bytes(file.read_bytes()[:-1])
     written(tmp_path, "c", process=2).close()
-    reader = EventReader(tmp_path)
+    reader = EventFileReader(tmp_path)
     assert read(reader) == ["a", "c"]
     reader.close()
 
@@ -68,7 +68,7 @@ def test_a_damaged_file_is_an_error_that_names_the_file(tmp_path: Path) -> None:
     data = bytearray(file.read_bytes())
     data[-1] ^= 1
     file.write_bytes(data)
-    reader = EventReader(tmp_path)
+    reader = EventFileReader(tmp_path)
     with pytest.raises(EventError, match=file.name):
         read(reader)
     reader.close()
@@ -79,7 +79,7 @@ def test_zeros_at_the_end_are_damage(tmp_path: Path) -> None:
     written(tmp_path, "a").close()
     (file,) = tmp_path.iterdir()
     file.write_bytes(file.read_bytes() + bytes(100))
-    reader = EventReader(tmp_path)
+    reader = EventFileReader(tmp_path)
     with pytest.raises(EventError, match=file.name):
         read(reader)
     reader.close()
@@ -89,7 +89,7 @@ def test_a_start_has_the_number_of_its_process(tmp_path: Path) -> None:
     writer = EventWriter(tmp_path / "000007-1")
     writer.add((STARTED, 0, "start"))
     writer.close()
-    reader = EventReader(tmp_path)
+    reader = EventFileReader(tmp_path)
     reader.poll()
     assert reader.servers[1].first() == [STARTED, 0, "start", 7]
     reader.close()
@@ -102,7 +102,7 @@ def test_files_that_no_program_reads_need_a_limited_space(tmp_path: Path) -> Non
 
 
 def test_a_reader_deletes_the_files_that_it_has_read(tmp_path: Path) -> None:
-    reader, writer = EventReader(tmp_path, deletes=True), written(tmp_path)
+    reader, writer = EventFileReader(tmp_path, deletes=True), written(tmp_path)
     for _ in range(100):
         writer.add((ACTED, 0, TEXT))
         writer.flush()
@@ -114,7 +114,7 @@ def test_a_reader_deletes_the_files_that_it_has_read(tmp_path: Path) -> None:
 
 def test_a_reader_that_is_too_slow_notices_the_missing_events(tmp_path: Path) -> None:
     written(tmp_path, *[TEXT] * 100).close()
-    reader = EventReader(tmp_path)
+    reader = EventFileReader(tmp_path)
     with pytest.raises(EventError):
         read(reader)
     reader.close()

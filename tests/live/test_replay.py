@@ -13,7 +13,7 @@ from raftviz.core.sim.events import Lost
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.live import event_file, replay
-from raftviz.live.event_file import EventReader
+from raftviz.live.event_file import EventFileReader
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command
 from raftviz.raft.reasons import Reason
@@ -185,7 +185,7 @@ def test_a_reader_that_follows_the_servers_computes_the_same_states(
     cluster = ManualCluster(settings, tmp_path, 3, monkeypatch)
     monkeypatch.setattr(event_file, "now_us", lambda: cluster.now_us)
     monkeypatch.setattr(replay, "LAG_US", lag_us)
-    reader = EventReader(tmp_path, deletes=True)
+    reader = EventFileReader(tmp_path, deletes=True)
     beginning = replay.read_beginning(settings, reader)
     assert beginning is not None
     checker = Checker(beginning.history)

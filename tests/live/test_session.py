@@ -14,7 +14,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S, ms
 from raftviz.live import event_file
 from raftviz.live import session as live_session
-from raftviz.live.event_file import EventReader
+from raftviz.live.event_file import EventFileReader
 from raftviz.live.replay import read_beginning
 from raftviz.live.session import IN_THE_PAST, NOT_ON_A_REAL_CLUSTER, LiveSession
 from tests.live.local_cluster import LocalCluster
@@ -47,7 +47,7 @@ def executor() -> Executor:
 
 @pytest.fixture
 def session(cluster: LocalCluster, executor: Executor) -> Iterator[LiveSession]:
-    with closing(EventReader(cluster.recording)) as reader:
+    with closing(EventFileReader(cluster.recording)) as reader:
         beginning = read_beginning(cluster.settings, reader)
         assert beginning is not None
         session = LiveSession(beginning, reader, executor, clock=lambda: 0.0)
@@ -173,7 +173,7 @@ def test_the_session_warns_if_the_clocks_of_the_computers_differ(
     for _ in range(500):
         cluster.step()
     cluster.finish()
-    with closing(EventReader(tmp_path)) as reader:
+    with closing(EventFileReader(tmp_path)) as reader:
         beginning = read_beginning(settings, reader)
         assert beginning is not None
         session = LiveSession(beginning, reader, Executor(), clock=lambda: 0.0)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, Values
+from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, ExplanationValues
 from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.host import Host
 from raftviz.raft import reasons as why
@@ -14,7 +14,7 @@ _LOST_SHOWN = 3
 """The maximum number of lost messages that the explanation of an election lists."""
 
 
-def step_down(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def step_down(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """If a server stepped down, find the event in which another server moved to the higher term."""
     other = values.other
     if other > 0:
@@ -22,7 +22,7 @@ def step_down(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
         yield Cause(moved, f"{lookup.naming.name(other)} moved to term {values.term}")
 
 
-def start_election(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def start_election(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find out why the server received no heartbeat, and why it did not win its last election."""
     me, before = values.me, lookup.record.before
     if isinstance(lookup.record.event, Acted) or not isinstance(before, Host):
@@ -45,7 +45,7 @@ def start_election(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
             )
 
 
-def count_votes(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def count_votes(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """For each vote, find the event in which the candidate received the vote."""
     me, term = values.me, values.term
     began = lookup.last_change("role", me, lookup.number) if lookup.number else -1
@@ -78,14 +78,14 @@ def _vote(lookup: CauseLookup, candidate: int, voter: int, began: int) -> int:
     return lookup.number if fact is None or fact[0] < began else fact[0]
 
 
-def refuse_stale_term(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def refuse_stale_term(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """If a server rejected an old term, find the event in which the server moved to its new term."""
     me = values.me
     moved = lookup.last_change("term", me, lookup.number)
     yield Cause(moved, f"{lookup.naming.name(me)} had moved to term {values.term}")
 
 
-def refuse_voted(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def refuse_voted(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event in which the server voted for another candidate."""
     me, other = values.me, values.voted_for
     whom = "itself" if other == me else lookup.naming.name(other)
@@ -97,12 +97,12 @@ def refuse_voted(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     )
 
 
-def refuse_log_behind(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def refuse_log_behind(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event that added the last entry to the voter's log."""
     yield lookup.appended(values.me, values.last_index, lookup.number)
 
 
-def leads_term(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def leads_term(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the election that the leader won."""
     leader = values.leader or values.me
     before = lookup.position_after_cause if leader != values.me else lookup.number
@@ -110,7 +110,7 @@ def leads_term(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     yield Cause(event, f"{lookup.naming.name(leader)} won the election of term {values.term}")
 
 
-def knows_leader(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def knows_leader(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event in which a server learned who the leader is."""
     me, leader = values.me, values.leader
     if leader:
@@ -121,7 +121,7 @@ def knows_leader(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
         )
 
 
-def role_lost(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def role_lost(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event in which the server got its current role.
 
     Because of this role, the server ignores a response or a timeout.

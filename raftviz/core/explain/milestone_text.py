@@ -2,7 +2,7 @@
 
 from raftviz.core.explain.field_text import log_size
 from raftviz.core.explain.guarantees import guarantees_hold
-from raftviz.core.session.milestones import Milestone, Topic
+from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.session.split_vote import split_votes
 from raftviz.core.sim.actions.servers import unsaved_state_text
 from raftviz.core.sim.clients import client as clients
@@ -85,28 +85,28 @@ class MilestoneText:
         ):
             return ""  # The reason says what a bug or the user did.
         match milestone.kind:
-            case Topic.TIE:
+            case MilestoneKind.TIE:
                 return self._tie() + (
                     " No candidate can get a majority."
                     if self._concludes and guarantees_hold(self._moment)
                     else ""
                 )
-            case Topic.OVERWRITE:
+            case MilestoneKind.OVERWRITE:
                 return self._overwrite()
-            case Topic.ACTION if self._because(RESTART):
+            case MilestoneKind.ACTION if self._because(RESTART):
                 return self._restart()
-            case Topic.STEP_DOWN if self._because(why.STEP_DOWN) and self._sender:
+            case MilestoneKind.STEP_DOWN if self._because(why.STEP_DOWN) and self._sender:
                 term = self._server.current_term
                 return f"{self._me} is no longer the leader: it learned of the higher term {term} from {self._sender}."
-            case Topic.COMMIT if milestone.is_own or self._because(why.LEADER_COMMITS):
+            case MilestoneKind.COMMIT if milestone.is_own or self._because(why.LEADER_COMMITS):
                 return self._commit()
             case _ if not milestone.is_own:
-                return self._copies() if milestone.kind is Topic.MAJORITY else ""
-            case Topic.APPEND:
+                return self._copies() if milestone.kind is MilestoneKind.MAJORITY else ""
+            case MilestoneKind.APPEND:
                 return f"{self._me} appended {self._entries} to its log as entry {milestone.entries[-1].index}."
-            case Topic.FIRST_COPY | Topic.COPY | Topic.MAJORITY:
+            case MilestoneKind.FIRST_COPY | MilestoneKind.COPY | MilestoneKind.MAJORITY:
                 return self._copies()
-            case Topic.RESPONSE:
+            case MilestoneKind.RESPONSE:
                 return self._response()
         return self._redirection()
 
@@ -115,37 +115,37 @@ class MilestoneText:
         """The short sentence for the story."""
         me, entries, record = self._me, self._entries, self._record
         match self._milestone.kind:
-            case Topic.CAMPAIGN if isinstance(self._server.role, PreCandidate):
+            case MilestoneKind.CAMPAIGN if isinstance(self._server.role, PreCandidate):
                 return f"{me} asked for pre-votes."
-            case Topic.CAMPAIGN:
+            case MilestoneKind.CAMPAIGN:
                 return f"{me} started an election."
-            case Topic.LOG_BEHIND if isinstance(record.event, Delivered):
+            case MilestoneKind.LOG_BEHIND if isinstance(record.event, Delivered):
                 return f"{self._naming.name(record.event.flight.source)} was refused a vote: its log is behind."
-            case Topic.TIE:
+            case MilestoneKind.TIE:
                 return self._tie()
-            case Topic.WIN:
+            case MilestoneKind.WIN:
                 return self._win()
-            case Topic.STEP_DOWN:
+            case MilestoneKind.STEP_DOWN:
                 return f"{me} stepped down as the leader."
-            case Topic.REQUEST | Topic.RETRY:
-                again = " again," if self._milestone.kind is Topic.RETRY else ""
+            case MilestoneKind.REQUEST | MilestoneKind.RETRY:
+                again = " again," if self._milestone.kind is MilestoneKind.RETRY else ""
                 server = self._naming.name(_operation(record.after).asked)
                 return f"{me} sent {self._command}{again} to {server}."
-            case Topic.APPEND:
+            case MilestoneKind.APPEND:
                 return f"{me} appended {entries}."
-            case Topic.MAJORITY if self._concludes:
+            case MilestoneKind.MAJORITY if self._concludes:
                 return f"{me} copied {entries}: a majority has it."
-            case Topic.FIRST_COPY | Topic.MAJORITY:
+            case MilestoneKind.FIRST_COPY | MilestoneKind.MAJORITY:
                 return f"{me} copied {entries}."
-            case Topic.COMMIT if isinstance(self._server.role, Leader):
+            case MilestoneKind.COMMIT if isinstance(self._server.role, Leader):
                 return f"{me} committed {entries}."
-            case Topic.COMMIT:
+            case MilestoneKind.COMMIT:
                 return f"{me} learned of the commit of {entries}."
-            case Topic.RESPONSE:
+            case MilestoneKind.RESPONSE:
                 return self._response()
-            case Topic.CATCH_UP:
+            case MilestoneKind.CATCH_UP:
                 return f"{me} received missing entries."
-            case Topic.OVERWRITE:
+            case MilestoneKind.OVERWRITE:
                 return f"{me} lost {entries}{f': overwritten by {self._sender}' * self._is_overwritten}."
         return ""
 
@@ -227,12 +227,12 @@ class MilestoneText:
         # The server has not “stored” the entries yet: it is still writing them to its disk.
         holders, copied = self._milestone.holders, f"{self._me} copied {self._entries} into its log"
         names = self._naming.names(holders)
-        if self._milestone.kind is Topic.MAJORITY and self._concludes:
+        if self._milestone.kind is MilestoneKind.MAJORITY and self._concludes:
             is_follower = isinstance(self._server.role, Follower)
             later = " It counts once the leader hears of it." * is_follower
             return f"{copied}. Now a majority has it: {names}.{later}"
         members = self._moment.history.settings.cluster.configuration_of(self._server)
-        is_first = self._milestone.kind is Topic.FIRST_COPY and self._concludes
+        is_first = self._milestone.kind is MilestoneKind.FIRST_COPY and self._concludes
         needed = f" A commit needs {majority_text(members)}." if is_first else ""
         return f"{copied}. Now {names} {'have' if len(holders) > 1 else 'has'} it.{needed}"
 
@@ -265,7 +265,7 @@ class MilestoneText:
 
     def _redirection(self) -> str:
         event, because = self._record.event, self._because(why.SEND_TO_LEADER)
-        if self._milestone.kind is Topic.REQUEST:
+        if self._milestone.kind is MilestoneKind.REQUEST:
             return self.line
         if not (
             because

@@ -13,7 +13,7 @@ from raftviz.core.explain.facts import fact_sentence
 from raftviz.core.explain.milestone_text import MilestoneText
 from raftviz.core.explain.subject import MISTAKE
 from raftviz.core.properties.properties import Violation
-from raftviz.core.session.milestones import Milestone, Topic, milestone_at
+from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
 from raftviz.core.sim.actions.types import Cut, Restore
 from raftviz.core.sim.all_reasons import ALL_REASONS
 from raftviz.core.sim.events import Acted, Delivered, Lost
@@ -48,7 +48,11 @@ _MINOR = {
 _RANK = {reason: rank for rank, reason in enumerate(ALL_REASONS)}
 """The importance of each reason. The most important reason has the lowest number."""
 
-_SECTIONS = {Topic.TIE: "§5.2", Topic.OVERWRITE: "§5.3", Topic.COMMIT: "§5.3"}
+_SECTIONS = {
+    MilestoneKind.TIE: "§5.2",
+    MilestoneKind.OVERWRITE: "§5.3",
+    MilestoneKind.COMMIT: "§5.3",
+}
 """The sections of the paper for milestones whose event can have a reason from another section."""
 
 _ENTRY = re.compile(r"(?<!up to )\bentry (\d+)\b(?! \(\w+=)")

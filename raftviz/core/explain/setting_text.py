@@ -8,7 +8,12 @@ import attrs
 from raftviz.core.explain.bug_text import title_of
 from raftviz.core.sim.history import History, Moment
 from raftviz.core.sim.links.network import LinkQuality, Network
-from raftviz.core.sim.server_settings import Difference, differences, settings_of, speed_words
+from raftviz.core.sim.server_settings import (
+    SettingDifference,
+    differences,
+    settings_of,
+    speed_words,
+)
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms_words, span_words
 
@@ -27,7 +32,9 @@ def quality_of_server(settings: Settings, network: Network, server: int) -> Link
     )
 
 
-def shown_differences(history: History, network: Network, server: int) -> tuple[Difference, ...]:
+def shown_differences(
+    history: History, network: Network, server: int
+) -> tuple[SettingDifference, ...]:
     """Return how a server and its links differ from the others, without the bugs that a lesson hides."""
     settings = history.settings
     found = differences(settings, network, server)
@@ -39,11 +46,11 @@ def shown_differences(history: History, network: Network, server: int) -> tuple[
     return (*found, *_link_differences(settings, network, server)) if network.links else found
 
 
-def _with_title(bug: Difference) -> Difference:
+def _with_title(bug: SettingDifference) -> SettingDifference:
     return attrs.evolve(bug, words=bug.words.replace(bug.setting, title_of(bug.setting)))
 
 
-def differences_at(moment: Moment, server: int) -> tuple[Difference, ...]:
+def differences_at(moment: Moment, server: int) -> tuple[SettingDifference, ...]:
     """Return the ``shown_differences`` of a server at a moment."""
     return shown_differences(moment.history, moment.network, server)
 
@@ -84,13 +91,15 @@ def setting_rows(moment: Moment, server: int) -> Iterator[tuple[str, str]]:
         yield "other differences", "\n".join(differing.values())
 
 
-def _link_differences(settings: Settings, network: Network, server: int) -> Iterator[Difference]:
+def _link_differences(
+    settings: Settings, network: Network, server: int
+) -> Iterator[SettingDifference]:
     own, usual = quality_of_server(settings, network, server), network.quality
     if own.latency_us != usual.latency_us:
         mine, other = map(span_words, (own.latency_us, usual.latency_us))
         words = f"its links have a latency of {mine} instead of {other}"
-        yield Difference("latency_us", f"latency {mine}", words)
+        yield SettingDifference("latency_us", f"latency {mine}", words)
     if own.loss != usual.loss:
         mine, other = map(speed_words, (own.loss, usual.loss))
         words = f"its links lose {mine} of the messages instead of {other}"
-        yield Difference("loss", f"loss {mine}", words)
+        yield SettingDifference("loss", f"loss {mine}", words)

@@ -18,7 +18,7 @@ from raftviz.core.explain.facts import fact_sentence, is_told, status_change
 from raftviz.core.explain.milestone_text import MilestoneText, duration_words
 from raftviz.core.explain.outcomes import event_headline, headline
 from raftviz.core.session.milestone_index import Milestones, moment_after
-from raftviz.core.session.milestones import Milestone, Topic, Weight, covered_milestones
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight, covered_milestones
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.fault_reasons import DECIDED
@@ -35,9 +35,17 @@ EARLIER = "Earlier events…"
 _SINGLE_TERMS = 3
 """After this number of terms without a leader, further terms without a leader share a chapter."""
 
-_UNLISTED = frozenset({Topic.VOTE, Topic.DETOUR, Topic.COPY, Topic.REPAIR})
+_UNLISTED = frozenset(
+    {MilestoneKind.VOTE, MilestoneKind.DETOUR, MilestoneKind.COPY, MilestoneKind.REPAIR}
+)
 _ON_THE_WAY = frozenset(
-    {Topic.REQUEST, Topic.RETRY, Topic.APPEND, Topic.FIRST_COPY, Topic.MAJORITY}
+    {
+        MilestoneKind.REQUEST,
+        MilestoneKind.RETRY,
+        MilestoneKind.APPEND,
+        MilestoneKind.FIRST_COPY,
+        MilestoneKind.MAJORITY,
+    }
 )
 
 
@@ -92,7 +100,7 @@ class Story:
         self._leaders = WorkingLeaders(milestones.history, milestones.history.start)
         self._leaderless_us: int | None = None
         self._leaderless_terms = 0
-        self._texts: dict[tuple[int, Topic, bool, bool], str] = {}
+        self._texts: dict[tuple[int, MilestoneKind, bool, bool], str] = {}
 
     def lines(self, moment: Moment) -> list[StoryLine]:
         """Return the story up to a moment of the branch."""
@@ -126,11 +134,11 @@ class Story:
             request = first.request
             if request is not None and self._responses.get(request, count) < count:
                 is_minor = first.kind in _ON_THE_WAY or (
-                    first.kind is Topic.RESPONSE
+                    first.kind is MilestoneKind.RESPONSE
                     and request in self._commits
                     and self._is_plain(first)
                 )
-                explains_entry = first.kind is Topic.RETRY and self._appends[request] > 1
+                explains_entry = first.kind is MilestoneKind.RETRY and self._appends[request] > 1
                 if is_minor and not explains_entry and request != self._requests[latest - 1]:
                     continue
             yield self._items[at]
@@ -144,19 +152,19 @@ class Story:
 
     def _add(self, milestone: Milestone, record: Record) -> None:
         kind, request, note = milestone.kind, milestone.request, ""
-        if kind is Topic.REQUEST:
+        if kind is MilestoneKind.REQUEST:
             self._requests.append(milestone.number)
-        elif kind is Topic.RESPONSE and request is not None:
+        elif kind is MilestoneKind.RESPONSE and request is not None:
             self._responses[request] = milestone.number
-        elif kind is Topic.COMMIT:
+        elif kind is MilestoneKind.COMMIT:
             self._commits.add(request)
-        elif kind is Topic.APPEND:
+        elif kind is MilestoneKind.APPEND:
             self._appends[request] += 1
         if isinstance(record.after, Host):
             self._follow_term(milestone, record.after)
         if not self.milestones.history.is_from_logs:  # a leader can be missing in logs
             note = self._follow_leaders(record)
-        repeats_action = kind is Topic.OTHER and record.because[0].reason is DECIDED
+        repeats_action = kind is MilestoneKind.OTHER and record.because[0].reason is DECIDED
         if kind in _UNLISTED or repeats_action or (kind in _ON_THE_WAY and request is None):
             return
         key, items = _key(milestone, record), self._chapter.items
@@ -177,7 +185,7 @@ class Story:
                 chapter.numbers.append(milestone.number)
             else:
                 self._chapter = _Chapter([term], [milestone.number])
-        if milestone.kind is Topic.WIN:
+        if milestone.kind is MilestoneKind.WIN:
             self._leaderless_terms = 0
             if len(self._chapter.terms) > 1:
                 self._chapter = _Chapter([chapter.terms[-1]], [milestone.number])
@@ -219,7 +227,7 @@ class Story:
                 key, self._text(milestone, moment)
             )
             note = f"{total:,} times" if total > 1 else note
-        number, is_violation = milestone.number, milestone.kind is Topic.VIOLATION
+        number, is_violation = milestone.number, milestone.kind is MilestoneKind.VIOLATION
         time_us, term = self.branch[number].time_us, item.chapter.terms[0]
         return StoryLine(text, number, time_us, term, note, is_violation=is_violation)
 
@@ -228,7 +236,7 @@ class Story:
         after, event = record.after, record.event
         if moment.secrecy.shows_only_facts:
             return fact_sentence(record, milestone, moment)
-        if milestone.kind is Topic.VIOLATION:
+        if milestone.kind is MilestoneKind.VIOLATION:
             violations = self.milestones.checker.violations_at(self.branch, milestone.number + 1)
             titles = dict.fromkeys(
                 violation.property.title
@@ -236,7 +244,7 @@ class Story:
                 if violation.event == milestone.number
             )
             return " ".join(f"{title} was violated." for title in titles)
-        if milestone.kind is not Topic.ACTION:
+        if milestone.kind is not MilestoneKind.ACTION:
             line = MilestoneText(milestone, moment).line
             return line or event_headline(moment_after(moment, milestone.number + 1)).sentence
         if change := status_change(record, naming):
@@ -252,10 +260,14 @@ def _key(milestone: Milestone, record: Record) -> Hashable:
     kind = milestone.kind
     if milestone.weight is Weight.BACKGROUND:
         return kind
-    if kind is Topic.LOG_BEHIND and isinstance(record.event, Delivered):
+    if kind is MilestoneKind.LOG_BEHIND and isinstance(record.event, Delivered):
         return kind, record.event.flight.source
-    if kind in (Topic.CAMPAIGN, Topic.CATCH_UP) and isinstance(record.after, Host):
+    if kind in (MilestoneKind.CAMPAIGN, MilestoneKind.CATCH_UP) and isinstance(record.after, Host):
         return kind, record.part, type(record.after.server.role).__name__
-    if kind is Topic.OTHER:
+    if kind is MilestoneKind.OTHER:
         return kind, record.part, headline(record, record.because[0].naming).sentence
-    return (kind, milestone.request) if kind in (Topic.RETRY, Topic.TIE) else milestone.number
+    return (
+        (kind, milestone.request)
+        if kind in (MilestoneKind.RETRY, MilestoneKind.TIE)
+        else milestone.number
+    )

@@ -7,7 +7,7 @@ from raftviz.core.properties.check_context import Breach
 from raftviz.core.properties.leases import broken_lease
 from raftviz.core.properties.linearizability import (
     KeyCheck,
-    Verdict,
+    ResponseVerdict,
     key_of_command,
     longest_order,
     new_check,
@@ -63,7 +63,7 @@ class CheckedResponse:
     ``before`` contains what the check knew before the response.
     """
 
-    verdict: Verdict
+    verdict: ResponseVerdict
     before: KeyCheck
     end: Return
 
@@ -80,7 +80,7 @@ def linearizability(facts: BranchFacts, number: int, record: Record) -> Breach |
     is still the same operation.
     """
     checked = check_operations(facts, number, record)
-    if checked is None or checked.verdict is not Verdict.BROKEN:
+    if checked is None or checked.verdict is not ResponseVerdict.BROKEN:
         return None
     assert isinstance(record.event, Delivered)
     flight = record.event.flight
@@ -153,7 +153,7 @@ class ResponseReader:
         self.branch = branch
         self._read = 0
         self.parent: ResponseReader | None = None
-        self._first: dict[Verdict, int] = {}
+        self._first: dict[ResponseVerdict, int] = {}
         """For each verdict, the number of the first event with this verdict."""
         facts = None
         if previous is not None and branch.parent is not None:
@@ -173,7 +173,7 @@ class ResponseReader:
             if record.part < 0 and (checked := check_operations(self._facts, number, record)):
                 self._first.setdefault(checked.verdict, number)
         self._read = max(self._read, count)
-        return self._first.get(Verdict.BROKEN, count) < count
+        return self._first.get(ResponseVerdict.BROKEN, count) < count
 
 
 # Test whether a history contains all data for the check

@@ -49,7 +49,7 @@ the check ends.
 """
 
 
-class Verdict(Enum):
+class ResponseVerdict(Enum):
     """The result of the check for one response."""
 
     FINE = "linearizable"
@@ -77,7 +77,7 @@ class KeyCheck:
     recent: tuple[Call | Return, ...] = ()
     pending: tuple[Call, ...] = ()
     lost: frozenset[int] = frozenset()
-    verdict: Verdict = Verdict.FINE
+    verdict: ResponseVerdict = ResponseVerdict.FINE
 
     def call_of(self, client: Address) -> Call | None:
         """Return the operation for which this client still expects a response, or None."""
@@ -126,7 +126,7 @@ def with_call(check: KeyCheck, call: Call) -> KeyCheck:
 
 def with_loss(check: KeyCheck, call: Call) -> KeyCheck:
     """Return the state of the check after a client stopped waiting for a response to this request."""
-    return attrs.evolve(check, lost=check.lost | {call.event}, verdict=Verdict.FINE)
+    return attrs.evolve(check, lost=check.lost | {call.event}, verdict=ResponseVerdict.FINE)
 
 
 def with_return(check: KeyCheck, end: Return) -> KeyCheck:
@@ -138,13 +138,13 @@ def with_return(check: KeyCheck, end: Return) -> KeyCheck:
     """
     machine = check.machine
     if not check.now:
-        return KeyCheck(machine, {}, {}, verdict=Verdict.UNKNOWN)
+        return KeyCheck(machine, {}, {}, verdict=ResponseVerdict.UNKNOWN)
     if len(check.recent) == 1 and not check.pending and (now := _states_after_single(check, end)):
         return KeyCheck(machine, now, now, lost=check.lost)
     try:
         return _with_overlapping_return(check, end)
     except TooManyOrders:
-        return KeyCheck(machine, {}, {}, verdict=Verdict.UNKNOWN)
+        return KeyCheck(machine, {}, {}, verdict=ResponseVerdict.UNKNOWN)
 
 
 def _with_overlapping_return(check: KeyCheck, end: Return) -> KeyCheck:
@@ -156,8 +156,8 @@ def _with_overlapping_return(check: KeyCheck, end: Return) -> KeyCheck:
         return after
     if is_read(machine, end.call.text):
         after = _replay(check, (*check.recent, Return(end.call, None, end.event)))
-        return attrs.evolve(after, verdict=Verdict.BROKEN)
-    return KeyCheck(machine, {}, {}, verdict=Verdict.BROKEN)
+        return attrs.evolve(after, verdict=ResponseVerdict.BROKEN)
+    return KeyCheck(machine, {}, {}, verdict=ResponseVerdict.BROKEN)
 
 
 def longest_order(check: KeyCheck) -> Order:

@@ -15,7 +15,7 @@ from raftviz.raft.addresses import Address
 from raftviz.raft.reasons import Explanation
 
 
-class Track:
+class BranchBeingRead:
     """A branch of a recording that is being read, with the state of the cluster after the last event.
 
     - ``numbers``: the number of each event in the recording. It can differ from the index of the
@@ -27,7 +27,7 @@ class Track:
     """
 
     def __init__(
-        self, history: History, branch: Branch, parent: "Track | None", first: int = 0
+        self, history: History, branch: Branch, parent: "BranchBeingRead | None", first: int = 0
     ) -> None:
         self.branch = branch
         self.parent = parent
@@ -70,7 +70,7 @@ class Track:
 
         Raises InvalidValue if no earlier line of the recording contains the event.
         """
-        line: Track | None = self
+        line: BranchBeingRead | None = self
         bound = len(self)
         while line is not None:
             at = bisect_left(line.numbers, number)

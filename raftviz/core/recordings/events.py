@@ -8,7 +8,7 @@ import attrs
 
 from raftviz.core.properties.properties import BY_NAME
 from raftviz.core.recordings import json_validation as valid
-from raftviz.core.recordings.branch_reader import Track
+from raftviz.core.recordings.branch_reader import BranchBeingRead
 from raftviz.core.recordings.clients_and_network import (
     decode_client,
     decode_network,
@@ -74,7 +74,7 @@ class EventReader:
         self._servers = servers
         self._reasons = Reasons(context.names.naming)
 
-    def read(self, track: Track, told: Told, time_us: int) -> None:
+    def read(self, track: BranchBeingRead, told: Told, time_us: int) -> None:
         """Read an event and add it to a branch. Raises InvalidValue if the event is invalid."""
         kind = told["kind"]
         fields = EVENTS[kind]
@@ -101,10 +101,10 @@ class EventReader:
         )
         track.append(number, event, cause, part, after, because, flights)
 
-    def _cause(self, track: Track, value: Json) -> int:
+    def _cause(self, track: BranchBeingRead, value: Json) -> int:
         return -1 if value is None else track.event(valid.integer(value))
 
-    def _event(self, track: Track, told: Told) -> tuple[Event, Address]:
+    def _event(self, track: BranchBeingRead, told: Told) -> tuple[Event, Address]:
         """Read an event, and the address of the server, the client or the network to which it belongs."""
         kind, names = told["kind"], self._context.names
         if kind == "deliver":
@@ -123,7 +123,7 @@ class EventReader:
         event: Event = TimedOut(part) if kind == "timeout" else Woke(part)
         return (Applied(part) if kind == "apply" else event), part
 
-    def _deliver(self, track: Track, told: Told) -> tuple[Event, Address]:
+    def _deliver(self, track: BranchBeingRead, told: Told) -> tuple[Event, Address]:
         flight = self._flights.ended(track, told)
         if get(told, "part", self._context.names.address, flight.target) != flight.target:
             receiver = self._context.names.of(flight.target)
@@ -133,7 +133,7 @@ class EventReader:
         waits = get(told, "waits", valid.truth, default=False)
         return Delivered(flight, waits), flight.target
 
-    def _lose(self, track: Track, told: Told) -> tuple[Event, Address]:
+    def _lose(self, track: BranchBeingRead, told: Told) -> tuple[Event, Address]:
         flight = self._flights.ended(track, told)
         why = get(told, "why", valid.sentence, "loss")
         if told.get("part", NETWORK_NAME) != NETWORK_NAME:
@@ -153,7 +153,7 @@ class EventReader:
             act = attrs.evolve(act, choice=choice)
         return Acted(act, get(told, "in_vain", valid.sentence, ""))
 
-    def _after(self, track: Track, event: Event, part: Address, told: Told) -> Part:
+    def _after(self, track: BranchBeingRead, event: Event, part: Address, told: Told) -> Part:
         """Read the new state of the server, the client or the network to which the event belongs."""
         state = told.get("state", {})
         before = track.parts.get(part) or unknown_client(part)

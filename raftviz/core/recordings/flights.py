@@ -5,7 +5,7 @@ from typing import NamedTuple
 import attrs
 
 from raftviz.core.recordings import json_validation as valid
-from raftviz.core.recordings.branch_reader import Track
+from raftviz.core.recordings.branch_reader import BranchBeingRead
 from raftviz.core.recordings.field_converters import Told, when
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, inside, need
 from raftviz.core.recordings.messages import OF_MESSAGES, decode_message, encode_message
@@ -54,7 +54,7 @@ class FlightReader:
 
     # Read sent messages
 
-    def sent(self, track: Track, value: Json, sender: Address) -> tuple[Flight, ...]:
+    def sent(self, track: BranchBeingRead, value: Json, sender: Address) -> tuple[Flight, ...]:
         """Read the messages that an event sends, and the messages whose arrival time it changes."""
         found = valid.items(value)
         if len(found) > MAX_SENT:
@@ -65,7 +65,9 @@ class FlightReader:
                 flights.append(self._one(track, valid.mapping(item), sender, flights))
         return tuple(flights)
 
-    def _one(self, track: Track, told: Told, sender: Address, others: list[Flight]) -> Flight:
+    def _one(
+        self, track: BranchBeingRead, told: Told, sender: Address, others: list[Flight]
+    ) -> Flight:
         valid.known_keys(told, _SENT)
         name = get(told, "id", _id, None)
         known = self._known(track, name, sender)
@@ -79,14 +81,14 @@ class FlightReader:
             track.schedule_loss(flight, flight.lost_us)
         return flight
 
-    def _known(self, track: Track, name: Json, sender: Address) -> Flight | None:
+    def _known(self, track: BranchBeingRead, name: Json, sender: Address) -> Flight | None:
         if name in track.sent:
             return track.flight_with_id(name)
         host = track.parts.get(sender)
         waiting = host.backlog if isinstance(host, Host) else ()
         return next((flight for flight in waiting if flight.id == name), None)
 
-    def _with_new_end(self, track: Track, flight: Flight, told: Told) -> Flight:
+    def _with_new_end(self, track: BranchBeingRead, flight: Flight, told: Told) -> Flight:
         if any(key in _SENT - _END_KEYS - {"id"} for key in told):
             raise InvalidValue("another message with this id is already in flight", "id")
         free = flight.caught if isinstance(flight, HeldFlight) else flight
@@ -103,7 +105,9 @@ class FlightReader:
         first = (free.id, free.source, free.target, free.message, free.cause, free.sent_us)
         return HeldFlight(*first, *way, caught=free)
 
-    def _new(self, track: Track, told: Told, sender: Address, others: list[Flight]) -> Flight:
+    def _new(
+        self, track: BranchBeingRead, told: Told, sender: Address, others: list[Flight]
+    ) -> Flight:
         names, place = self._context.names, len(track)
         source = get(told, "from", names.address, sender)
         target = need(told, "to", names.address)
@@ -169,7 +173,7 @@ class FlightReader:
 
     # Read delivered and lost messages
 
-    def ended(self, track: Track, told: Told) -> Flight:
+    def ended(self, track: BranchBeingRead, told: Told) -> Flight:
         """Return the message that arrives or is lost in an event, with the time of this event."""
         message = need(told, "message", valid.mapping)
         with inside("message"):
@@ -208,7 +212,7 @@ class FlightReader:
         if not unknown and not flight.unknown and again != flight.message:
             raise InvalidValue("some fields of the message have changed since the message was sent")
 
-    def _of_unknown_origin(self, track: Track, told: Told) -> Flight:
+    def _of_unknown_origin(self, track: BranchBeingRead, told: Told) -> Flight:
         """Read a message that arrives, although no earlier line of the recording says that it was sent."""
         names = self._context.names
         source, target = (need(told, "from", names.address), need(told, "to", names.address))
@@ -231,7 +235,12 @@ def _fields(told: Told) -> Told:
 
 
 def _check_ends(
-    track: Track, source: Address, target: Address, speaker: Address = 0, *, naming: Naming
+    track: BranchBeingRead,
+    source: Address,
+    target: Address,
+    speaker: Address = 0,
+    *,
+    naming: Naming,
 ) -> None:
     if source == target or (source <= 0 and target <= 0):
         raise InvalidValue(

@@ -15,7 +15,7 @@ _LONG = 1 << 16
 _BOM = b"\xef\xbb\xbf"
 
 
-class Line(NamedTuple):
+class JsonLine(NamedTuple):
     """A parsed line of a recording: its number (from 1), its text and its JSON object.
 
     ``end`` is the number of bytes from the start of the file to the end of the line.
@@ -27,7 +27,7 @@ class Line(NamedTuple):
     end: int
 
 
-def objects(lines: Iterable[bytes]) -> Iterator[Line]:
+def objects(lines: Iterable[bytes]) -> Iterator[JsonLine]:
     """Parse all lines of a file. Skip empty lines. If a line is invalid, raise ScriptError."""
     read = 0
     for number, raw in enumerate(lines, 1):
@@ -39,7 +39,7 @@ def objects(lines: Iterable[bytes]) -> Iterator[Line]:
         if number == 1:
             raw = raw.removeprefix(_BOM)  # noqa: PLW2901 - the same line without its byte order mark
         text = _decoded(raw, number)
-        yield Line(number, text, _parsed(text, number, whole=raw.endswith(b"\n")), read)
+        yield JsonLine(number, text, _parsed(text, number, whole=raw.endswith(b"\n")), read)
 
 
 def check_size(size: int, number: int = 0) -> None:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Iterator
 from raftviz.core.recordings import json_validation as valid
 from raftviz.core.recordings import schema
 from raftviz.core.recordings.address_map import read_names
-from raftviz.core.recordings.branch_reader import Track
+from raftviz.core.recordings.branch_reader import BranchBeingRead
 from raftviz.core.recordings.clients_and_network import (
     unknown_client,
     unknown_network,
@@ -75,7 +75,7 @@ class RecordingReader:
         self._prescan = PrescanIndex()
         self._expected: int | None = None
         self._events = self._parts = 0
-        self._tracks: dict[int, Track] = {}
+        self._tracks: dict[int, BranchBeingRead] = {}
         self._began = False
 
     @property
@@ -212,7 +212,7 @@ class RecordingReader:
         clients = {address: client for address, client in parts if isinstance(client, Client)}
         start = State(self._clock.start_us, hosts, clients, network, {})
         self.history = History(self._settings, start, self._recording)
-        track = self._tracks[0] = Track(self.history, self.history.root, None)
+        track = self._tracks[0] = BranchBeingRead(self.history, self.history.root, None)
         track.watcher = self._watch(self.history) if self._watch is not None else None
 
     # Read branches and events
@@ -246,11 +246,11 @@ class RecordingReader:
                 "time_us",
             )
         branch = self.history.open_branch(parent.branch, count, forked_us)
-        track = self._tracks[number] = Track(self.history, branch, parent, fork)
+        track = self._tracks[number] = BranchBeingRead(self.history, branch, parent, fork)
         track.watcher = parent.watcher
         return branch
 
-    def _track(self, value: Json) -> Track:
+    def _track(self, value: Json) -> BranchBeingRead:
         track = self._tracks.get(valid.integer(value, 0, schema.MAX_BRANCHES))
         if track is None:
             raise InvalidValue(f"unknown branch {value}")

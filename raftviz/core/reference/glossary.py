@@ -13,7 +13,7 @@ from raftviz.system.plurals import plural
 
 
 @value
-class Entry:
+class GlossaryEntry:
     """A word of the glossary, with its meaning and a section of the paper that explains it.
 
     ``forms`` contains other forms of the word, except its plural.
@@ -25,78 +25,78 @@ class Entry:
     forms: tuple[str, ...] = ()
 
 
-GLOSSARY: tuple[Entry, ...] = (
-    Entry(
+GLOSSARY: tuple[GlossaryEntry, ...] = (
+    GlossaryEntry(
         "acknowledgement",
         "A response in which a [follower] confirms that it has stored [entries] on its disk. The [leader] "
         "counts acknowledgements to find out which entries are [committed].",
         "§5.3",
         ("acknowledged", "acknowledges", "acknowledge"),
     ),
-    Entry(
+    GlossaryEntry(
         "AppendEntries",
         "The request with which a [leader] sends [log] [entries] to a [follower]. A request "
         "without entries is a [heartbeat].",
         "§5.3",
     ),
-    Entry(
+    GlossaryEntry(
         "apply",
         "To execute the command of a [committed] [entry] on the [state machine]. All servers "
         "apply the same entries in the same order.",
         "§5.3",
         ("applied", "applying", "last_applied"),
     ),
-    Entry(
+    GlossaryEntry(
         "batch",
         "Several commands that a [leader] collects and sends together in one message, to reduce "
         "the number of messages.",
         "§10.2.2 of the dissertation",
     ),
-    Entry(
+    GlossaryEntry(
         "branch",
         "In raftviz, a branch is an alternative history. If you go back to an earlier time and change "
         "something, raftviz creates a new branch and keeps the old one.",
         "raftviz",
     ),
-    Entry(
+    GlossaryEntry(
         "bug",
         "In raftviz, a bug is a common mistake in implementations of Raft. If you enable a bug, all servers, or one server, behave as "
         "if their code had this mistake.",
         "raftviz",
         ("variant", "variants"),
     ),
-    Entry(
+    GlossaryEntry(
         "candidate",
         "A server that tries to become the [leader]. It asks the other servers for their [votes]. A "
         "[follower] becomes a candidate if it receives no message from a leader in time.",
         "§5.2",
     ),
-    Entry(
+    GlossaryEntry(
         "CheckQuorum",
         "With this option, a [leader] becomes a [follower] if it does not receive responses from a "
         "[majority] in time. Also, servers ignore [vote] requests while they receive messages from a leader.",
         "§4.2.3, §6.2 of the dissertation",
     ),
-    Entry(
+    GlossaryEntry(
         "client",
         "A program that sends commands to the [leader] of a [cluster]. If the client receives no "
         "response, it sends the command again.",
         "§8",
     ),
-    Entry(
+    GlossaryEntry(
         "cluster",
         "The servers that together run one [replicated state machine]. A cluster usually has "
         "three, five or seven servers.",
         "§2",
     ),
-    Entry(
+    GlossaryEntry(
         "commit index",
         "The [index] of the last [entry] that a server knows to be [committed]. The commit index never "
         "decreases while the server runs.",
         "§5.3",
         ("commit_index",),
     ),
-    Entry(
+    GlossaryEntry(
         "committed",
         "A committed [entry] is in the [log] of every future [leader], so servers can [apply] it. "
         "The leader commits an entry of its own [term] when a [majority] stores it. All earlier "
@@ -104,13 +104,13 @@ GLOSSARY: tuple[Entry, ...] = (
         "§5.3, §5.4.2",
         ("commit", "commits", "commitment"),
     ),
-    Entry(
+    GlossaryEntry(
         "confidence interval",
         "A range that contains an unknown probability with a confidence of 95 %. If something happens in "
         "30 of 100 [futures], the range is 21–40 %. Four times as many futures halve the range.",
         "raftviz",
     ),
-    Entry(
+    GlossaryEntry(
         "conflict",
         "Two [entries] conflict if they have the same [index] but different [terms]. If an entry of a "
         "[follower] conflicts with an entry of the [leader], the follower deletes its own entry and all "
@@ -118,197 +118,197 @@ GLOSSARY: tuple[Entry, ...] = (
         "§5.3",
         ("conflicting",),
     ),
-    Entry(
+    GlossaryEntry(
         "consensus",
         "Agreement between several [servers], even if some of them crash. Servers that use [Raft] agree on "
         "the commands in their [logs] and on the order of these commands.",
         "§1, §2",
     ),
-    Entry(
+    GlossaryEntry(
         "consistency check",
         "The check with which a [follower] makes sure that its [log] matches the log of the [leader]. With "
         "new [entries], the leader also sends the [index] and the [term] of the entry directly before "
         "them. If the follower's log does not contain that entry, the follower rejects the new entries.",
         "§5.3",
     ),
-    Entry(
+    GlossaryEntry(
         "crash",
         "If a server crashes, it stops suddenly and loses everything in its memory. When it restarts, it "
         "still has the data on its disk.",
         "§2, §5.5",
         ("crashed",),
     ),
-    Entry(
+    GlossaryEntry(
         "durable",
         "Written to disk, so that the data is still there after a [crash]. Raft assumes that a disk never "
         "loses such data (stable storage).",
         "Figure 2",
         ("persistent", "on disk", "stable storage"),
     ),
-    Entry(
+    GlossaryEntry(
         "election",
         "The process in which the servers choose the [leader] of a [term]. A [candidate] asks for [votes] and becomes "
         "the leader if a [majority] votes for it. An election can also end without a leader.",
         "§5.2",
         ("elected",),
     ),
-    Entry(
+    GlossaryEntry(
         "election timeout",
         "The time that a [follower] waits for a message from the [leader] before it starts an "
         "[election]. Each timeout is random, so that two servers rarely start elections at the "
         "same time.",
         "§5.2",
     ),
-    Entry(
+    GlossaryEntry(
         "entry",
         "One element of the [log]. An entry contains a command for the [state machine] and "
         "the [term] in which the [leader] appended the entry.",
         "§5.3",
         ("log entry", "log entries"),
     ),
-    Entry(
+    GlossaryEntry(
         "follower",
         "A server that responds to requests from [leaders] and [candidates]. If its [election "
         "timeout] expires, it becomes a candidate.",
         "§5.1",
     ),
-    Entry(
+    GlossaryEntry(
         "future",
         "One way in which a simulation can continue from a moment, with other random numbers. Many "
         "futures show how likely an outcome is, such as the winner of an [election].",
         "raftviz",
         ("futures",),
     ),
-    Entry(
+    GlossaryEntry(
         "heartbeat",
         "An [AppendEntries] request without [entries]. The [leader] sends heartbeats regularly, "
         "so that no other server starts an [election].",
         "§5.2",
     ),
-    Entry(
+    GlossaryEntry(
         "index",
         "The position of an [entry] in the [log]. The first entry has index 1.",
         "§5.3",
         ("log index",),
     ),
-    Entry(
+    GlossaryEntry(
         "InstallSnapshot",
         "The request with which a [leader] sends its [snapshot] to a [follower]. The "
         "leader does this if its [log] no longer contains the next [entries] for this follower.",
         "§7",
     ),
-    Entry(
+    GlossaryEntry(
         "joint consensus",
         "A phase in which the [members] of the [cluster] change. Elections and commits then need a "
         "[majority] of the old members and a majority of the new members.",
         "§6",
     ),
-    Entry(
+    GlossaryEntry(
         "leader",
         "The server that receives the commands of [clients], appends them to its [log] and sends "
         "them to all other servers. Each [term] has at most one leader.",
         "§5.1",
         ("leads", "lead"),
     ),
-    Entry(
+    GlossaryEntry(
         "leader completeness",
         "If an [entry] is [committed] in a [term], the [leaders] of all later terms have this "
         "entry in their [logs].",
         "§5.4",
     ),
-    Entry(
+    GlossaryEntry(
         "leadership transfer",
         "The process in which a [leader] hands its role to another [server]. This server first receives "
         "all [entries] and then starts an [election] at once.",
         "§3.10 of the dissertation",
     ),
-    Entry(
+    GlossaryEntry(
         "learner",
         "A [server] that receives all [entries], but has no [vote]. A new server is a learner until "
         "it has caught up with the [leader]. A server can also stay a learner, as an extra copy of the data.",
         "§4.2.1 of the dissertation",
     ),
-    Entry(
+    GlossaryEntry(
         "lease",
         "A short time in which no other server can become the [leader]. During this time, the leader can "
         "answer read requests without asking other servers. This is correct only if all clocks run at "
         "nearly the same speed.",
         "§6.4.1 of the dissertation",
     ),
-    Entry(
+    GlossaryEntry(
         "linearizable",
         "A service is linearizable if each operation seems to happen at a single moment between its "
         "request and its response. All [clients] then see the operations in the same order.",
         "§8",
         ("linearizability",),
     ),
-    Entry(
+    GlossaryEntry(
         "log",
         "The list of [entries] on a server. Raft makes sure that the logs of all servers "
         "eventually contain the same [committed] entries.",
         "§2",
     ),
-    Entry(
+    GlossaryEntry(
         "log compaction",
         "Replacing the oldest [entries] of a [log] with a [snapshot], so that the log does not grow "
         "forever.",
         "§7",
         ("compaction", "compact"),
     ),
-    Entry(
+    GlossaryEntry(
         "log matching",
         "If two [logs] contain an [entry] with the same [index] and [term], the logs are "
         "identical up to that entry.",
         "§5.3",
     ),
-    Entry(
+    GlossaryEntry(
         "majority",
         "More than half of the voting servers in the [cluster], including crashed ones. Two majorities "
         "of the same servers always have a server in common.",
         "§5.2",
         ("quorum", "quorums"),
     ),
-    Entry(
+    GlossaryEntry(
         "match_index",
         "For each [follower], the [index] of the last [entry] that the follower has confirmed. The [leader] "
         "knows that the follower's [log] matches its own log up to this entry.",
         "Figure 2",
         ("match index",),
     ),
-    Entry(
+    GlossaryEntry(
         "member",
         "A [server] that belongs to the [cluster]. Only the [votes] of members count. Servers can join and "
         "leave the cluster while it runs.",
         "§6",
     ),
-    Entry(
+    GlossaryEntry(
         "next_index",
         "For each [follower], the [index] of the next [entry] that the [leader] will send. If the "
         "follower rejects the entry, the leader decreases next_index.",
         "Figure 2",
         ("next index",),
     ),
-    Entry(
+    GlossaryEntry(
         "no-op",
         "An [entry] without a command. A new [leader] appends a no-op at once. When "
         "the no-op is [committed], all earlier entries are committed, too.",
         "§8",
     ),
-    Entry(
+    GlossaryEntry(
         "parallel write",
         "With this option, the [leader] sends new [entries] while it writes them to its own disk. So a slow "
         "disk of the leader does not delay commits, if a [majority] of other servers is faster.",
         "§10.2.1 of the dissertation",
         ("parallel writes",),
     ),
-    Entry(
+    GlossaryEntry(
         "partition",
         "A network failure that divides the servers into groups that cannot reach each other. "
         "Only a group with a [majority] can elect a [leader] and commit [entries].",
         "§2",
         ("partitioned",),
     ),
-    Entry(
+    GlossaryEntry(
         "Paxos",
         "An older algorithm for [consensus], as safe as [Raft]. In Paxos, any server can become the "
         "[leader] and then fetches missing [entries], and a [log] can have gaps. Raft elects only a "
@@ -316,14 +316,14 @@ GLOSSARY: tuple[Entry, ...] = (
         "§3, §10",
         ("Multi-Paxos",),
     ),
-    Entry(
+    GlossaryEntry(
         "pipeline",
         "A way to replicate [entries] faster: the [leader] sends the next [AppendEntries] request before "
         "the response to the previous request has arrived.",
         "§10.2.2 of the dissertation",
         ("pipelining",),
     ),
-    Entry(
+    GlossaryEntry(
         "PreVote",
         "With this option, a server that wants to start an [election] first asks the other servers whether "
         "they would [vote] for it. It starts the election only if a [majority] answers yes. So a server that returns after a network "
@@ -331,14 +331,14 @@ GLOSSARY: tuple[Entry, ...] = (
         "§9.6 of the dissertation",
         ("pre-vote", "pre-votes", "pre-candidate", "pre-candidates"),
     ),
-    Entry(
+    GlossaryEntry(
         "primary-backup",
         "Replication in which a primary server copies its data to backups. After a failure, an operator "
         "or another service chooses the next primary. A wrong choice can lose confirmed commands. In "
         "[Raft], a [majority] elects the [leader], and every new leader has all [committed] entries.",
         "§5.2, §5.4",
     ),
-    Entry(
+    GlossaryEntry(
         "Raft",
         "An algorithm for [consensus]. The servers elect a [leader], which receives all commands and "
         "sends them to the other servers. Unlike [primary-backup], Raft replaces a failed leader "
@@ -346,85 +346,85 @@ GLOSSARY: tuple[Entry, ...] = (
         "[committed] entries.",
         "§1, §5",
     ),
-    Entry(
+    GlossaryEntry(
         "read index",
         "The [index] of the last [entry] that a server must [apply] before it answers a read request. It "
         "is the [leader]'s [commit index] when the request arrives. The leader must have [committed] "
         "an entry of its own [term], and a [majority] must confirm that it still leads.",
         "§6.4 of the dissertation",
     ),
-    Entry(
+    GlossaryEntry(
         "replicate",
         "To copy an [entry] from the [leader]'s [log] to the logs of the [followers].",
         "§5.3",
         ("replicated", "replication"),
     ),
-    Entry(
+    GlossaryEntry(
         "replicated state machine",
         "Several servers that run copies of the same [state machine] and execute the same commands in the "
         "same order. Clients get responses as long as a [majority] of the servers is running, and these "
         "servers can communicate with each other and with the clients.",
         "§2",
     ),
-    Entry(
+    GlossaryEntry(
         "RequestVote",
         "The request with which a [candidate] asks for a [vote]. It contains the [index] and "
         "[term] of the candidate's last [log] [entry].",
         "§5.2, §5.4.1",
     ),
-    Entry(
+    GlossaryEntry(
         "safety",
         "The guarantee that Raft never returns a wrong result, even if messages are lost or delayed, or "
         "servers [crash]. Such failures can delay a result, but they cannot make it wrong.",
         "§2, §5.4",
     ),
-    Entry(
+    GlossaryEntry(
         "server",
         "A computer that runs Raft as a part of the [cluster]. In raftviz, the servers are called S1, S2 "
         "and so on.",
         "§5.1",
     ),
-    Entry(
+    GlossaryEntry(
         "session",
         "The data that the servers store about a [client], so that a command that was sent twice "
         "is executed only once. In raftviz, a saved simulation is also called a session.",
         "§8",
     ),
-    Entry(
+    GlossaryEntry(
         "snapshot",
         "A copy of the data in the [state machine]. It contains the results of all [log] [entries] up to "
         "a certain [index], so it can replace these entries. It also contains the [term] of the "
         "last one, and the [members] of the cluster at this index.",
         "§7",
     ),
-    Entry(
+    GlossaryEntry(
         "split vote",
         "An [election] in which no [candidate] gets a [majority], because the [votes] are divided "
         "between several candidates. A new election then starts after a random [election "
         "timeout].",
         "§5.2",
     ),
-    Entry(
+    GlossaryEntry(
         "state machine",
         "The part of a server that executes the commands and stores the data. In raftviz, it is a "
         "key-value store, a counter or a lock.",
         "§2",
     ),
-    Entry(
+    GlossaryEntry(
         "step down",
         "To become a [follower] again. A [leader] or [candidate] steps down when it receives a "
         "message with a higher [term].",
         "§5.1",
         ("steps down", "stepped down"),
     ),
-    Entry(
+    GlossaryEntry(
         "term",
         "A period of time with at most one [leader]. Terms are numbered, and each [election] "
         "starts a new term. Servers reject requests with an old term.",
         "§5.1",
         ("current_term",),
     ),
-    Entry(
+    GlossaryEntry(
         "up-to-date",
         "Of two [logs], the log whose last [entry] has the higher [term] is more up-to-date. If the terms are "
         "equal, the longer log is more up-to-date. A server votes only for a [candidate] whose log "
@@ -432,7 +432,7 @@ GLOSSARY: tuple[Entry, ...] = (
         "§5.4.1",
         ("up to date",),
     ),
-    Entry(
+    GlossaryEntry(
         "vote",
         "A server's decision that a [candidate] should become the [leader]. In each [term], a server votes for "
         "at most one candidate. The candidate's [log] must be at least as [up-to-date] as the server's log.",
@@ -443,11 +443,11 @@ GLOSSARY: tuple[Entry, ...] = (
 
 
 @cache
-def _by_form() -> dict[str, Entry]:
+def _by_form() -> dict[str, GlossaryEntry]:
     return {form.lower(): entry for entry in GLOSSARY for form in _forms(entry)}
 
 
-def _forms(entry: Entry) -> tuple[str, ...]:
+def _forms(entry: GlossaryEntry) -> tuple[str, ...]:
     return entry.word, plural(entry.word), *entry.forms
 
 
@@ -458,7 +458,7 @@ def _pattern() -> re.Pattern[str]:
     return re.compile(rf"(?<![\w-])(?:{'|'.join(map(re.escape, forms))})(?![\w-])", re.IGNORECASE)
 
 
-def entry_of(word: str) -> Entry | None:
+def entry_of(word: str) -> GlossaryEntry | None:
     """Return the glossary entry for a word, or None if the glossary does not contain the word.
 
     The word can also have another form, such as the plural.
@@ -466,7 +466,9 @@ def entry_of(word: str) -> Entry | None:
     return _by_form().get(word.strip().lower())
 
 
-def linked(text: str, link: Callable[[str, Entry], str], plain: Callable[[str], str] = str) -> str:
+def linked(
+    text: str, link: Callable[[str, GlossaryEntry], str], plain: Callable[[str], str] = str
+) -> str:
     """Return a text in which the words of the glossary are links.
 
     Only the first occurrence of each word becomes a link. ``link`` formats the links, and ``plain``
@@ -483,11 +485,11 @@ def linked(text: str, link: Callable[[str, Entry], str], plain: Callable[[str], 
     return "".join((*parts, plain(text[at:])))
 
 
-def words_in(text: str) -> list[Entry]:
+def words_in(text: str) -> list[GlossaryEntry]:
     """Return the glossary entries for the words in a text. Each entry is returned only once."""
-    found: list[Entry] = []
+    found: list[GlossaryEntry] = []
 
-    def note(word: str, entry: Entry) -> str:
+    def note(word: str, entry: GlossaryEntry) -> str:
         found.append(entry)
         return word
 
@@ -495,12 +497,12 @@ def words_in(text: str) -> list[Entry]:
     return found
 
 
-def plain_meaning(entry: Entry) -> str:
+def plain_meaning(entry: GlossaryEntry) -> str:
     """Return the explanation of a glossary entry, without the brackets that mark links."""
     return re.sub(r"\[([^\]]+)\]", r"\1", entry.meaning)
 
 
-def search(typed: str) -> list[Entry]:
+def search(typed: str) -> list[GlossaryEntry]:
     """Return the glossary entries that contain a text.
 
     Entries whose word contains the text come before entries whose explanation contains it.

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from math import ceil
 from typing import TYPE_CHECKING
 
-from raftviz.core.session.milestones import Milestone, Topic, milestone_at
+from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
 from raftviz.core.session.notability import is_notable
 from raftviz.core.session.own_commands import request_of
 from raftviz.core.sim.events import Delivered
@@ -267,7 +267,7 @@ class SpeedLimits:
             return False
         topic = milestone.kind if (milestone := events.milestone) else None
         if (
-            topic is Topic.REPAIR
+            topic is MilestoneKind.REPAIR
         ):  # Each rejected request has one more entry, so a long search speeds up.
             return len(message.entries) <= _MOST_REJECTED
         before, after = record.before, record.after
@@ -277,7 +277,7 @@ class SpeedLimits:
             and before.server.log is after.server.log
         ):
             return False
-        return topic in (Topic.CATCH_UP, Topic.OVERWRITE) or any(
+        return topic in (MilestoneKind.CATCH_UP, MilestoneKind.OVERWRITE) or any(
             entry.command is None
             or not (entry.command.client or self._cursor.is_recording)
             or request_of(events.branch, flight.cause + 1, entry.command) is not None

@@ -1,7 +1,7 @@
 """Choose the event that the sentence below the stage tells, and hold it long enough to be read."""
 
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.milestones import Milestone, Topic, Weight
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.secrecy import NO_SECRETS
@@ -71,7 +71,11 @@ class HeldEvent:
         best = max(reversed(self._waiting), key=lambda milestone: milestone.weight)
         if (
             best.weight > self._weight
-            or (best.is_urgent and best.weight == self._weight and best.kind is not Topic.RESPONSE)
+            or (
+                best.is_urgent
+                and best.weight == self._weight
+                and best.kind is not MilestoneKind.RESPONSE
+            )
             or now_s - self._since_s >= HOLD_S
             or not self._count
         ):

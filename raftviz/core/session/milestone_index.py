@@ -10,7 +10,7 @@ import attrs
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.branch_index import BranchIndex, Indexes
-from raftviz.core.session.milestones import Milestone, Topic, Weight, milestone_at
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight, milestone_at
 from raftviz.core.session.own_commands import own_request
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.raft.addresses import Address
@@ -28,7 +28,7 @@ MOST_STOPS = 40
 """If a presentation would stop more often in a row, it skips the lighter milestones."""
 
 _REPLICATION = frozenset(
-    {Topic.APPEND, Topic.FIRST_COPY, Topic.COPY, Topic.MAJORITY, Topic.COMMIT, Topic.CATCH_UP, Topic.REPAIR}
+    {MilestoneKind.APPEND, MilestoneKind.FIRST_COPY, MilestoneKind.COPY, MilestoneKind.MAJORITY, MilestoneKind.COMMIT, MilestoneKind.CATCH_UP, MilestoneKind.REPAIR}
 )  # fmt: skip
 
 _number = attrgetter("number")
@@ -65,9 +65,9 @@ class _Index(BranchIndex):
         if milestone is None:
             return
         self.all.append(milestone)
-        if milestone.kind is Topic.REQUEST:
+        if milestone.kind is MilestoneKind.REQUEST:
             self._waiting.add(record.part)
-        elif milestone.kind is Topic.RESPONSE:
+        elif milestone.kind is MilestoneKind.RESPONSE:
             self._waiting.discard(record.part)
         if self._is_told(milestone, record.time_us):
             self.told.append(milestone)
@@ -81,15 +81,21 @@ class _Index(BranchIndex):
         recent = last if age_us < self._quiet_us else None
         if milestone.weight is Weight.BACKGROUND:
             return not self._waiting and (recent is None or age_us >= MOST_QUIET_US)
-        if milestone.kind is Topic.VOTE:  # Votes no longer matter when the election is decided.
-            return recent is None or recent.kind not in (Topic.TIE, Topic.WIN, Topic.OVERWRITE)
+        if (
+            milestone.kind is MilestoneKind.VOTE
+        ):  # Votes no longer matter when the election is decided.
+            return recent is None or recent.kind not in (
+                MilestoneKind.TIE,
+                MilestoneKind.WIN,
+                MilestoneKind.OVERWRITE,
+            )
         if milestone.kind not in _REPLICATION:
             return True
-        if recent is not None and recent.kind is Topic.OVERWRITE:
+        if recent is not None and recent.kind is MilestoneKind.OVERWRITE:
             # Only the overwritten command itself, or a command that was sent later, can follow.
             request = milestone.request
             return request is not None and (request == recent.request or request > recent.number)
-        is_answer_recent = recent is not None and recent.kind is Topic.RESPONSE
+        is_answer_recent = recent is not None and recent.kind is MilestoneKind.RESPONSE
         return milestone.is_own or not (self._waiting or is_answer_recent)
 
 
@@ -154,7 +160,7 @@ class Milestones:
             for violation in reversed(self.checker.violations_at(branch, count))
         }
         return [
-            Milestone(event, Topic.VIOLATION, Weight.VIOLATION)
+            Milestone(event, MilestoneKind.VIOLATION, Weight.VIOLATION)
             for event in events.values()
             if event >= 0
         ]

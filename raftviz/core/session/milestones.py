@@ -37,7 +37,7 @@ class Weight(IntEnum):
     VIOLATION = 5
 
 
-class Topic(Enum):
+class MilestoneKind(Enum):
     """What a milestone is about."""
 
     ACTION = auto()
@@ -69,11 +69,19 @@ class Topic(Enum):
     VIOLATION = auto()
 
 
-_NO_STOPS = frozenset({Topic.VOTE, Topic.LOG_BEHIND, Topic.DETOUR, Topic.COPY, Topic.REPAIR})
+_NO_STOPS = frozenset(
+    {
+        MilestoneKind.VOTE,
+        MilestoneKind.LOG_BEHIND,
+        MilestoneKind.DETOUR,
+        MilestoneKind.COPY,
+        MilestoneKind.REPAIR,
+    }
+)
 
 _FACTS = frozenset({
-    Topic.ACTION, Topic.CAMPAIGN, Topic.WIN, Topic.STEP_DOWN, Topic.REQUEST, Topic.RETRY, Topic.APPEND,
-    Topic.FIRST_COPY, Topic.MAJORITY, Topic.CATCH_UP, Topic.RESPONSE,
+    MilestoneKind.ACTION, MilestoneKind.CAMPAIGN, MilestoneKind.WIN, MilestoneKind.STEP_DOWN, MilestoneKind.REQUEST, MilestoneKind.RETRY, MilestoneKind.APPEND,
+    MilestoneKind.FIRST_COPY, MilestoneKind.MAJORITY, MilestoneKind.CATCH_UP, MilestoneKind.RESPONSE,
 })  # fmt: skip
 
 
@@ -86,7 +94,7 @@ class Milestone:
     """
 
     number: int
-    kind: Topic
+    kind: MilestoneKind
     weight: Weight
     request: int | None = None
     entries: tuple[Entry, ...] = ()
@@ -110,7 +118,7 @@ class Milestone:
     @property
     def is_urgent(self) -> bool:
         """Whether playback tells this event at once, in place of another one of the same weight."""
-        return self.is_own or self.kind in (Topic.ACTION, Topic.OVERWRITE)
+        return self.is_own or self.kind in (MilestoneKind.ACTION, MilestoneKind.OVERWRITE)
 
 
 _STAGING = (
@@ -120,21 +128,21 @@ _STAGING = (
 """The actions that only decide when something happens. Their effects can matter, but they do not."""
 
 _BY_REASON = {
-    why.REFUSE_VOTE_LOG_BEHIND.id: Topic.LOG_BEHIND,
-    extensions.REFUSE_PRE_VOTE_LOG.id: Topic.LOG_BEHIND,
+    why.REFUSE_VOTE_LOG_BEHIND.id: MilestoneKind.LOG_BEHIND,
+    extensions.REFUSE_PRE_VOTE_LOG.id: MilestoneKind.LOG_BEHIND,
     **dict.fromkeys(
         (reason.id for reason in (
             why.GRANT_VOTE, why.COUNT_VOTE, why.REFUSE_VOTE_ALREADY_VOTED, why.REFUSE_VOTE_STALE_TERM,
             extensions.GRANT_PRE_VOTE, extensions.REFUSE_PRE_VOTE_LEADER, extensions.IGNORE_VOTE_REQUEST,
         )),
-        Topic.VOTE,
+        MilestoneKind.VOTE,
     ),
     **dict.fromkeys(
         (reason.id for reason in (
             why.REJECT_MISSING, why.REJECT_MISMATCH, why.REJECT_COMMITTED, why.BACK_OFF,
             why.REJECT_STALE_LEADER, why.REJECT_SECOND_LEADER, why.STORE_CHUNK,
         )),
-        Topic.REPAIR,
+        MilestoneKind.REPAIR,
     ),
 }  # fmt: skip
 
@@ -163,26 +171,32 @@ def milestone_at(history: History, branch: Branch, number: int) -> Milestone | N
     elif isinstance(after, Host) and isinstance(before, Host):
         has_new_status = before.status is not after.status and "status" not in before.unknown
         if has_new_status or (type(event) is Acted and type(event.act) in _DATA_LOSS):
-            return Milestone(number, Topic.ACTION, Weight.TURN)
+            return Milestone(number, MilestoneKind.ACTION, Weight.TURN)
         if before.server is not after.server:
             found = _of_server(history, branch, number, before, after)
         found = found or _of_reasons(branch, number, record)
-        if found is not None and found.kind in (Topic.CAMPAIGN, Topic.VOTE, Topic.LOG_BEHIND):
+        if found is not None and found.kind in (
+            MilestoneKind.CAMPAIGN,
+            MilestoneKind.VOTE,
+            MilestoneKind.LOG_BEHIND,
+        ):
             is_split = split_votes(history, branch, number + 1)
             if is_split and not split_votes(history, branch, number):
-                return Milestone(number, Topic.TIE, Weight.RESULT)
+                return Milestone(number, MilestoneKind.TIE, Weight.RESULT)
     if found is None and type(event) is Acted and _is_told(history, record, event):
-        return Milestone(number, Topic.ACTION, Weight.TURN)
+        return Milestone(number, MilestoneKind.ACTION, Weight.TURN)
     return found
 
 
 def covered_milestones(milestone: Milestone, record: Record) -> list[Milestone]:
     """Return the refusal or the start of an election that a more important milestone of the same event covers."""
-    kinds = {_BY_REASON.get(because.reason.id) for because in record.because} & {Topic.LOG_BEHIND}
-    if milestone.kind is not Topic.WIN and any(
+    kinds = {_BY_REASON.get(because.reason.id) for because in record.because} & {
+        MilestoneKind.LOG_BEHIND
+    }
+    if milestone.kind is not MilestoneKind.WIN and any(
         because.reason is why.START_ELECTION for because in record.because
     ):
-        kinds.add(Topic.CAMPAIGN)
+        kinds.add(MilestoneKind.CAMPAIGN)
     return [
         Milestone(milestone.number, kind, Weight.DETAIL)
         for kind in kinds - {milestone.kind}
@@ -207,10 +221,10 @@ def _of_loss(branch: Branch, number: int, event: Lost) -> Milestone | None:
     elif isinstance(flight.message, ClientResponse | NotLeader):
         request = own_request(branch, number, flight.target, flight.message.serial)
     if event.why == "dropped":
-        return Milestone(number, Topic.ACTION, Weight.STEP, request)
+        return Milestone(number, MilestoneKind.ACTION, Weight.STEP, request)
     if request is None or event.why == "untold":
         return None
-    return Milestone(number, Topic.DETOUR, Weight.STEP, request)
+    return Milestone(number, MilestoneKind.DETOUR, Weight.STEP, request)
 
 
 def _of_client(branch: Branch, number: int, record: Record, after: Client) -> Milestone | None:
@@ -221,13 +235,13 @@ def _of_client(branch: Branch, number: int, record: Record, after: Client) -> Mi
     if request is None:
         return None
     if old is None:
-        return Milestone(number, Topic.REQUEST, Weight.STEP, request)
+        return Milestone(number, MilestoneKind.REQUEST, Weight.STEP, request)
     if after.operation is None:
-        return Milestone(number, Topic.RESPONSE, Weight.RESULT, request)
+        return Milestone(number, MilestoneKind.RESPONSE, Weight.RESULT, request)
     if after.operation.attempts > old.attempts:
-        return Milestone(number, Topic.RETRY, Weight.STEP, request)
+        return Milestone(number, MilestoneKind.RETRY, Weight.STEP, request)
     is_news = any(because.reason not in (SKIP, OLD_ANSWER) for because in record.because)
-    return Milestone(number, Topic.DETOUR, Weight.STEP, request) if is_news else None
+    return Milestone(number, MilestoneKind.DETOUR, Weight.STEP, request) if is_news else None
 
 
 def _of_reasons(branch: Branch, number: int, record: Record) -> Milestone | None:
@@ -235,18 +249,18 @@ def _of_reasons(branch: Branch, number: int, record: Record) -> Milestone | None
     if type(event) is Delivered and type(event.flight.message) is ClientRequest:
         request = request_of(branch, number, event.flight.message.command)
         if request is not None:
-            return Milestone(number, Topic.DETOUR, Weight.STEP, request)
+            return Milestone(number, MilestoneKind.DETOUR, Weight.STEP, request)
     for because in record.because:
         reason = because.reason
         if reason.notable and reason.id not in _ROUTINE:
-            return Milestone(number, Topic.OTHER, Weight.STEP)
+            return Milestone(number, MilestoneKind.OTHER, Weight.STEP)
         if reason.id in _BY_REASON:
             request = _carried_request(branch, number, record)
             found = Milestone(number, _BY_REASON[reason.id], Weight.DETAIL, request)
         elif reason is extensions.ANSWER_READS:
             for flight in record.flights:
                 if (request := own_request(branch, number, flight.target)) is not None:
-                    return Milestone(number, Topic.DETOUR, Weight.STEP, request)
+                    return Milestone(number, MilestoneKind.DETOUR, Weight.STEP, request)
     return found
 
 
@@ -268,16 +282,16 @@ def _of_server(
     if has_new_log and (lost := _deleted_entries(old, new)):
         requests = (request_of(branch, number, entry.command) for entry in lost)
         request = next((request for request in requests if request is not None), None)
-        return Milestone(number, Topic.OVERWRITE, Weight.TURN, request, lost)
+        return Milestone(number, MilestoneKind.OVERWRITE, Weight.TURN, request, lost)
     found = None if "role" in after.unknown else _of_role(number, old, new)
     if found is None and new.commit_index > old.commit_index and "commit_index" not in unknown:
         found = _of_commit(history, branch, number, old, new)
     if found is None and has_new_log and new.log.last_index > old.log.last_index:
         found = _of_new_entries(history, branch, number, old, new)
-    if found is not None and found.kind is not Topic.WIN:
+    if found is not None and found.kind is not MilestoneKind.WIN:
         # A change of the members, for example, matters more than the entry that contains it.
         other = _of_reasons(branch, number, branch[number]) if found.entries else None
-        if other is not None and other.kind is Topic.OTHER and not found.is_own:
+        if other is not None and other.kind is MilestoneKind.OTHER and not found.is_own:
             return other
     return found
 
@@ -295,10 +309,10 @@ def _of_role(number: int, old: Server, new: Server) -> Milestone | None:
     if role is was and (new.current_term == old.current_term or role is PreCandidate):
         return None
     if role is Leader:
-        return Milestone(number, Topic.WIN, Weight.RESULT)
+        return Milestone(number, MilestoneKind.WIN, Weight.RESULT)
     if role in (Candidate, PreCandidate):
-        return Milestone(number, Topic.CAMPAIGN, Weight.STEP)
-    return Milestone(number, Topic.STEP_DOWN, Weight.RESULT) if was is Leader else None
+        return Milestone(number, MilestoneKind.CAMPAIGN, Weight.STEP)
+    return Milestone(number, MilestoneKind.STEP_DOWN, Weight.RESULT) if was is Leader else None
 
 
 def _of_commit(
@@ -313,7 +327,7 @@ def _of_commit(
         return None
     request, entries, weight = _subject(history, branch, number, entries)
     weight = Weight.RESULT if request is not None else weight
-    return Milestone(number, Topic.COMMIT, weight, request, entries)
+    return Milestone(number, MilestoneKind.COMMIT, weight, request, entries)
 
 
 def _of_new_entries(
@@ -330,18 +344,18 @@ def _of_new_entries(
         if commit < 0 or age_us > current.heartbeat_us:
             is_pending = committed.last_index_in(new.log) < entries[-1].index
             request = _carried_request(branch, number, branch[number]) if is_pending else None
-            return Milestone(number, Topic.CATCH_UP, Weight.STEP, request, entries)
+            return Milestone(number, MilestoneKind.CATCH_UP, Weight.STEP, request, entries)
         entries = entries[max(0, committed.last_index_in(new.log) - old.log.last_index) :]
         if not entries:
             return None
     request, entries, weight = _subject(history, branch, number, entries)
     if type(new.role) is Leader:
-        return Milestone(number, Topic.APPEND, weight, request, entries, (new.id,))
+        return Milestone(number, MilestoneKind.APPEND, weight, request, entries, (new.id,))
     index, term = entries[-1].index, entries[-1].term
     hosts = [history.host_at(branch, server, number + 1) for server in history.start.hosts]
     holders = tuple([host.id for host in hosts if host.server.log.term_at(index) == term])
     members, others = history.settings.cluster.configuration_of(new), {*holders} - {new.id}
-    kind = Topic.FIRST_COPY if len(others) == 1 else Topic.COPY
+    kind = MilestoneKind.FIRST_COPY if len(others) == 1 else MilestoneKind.COPY
     # With parallel writes, the leader can still lack the entry on its disk. Then its copy does not count.
     writing = {
         host.id
@@ -351,8 +365,8 @@ def _of_new_entries(
         and host.disk.durable.log.last_index < index
     }
     if is_quorum({*holders} - writing, members) and not is_quorum(others - writing, members):
-        kind = Topic.MAJORITY
-    elif kind is Topic.COPY and request is None:
+        kind = MilestoneKind.MAJORITY
+    elif kind is MilestoneKind.COPY and request is None:
         return None
     if request is None:
         weight = min(weight, Weight.DETAIL)

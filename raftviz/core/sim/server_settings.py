@@ -110,7 +110,7 @@ def setting_words(setting: str, new: Any) -> str:
 
 
 @value
-class Difference:
+class SettingDifference:
     """One way in which a server differs from the values for all servers.
 
     ``setting`` is a field of ``ServerSettings``, or the name of an option or of a bug. ``badge`` is a short
@@ -124,7 +124,7 @@ class Difference:
     is_bug: bool = False
 
 
-def differences(settings: Settings, network: Network, server: int) -> tuple[Difference, ...]:
+def differences(settings: Settings, network: Network, server: int) -> tuple[SettingDifference, ...]:
     """Return how a server differs from the values for all servers."""
     if server not in network.overrides and server not in network.server_variants:
         return ()
@@ -136,16 +136,16 @@ def differences(settings: Settings, network: Network, server: int) -> tuple[Diff
     )
 
 
-def _timing_differences(usual: ServerSettings, own: ServerSettings) -> Iterator[Difference]:
+def _timing_differences(usual: ServerSettings, own: ServerSettings) -> Iterator[SettingDifference]:
     for setting, wording in _WORDINGS.items():
         theirs, mine = getattr(usual, setting), getattr(own, setting)
         if mine != theirs:
             clause = wording.clause.format(wording.words(mine))
             words = f"{clause} instead of {wording.words(theirs)}"
-            yield Difference(setting, setting_words(setting, mine), words)
+            yield SettingDifference(setting, setting_words(setting, mine), words)
 
 
-def _option_differences(usual: Options, own: Options) -> Iterator[Difference]:
+def _option_differences(usual: Options, own: Options) -> Iterator[SettingDifference]:
     for option in (field.name for field in attrs.fields(Options) if field.init):
         theirs, mine = getattr(usual, option), getattr(own, option)
         if mine == theirs:
@@ -156,13 +156,15 @@ def _option_differences(usual: Options, own: Options) -> Iterator[Difference]:
             words = f"it {'uses' if mine else 'does not use'} {setting_words(option, new=True)}"
         else:
             words = f"its option “{option}” is “{mine}” instead of “{theirs}”"
-        yield Difference(option, setting_words(option, mine), words)
+        yield SettingDifference(option, setting_words(option, mine), words)
 
 
-def _variant_differences(usual: tuple[str, ...], own: tuple[str, ...]) -> Iterator[Difference]:
+def _variant_differences(
+    usual: tuple[str, ...], own: tuple[str, ...]
+) -> Iterator[SettingDifference]:
     for variant in sorted({*usual} ^ {*own}):
         badge, has = ("bug", "has") if variant in own else ("without bug", "does not have")
-        yield Difference(variant, badge, f"it {has} the bug “{variant}”", is_bug=True)
+        yield SettingDifference(variant, badge, f"it {has} the bug “{variant}”", is_bug=True)
 
 
 # Warn of settings with which a cluster hardly keeps a leader

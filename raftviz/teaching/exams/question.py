@@ -10,12 +10,12 @@ from itertools import count
 from random import Random
 
 from raftviz.core.sim.decisions import decision as d
-from raftviz.core.sim.decisions.finding import open_decisions
+from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.world import World
 from raftviz.raft.algorithm import receive
 from raftviz.system.immutable import value
-from raftviz.teaching.exams.part import ExamPart, part_of
-from raftviz.teaching.rounds.situation import Situation, UnfitError
+from raftviz.teaching.exams.question_part import ExamPart, part_of
+from raftviz.teaching.rounds.round_builder import RoundBuilder, UnfitError
 from raftviz.teaching.rounds.topics import TOPICS, Recipe, Topic
 
 PARTS, PART_POINTS = 3, 3
@@ -92,7 +92,7 @@ class ExamQuestion:
     parts: tuple[tuple[ExamPart, ...], ...]
 
 
-class _LongSituation(Situation):
+class _LongSituation(RoundBuilder):
     """A situation with a longer past than in a round, so that its logs and terms vary more."""
 
     def __init__(self, chance: Random, servers: int) -> None:
@@ -182,7 +182,7 @@ def _draw_part(
     raise AssertionError
 
 
-def _prepared(situation: Situation, recipe: Recipe, form: QuestionForm) -> ExamPart:
+def _prepared(situation: RoundBuilder, recipe: Recipe, form: QuestionForm) -> ExamPart:
     """Return the part of a recipe. Raises UnfitError if a sheet cannot show all that it depends on."""
     decision, world = recipe.prepare(situation), situation.world
     me, flight = decision.server, decision.flight

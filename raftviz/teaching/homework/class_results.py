@@ -12,7 +12,6 @@ from raftviz.teaching.homework.code_checks import RuleCode
 from raftviz.teaching.homework.file_owners import students_with_files
 from raftviz.teaching.homework.gradebook import (
     AnswerResult,
-    Cause,
     FileChoice,
     FileProblem,
     Gradebook,
@@ -20,6 +19,7 @@ from raftviz.teaching.homework.gradebook import (
     GradeRow,
     ItemScore,
     PointChange,
+    ProblemCause,
     QuestionSummary,
     Score,
     WrongAnswer,
@@ -37,7 +37,7 @@ from raftviz.teaching.homework.student_record import (
     student_facts,
 )
 from raftviz.teaching.homework.submission_files import problem
-from raftviz.teaching.homework.translation import why_unmatched
+from raftviz.teaching.homework.work_matching import why_unmatched
 from raftviz.teaching.write_raft.exercises import NOT_CHECKED, SURVIVED
 from raftviz.teaching.write_raft.rule_search import RuleResult
 
@@ -99,7 +99,7 @@ class ClassResults:
             roster, zeros = with_leading_zeros(roster, [file.student_id for file in self._files])
             sentences = filter(None, (zeros, _ignored_rows(roster)))
             problems += (
-                problem("", Cause.ROSTER, sentence, is_graded=True) for sentence in sentences
+                problem("", ProblemCause.ROSTER, sentence, is_graded=True) for sentence in sentences
             )
         files = sorted(map(self._with_checks, self._files), key=rank)
         index = RosterIndex(roster, [file.file for file in files])
@@ -166,7 +166,7 @@ class ClassResults:
                     f"your change for {change.name} ({change.student_id}) in "
                     f"“{item.title if item else change.item_id}” is not used, because {reason}"
                 )
-                facts.append(problem("", Cause.CHANGED_POINTS, words, is_graded=True))
+                facts.append(problem("", ProblemCause.CHANGED_POINTS, words, is_graded=True))
         for item in self._assignment.items:
             for student in students:
                 if (
@@ -176,7 +176,7 @@ class ClassResults:
                         f"you gave {student.label} {point_change.points:g} of {point_change.possible:g} points in "
                         f"“{item.title}”. This now counts as {point_change.points_of(item.points):g} of {item.points:g}"
                     )
-                    facts.append(student.fact(Cause.CHANGED_POINTS, words))
+                    facts.append(student.fact(ProblemCause.CHANGED_POINTS, words))
         return facts
 
     def _item_of(self, change: PointChange) -> AssignmentItem | None:
@@ -205,7 +205,7 @@ class ClassResults:
                     f"or ask these students to hand in again: {', '.join(labels)}"
                 )
                 yield FileProblem(
-                    "", Cause.CHANGED_ITEM, without_control_characters(words), is_graded=True
+                    "", ProblemCause.CHANGED_ITEM, without_control_characters(words), is_graded=True
                 )
 
     def _identical_work(self, students: list[StudentRecord]) -> Iterator[FileProblem]:
@@ -224,7 +224,7 @@ class ClassResults:
                 words = (
                     f"the work of {by_id[id_].label} is identical to that of {others}{exception}"
                 )
-                yield by_id[id_].fact(Cause.IDENTICAL, words)
+                yield by_id[id_].fact(ProblemCause.IDENTICAL, words)
 
     def _with_checks(self, file: GradedFile) -> GradedFile:
         passes, notes = {}, [*file.notes]
@@ -235,14 +235,14 @@ class ClassResults:
                 words = (
                     f"in “{item.title}”, the code was not checked: {result.message}. Grade again"
                 )
-                notes.append(problem(file.file, Cause.UNCHECKED_CODE, words, is_graded=True))
+                notes.append(problem(file.file, ProblemCause.UNCHECKED_CODE, words, is_graded=True))
                 continue
             passes[item.id] = result.verdict == SURVIVED
             if not passes[
                 item.id
             ]:  # Students hand in only code that has passed on their computers.
                 words = f"in “{item.title}”, the code fails: {result.message.rstrip('.')}"
-                notes.append(problem(file.file, Cause.FAILED_CODE, words, is_graded=True))
+                notes.append(problem(file.file, ProblemCause.FAILED_CODE, words, is_graded=True))
         return attrs.evolve(file, score=with_checked_code(file.score, passes), notes=tuple(notes))
 
     def _questions(self, files: list[GradedFile]) -> Iterator[QuestionSummary]:
@@ -302,7 +302,7 @@ def _row(student: StudentRecord, columns: Sequence[GradeColumn], *, has_roster: 
 def _is_about(file_problem: FileProblem, roster: Roster | None) -> bool:
     """Return whether a file is listed only because the roster lies among the students' files."""
     is_roster = roster is not None and PurePosixPath(file_problem.file).name == roster.name
-    return is_roster and file_problem.cause is Cause.OTHER_FILE
+    return is_roster and file_problem.cause is ProblemCause.OTHER_FILE
 
 
 def _ignored_rows(roster: Roster) -> str:

@@ -12,7 +12,7 @@ from raftviz.teaching.homework.item_versions import (
     ItemChange,
     QuestionChange,
 )
-from raftviz.teaching.homework.translation import former_versions, version_of
+from raftviz.teaching.homework.work_matching import former_versions, version_of
 from raftviz.teaching.lessons.parsing.outline import front_matter_lines
 from raftviz.teaching.lessons.slides.class_plan import points_text, read_plan
 

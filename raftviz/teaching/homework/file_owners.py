@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 import attrs
 
-from raftviz.teaching.homework.gradebook import Cause, FileProblem
+from raftviz.teaching.homework.gradebook import FileProblem, ProblemCause
 from raftviz.teaching.homework.graded_file import GradedFile, points_text
 from raftviz.teaching.homework.roster import Roster, RosterStudent, id_key
 from raftviz.teaching.homework.roster_matching import (
@@ -33,7 +33,7 @@ class Claim:
     is_certain: bool = True
     doubt: str = ""
     """What the teacher should know if the file counts."""
-    cause: Cause = Cause.OTHER_NAME
+    cause: ProblemCause = ProblemCause.OTHER_NAME
     conflict: str = ""
     """Why the file does not count."""
 
@@ -79,7 +79,7 @@ def _refusal(claim: Claim) -> FileProblem:
         f"this file names {file.name} ({file.student_id}), but {claim.conflict}. Its points "
         f"({points_text(file)}) do not count. Ask for a corrected file, or set the points yourself"
     )
-    return problem(file.file, Cause.OTHER_ID, words)
+    return problem(file.file, ProblemCause.OTHER_ID, words)
 
 
 def _with_uploader(fact: FileProblem, index: RosterIndex) -> FileProblem:
@@ -117,7 +117,7 @@ def _claim(file: GradedFile, index: RosterIndex) -> Claim:
         _compare_with_owner(claim, owner, has_id=by_id is not None)
         claim.is_certain |= index.with_number(upload) is owner
     if upload.name and not uploader and not upload.resembles(file.name):
-        claim.is_certain, claim.cause = False, Cause.OTHER_NAME
+        claim.is_certain, claim.cause = False, ProblemCause.OTHER_NAME
         claim.doubt = f"“{upload.name}”, a group or another person, has uploaded this file"
     return claim
 
@@ -128,7 +128,7 @@ def _compare_with_owner(claim: Claim, owner: RosterStudent, *, has_id: bool) -> 
     # Some rosters have only email addresses. Then no typed id can be compared.
     if owner.number and not has_id:
         claim.doubt = f"the id {claim.file.student_id} in this file is not in the roster"
-        claim.cause = Cause.UNKNOWN_ID
+        claim.cause = ProblemCause.UNKNOWN_ID
     elif not has_name:
         claim.doubt = f"the name in this file is {claim.file.name}"
 

@@ -190,7 +190,7 @@ class QuestionSummary:
         return self.asked - self.correct - self.wrong
 
 
-class Cause(StrEnum):
+class ProblemCause(StrEnum):
     """Why a file, a student or an item is listed."""
 
     DUPLICATE = "duplicate"
@@ -221,7 +221,7 @@ class FileProblem:
 
     file: str
     """The file, after the archive that contains it. It is empty if the fact is not about a file."""
-    cause: Cause
+    cause: ProblemCause
     sentence: str
     is_graded: bool = False
     """False if the table lacks the points of this file."""

@@ -23,11 +23,11 @@ from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.class_results import ClassResults
 from raftviz.teaching.homework.code_checks import RuleCode, checking_code
 from raftviz.teaching.homework.gradebook import (
-    Cause,
     FileProblem,
     Gradebook,
     GradingProgress,
     ItemScore,
+    ProblemCause,
 )
 from raftviz.teaching.homework.graded_file import GradedFile
 from raftviz.teaching.homework.scoring import codes_of, score
@@ -197,20 +197,22 @@ def _grade_file(assignment: Assignment, task: _Task) -> _Outcome:
         submission = read_submission(data)
     except SubmissionError as error:
         is_homework = is_submission(data) or name.lower().endswith(SUFFIX)
-        return problem(name, Cause.DAMAGED if is_homework else Cause.OTHER_FILE, str(error))
+        return problem(
+            name, ProblemCause.DAMAGED if is_homework else ProblemCause.OTHER_FILE, str(error)
+        )
     if submission.assignment_id != assignment.id:
         words = f"{_who(submission)} handed in another assignment: “{submission.assignment_title}”"
-        return problem(name, Cause.OTHER_ASSIGNMENT, words)
+        return problem(name, ProblemCause.OTHER_ASSIGNMENT, words)
     try:
         result = score(assignment, submission, known)
     except Exception as error:  # noqa: BLE001 - one student's file must not stop the grading of the others
         _check_lessons(assignment, submission.student_id)
         words = f"the work of {_who(submission)} cannot be replayed: {error!r}"
-        return problem(name, Cause.REPLAY, words)
+        return problem(name, ProblemCause.REPLAY, words)
     notes = [
         problem(
             name,
-            Cause.REPLAY,
+            ProblemCause.REPLAY,
             f"in “{item.title}”, {item_score.fault}. {_SET_POINTS}",
             is_graded=True,
         )
@@ -218,13 +220,13 @@ def _grade_file(assignment: Assignment, task: _Task) -> _Outcome:
         if item_score.fault
     ]
     notes += [
-        problem(name, Cause.LEFT_OUT, _left_out_text(item.title, count), is_graded=True)
+        problem(name, ProblemCause.LEFT_OUT, _left_out_text(item.title, count), is_graded=True)
         for item in assignment.items
         if (count := submission.left_out.get(item.id))
     ]
     if _is_renamed(name, submission):
         words = f"the file was renamed. It contains the homework of {_who(submission)}"
-        notes.append(problem(name, Cause.RENAMED, words, is_graded=True))
+        notes.append(problem(name, ProblemCause.RENAMED, words, is_graded=True))
     codes = codes_of(assignment, submission)
     return GradedFile(
         name,

@@ -16,7 +16,7 @@ from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, Ite
 from raftviz.teaching.homework.gradebook import Score
 from raftviz.teaching.homework.scoring import codes_of, score, score_item, with_checked_code
 from raftviz.teaching.homework.submission import SeenResult, Submission, submission_bytes
-from raftviz.teaching.homework.translation import version_of
+from raftviz.teaching.homework.work_matching import version_of
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, step_ids
 from raftviz.teaching.lessons.progress.evidence_replay import replay

@@ -16,7 +16,7 @@ from typing import Annotated, NamedTuple
 import attrs
 import msgspec
 
-from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, Move
+from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, LessonMove
 
 _MAX_UNPACKED = 4_000_000
 _WORD = re.compile(r"\w+|[^\w\s]")
@@ -262,7 +262,7 @@ class ItemChange:
             if change.has_other_key and change.old.id in given:
                 yield change.new.id, given[change.old.id]
 
-    def moves(self, old: Sequence[Move]) -> tuple[Move, ...]:
+    def moves(self, old: Sequence[LessonMove]) -> tuple[LessonMove, ...]:
         """Return the moves with the current positions of the choices. Any choice replaces one that has gone."""
         return tuple(
             move._replace(value=change.value(move.value) or 0) if change else move
@@ -270,8 +270,8 @@ class ItemChange:
         )
 
     def _with_questions(
-        self, moves: Sequence[Move]
-    ) -> Iterator[tuple[Move, QuestionChange | None]]:
+        self, moves: Sequence[LessonMove]
+    ) -> Iterator[tuple[LessonMove, QuestionChange | None]]:
         """Yield each move, with its question if it is an answer. A step asks its questions in order."""
         waiting = [change for change in self.questions if change.new.step == 0]
         for move in moves:

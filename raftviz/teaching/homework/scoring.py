@@ -12,7 +12,7 @@ from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, Ite
 from raftviz.teaching.homework.code_checks import RuleCode
 from raftviz.teaching.homework.gradebook import AnswerResult, Effort, ItemScore, Score
 from raftviz.teaching.homework.submission import Submission
-from raftviz.teaching.homework.translation import FormerWork, former_work
+from raftviz.teaching.homework.work_matching import FormerWork, former_work
 from raftviz.teaching.lessons.answers import answer_words, belief_text
 from raftviz.teaching.lessons.model import Question
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries

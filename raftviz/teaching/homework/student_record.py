@@ -5,10 +5,10 @@ from collections.abc import Iterator
 import attrs
 
 from raftviz.teaching.homework.gradebook import (
-    Cause,
     FileChoice,
     FileProblem,
     PointChange,
+    ProblemCause,
 )
 from raftviz.teaching.homework.graded_file import GradedFile, points_text
 from raftviz.teaching.homework.roster import RosterStudent
@@ -32,7 +32,7 @@ class StudentRecord:
         """The name and the id, for messages."""
         return f"{self.name} ({self.id})"
 
-    def fact(self, cause: Cause, sentence: str) -> FileProblem:
+    def fact(self, cause: ProblemCause, sentence: str) -> FileProblem:
         """Return a fact about the student and the file that counts."""
         file_problem = problem(
             self.files[0].file if self.files else "", cause, sentence, is_graded=True
@@ -54,17 +54,19 @@ def student_facts(student: StudentRecord, *, has_roster: bool) -> Iterator[FileP
     """Yield what the teacher should know about a student."""
     if not student.files:
         if not student.has_refused_upload:
-            yield student.fact(Cause.MISSING, f"no file of {student.label} was graded")
+            yield student.fact(ProblemCause.MISSING, f"no file of {student.label} was graded")
         return
     file = student.files[0]
     yield from (attrs.evolve(note, student_id=student.id) for note in file.notes)
     if is_late(student):
-        yield student.fact(Cause.LATE, f"the platform marks the work of {student.label} as late")
+        yield student.fact(
+            ProblemCause.LATE, f"the platform marks the work of {student.label} as late"
+        )
     if has_roster and student.listed is None:
         words = (
             f"the roster has no student {student.label}. Tables for Moodle and Canvas omit this row"
         )
-        yield student.fact(Cause.UNKNOWN_ID, words)
+        yield student.fact(ProblemCause.UNKNOWN_ID, words)
 
 
 def choose_file(student: StudentRecord, choice: FileChoice) -> list[FileProblem]:
@@ -85,14 +87,14 @@ def choose_file(student: StudentRecord, choice: FileChoice) -> list[FileProblem]
         f"{len(others) + 1} files belong to the student id {student.id}. This file of {best.name} counts, "
         f"because {reason}"
     )
-    facts = [student.fact(Cause.DUPLICATE, words)]
+    facts = [student.fact(ProblemCause.DUPLICATE, words)]
     for file in others:
         words = (
             f"this file of {file.name} belongs to the same student id {student.id} as {best.file}, which "
             f"counts instead. Points: {points_text(file)} here, and {points_text(best)} there"
         )
         facts.append(
-            attrs.evolve(problem(file.file, Cause.DUPLICATE, words), student_id=student.id)
+            attrs.evolve(problem(file.file, ProblemCause.DUPLICATE, words), student_id=student.id)
         )
     return facts
 

@@ -10,7 +10,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, ItemKind
 from raftviz.teaching.homework.graded_file import GradedFile
 from raftviz.teaching.homework.item_versions import ItemChange
-from raftviz.teaching.homework.translation import FormerWork, former_work
+from raftviz.teaching.homework.work_matching import FormerWork, former_work
 from raftviz.teaching.lessons.answers import SolvedLesson, answer_words, solving_lesson
 from raftviz.teaching.lessons.model import Lesson, Question, Task
 from raftviz.teaching.lessons.progress.evidence import Evidence, task_id

@@ -14,7 +14,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.system.packed_files import CHUNK, MAX_RATIO, LimitError
 from raftviz.system.text_rules import for_display
 from raftviz.teaching.homework.changed_points import SUFFIX as CHANGES_SUFFIX
-from raftviz.teaching.homework.gradebook import Cause, FileProblem
+from raftviz.teaching.homework.gradebook import FileProblem, ProblemCause
 
 MAX_FILES = 20_000
 """The maximum number of files in one folder, with its subfolders, or in one archive."""
@@ -39,16 +39,18 @@ class FoundFile(NamedTuple):
                 data += chunk
                 if data.startswith(_ZIP_STARTS):
                     words = "this is a document or an archive, not homework. If it contains homework, unpack it"
-                    return problem(self.name, Cause.OTHER_FILE, words)
+                    return problem(self.name, ProblemCause.OTHER_FILE, words)
                 if len(data) > max_size:
                     words = f"this file has more than {max_size:,} bytes, which is too large for homework"
-                    return problem(self.name, Cause.LIMIT, words)
+                    return problem(self.name, ProblemCause.LIMIT, words)
         except (OSError, ScriptError) as error:
             return _unreadable(self.name, error)
         return data
 
 
-def problem(name: str, cause: Cause, sentence: str, *, is_graded: bool = False) -> FileProblem:
+def problem(
+    name: str, cause: ProblemCause, sentence: str, *, is_graded: bool = False
+) -> FileProblem:
     """Return a problem whose texts each fit into one line, whatever a student has written."""
     return FileProblem(for_display(name), cause, for_display(sentence), is_graded)
 
@@ -84,7 +86,7 @@ def _files_in(folder: Path) -> Iterable[tuple[str, Path] | FileProblem]:
             words = "this is a link, and raftviz follows no links in folders"
             is_link = os.path.islink(path)  # noqa: PTH114 - never raises
             name = name_of(path)
-            found.append(problem(name, Cause.OTHER_FILE, words) if is_link else (name, path))
+            found.append(problem(name, ProblemCause.OTHER_FILE, words) if is_link else (name, path))
         if len(found) > MAX_FILES:
             return [_too_many(top)]
     return found
@@ -94,7 +96,7 @@ def _contents_of(name: str, path: Path) -> Iterator[FoundFile | FileProblem]:
     try:
         path.stat()
         if not path.is_file():  # Reading a named pipe could take forever.
-            yield problem(name, Cause.OTHER_FILE, "this is not a regular file")
+            yield problem(name, ProblemCause.OTHER_FILE, "this is not a regular file")
         elif path.suffix.lower() == ".zip":
             yield from _members_of(name, path)
         else:
@@ -113,23 +115,25 @@ def _members_of(name: str, path: Path) -> Iterator[FoundFile | FileProblem]:
         if member.path.endswith("/") or _SYSTEM_NAMES.intersection(member.path.split("/")):
             continue
         if member.chunks is None:
-            yield problem(inner, Cause.OTHER_FILE, "this is a link, not a file")
+            yield problem(inner, ProblemCause.OTHER_FILE, "this is a link, not a file")
         else:
             yield FoundFile(inner, member.chunks)
 
 
 def _too_many(name: str) -> FileProblem:
     words = f"this contains more than {MAX_FILES:,} files. Grade a part of them at a time"
-    return problem(name, Cause.LIMIT, words)
+    return problem(name, ProblemCause.LIMIT, words)
 
 
 def _unreadable(name: str, error: OSError | ScriptError) -> FileProblem:
     if isinstance(error, OSError):
-        return problem(name, Cause.UNREADABLE, f"this cannot be read: {error.strerror or error}")
+        return problem(
+            name, ProblemCause.UNREADABLE, f"this cannot be read: {error.strerror or error}"
+        )
     if isinstance(error, LimitError):
         words = (
             f"this archive is too large. It can have {MAX_FILES:,} files with {MAX_UNPACKED:,} bytes, "
             f"and become {MAX_RATIO} times as large when it is unpacked. Grade a part of it at a time"
         )
-        return problem(name, Cause.LIMIT, words)
-    return problem(name, Cause.UNREADABLE, error.message.replace(name, "this file", 1))
+        return problem(name, ProblemCause.LIMIT, words)
+    return problem(name, ProblemCause.UNREADABLE, error.message.replace(name, "this file", 1))

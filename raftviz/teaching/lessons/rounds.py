@@ -8,7 +8,7 @@ from raftviz.raft.addresses import name
 from raftviz.raft.messages import message_name
 from raftviz.teaching.lessons.parsing.directive import directive_text
 from raftviz.teaching.rounds.round import Round
-from raftviz.teaching.rounds.situation import CLUSTER, HALF_WAY_US, TIMING
+from raftviz.teaching.rounds.round_builder import CLUSTER, HALF_WAY_US, TIMING
 
 
 def round_lesson(drawn: Round, title: str = "Practice") -> str:

@@ -2,10 +2,10 @@
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.decisions.decision import LEAD, SAVE, STEP_DOWN, VOTE, OpenDecision
-from raftviz.teaching.rounds.situation import Situation
+from raftviz.teaching.rounds.round_builder import RoundBuilder
 
 
-def _vote_request(s: Situation, candidate: int) -> int:
+def _vote_request(s: RoundBuilder, candidate: int) -> int:
     """Let a server start an election in which it needs the vote of ``me``. Return its held request."""
     s.side(candidate, s.me)
     s.forget_role(candidate)
@@ -13,19 +13,19 @@ def _vote_request(s: Situation, candidate: int) -> int:
     return s.catch("RequestVote", candidate)
 
 
-def _without_leader(s: Situation) -> None:
+def _without_leader(s: RoundBuilder) -> None:
     leader = s.chance.choice((s.me, s.a, s.b))
     s.begin(leader)
     s.forget_role(leader)
 
 
-def _after_voting_for_a(s: Situation) -> None:
+def _after_voting_for_a(s: RoundBuilder) -> None:
     """``a`` leads with the vote of ``me``, and ``b`` is still in the term before."""
     _without_leader(s)
     s.elect(s.a, s.me)
 
 
-def stale_candidate(s: Situation) -> OpenDecision:
+def stale_candidate(s: RoundBuilder) -> OpenDecision:
     """A candidate asks for a vote in a term that has a leader and is over."""
     _after_voting_for_a(s)
     s.side(s.me)
@@ -35,26 +35,26 @@ def stale_candidate(s: Situation) -> OpenDecision:
     return s.ask(VOTE, _vote_request(s, s.b))
 
 
-def second_candidate(s: Situation, decision: str = VOTE) -> OpenDecision:
+def second_candidate(s: RoundBuilder, decision: str = VOTE) -> OpenDecision:
     """A second candidate of the same term asks for a vote."""
     _after_voting_for_a(s)
     return s.ask(decision, _vote_request(s, s.b))
 
 
-def next_term(s: Situation, decision: str = VOTE) -> OpenDecision:
+def next_term(s: RoundBuilder, decision: str = VOTE) -> OpenDecision:
     """A candidate asks for a vote in a new term. The server has voted only in the term before."""
     _without_leader(s)
     s.elect(s.a, s.me, s.b)
     return s.ask(decision, _vote_request(s, s.b))
 
 
-def first_vote(s: Situation) -> OpenDecision:
+def first_vote(s: RoundBuilder) -> OpenDecision:
     """The server votes, while another server has not heard of the new term."""
     _without_leader(s)
     return s.ask(SAVE, _vote_request(s, s.a))
 
 
-def repeated_request(s: Situation) -> OpenDecision:
+def repeated_request(s: RoundBuilder) -> OpenDecision:
     """The response with a vote is lost, and the request arrives again."""
     _without_leader(s)
     request = _vote_request(s, s.a)
@@ -63,14 +63,14 @@ def repeated_request(s: Situation) -> OpenDecision:
     return s.ask(VOTE, request)
 
 
-def same_last_term(s: Situation, *, longer: int) -> OpenDecision:
+def same_last_term(s: RoundBuilder, *, longer: int) -> OpenDecision:
     """Both logs end in the same term. The candidate's log is longer (1), equal (0) or shorter (-1)."""
     s.begin(s.a)
     s.write(s.a, *{1: (s.b,), 0: (s.b, s.me), -1: (s.me,)}[longer], times=s.chance.randint(1, 2))
     return s.ask(VOTE, _vote_request(s, s.b))
 
 
-def other_last_term(s: Situation, *, longer: int, is_newer: bool) -> OpenDecision:
+def other_last_term(s: RoundBuilder, *, longer: int, is_newer: bool) -> OpenDecision:
     """The candidate's last entry has a higher or a lower term, and its log can have any length."""
     old, new = (s.me, s.b) if is_newer else (s.b, s.me)
     extra = longer * (-1 if is_newer else 1)  # the entries that the old log has more
@@ -86,19 +86,19 @@ def other_last_term(s: Situation, *, longer: int, is_newer: bool) -> OpenDecisio
     return s.ask(VOTE, _vote_request(s, s.b))
 
 
-def _response(s: Situation, voter: int) -> int:
+def _response(s: RoundBuilder, voter: int) -> int:
     s.do(acts.Timeout(s.me))
     return s.catch("RequestVoteResponse", voter)
 
 
-def deciding_vote(s: Situation) -> OpenDecision:
+def deciding_vote(s: RoundBuilder) -> OpenDecision:
     """The last vote of a majority arrives."""
     _without_leader(s)
     s.side(s.me, s.a)
     return s.ask(LEAD, _response(s, s.a))
 
 
-def too_few_votes(s: Situation, *, is_repeated: bool = False) -> OpenDecision:
+def too_few_votes(s: RoundBuilder, *, is_repeated: bool = False) -> OpenDecision:
     """The second of five votes arrives, or arrives again. Another server has won the term."""
     _without_leader(s)
     s.elect(s.b, s.a, without=(s.a,))
@@ -107,7 +107,7 @@ def too_few_votes(s: Situation, *, is_repeated: bool = False) -> OpenDecision:
     return s.ask(LEAD, s.copy(vote) if is_repeated else vote)
 
 
-def stale_vote(s: Situation) -> OpenDecision:
+def stale_vote(s: RoundBuilder) -> OpenDecision:
     """A vote from the server's previous election would complete a majority."""
     _without_leader(s)
     s.side(s.me, s.a)
@@ -122,7 +122,7 @@ def stale_vote(s: Situation) -> OpenDecision:
     return s.ask(LEAD, vote)
 
 
-def higher_term(s: Situation, *, kind: str) -> OpenDecision:
+def higher_term(s: RoundBuilder, *, kind: str) -> OpenDecision:
     """A leader receives a message of this kind from the next term, which has a leader."""
     s.begin(s.me)
     if kind == "RequestVote":
@@ -140,7 +140,7 @@ def higher_term(s: Situation, *, kind: str) -> OpenDecision:
     return s.ask(STEP_DOWN, message)
 
 
-def no_higher_term(s: Situation, *, kind: str) -> OpenDecision:
+def no_higher_term(s: RoundBuilder, *, kind: str) -> OpenDecision:
     """A leader receives a vote request of its term, a request of an old leader, or a rejection."""
     s.begin(s.b if kind == "AppendEntries" else s.a)
     if kind == "AppendEntriesResponse":

@@ -11,7 +11,7 @@ from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.system.generators import result_of
 from raftviz.system.immutable import value
-from raftviz.teaching.rounds.situation import CLUSTER, Situation, UnfitError
+from raftviz.teaching.rounds.round_builder import CLUSTER, RoundBuilder, UnfitError
 from raftviz.teaching.rounds.topics import TOPICS, Recipe
 from raftviz.tools.consequences.consequence import find_consequence
 
@@ -51,7 +51,7 @@ def drawing(topic: str, number: int, servers: int = 0) -> Generator[None, None, 
     for attempt in count():
         size, seed = servers or chance.choice(recipe.sizes), chance.randrange(1, 10**6)
         try:
-            return (yield from _prepared(topic, recipe, Situation(chance, size, seed), seed))
+            return (yield from _prepared(topic, recipe, RoundBuilder(chance, size, seed), seed))
         except UnfitError:
             if attempt == _MOST_DRAWS:
                 raise
@@ -64,7 +64,9 @@ def draw_round(topic: str, number: int, servers: int = 0) -> Round:
     return result_of(drawing(topic, number, servers))
 
 
-def _prepared(topic: str, recipe: Recipe, s: Situation, seed: int) -> Generator[None, None, Round]:
+def _prepared(
+    topic: str, recipe: Recipe, s: RoundBuilder, seed: int
+) -> Generator[None, None, Round]:
     """Return the round of a recipe. Raises UnfitError if its wrong answer lacks the promised effect."""
     decision, world = recipe.prepare(s), s.world
     if decision.case is not recipe.case:

@@ -8,7 +8,7 @@ from raftviz.core.sim.decisions.decision import Case, OpenDecision
 from raftviz.system.immutable import value
 from raftviz.teaching.rounds import elections as votes
 from raftviz.teaching.rounds import replication as logs
-from raftviz.teaching.rounds.situation import Situation
+from raftviz.teaching.rounds.round_builder import RoundBuilder
 
 
 @value
@@ -16,7 +16,7 @@ class Recipe:
     """Prepares a situation in which Raft's answer has the reason ``case``, for these sizes of the cluster."""
 
     case: Case
-    prepare: Callable[[Situation], OpenDecision]
+    prepare: Callable[[RoundBuilder], OpenDecision]
     sizes: tuple[int, ...] = (3, 5)
 
 

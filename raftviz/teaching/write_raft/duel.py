@@ -33,7 +33,7 @@ _HEAD = re.compile(
 
 
 @value
-class Record:
+class DuelRecord:
     """The fewest actions with which a player has violated a property, as statements of a scenario."""
 
     player: str
@@ -52,7 +52,7 @@ class Duel:
     rule: str
     code: str
     servers: int = SIZES[0]
-    record: Record | None = None
+    record: DuelRecord | None = None
 
     @property
     def settings(self) -> Settings:
@@ -68,7 +68,7 @@ class Duel:
             head += (f"#   {' '.join(action.split())}" for action in self.record.actions)
         return "\n".join((*head, "", self.code.strip(), ""))
 
-    def after(self, attempt: Record) -> "Duel":
+    def after(self, attempt: DuelRecord) -> "Duel":
         """Return the duel with a new record, if the attempt needs fewer actions."""
         is_better = self.record is None or len(attempt.actions) < len(self.record.actions)
         return attrs.evolve(self, record=attempt) if is_better else self
@@ -81,7 +81,7 @@ def read_duel(text: str) -> Duel | None:
     if head is None:
         return None
     actions = tuple(line[1:].strip() for line in (head["actions"] or "").splitlines())
-    record = None if head["player"] is None else Record(head["player"], actions)
+    record = None if head["player"] is None else DuelRecord(head["player"], actions)
     return Duel(head["rule"], text[head.end() :].strip(), int(head["servers"]), record)
 
 
@@ -144,7 +144,7 @@ def _lines_of(node: ast.stmt) -> range:
 
 
 @value
-class Attempt:
+class DuelAttempt:
     """A player's actions up to the first violation, and the first action that is not allowed."""
 
     actions: tuple[str, ...]
@@ -153,7 +153,7 @@ class Attempt:
     forbidden: str
 
 
-def attempt_on(checker: Checker, branch: Branch, count: int) -> Attempt:
+def attempt_on(checker: Checker, branch: Branch, count: int) -> DuelAttempt:
     """Return the attempt in the first ``count`` events of a branch."""
     first = next(iter(checker.violations_at(branch, count)), None)
     records = reversed([*branch.acts(0, count if first is None else first.event + 1)])
@@ -162,7 +162,7 @@ def attempt_on(checker: Checker, branch: Branch, count: int) -> Attempt:
         for record in records
         if isinstance(record.event, Acted) and not record.event.note
     ]
-    return Attempt(
+    return DuelAttempt(
         tuple(f"at {instant_text(time_us)} {act_to_text(act)}" for time_us, act in acts),
         first.property.title if first else "",
         next((act.activity for _, act in acts if act.word not in ALLOWED), ""),

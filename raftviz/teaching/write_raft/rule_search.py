@@ -23,7 +23,7 @@ from raftviz.teaching.write_raft.exercises import (
 )
 from raftviz.teaching.write_raft.rule_file import RuleError, WrittenRule, load_rule
 from raftviz.tools.search.random.search import search_randomly
-from raftviz.tools.search.results import Finding, Progress
+from raftviz.tools.search.results import SearchFinding, SearchProgress
 from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
 from raftviz.tools.search.search_process import (
     LOST,
@@ -62,7 +62,7 @@ INTERNAL = "raftviz has an internal error: "
 
 INTERRUPTED = "the process of the test was ended or stopped, for example for lack of memory"
 
-RuleSearch = Generator[Progress, None, Finding | SearchFailed]
+RuleSearch = Generator[SearchProgress, None, SearchFinding | SearchFailed]
 
 
 @value
@@ -163,7 +163,7 @@ def search_with_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSea
     return attrs.evolve(finding, says=f"{finding.says} {wrong}".rstrip())
 
 
-def _search_without_rule(request: RuleRequest) -> Iterator[Progress]:
+def _search_without_rule(request: RuleRequest) -> Iterator[SearchProgress]:
     """Repeat the first runs with the correct rules. An exception in these runs is a bug in raftviz."""
     runs = min(request.runs, _CONTROL_RUNS)
     goal = SearchGoal(NO_VARIANT, ANY_PROPERTY, {})
@@ -232,7 +232,7 @@ class RuleResult:
     session: str = ""
 
 
-def result_of(name: str, line: int, news: Finding | SearchFailed) -> RuleResult:
+def result_of(name: str, line: int, news: SearchFinding | SearchFailed) -> RuleResult:
     """Convert the result of a search with a student's rule to a ``RuleResult``."""
     if isinstance(news, SearchFailed):
         verdict = NOT_CHECKED if news.sentence.startswith((INTERRUPTED, INTERNAL, LOST)) else ERROR
@@ -269,7 +269,7 @@ def trying_rules(
                 return
             for process in [*running]:
                 news, request = process.poll(), process.request
-                if news is None or isinstance(news, Progress):
+                if news is None or isinstance(news, SearchProgress):
                     continue
                 process.stop()
                 if not running.pop(process) and process.has_died:

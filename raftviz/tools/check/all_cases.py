@@ -4,29 +4,29 @@ from functools import partial
 
 import attrs
 
-from raftviz.tools.check.case import Case
+from raftviz.tools.check.case import CheckCase
 from raftviz.tools.check.cluster.lab_cluster import run_script
+from raftviz.tools.check.cluster.lab_interface_checks import service_cases
 from raftviz.tools.check.cluster.random_faults import play_random_faults
-from raftviz.tools.check.cluster.service_checks import service_cases
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.maelstrom.clients import client_cases
 from raftviz.tools.check.program import Ability, Program
 from raftviz.tools.check.report import LabPart, Severity
 from raftviz.tools.check.situations.catalog import Situation, all_situations
-from raftviz.tools.check.situations.outcome import Outcome
+from raftviz.tools.check.situations.outcome import SituationOutcome
 from raftviz.tools.check.situations.runner import run_situation
-from raftviz.tools.check.situations.steps import Part
-from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.situations.situation_network import Pace
+from raftviz.tools.check.situations.steps import RaftPart
 from raftviz.tools.check.snapshots.cases import run_trial, snapshot_cases
-from raftviz.tools.check.snapshots.trial import SnapshotTrial
+from raftviz.tools.check.snapshots.situation_steps import SnapshotTrial
 
 
-def all_cases(program: Program) -> list[Case]:
+def all_cases(program: Program) -> list[CheckCase]:
     """Return the cases for this kind of program, in the order of the report."""
     return [*map(case_of, all_situations()), *cases_with_copies(program)]
 
 
-def cases_with_copies(program: Program) -> list[Case]:
+def cases_with_copies(program: Program) -> list[CheckCase]:
     """Return the cases in which raftviz writes no messages."""
     fixed = [*service_cases(program), *client_cases(program), *snapshot_cases(program)]
     if Ability.SERVICE not in program.abilities:
@@ -35,14 +35,14 @@ def cases_with_copies(program: Program) -> list[Case]:
         situation.id for situation in all_situations() if situation.severity is Severity.SAFETY
     ]
     others += [case.id for case in fixed]
-    plain = Case(
+    plain = CheckCase(
         "random-faults",
         "A random run with lost and late messages, and slow readers of applyCh",
         "apply",
         Severity.SAFETY,
         LabPart.LOG,
         _run_random_faults,
-        frozenset({*Part, Ability.EXACT_TIME}),
+        frozenset({*RaftPart, Ability.EXACT_TIME}),
         waits=10,
         relies_on=others,
     )
@@ -57,7 +57,7 @@ def cases_with_copies(program: Program) -> list[Case]:
     return [*fixed, plain, with_snapshots]
 
 
-def _run_random_faults(program: Program, dialect: Dialect, pace: Pace) -> Outcome:
+def _run_random_faults(program: Program, dialect: Dialect, pace: Pace) -> SituationOutcome:
     script = partial(play_random_faults, pace=pace, takes_snapshots=False)
     return run_script(script, program, dialect, pace)
 
@@ -67,9 +67,9 @@ def _play_with_snapshots(trial: SnapshotTrial) -> None:
     play_random_faults(trial.cluster, trial.pace, takes_snapshots=True)
 
 
-def case_of(situation: Situation) -> Case:
+def case_of(situation: Situation) -> CheckCase:
     """Return the case for a situation of the catalog."""
-    return Case(
+    return CheckCase(
         situation.id,
         situation.title,
         situation.rule,

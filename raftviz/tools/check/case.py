@@ -7,16 +7,16 @@ import attrs
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.program import Ability, Program
 from raftviz.tools.check.report import LabPart, Severity
-from raftviz.tools.check.situations.outcome import Outcome, Trait
+from raftviz.tools.check.situations.outcome import SituationOutcome, Trait
+from raftviz.tools.check.situations.situation_network import Pace
 from raftviz.tools.check.situations.steps import Need
-from raftviz.tools.check.situations.trial import Pace
 
-Run = Callable[[Program, Dialect, Pace], Outcome]
+Run = Callable[[Program, Dialect, Pace], SituationOutcome]
 """Runs a situation once, in any thread. It raises only CheckCancelledError."""
 
 
 @attrs.frozen(eq=False)
-class Case:
+class CheckCase:
     """A situation, and what it means if the program fails it twice."""
 
     id: str

@@ -9,7 +9,7 @@ from pathlib import Path
 import attrs
 
 from raftviz.tools.check.all_cases import all_cases, case_of, cases_with_copies
-from raftviz.tools.check.case import Case
+from raftviz.tools.check.case import CheckCase
 from raftviz.tools.check.conversations.campaign import CONVERSATIONS, converse
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.dialect.learning import DialectError, learn
@@ -20,16 +20,16 @@ from raftviz.tools.check.judgement import BLOCKED, Judgement, is_failure
 from raftviz.tools.check.maelstrom import maelstrom_program
 from raftviz.tools.check.maelstrom.clients import client_cases
 from raftviz.tools.check.program import Ability, Program, ProgramError, Trouble
-from raftviz.tools.check.relevance import relevant
-from raftviz.tools.check.report import LabPart, Problem, Progress, Report, Verdict
+from raftviz.tools.check.redundant_failures import relevant
+from raftviz.tools.check.report import CheckProgress, LabPart, Problem, Report, Verdict
 from raftviz.tools.check.situations.catalog import Situation, all_situations, situation_named
-from raftviz.tools.check.situations.outcome import Outcome, Result
+from raftviz.tools.check.situations.outcome import Result, SituationOutcome
 from raftviz.tools.check.situations.runner import run_situation
-from raftviz.tools.check.situations.steps import Need, Part
-from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.situations.situation_network import Pace
+from raftviz.tools.check.situations.steps import Need, RaftPart
 from raftviz.tools.check.transcript import EventKind
 
-Outcomes = dict[Case, list[Outcome]]
+Outcomes = dict[CheckCase, list[SituationOutcome]]
 
 _RUNS = 3
 """The highest number of runs of a situation."""
@@ -42,8 +42,8 @@ _USUAL_TIMEOUTS_S = (0.15, 3.0)
 _MEASUREMENTS = 5
 
 _MISSING: dict[Need, str] = {
-    Part.HEARTBEATS: "The program is unfinished: its leaders send no heartbeats that raftviz understands.",
-    Part.ENTRIES: "The program is unfinished: its leaders send no commands that raftviz understands.",
+    RaftPart.HEARTBEATS: "The program is unfinished: its leaders send no heartbeats that raftviz understands.",
+    RaftPart.ENTRIES: "The program is unfinished: its leaders send no commands that raftviz understands.",
     Ability.RESTART: "The protocol of Maelstrom has no restarts.",
     Ability.APPLY: "The program does not report what its followers apply.",
     Ability.READ: "This situation is only for Maelstrom, whose clients can read a value.",
@@ -58,7 +58,7 @@ _NO_TIME = "In real time, random conversations run only with “raftviz check --
 def check(
     target: Path | Sequence[str],
     mapping: str = "",
-    on_progress: Callable[[Progress], None] = lambda _: None,
+    on_progress: Callable[[CheckProgress], None] = lambda _: None,
     cancelled: threading.Event | None = None,
     *,
     folder: Path | None = None,
@@ -76,12 +76,12 @@ def check(
     def races() -> Outcomes:
         if not (detects_races and isinstance(target, Path)):
             return {}
-        on_progress(Progress("Running the race detector"))
+        on_progress(CheckProgress("Running the race detector"))
         return find_races(target, cancelled)
 
     try:
         if isinstance(target, Path):
-            on_progress(Progress("Building the program"))
+            on_progress(CheckProgress("Building the program"))
             opened = built_lab(target, cancelled)
         else:
             opened = maelstrom_program(target, folder, cancelled, longer_s=longer_s)
@@ -96,14 +96,14 @@ def check(
 def check_program(
     program: Program,
     mapping: str = "",
-    on_progress: Callable[[Progress], None] = lambda _: None,
+    on_progress: Callable[[CheckProgress], None] = lambda _: None,
     cancelled: threading.Event | None = None,
     *,
     longer_s: float = 0,
     run_last: Callable[[], Outcomes] = dict,
 ) -> Report:
     """Check a program that is ready to run. Setting ``cancelled`` must end its groups."""
-    on_progress(Progress("Learning the messages of the program"))
+    on_progress(CheckProgress("Learning the messages of the program"))
     try:
         dialect = _learn_until_sure(program, mapping)
     except ProgramError as error:
@@ -130,7 +130,7 @@ def _learn_until_sure(program: Program, mapping: str) -> Dialect:
 def judge(
     program: Program,
     dialect: Dialect,
-    on_progress: Callable[[Progress], None] = lambda _: None,
+    on_progress: Callable[[CheckProgress], None] = lambda _: None,
     cancelled: threading.Event | None = None,
     *,
     longer_s: float = 0,
@@ -138,7 +138,7 @@ def judge(
 ) -> Report:
     """Put a program whose dialect is known into each situation. ``run_last`` adds other outcomes."""
     has: dict[Need, bool] = dict.fromkeys(program.abilities, True)
-    has |= {Part.HEARTBEATS: dialect.has_heartbeats, Part.ENTRIES: dialect.has_entries}
+    has |= {RaftPart.HEARTBEATS: dialect.has_heartbeats, RaftPart.ENTRIES: dialect.has_entries}
     lacking = [need for need in _MISSING if not has.get(need)]
     cases = all_cases(program)
     possible = [case for case in cases if case.needs.isdisjoint(lacking)]
@@ -150,7 +150,7 @@ def judge(
     judgement = Judgement(program.abilities, traits)
     judgement.add_all(relevant(outcomes))
     failure = None
-    if lacking and isinstance(lacking[0], Part):
+    if lacking and isinstance(lacking[0], RaftPart):
         failure = dialect.failure or ProgramError(Trouble.UNFINISHED, _MISSING[lacking[0]])
         if failure.is_diagnosed:
             part = LabPart.LOG if dialect.has_heartbeats else LabPart.ELECTIONS
@@ -187,7 +187,7 @@ def _refusal(*errors: ProgramError) -> Report:
 def _with_copies(
     error: ProgramError,
     program: Program,
-    on_progress: Callable[[Progress], None],
+    on_progress: Callable[[CheckProgress], None],
     cancelled: threading.Event,
 ) -> Report:
     """Copies understand each other, so they can show a fault even if raftviz cannot write their messages."""
@@ -248,11 +248,11 @@ def _follower_timeouts_s(program: Program, dialect: Dialect, pace: Pace) -> list
 
 
 def _run_all(
-    situations: Sequence[Case],
+    situations: Sequence[CheckCase],
     program: Program,
     dialect: Dialect,
     pace: Pace,
-    on_progress: Callable[[Progress], None],
+    on_progress: Callable[[CheckProgress], None],
     cancelled: threading.Event,
 ) -> Outcomes:
     # The situations that wait longest begin first.
@@ -264,7 +264,7 @@ def _run_all(
         try:
             for done, future in enumerate(as_completed(futures.values()), 1):
                 future.result()
-                on_progress(Progress("Trying the situations", done, len(futures)))
+                on_progress(CheckProgress("Trying the situations", done, len(futures)))
         except BaseException:
             cancelled.set()
             pool.shutdown(cancel_futures=True)
@@ -273,14 +273,14 @@ def _run_all(
 
 
 def run_until_sure(
-    situation: Case | Situation, program: Program, dialect: Dialect, pace: Pace
-) -> list[Outcome]:
+    situation: CheckCase | Situation, program: Program, dialect: Dialect, pace: Pace
+) -> list[SituationOutcome]:
     """Run a situation until the server passes it at once, or fails it twice.
 
     In real time, each further run waits longer, because the computer may be busy.
     """
-    case = situation if isinstance(situation, Case) else case_of(situation)
-    program, outcomes = seeded(program, case.id), list[Outcome]()
+    case = situation if isinstance(situation, CheckCase) else case_of(situation)
+    program, outcomes = seeded(program, case.id), list[SituationOutcome]()
     for _ in range(_RUNS):
         outcome = case.run(program, dialect, pace)
         outcomes.append(outcome)
@@ -301,5 +301,5 @@ def run_until_sure(
     return outcomes
 
 
-def _is_repetition(outcomes: Sequence[Outcome]) -> bool:
+def _is_repetition(outcomes: Sequence[SituationOutcome]) -> bool:
     return len(outcomes) > 1 and outcomes[-1].sentence == outcomes[-2].sentence

@@ -5,8 +5,8 @@ from collections.abc import Mapping, Sequence
 
 import attrs
 
-from raftviz.tools.check.case import Case
-from raftviz.tools.check.parts import Evidence, state_of
+from raftviz.tools.check.case import CheckCase
+from raftviz.tools.check.parts import PartEvidence, state_of
 from raftviz.tools.check.program import Ability, ProgramError, Trouble
 from raftviz.tools.check.report import (
     Finding,
@@ -18,7 +18,7 @@ from raftviz.tools.check.report import (
     Severity,
     Verdict,
 )
-from raftviz.tools.check.situations.outcome import Outcome, Result, Trait
+from raftviz.tools.check.situations.outcome import Result, SituationOutcome, Trait
 from raftviz.tools.check.transcript import Transcript
 
 _STOPS_A_VERDICT = (Trouble.CRASH, Trouble.HANG, Trouble.FLOOD, Trouble.NOT_UNDERSTOOD)
@@ -32,7 +32,7 @@ _HIDDEN = "The program stops before the end of these situations, as a finding sh
 _TOO_FEW = "The server got into too few situations for a verdict."
 
 
-def is_failure(outcome: Outcome) -> bool:
+def is_failure(outcome: SituationOutcome) -> bool:
     """Return whether a run shows a mistake. A crash does so only after the opening of the situation."""
     if outcome.result is Result.FAILED or outcome.error is None:
         return outcome.result is Result.FAILED
@@ -50,11 +50,11 @@ class Judgement:
     _ranks: dict[object, tuple[int, bool]] = attrs.field(factory=dict, init=False)
     _problems: dict[str, Problem] = attrs.field(factory=dict, init=False)
     _passed: list[str] = attrs.field(factory=list, init=False)
-    _omitted: dict[str, list[Case]] = attrs.field(factory=dict, init=False)
+    _omitted: dict[str, list[CheckCase]] = attrs.field(factory=dict, init=False)
     _exclusion_reasons: set[str] = attrs.field(factory=set, init=False)
-    _faulted: list[Case] = attrs.field(factory=list, init=False)
+    _faulted: list[CheckCase] = attrs.field(factory=list, init=False)
     _unjudged: int = attrs.field(default=0, init=False)
-    _evidence: dict[LabPart, Counter[Evidence]] = attrs.field(
+    _evidence: dict[LabPart, Counter[PartEvidence]] = attrs.field(
         factory=lambda: {part: Counter() for part in LabPart}, init=False
     )
 
@@ -63,22 +63,24 @@ class Judgement:
         """Whether a finding so far is worse than a note."""
         return any(finding.severity is not Severity.NOTE for finding, _ in self._findings.values())
 
-    def omit(self, case: Case, reason: str, evidence: Evidence | None = None) -> None:
+    def omit(self, case: CheckCase, reason: str, evidence: PartEvidence | None = None) -> None:
         """Note that a case was not judged. Without ``evidence``, that says nothing about its part."""
         self._omitted.setdefault(reason, []).append(case)
         if evidence is not None:
             self._evidence[case.part][evidence] += 1
 
-    def exclude(self, case: Case, reason: str) -> None:
+    def exclude(self, case: CheckCase, reason: str) -> None:
         """Note that a case is only for another kind of program."""
         self.omit(case, reason)
         self._exclusion_reasons.add(reason)
 
-    def omit_after(self, case: Case, error: ProgramError) -> None:
+    def omit_after(self, case: CheckCase, error: ProgramError) -> None:
         """Note that a trouble kept a case from being judged."""
-        evidence = Evidence.SUSPECT if error.trouble in _STOPS_A_VERDICT else Evidence.UNJUDGED
+        evidence = (
+            PartEvidence.SUSPECT if error.trouble in _STOPS_A_VERDICT else PartEvidence.UNJUDGED
+        )
         if error.trouble is Trouble.UNFINISHED:
-            evidence = Evidence.UNFINISHED
+            evidence = PartEvidence.UNFINISHED
         self.omit(case, _HIDDEN if _stop_key(error) in self._findings else str(error), evidence)
 
     def add_problem(self, error: ProgramError) -> None:
@@ -102,7 +104,7 @@ class Judgement:
         key = _stop_key(error)
         self._findings[key], self._ranks[key] = (finding, part), (0, False)
 
-    def add_all(self, outcomes: Mapping[Case, Sequence[Outcome]]) -> None:
+    def add_all(self, outcomes: Mapping[CheckCase, Sequence[SituationOutcome]]) -> None:
         """Judge the cases by the outcomes of their runs."""
         failures = {
             case: next(
@@ -115,22 +117,24 @@ class Judgement:
             last = runs[-1]
             if case in failures and (causes := _possible_causes(case, failures)):
                 is_due_to_note = all(case.severity is Severity.NOTE for case in causes)
-                self.omit(case, BLOCKED, Evidence.UNJUDGED if is_due_to_note else Evidence.SUSPECT)
+                self.omit(
+                    case, BLOCKED, PartEvidence.UNJUDGED if is_due_to_note else PartEvidence.SUSPECT
+                )
             elif case in failures:
                 self.add_mistake(case, failures[case])
             elif last.error is not None:
                 self.add_problem(last.error)
                 self.omit_after(case, last.error)
             elif any(map(is_failure, runs)):
-                self.omit(case, _NOT_REPEATED, Evidence.UNJUDGED)
+                self.omit(case, _NOT_REPEATED, PartEvidence.UNJUDGED)
             elif last.result is Result.PASSED:
                 self._passed.append(case.id)
-                self._evidence[case.part][Evidence.PASSED] += 1
+                self._evidence[case.part][PartEvidence.PASSED] += 1
             else:
                 self._unjudged += 1
-                self.omit(case, last.sentence, Evidence.UNJUDGED)
+                self.omit(case, last.sentence, PartEvidence.UNJUDGED)
 
-    def add_mistake(self, case: Case, outcome: Outcome) -> None:
+    def add_mistake(self, case: CheckCase, outcome: SituationOutcome) -> None:
         """Note a mistake that has repeated. One mistake often shows in several cases.
 
         So a rule has at most one fault and one note, and a crash or a hang is named once. Snapshots have
@@ -148,11 +152,11 @@ class Judgement:
         if key not in self._findings or rank < self._ranks[key]:
             self._findings[key], self._ranks[key] = (finding, case.part), rank
         if is_note:
-            self._evidence[case.part][Evidence.PASSED] += 1
+            self._evidence[case.part][PartEvidence.PASSED] += 1
         else:
             self._faulted.append(case)
 
-    def _finding(self, case: Case, outcome: Outcome) -> Finding:
+    def _finding(self, case: CheckCase, outcome: SituationOutcome) -> Finding:
         severity, sentence, lines = case.severity, outcome.sentence, outcome.lines
         trait, rule = case.harmless_without, outcome.rule or case.rule
         if case.harmless_with in self.abilities or (trait and trait not in self.traits):
@@ -194,7 +198,7 @@ class Judgement:
         shown = {finding.situation for finding in findings}
         for case in self._faulted:
             if case.id not in shown:
-                self.omit(case, _SAME_RULE, Evidence.SUSPECT)
+                self.omit(case, _SAME_RULE, PartEvidence.SUSPECT)
         omissions = tuple(
             Omission(
                 reason,
@@ -213,7 +217,9 @@ class Judgement:
         )
 
 
-def _possible_causes(case: Case, failures: Mapping[Case, Outcome]) -> list[Case]:
+def _possible_causes(
+    case: CheckCase, failures: Mapping[CheckCase, SituationOutcome]
+) -> list[CheckCase]:
     """Return the other failed cases whose mistakes can explain the failure of this one."""
     own = failures[case]
     return [

@@ -6,7 +6,7 @@ from enum import Enum, auto
 from raftviz.tools.check.report import PartState
 
 
-class Evidence(Enum):
+class PartEvidence(Enum):
     """What one situation says about its part of the lab."""
 
     PASSED = auto()
@@ -17,11 +17,13 @@ class Evidence(Enum):
     UNJUDGED = auto()
 
 
-def state_of(evidence: Counter[Evidence]) -> PartState:
+def state_of(evidence: Counter[PartEvidence]) -> PartState:
     """Return the verdict for a part without a fault. It has passed only if most of it was judged."""
-    passed, unfinished = evidence[Evidence.PASSED], evidence[Evidence.UNFINISHED]
+    passed, unfinished = evidence[PartEvidence.PASSED], evidence[PartEvidence.UNFINISHED]
     if unfinished > passed:
         return PartState.NOT_BEGUN
-    if evidence[Evidence.SUSPECT] or passed <= 2 * (unfinished + evidence[Evidence.UNJUDGED]):
+    if evidence[PartEvidence.SUSPECT] or passed <= 2 * (
+        unfinished + evidence[PartEvidence.UNJUDGED]
+    ):
         return PartState.NOT_CHECKED
     return PartState.PASSED

@@ -58,7 +58,7 @@ class Envelope:
 
 
 @attrs.frozen
-class Applied:
+class CommandApplied:
     """A server has applied a command, or has told the client that the command was executed."""
 
     server: int
@@ -75,7 +75,7 @@ class ValueRead:
     command: Command | None
 
 
-Output = Envelope | Applied | ValueRead
+Output = Envelope | CommandApplied | ValueRead
 
 
 class Trouble(StrEnum):

@@ -112,7 +112,7 @@ class Report:
 
 
 @attrs.frozen
-class Progress:
+class CheckProgress:
     """What a check does now, such as “Building the program”. ``total`` is 0 if it is unknown."""
 
     activity: str

@@ -11,7 +11,7 @@ from raftviz.core.sim.decisions.decision import DELETE, OpenDecision
 from raftviz.core.sim.world import World
 from raftviz.system.immutable import value
 from raftviz.tools.consequences import result_text
-from raftviz.tools.consequences.delay import Delay, find_delay
+from raftviz.tools.consequences.delay import GoalDelay, find_delay
 from raftviz.tools.consequences.future import Future, Scene
 from raftviz.tools.consequences.harm import MOST_MOVES, find_harm
 from raftviz.tools.consequences.result_text import Results
@@ -143,7 +143,7 @@ class _Teller:
         yours = self.told(decided.scenes, ending)
         return Consequence("none", yours, self.told(by_raft.scenes, "This is what Raft does."))
 
-    def of_delay(self, delay: Delay, remark: str) -> Consequence:
+    def of_delay(self, delay: GoalDelay, remark: str) -> Consequence:
         results = result_text.of_delay(self._decision, delay, self._start.world)
         results = results._replace(yours=results.yours + remark)
         return self._consequence("delay", results, delay.yours, delay.rafts)

@@ -21,7 +21,7 @@ _SHOWN_BEATS = 2
 
 
 @value
-class Goal:
+class ClusterGoal:
     """Something that the cluster works towards. ``words`` say that it is reached, and ``missed`` the opposite."""
 
     words: str
@@ -32,10 +32,10 @@ class Goal:
 
 
 @value
-class Delay:
+class GoalDelay:
     """The two futures until a goal. The wrong one needs ``yours_us``, or has missed it in this time."""
 
-    goal: Goal
+    goal: ClusterGoal
     yours: Future
     rafts: Future
     yours_us: int
@@ -44,7 +44,7 @@ class Delay:
 
 def find_delay(
     decided: Future, by_raft: Future, decision: OpenDecision
-) -> Generator[None, None, Delay | None]:
+) -> Generator[None, None, GoalDelay | None]:
     """Return the most important goal that a wrong answer delays, or None. Yield after each simulation.
 
     In both futures, the server has just followed an answer, and no time has passed.
@@ -72,36 +72,40 @@ def find_delay(
         yours.run(end_us, goal.is_reached)
         waited_us = yours.world.time_us - world.time_us
         if goal.is_reached(yours.world):
-            return Delay(goal, yours, rafts, waited_us, is_missed=False)
+            return GoalDelay(goal, yours, rafts, waited_us, is_missed=False)
         shown.run(shown.world.time_us + _SHOWN_BEATS * timers.heartbeat_us)
-        return Delay(goal, shown, rafts, waited_us, is_missed=True)
+        return GoalDelay(goal, shown, rafts, waited_us, is_missed=True)
     return None
 
 
-def _goals(by_raft: World, decided: World, decision: OpenDecision) -> Iterator[Goal]:
+def _goals(by_raft: World, decided: World, decision: OpenDecision) -> Iterator[ClusterGoal]:
     me, message, sender = decision.server.id, decision.flight.message, decision.flight.source
     has_leader = partial(_has_leader, me, by_raft.hosts[me].server.current_term)
     needs_majority = decision.name in (VOTE, ACCEPT, DELETE)
-    yield Goal("the cluster has a leader", "the cluster has no leader", has_leader, needs_majority)
+    yield ClusterGoal(
+        "the cluster has a leader", "the cluster has no leader", has_leader, needs_majority
+    )
     for client in decided.clients.values():
         if client.operation is not None:
             what = f"its response for {command_words(client.operation.command.text)}"
             answered = partial(_is_answered, client.id, client.serial)
-            yield Goal(
+            yield ClusterGoal(
                 f"the client gets {what}", f"the client waits for {what}", answered, needs_majority
             )
     for last in message.entries[-1:] if isinstance(message, AppendEntriesRequest) else ():
         stores = partial(_stores, me, last.index, last.term)
-        yield Goal(f"you store entry {last.index}", f"you lack entry {last.index}", stores)
+        yield ClusterGoal(f"you store entry {last.index}", f"you lack entry {last.index}", stores)
     if decision.name == COMMIT:
-        yield Goal(
+        yield ClusterGoal(
             f"you execute entry {decision.right}",
             f"you have not executed entry {decision.right}",
             lambda world: world.hosts[me].server.commit_index >= decision.right,
         )
     if decision.name == SAVE:
         responded = partial(_has_responded, me, sender)
-        yield Goal(f"{name(sender)} has your response", f"{name(sender)} waits for you", responded)
+        yield ClusterGoal(
+            f"{name(sender)} has your response", f"{name(sender)} waits for you", responded
+        )
 
 
 def _has_leader(me: int, term: int, world: World) -> bool:

@@ -12,7 +12,7 @@ from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import ClientRequest, ClientResponse
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.server import Leader, Server
-from raftviz.tools.consequences.delay import Delay
+from raftviz.tools.consequences.delay import GoalDelay
 from raftviz.tools.consequences.phrases import entry_words, server_words
 
 _SECOND_US = 1000 * US_PER_MS
@@ -118,7 +118,7 @@ def _holders(me: int, world: World, entry: Entry, words: str) -> str:
     return f"So far, {only}{server_words(me, *holders)} {verb} {words} as entry {entry.index}."
 
 
-def of_delay(decision: OpenDecision, delay: Delay, start: World) -> Results:
+def of_delay(decision: OpenDecision, delay: GoalDelay, start: World) -> Results:
     """Return the sentences about a delay. ``start`` is the cluster before the decision."""
     me, sender, goal = decision.server.id, decision.flight.source, delay.goal
     away = [

@@ -12,8 +12,8 @@ from raftviz.system.worker_pools import ProcessPool, TaskDispatcher, WorkerPool,
 from raftviz.tools.experiments.failover_trial import (
     DISK_US,
     LATENCY_US,
+    FailoverTrial,
     TimeoutRange,
-    Trial,
     run_trial,
 )
 
@@ -106,17 +106,17 @@ PARAMETERS = (
 class Elections:
     """The trials for one range of election timeouts, sorted by the time without a leader."""
 
-    def __init__(self, timeouts: TimeoutRange, trials: Iterable[Trial] = ()) -> None:
+    def __init__(self, timeouts: TimeoutRange, trials: Iterable[FailoverTrial] = ()) -> None:
         self.timeouts = timeouts
-        self.trials: list[Trial] = []
+        self.trials: list[FailoverTrial] = []
         self.add(trials)
 
-    def add(self, trials: Iterable[Trial]) -> None:
+    def add(self, trials: Iterable[FailoverTrial]) -> None:
         """Add trials, and sort all trials by the time without a leader."""
         self.trials = sorted([*self.trials, *trials], key=_order)
 
     @property
-    def median(self) -> Trial | None:
+    def median(self) -> FailoverTrial | None:
         """The trial with the median downtime.
 
         With an even number of trials, two trials are in the middle. This is the one with the
@@ -125,7 +125,7 @@ class Elections:
         return self.trials[(len(self.trials) - 1) // 2] if self.trials else None
 
     @property
-    def longest(self) -> Trial | None:
+    def longest(self) -> FailoverTrial | None:
         """The trial with the longest downtime."""
         return self.trials[-1] if self.trials else None
 
@@ -136,7 +136,7 @@ class Elections:
         return sum(times) / len(times) if times and len(times) == len(self.trials) else None
 
 
-def _order(trial: Trial) -> tuple[bool, int, int]:
+def _order(trial: FailoverTrial) -> tuple[bool, int, int]:
     return trial.downtime_us is None, trial.downtime_us or 0, trial.seed
 
 
@@ -148,7 +148,7 @@ class TrialBatch:
     seeds: range
 
 
-def run_batch(batch: TrialBatch) -> list[Trial]:
+def run_batch(batch: TrialBatch) -> list[FailoverTrial]:
     """Run the trials of a batch in a worker process."""
     return [run_trial(batch.timeouts, seed) for seed in batch.seeds]
 
@@ -186,7 +186,7 @@ def measure(
     trials: int = TRIALS,
     seed: int = 1,
     wait_s: float = 0.2,
-) -> Iterator[list[Trial] | None]:
+) -> Iterator[list[FailoverTrial] | None]:
     """Run the experiment and yield finished trials.
 
     If no trial finishes within ``wait_s`` seconds, yield None, so that the caller can stop the experiment.
@@ -210,12 +210,12 @@ class Measurement:
         self._work = measure(ranges, self._pool, trials=trials, wait_s=0)
         self._error = ""
 
-    def poll(self) -> list[Trial] | str | None:
+    def poll(self) -> list[FailoverTrial] | str | None:
         """Return the trials that have finished since the last call, or None if there are none.
 
         After the last trial, return an error message, or an empty text if no error occurred.
         """
-        finished: list[Trial] = []
+        finished: list[FailoverTrial] = []
         try:
             while (done := next(self._work)) is not None:
                 finished += done

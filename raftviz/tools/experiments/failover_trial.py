@@ -89,7 +89,7 @@ class TimeoutRange:
 
 
 @value
-class Trial:
+class FailoverTrial:
     """The result of a trial.
 
     ``downtime_us`` is the time from the crash until all running servers knew the new leader. It is None if
@@ -131,7 +131,7 @@ def trial_settings(timeouts: TimeoutRange, seed: int) -> Settings:
     )
 
 
-def run_trial(timeouts: TimeoutRange, seed: int) -> Trial:
+def run_trial(timeouts: TimeoutRange, seed: int) -> FailoverTrial:
     """Simulate a trial. The same arguments give the same result on every computer."""
     settings = trial_settings(timeouts, seed)
     world = World.at(new_history(settings))
@@ -145,7 +145,7 @@ def run_trial(timeouts: TimeoutRange, seed: int) -> Trial:
     crash_us = world.time_us + wait_us
     world.run_until(crash_us)
     perform(world, acts.Crash(_FIRST_LEADER))
-    return Trial(timeouts, seed, crash_us, _measure_downtime(world, crash_us))
+    return FailoverTrial(timeouts, seed, crash_us, _measure_downtime(world, crash_us))
 
 
 def _next_event(world: World) -> Record:
@@ -175,12 +175,12 @@ def new_leader(world: World) -> int:
     return leader if is_known and isinstance(world.hosts[leader].server.role, Leader) else 0
 
 
-def session_text(trial: Trial) -> str:
+def session_text(trial: FailoverTrial) -> str:
     """Return a trial as the text of a ``.raft`` file, which opens at the time of the crash."""
     return "\n".join((*_session_lines(trial), ""))
 
 
-def _session_lines(trial: Trial) -> Iterator[str]:
+def _session_lines(trial: FailoverTrial) -> Iterator[str]:
     branch, crash = "election", f"at {instant_text(trial.crash_us)}"
     yield f"raft {VERSION}"
     yield f'look "{branch}" {crash}'
@@ -195,7 +195,7 @@ def _session_lines(trial: Trial) -> Iterator[str]:
     yield from ("", "end")
 
 
-def _end_title(trial: Trial) -> str:
+def _end_title(trial: FailoverTrial) -> str:
     if trial.downtime_us is None:
         return f"No leader after {ms_words(LIMIT_US)}"
     return f"A new leader after {ms_words(trial.downtime_us)}"

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from raftviz.raft.messages import MESSAGE_TYPES
 from raftviz.tools.log_files.observations import Sight
-from raftviz.tools.log_files.story import Story
+from raftviz.tools.log_files.story import ClusterStory
 
 _TYPES = {name.lower(): name for name in MESSAGE_TYPES} | {
     "msgvote": "RequestVote",
@@ -30,7 +30,7 @@ _ONCE = ("RequestVote", "RequestVoteResponse")
 """Several lines can mention the same message of these types. A repetition contains nothing new."""
 
 
-class Route(NamedTuple):
+class MessageIdentity(NamedTuple):
     """A message as far as logs distinguish it from others."""
 
     type: str
@@ -43,19 +43,19 @@ class LogMessage(NamedTuple):
     """A message that arrives. If the logs do not say when it was sent, its id is 0."""
 
     id: int
-    route: Route
+    route: MessageIdentity
 
 
 class LogMessages:
     """The messages of a cluster. Ask for them in the order of the lines."""
 
-    def __init__(self, story: Story) -> None:
-        self._arrivals: dict[Route, deque[int]] = defaultdict(deque)
+    def __init__(self, story: ClusterStory) -> None:
+        self._arrivals: dict[MessageIdentity, deque[int]] = defaultdict(deque)
         """For each message, the times at which it arrives."""
-        self._in_flight: dict[Route, deque[int]] = defaultdict(deque)
+        self._in_flight: dict[MessageIdentity, deque[int]] = defaultdict(deque)
         self._asked: dict[tuple[int, int], list[int]] = defaultdict(list)
         """For each candidate and term, the servers that received a vote request."""
-        self._sent: set[Route] = set()
+        self._sent: set[MessageIdentity] = set()
         """The messages for which a line says that they were sent."""
         self._ids = 0
         for sight in story.log.sights():
@@ -73,7 +73,7 @@ class LogMessages:
         if sight.facts.get("role") == "candidate":
             term = sight.facts.get("term", 0)
             concluded = (
-                Route("RequestVote", sight.server, voter, term)
+                MessageIdentity("RequestVote", sight.server, voter, term)
                 for voter in self._asked[sight.server, term]
             )
             routes += [route for route in concluded if route not in self._sent]
@@ -94,24 +94,24 @@ class LogMessages:
         return LogMessage(sent.popleft() if sent else 0, route)
 
 
-def _routes(sight: Sight) -> tuple[Route | None, Route | None]:
+def _routes(sight: Sight) -> tuple[MessageIdentity | None, MessageIdentity | None]:
     """Return the message that a server received, and the one that it sent, according to a line."""
     facts, server = sight.facts, sight.server
     term = facts.get("term", 0)
     if (kind := _TYPES.get(facts.get("message", ""))) and ("from" in facts or "to" in facts):
         term = facts.get("message_term", term)
-        route = Route(kind, facts.get("from", server), facts.get("to", server), term)
+        route = MessageIdentity(kind, facts.get("from", server), facts.get("to", server), term)
         if not (route.sender and route.receiver) or route.sender == route.receiver:
             return None, None
         return (None, route) if route.sender == server else (route, None)
     if voter := facts.get("voter") or facts.get("refuser"):
-        response = Route("RequestVoteResponse", voter, server, term)
+        response = MessageIdentity("RequestVoteResponse", voter, server, term)
         return (response if voter != server else None), None
     # A line with a role describes the whole state, so the server can have voted earlier.
     candidate = facts.get("refused") or (facts.get("voted_for") if "role" not in facts else 0)
     if candidate and candidate != server:
         return (
-            Route("RequestVote", candidate, server, term),
-            Route("RequestVoteResponse", server, candidate, term),
+            MessageIdentity("RequestVote", candidate, server, term),
+            MessageIdentity("RequestVoteResponse", server, candidate, term),
         )
     return None, None

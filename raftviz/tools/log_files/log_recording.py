@@ -16,12 +16,12 @@ from raftviz.core.sim.units import US_PER_MS, ms
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
-from raftviz.tools.log_files.conclusions.proofs import Finding
+from raftviz.tools.log_files.conclusions.proofs import Contradiction
 from raftviz.tools.log_files.log_messages import LogMessage, LogMessages
 from raftviz.tools.log_files.log_states import LogStates, StateChange
 from raftviz.tools.log_files.observations import Sight
 from raftviz.tools.log_files.reading.log_file import quoted_lines
-from raftviz.tools.log_files.story import Story
+from raftviz.tools.log_files.story import ClusterStory
 
 Told = dict[str, Any]
 
@@ -37,7 +37,7 @@ def quote_start(file: str, line: int) -> str:
     return f"{file}, line {line}: "
 
 
-def recording_of(story: Story, title: str, *, has_events: bool = True) -> Iterator[str]:
+def recording_of(story: ClusterStory, title: str, *, has_events: bool = True) -> Iterator[str]:
     """Yield the lines of a recording. Raises ScriptError if there are too many events."""
     times = _times_of(story)
     header = {
@@ -61,7 +61,7 @@ def recording_of(story: Story, title: str, *, has_events: bool = True) -> Iterat
         yield json.dumps(event, ensure_ascii=False)
 
 
-def _times_of(story: Story) -> TimeDisplay:
+def _times_of(story: ClusterStory) -> TimeDisplay:
     kinds = {file.time_kind for file in story.log.files}
     if "none" in kinds or story.end_us - story.zero_us > MAX_TIME_US:
         return TimeDisplay(is_known=False)
@@ -72,7 +72,7 @@ def _times_of(story: Story) -> TimeDisplay:
 
 
 class _EventWriter:
-    def __init__(self, story: Story) -> None:
+    def __init__(self, story: ClusterStory) -> None:
         self._story = story
         self._messages = LogMessages(story)
 
@@ -83,7 +83,7 @@ class _EventWriter:
         """Yield the events in the order of time."""
         log, states = self._story.log, LogStates(self._story)
         texts = [quoted_lines(file) for file in log.files]
-        proved: dict[tuple[int, int], list[Finding]] = defaultdict(list)
+        proved: dict[tuple[int, int], list[Contradiction]] = defaultdict(list)
         for finding in self._story.violations:
             proved[finding.second.file, finding.second.line].append(finding)
         numbers = {
@@ -107,7 +107,7 @@ class _EventWriter:
         time_us = max(0, sight.time_us - self._story.zero_us)  # a first line can lack its time
         return {"kind": "note", "part": self._name(server), "time_us": time_us, "text": text}
 
-    def _violation(self, finding: Finding, earlier: int) -> Told:
+    def _violation(self, finding: Contradiction, earlier: int) -> Told:
         told = self._note(finding.second.server, finding.second, finding.explanation)
         return told | {
             "violates": finding.property.name,

@@ -10,7 +10,7 @@ from raftviz.core.sim.units import US_PER_S
 from raftviz.system.plurals import counted
 from raftviz.tools.log_files.conclusions.evidence import Statement
 from raftviz.tools.log_files.conclusions.outages import Outage
-from raftviz.tools.log_files.conclusions.proofs import Finding
+from raftviz.tools.log_files.conclusions.proofs import Contradiction
 from raftviz.tools.log_files.reading.source_names import some_names
 from raftviz.tools.log_files.report_json import JsonWriter, lines_json
 from raftviz.tools.log_files.sentences.advice import advice
@@ -33,7 +33,7 @@ from raftviz.tools.log_files.sentences.wording import (
     names_text,
     span_text,
 )
-from raftviz.tools.log_files.story import Story, spoken_name
+from raftviz.tools.log_files.story import ClusterStory, spoken_name
 from raftviz.tools.log_files.times.clocks import ROUGH_CLOCK_US
 
 GUESS = "Guess: "
@@ -72,7 +72,7 @@ class LogReport:
 
     def __init__(
         self,
-        story: Story,
+        story: ClusterStory,
         notes: Sequence[str] = (),
         earlier: "Sequence[LogReport]" = (),
     ) -> None:
@@ -340,7 +340,7 @@ class LogReport:
             "title": self.story.log.title,
         }
 
-    def _finding_json(self, writer: JsonWriter, finding: Finding) -> dict[str, Any]:
+    def _finding_json(self, writer: JsonWriter, finding: Contradiction) -> dict[str, Any]:
         first, second = map(self.story.evidence, (finding.first, finding.second))
         return {
             "property": finding.property.name,

@@ -14,7 +14,7 @@ from raftviz.core.recordings.schema import MAX_NUMBER, NOBODY, ROLES
 from raftviz.core.sim.host import SHUT_DOWN
 from raftviz.core.sim.units import NEVER, US_PER_S
 from raftviz.tools.log_files.observations import Sight
-from raftviz.tools.log_files.story import Story
+from raftviz.tools.log_files.story import ClusterStory
 
 Told = dict[str, Any]
 
@@ -57,7 +57,7 @@ class _Shown:
 class LogStates:
     """The states of the servers. Ask for each line in the order of time."""
 
-    def __init__(self, story: Story) -> None:
+    def __init__(self, story: ClusterStory) -> None:
         self._story = story
         self._shutdown_us = NEVER if story.log.files[0].pattern.knows("start") else _SHUTDOWN_US
         self._shown: dict[int, _Shown] = defaultdict(_Shown)

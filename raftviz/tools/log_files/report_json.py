@@ -6,12 +6,12 @@ from typing import Any
 from raftviz.core.sim.time_display import clock_text
 from raftviz.core.sim.units import US_PER_MS, US_PER_S
 from raftviz.tools.log_files.conclusions.elections import Election
-from raftviz.tools.log_files.conclusions.evidence import Evidence, Statement, basis_of
+from raftviz.tools.log_files.conclusions.evidence import CitedLine, Statement, basis_of
 from raftviz.tools.log_files.conclusions.outages import Outage
 from raftviz.tools.log_files.conclusions.server_events import ServerEvent
 from raftviz.tools.log_files.sentences.cause_sentences import CauseSentences
 from raftviz.tools.log_files.sentences.wording import Wording, moment
-from raftviz.tools.log_files.story import Story
+from raftviz.tools.log_files.story import ClusterStory
 
 Json = dict[str, Any]
 
@@ -34,7 +34,7 @@ _KINDS = (
 class JsonWriter:
     """Writes the parts of a report. Unknown values are None."""
 
-    def __init__(self, story: Story) -> None:
+    def __init__(self, story: ClusterStory) -> None:
         self._story, self._words = story, Wording(story)
         self._causes = CauseSentences(self._words)
         self._names = [None, *story.log.servers]
@@ -58,7 +58,7 @@ class JsonWriter:
             "lines": {"read": read, "recognised": recognized, "ignored": read - recognized},
         }
 
-    def time(self, line: Evidence | None) -> str | float | None:
+    def time(self, line: CitedLine | None) -> str | float | None:
         """Return the time of a line: a date, or ms since the first line. Only a known zone gives a “Z”."""
         if line is None or not line.is_timed:
             return None
@@ -189,7 +189,7 @@ class JsonWriter:
         return found
 
 
-def lines_json(lines: Sequence[Evidence]) -> list[Json]:
+def lines_json(lines: Sequence[CitedLine]) -> list[Json]:
     """Return where some lines are."""
     places = dict.fromkeys((evidence.file, evidence.line) for evidence in lines)
     return [{"file": file, "line": line} for file, line in places]

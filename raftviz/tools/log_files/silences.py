@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
-from raftviz.tools.log_files.conclusions.evidence import Evidence
+from raftviz.tools.log_files.conclusions.evidence import CitedLine
 from raftviz.tools.log_files.conclusions.server_events import ServerEvent
 from raftviz.tools.log_files.times.log_times import read_duration
 
@@ -12,7 +12,7 @@ from raftviz.tools.log_files.times.log_times import read_duration
 class Silence(NamedTuple):
     """A line that says for how long its writer has had no response from another server."""
 
-    line: Evidence
+    line: CitedLine
     length_us: int
 
     @property
@@ -27,7 +27,7 @@ class Silences:
     def __init__(self) -> None:
         self._found: dict[tuple[int, int], list[Silence]] = defaultdict(list)
 
-    def note(self, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def note(self, line: CitedLine, facts: Mapping[str, Any]) -> None:
         """Note what a line says."""
         other = facts.get("unreachable")
         if other and (length_us := read_duration(facts.get("duration", ""))):

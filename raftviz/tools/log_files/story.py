@@ -14,13 +14,13 @@ from raftviz.tools.log_files.cluster_log import ClusterLog
 from raftviz.tools.log_files.conclusions.circumstances import Circumstances
 from raftviz.tools.log_files.conclusions.elections import Election, ElectionFinder
 from raftviz.tools.log_files.conclusions.end_state import EndState, end_state
-from raftviz.tools.log_files.conclusions.evidence import Evidence, line_at
+from raftviz.tools.log_files.conclusions.evidence import CitedLine, line_at
 from raftviz.tools.log_files.conclusions.leaders import WITHOUT_LEADER, LeaderFinder
 from raftviz.tools.log_files.conclusions.likely_causes import LikelyCauses
 from raftviz.tools.log_files.conclusions.mixed_groups import mixed_groups
 from raftviz.tools.log_files.conclusions.outages import Outage, OutageFinder
 from raftviz.tools.log_files.conclusions.periods import LeaderlessView, Leadership
-from raftviz.tools.log_files.conclusions.proofs import Finding, ProofFinder
+from raftviz.tools.log_files.conclusions.proofs import Contradiction, ProofFinder
 from raftviz.tools.log_files.conclusions.server_events import EventFinder, ServerEvent
 from raftviz.tools.log_files.observations import Sight
 from raftviz.tools.log_files.patterns.log_facts import FACTS, IDENTITY
@@ -49,7 +49,7 @@ def _has_lost_role(sight: Sight) -> bool:
     return event == "not-leader" or (event == "lost-leader" and is_itself)
 
 
-class Story:
+class ClusterStory:
     """What happened in a cluster, according to its logs. Run the generator ``reading`` until it ends."""
 
     state: EndState
@@ -63,23 +63,23 @@ class Story:
         self.views: Sequence[LeaderlessView] = []
         self.outages: Sequence[Outage] = []
         self.events: Sequence[ServerEvent] = []
-        self.violations: Sequence[Finding] = []
-        self.suspicions: Sequence[Finding] = []
+        self.violations: Sequence[Contradiction] = []
+        self.suspicions: Sequence[Contradiction] = []
         """Lines that look like a violation of Raft, but do not prove it."""
-        self.mixed_lines: Sequence[Evidence] = ()
+        self.mixed_lines: Sequence[CitedLine] = ()
         """Two lines of one id that cannot be from one group of Raft. Then no line is compared with another."""
-        self.group_victories: list[tuple[Evidence, int]] = []
+        self.group_victories: list[tuple[CitedLine, int]] = []
         """If groups are mixed, the lines in which a server wins, each with the term."""
         self.members: Sequence[int] = ()
         """The voting members at the end, if a line lists them."""
         self.circumstances = Circumstances()
         self.silences = Silences()
         self.causes = LikelyCauses(log.precision_us)
-        self.newer_terms: list[tuple[Evidence, int]] = []
+        self.newer_terms: list[tuple[CitedLine, int]] = []
         """The lines in which a leader learns of a newer term, each with the server that has this term."""
-        self.lost_roles: list[Evidence] = []
+        self.lost_roles: list[CitedLine] = []
         """The lines in which a server says that it has lost the role of the leader."""
-        self.last_lines: dict[int, Evidence] = {}
+        self.last_lines: dict[int, CitedLine] = {}
         """For each server, its last line about Raft."""
         self.shows_roles: set[int] = set()
         """The servers whose logs contain a line about a role or a leader."""
@@ -127,9 +127,9 @@ class Story:
             log, self.leaderships, self.elections, self.outages, self.views, found, stray_losses
         )
 
-    def _read_strays(self) -> Generator[None, None, list[Evidence]]:
+    def _read_strays(self) -> Generator[None, None, list[CitedLine]]:
         """Note the problems in the lines whose writer is unknown. Return the last one without a leader, if any."""
-        losses: list[Evidence] = []
+        losses: list[CitedLine] = []
         for number, sight in enumerate(self.log.stray_sights()):
             line = self.evidence(sight)
             self.causes.note(line._replace(is_certain=False), sight.facts)
@@ -176,11 +176,11 @@ class Story:
         file, last = self.log.files[sight.file], self.last_lines.get(sight.server)
         return bool(last and last.file == file.source.name and file.omits(last.line, sight.line))
 
-    def evidence(self, sight: Sight) -> Evidence:
+    def evidence(self, sight: Sight) -> CitedLine:
         """Return the line of a sight."""
         file = self.log.files[sight.file]
         is_certain = sight.is_certain and file.pattern.trust == "exact"
-        return Evidence(
+        return CitedLine(
             file.source.name, sight.line, sight.server, sight.time_us, sight.is_timed, is_certain
         )
 

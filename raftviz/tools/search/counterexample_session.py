@@ -17,7 +17,7 @@ from raftviz.core.sim.units import duration_text, instant_text
 from raftviz.core.sim.world import World
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
-from raftviz.tools.search.results import Finding, Progress
+from raftviz.tools.search.results import SearchFinding, SearchProgress
 from raftviz.tools.search.run_plan import (
     Plan,
     PlanRunner,
@@ -109,13 +109,13 @@ def _correct_rule(variant: str) -> str:
 def finding_of(
     plan: Plan,
     goal: SearchGoal,
-    progress: Progress,
+    progress: SearchProgress,
     seconds: float,
     *,
     seed: int = -1,
     minimal: bool = True,
     more: str = "",
-) -> Finding:
+) -> SearchFinding:
     """Run a plan that violates the property of ``goal`` again, and describe this counterexample.
 
     The summary contains the violated property, the number of actions, and the time. ``more`` follows it.
@@ -128,7 +128,7 @@ def finding_of(
     if minimal and actions > 1:
         says += " All of these actions are necessary."
     says += more
-    return Finding(
+    return SearchFinding(
         found=True,
         variant=goal.variant,
         property=violation.property.name,

@@ -1,6 +1,6 @@
 """The classes for the progress and the result of a search.
 
-A search is a generator that yields ``Progress`` and returns a ``Finding``. To stop a search, close the
+A search is a generator that yields ``SearchProgress`` and returns a ``SearchFinding``. To stop a search, close the
 generator. If the search has already found a counterexample, it is in ``best`` of the last progress.
 """
 
@@ -17,7 +17,7 @@ SHRINKING = "shrinking"
 
 
 @value
-class Finding:
+class SearchFinding:
     """The result of a search: a counterexample, or how many runs or states contain no violation.
 
     - ``property``: the name of the violated property, or empty.
@@ -45,7 +45,7 @@ class Finding:
 
 
 @value
-class Progress:
+class SearchProgress:
     """The progress of a search.
 
     - ``phase``: ``SEARCHING``, or ``SHRINKING`` while a counterexample is made shorter.
@@ -62,11 +62,11 @@ class Progress:
     states: int = 0
     depth: int = 0
     acts: int = 0
-    best: Finding | None = None
+    best: SearchFinding | None = None
     steps: int = 0
 
 
-def stopped(progress: Progress, variant: str) -> Finding:
+def stopped(progress: SearchProgress, variant: str) -> SearchFinding:
     """Return the result of a search that the user has stopped. It can contain a counterexample."""
     if progress.best is not None:
         says = f"{progress.best.says} The search was stopped early, so a shorter run may exist."
@@ -74,16 +74,18 @@ def stopped(progress: Progress, variant: str) -> Finding:
     runs, states = progress.runs, progress.states
     seen = counted(states, "state") if states else counted(runs, "run")
     says = f"The search was stopped after {seen}. It found no violation."
-    return Finding(found=False, variant=variant, runs=runs, states=states, says=says)
+    return SearchFinding(found=False, variant=variant, runs=runs, states=states, says=says)
 
 
-Search = Generator[Progress, None, Finding]
+Search = Generator[SearchProgress, None, SearchFinding]
 """A search: a generator that yields its progress and returns its result."""
 
 R = TypeVar("R")
 
 
-def run_search(search: Generator[Progress, None, R], report: Callable[[Progress], object]) -> R:
+def run_search(
+    search: Generator[SearchProgress, None, R], report: Callable[[SearchProgress], object]
+) -> R:
     """Run a search until it ends. Call ``report`` with its progress, and return its result."""
     while True:
         try:

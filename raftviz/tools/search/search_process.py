@@ -20,7 +20,7 @@ from raftviz.system.worker_pools import WorkerPoolError
 from raftviz.tools.search.exhaustive.bounds import PLAIN, Bounds
 from raftviz.tools.search.exhaustive.search import search_exhaustively
 from raftviz.tools.search.random.search import LIMIT_S, search_randomly
-from raftviz.tools.search.results import Finding, Progress, Search, run_search
+from raftviz.tools.search.results import Search, SearchFinding, SearchProgress, run_search
 from raftviz.tools.search.run_plan import SearchGoal
 
 _EVERY_S = 0.05
@@ -60,8 +60,8 @@ class SearchFailed:
     line: int = 0
 
 
-News = Progress | Finding | SearchFailed
-Make = Callable[[Any], Generator[Progress, None, "Finding | SearchFailed"]]
+News = SearchProgress | SearchFinding | SearchFailed
+Make = Callable[[Any], Generator[SearchProgress, None, "SearchFinding | SearchFailed"]]
 """The type of functions that create a search from its parameters, such as a ``SearchRequest``."""
 
 
@@ -80,7 +80,7 @@ def report_search(news: Connection, request: Any, make: Make = search_of) -> Non
     relax_gc()
     sent_s, phase = 0.0, ""
 
-    def report(progress: Progress) -> None:
+    def report(progress: SearchProgress) -> None:
         """Send the progress, but not too often."""
         nonlocal sent_s, phase
         now_s = time.monotonic()
@@ -122,7 +122,7 @@ class SearchProcess:
         try:
             while self._open and self._news.poll():
                 newest = self._news.recv()
-                if not isinstance(newest, Progress):
+                if not isinstance(newest, SearchProgress):
                     break
         except (EOFError, OSError):
             return SearchFailed(LOST)

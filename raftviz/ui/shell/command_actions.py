@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QMainWindow
 
 from raftviz.system.platforms.keyboard import key_text
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, always, obstacle_text
+from raftviz.ui.base.session.command_type import WindowCommand, always, obstacle_text
 from raftviz.ui.base.widgets import plain_text as plain
 from raftviz.ui.shell.command_table import COMMANDS
 
@@ -27,7 +27,7 @@ def create_actions(window: QMainWindow) -> dict[str, QAction]:
     return {command.id: _create_action(command, window) for command in COMMANDS}
 
 
-def _create_action(command: Command, window: QMainWindow) -> QAction:
+def _create_action(command: WindowCommand, window: QMainWindow) -> QAction:
     action = QAction(command.title, window)
     action.setObjectName(command.id)
     action.setShortcuts([QKeySequence(key) for key in command.active_keys])
@@ -41,7 +41,7 @@ def _create_action(command: Command, window: QMainWindow) -> QAction:
 
 
 @cache
-def _tooltip(command: Command, now: str = "") -> str:
+def _tooltip(command: WindowCommand, now: str = "") -> str:
     """Return the tooltip of a command: its description and its keyboard shortcuts.
 
     If the text of the menu entry can change, ``now`` is the current text. The tooltip then starts
@@ -63,7 +63,7 @@ class CommandActions:
                 lambda _=False, command=command: self._run(command)
             )
 
-    def _run(self, command: Command) -> None:
+    def _run(self, command: WindowCommand) -> None:
         command.run(self._context)
         self.update()
 
@@ -84,7 +84,7 @@ class CommandActions:
                 self._obstacles[command.id] = obstacle
                 action.setToolTip("\n".join(filter(None, (_tooltip(command, words), obstacle))))
 
-    def _obstacle(self, command: Command) -> str:
+    def _obstacle(self, command: WindowCommand) -> str:
         """Return a sentence that says why a command cannot run now, or an empty text."""
         session = self._context.session.session
         obstacle = session.obstacle(*command.acts) if command.acts else ""

@@ -19,7 +19,7 @@ from PySide6.QtWidgets import (
 from raftviz.system.platforms.keyboard import key_text, native_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command
+from raftviz.ui.base.session.command_type import WindowCommand
 from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout
@@ -44,8 +44,8 @@ class MatchQuality(IntEnum):
 
 
 def find_commands(
-    typed: str, commands: Iterable[Command], recent: Sequence[str] = ()
-) -> list[Command]:
+    typed: str, commands: Iterable[WindowCommand], recent: Sequence[str] = ()
+) -> list[WindowCommand]:
     """Return the commands that match ``typed``, best match first.
 
     An empty text matches all commands. Equally good matches are sorted by recent use. ``recent``
@@ -63,7 +63,7 @@ def find_commands(
     return [command for _, command in sorted(found, key=lambda pair: pair[0])]
 
 
-def matches_shortcut(typed: str, command: Command) -> bool:
+def matches_shortcut(typed: str, command: WindowCommand) -> bool:
     """Return whether a command's title, description or shortcuts contain all search words.
 
     A single character matches only shortcuts.
@@ -78,11 +78,11 @@ def matches_shortcut(typed: str, command: Command) -> bool:
     return _begins_words(text, " ".join([*_titles(command), command.about, *keys]))
 
 
-def _titles(command: Command) -> tuple[str, ...]:
+def _titles(command: WindowCommand) -> tuple[str, ...]:
     return command.title, *command.formerly
 
 
-def _quality(text: str, command: Command) -> int:
+def _quality(text: str, command: WindowCommand) -> int:
     """Return how well a command matches the search text, or 0 if it does not match."""
     quality = max(_title_quality(text, _normalized(title)) for title in _titles(command))
     if quality >= MatchQuality.DESCRIPTION:
@@ -124,7 +124,7 @@ class CommandPalette(Dialog):
     If a command cannot run now, the dialog shows the reason.
     """
 
-    def __init__(self, commands: Iterable[Command], context: AppContext) -> None:
+    def __init__(self, commands: Iterable[WindowCommand], context: AppContext) -> None:
         super().__init__("Command palette", context.window, width=_WIDTH, height=_HEIGHT)
         self._commands = tuple(commands)
         self._context = context
@@ -147,7 +147,7 @@ class CommandPalette(Dialog):
         self.rows.currentItemChanged.connect(lambda *_: self._describe())
         # Apply the style sheet now. Otherwise, Qt would calculate the size of the rows without it.
         self.rows.ensurePolished()
-        self._shown: list[Command] = []
+        self._shown: list[WindowCommand] = []
         self._fill("")
 
     def _fill(self, typed: str) -> None:
@@ -159,7 +159,7 @@ class CommandPalette(Dialog):
         if not self._shown:
             self._about.setText("No command matches this text. Try another word.")
 
-    def _create_item(self, command: Command) -> QTreeWidgetItem:
+    def _create_item(self, command: WindowCommand) -> QTreeWidgetItem:
         if command.can(self._context):
             return QTreeWidgetItem([command.title, "   ".join(map(key_text, command.shown_keys))])
         item = QTreeWidgetItem([command.title, command.hint])
@@ -169,7 +169,7 @@ class CommandPalette(Dialog):
         return item
 
     @property
-    def current(self) -> Command | None:
+    def current(self) -> WindowCommand | None:
         """The command in the selected row. If no row is selected, this is None."""
         row = self.rows.currentIndex().row()
         return self._shown[row] if 0 <= row < len(self._shown) else None
@@ -202,7 +202,7 @@ class CommandPalette(Dialog):
 class ShortcutsDialog(Dialog):
     """Lists the commands and their shortcuts in groups. A search field filters the list."""
 
-    def __init__(self, commands: Iterable[Command], parent: QWidget | None = None) -> None:
+    def __init__(self, commands: Iterable[WindowCommand], parent: QWidget | None = None) -> None:
         super().__init__("Keyboard shortcuts", parent, width=900, height=640)
         hint = native_keys("Search for a command or a key, such as Ctrl+P")
         self.search = QLineEdit(placeholderText=hint, clearButtonEnabled=True)
@@ -211,13 +211,13 @@ class ShortcutsDialog(Dialog):
         self._nothing_found = text_label("No keyboard shortcut matches this text.", tone="muted")
         self._nothing_found.hide()
         self._headings: dict[str, QLabel] = {}
-        self._rows: list[tuple[Command, tuple[QLabel, ...]]] = []
+        self._rows: list[tuple[WindowCommand, tuple[QLabel, ...]]] = []
         area = PageArea()
         area.setWidget(self._create_list(list(commands)))
         parts = self.search, self._nothing_found, (area, 1)
         column_layout(self, *parts, margins=(24, 18, 12, 12), spacing=8)
 
-    def _create_list(self, commands: list[Command]) -> QWidget:
+    def _create_list(self, commands: list[WindowCommand]) -> QWidget:
         page, grid = QWidget(), QGridLayout()
         grid.setHorizontalSpacing(20)
         grid.setVerticalSpacing(6)
@@ -233,7 +233,7 @@ class ShortcutsDialog(Dialog):
                     self._add_row(grid, command)
         return page
 
-    def _add_row(self, grid: QGridLayout, command: Command) -> None:
+    def _add_row(self, grid: QGridLayout, command: WindowCommand) -> None:
         keys = text_label("\n".join(map(key_text, command.shown_keys)), bold=True, wraps=False)
         labels = (keys, text_label(command.title), text_label(command.about, tone="muted"))
         row = grid.rowCount()
@@ -242,7 +242,7 @@ class ShortcutsDialog(Dialog):
         self._rows.append((command, labels))
 
     @property
-    def shown(self) -> list[Command]:
+    def shown(self) -> list[WindowCommand]:
         """The commands in the dialog that match the search text, from top to bottom."""
         return [command for command, labels in self._rows if not labels[0].isHidden()]
 

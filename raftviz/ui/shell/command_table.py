@@ -5,7 +5,7 @@ Each feature lists its own commands in a ``commands`` module.
 
 from raftviz.ui.base.files import commands as file
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command
+from raftviz.ui.base.session.command_type import WindowCommand
 from raftviz.ui.panels.branches import commands as branches
 from raftviz.ui.panels.compare import commands as compare
 from raftviz.ui.panels.network_timers import commands as network_timers
@@ -42,7 +42,7 @@ def _show_shortcuts(context: AppContext) -> None:
     context.open_dialog(ShortcutsDialog(COMMANDS, context.window))
 
 
-COMMANDS: tuple[Command, ...] = (
+COMMANDS: tuple[WindowCommand, ...] = (
     *home.COMMANDS,
     *file.COMMANDS,
     *share.COMMANDS,
@@ -67,17 +67,17 @@ COMMANDS: tuple[Command, ...] = (
     *writing.COMMANDS,
     *lab.COMMANDS,
     *log.COMMANDS,
-    Command(
+    WindowCommand(
         "palette", "Command palette…", "Help", ("Ctrl+P", "Ctrl+Shift+P"),
         "Find a command by a part of its name, and run it.", _show_palette,
         formerly=("All commands",),
     ),
-    Command(
+    WindowCommand(
         "keys", "Keyboard shortcuts", "Help", ("?", "F1"),
         "Show all keyboard shortcuts.", _show_shortcuts, formerly=("Keys", "Keyboard shortcuts"),
     ),
     *view.COMMANDS,
-    Command(
+    WindowCommand(
         "quit", "Quit", "File", ("Ctrl+Q",), "Close raftviz.",
         lambda c: c.window.close(),
     ),

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QDockWidget, QMainWindow, QTabBar
 
 from raftviz.ui.base.widgets.dock import Dock, dock_name
 from raftviz.ui.base.widgets.overlay import Overlay
-from raftviz.ui.shell.panel_table import PANELS, Place
+from raftviz.ui.shell.panel_table import PANELS, PanelPlace
 
 AREA = Qt.DockWidgetArea.RightDockWidgetArea
 _ACROSS, _DOWN = Qt.Orientation.Horizontal, Qt.Orientation.Vertical
@@ -36,7 +36,7 @@ def new_state(*, beside_all: bool) -> QByteArray:
     model = QMainWindow()
     cluster = placeholder(model, "cluster")
     beside, below = (
-        [placeholder(model, row.id) for row in PANELS if row.place is place] for place in Place
+        [placeholder(model, row.id) for row in PANELS if row.place is place] for place in PanelPlace
     )
     model.addDockWidget(AREA, cluster, _ACROSS)
     model.addDockWidget(AREA, beside[0], _ACROSS)

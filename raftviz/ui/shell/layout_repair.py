@@ -11,7 +11,7 @@ from raftviz.core.reference.panel_titles import PANEL_TITLES
 from raftviz.ui.base.layout_names import LESSON
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.shell import docks
-from raftviz.ui.shell.panel_table import PANELS, Place
+from raftviz.ui.shell.panel_table import PANELS, PanelPlace
 from raftviz.ui.shell.window_parts import WindowParts
 
 MOVED_PANELS = (
@@ -89,7 +89,7 @@ def _open_version_1(
 def _join_rows_below(window: WindowParts, layout: str) -> None:
     """Replace the rows of the logs and of the timeline by one row. Panels elsewhere stay there."""
     timeline, machines = window.docks["timeline"], window.docks["state-machines"]
-    below = [window.docks[row.id] for row in PANELS if row.place is Place.BELOW_STAGE]
+    below = [window.docks[row.id] for row in PANELS if row.place is PanelPlace.BELOW_STAGE]
     tabs = window.tabifiedDockWidgets(timeline)
     if timeline.isFloating() or not set(tabs) <= set(below):
         return

@@ -17,7 +17,7 @@ from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.tools.log_files.controller import LogController
 
 
-class Place(Enum):
+class PanelPlace(Enum):
     """The default position of a panel. Panels with the same position share one area with tabs."""
 
     BESIDE_STAGE = auto()
@@ -29,7 +29,7 @@ class PanelRow:
     """A panel: its id, its default position and the function that creates its widget."""
 
     id: str
-    place: Place
+    place: PanelPlace
     create: Callable[[AppContext], View] | None = None
     """The function that creates the panel's widget.
 
@@ -198,7 +198,7 @@ def _log_report(context: AppContext) -> View:
     return LogReportView(context.get(LogController))
 
 
-_BESIDE = Place.BESIDE_STAGE
+_BESIDE = PanelPlace.BESIDE_STAGE
 
 PANELS = (
     PanelRow("story", _BESIDE, _story, is_on_demand=False, shows_run=True),
@@ -217,9 +217,9 @@ PANELS = (
     PanelRow("decisions", _BESIDE, _decisions),
     PanelRow("glossary", _BESIDE, _glossary),
     PanelRow("legend", _BESIDE, _legend),
-    PanelRow("timeline", Place.BELOW_STAGE, is_on_demand=False, shows_run=True),
-    PanelRow("state-machines", Place.BELOW_STAGE, _machines, shows_run=True),
-    PanelRow("clients", Place.BELOW_STAGE, _clients, shows_run=True),
-    PanelRow("plots", Place.BELOW_STAGE, _plots, shows_run=True),
+    PanelRow("timeline", PanelPlace.BELOW_STAGE, is_on_demand=False, shows_run=True),
+    PanelRow("state-machines", PanelPlace.BELOW_STAGE, _machines, shows_run=True),
+    PanelRow("clients", PanelPlace.BELOW_STAGE, _clients, shows_run=True),
+    PanelRow("plots", PanelPlace.BELOW_STAGE, _plots, shows_run=True),
 )
 """All panels. At first, only the story and the timeline are open."""

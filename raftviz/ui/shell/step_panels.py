@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QDockWidget
 from raftviz.ui.base.widgets.dock import Dock
 from raftviz.ui.shell.docks import is_docked, move_home, resize_docks, settle, tab_index, tabify
 from raftviz.ui.shell.panel_sizes import RoomBelow
-from raftviz.ui.shell.panel_table import PANELS, PanelRow, Place
+from raftviz.ui.shell.panel_table import PANELS, PanelPlace, PanelRow
 from raftviz.ui.shell.window_parts import WindowParts
 
 _FOR_TIMELINE, _FOR_ROWS = RoomBelow(165), RoomBelow(290)
@@ -57,7 +57,11 @@ class StepPanels:
         lesson.raise_()
         rows = {dock: _row(window, dock) for dock in named}
         self.room = _room_for(
-            [row for d, row in rows.items() if d in self._moved or row.place is Place.BELOW_STAGE]
+            [
+                row
+                for d, row in rows.items()
+                if d in self._moved or row.place is PanelPlace.BELOW_STAGE
+            ]
         )
         if self._moved:
             self._share_width([timeline, *self._moved])
@@ -81,7 +85,7 @@ class StepPanels:
         window = self._window
         # Rows of servers or clients have little height, so they need the width.
         panels = [_row(window, dock) for dock in row[1:]]
-        has_rows = [panel.place for panel in panels] == [Place.BELOW_STAGE]
+        has_rows = [panel.place for panel in panels] == [PanelPlace.BELOW_STAGE]
         parts = [3, *(7 if panel.is_wide or has_rows else 3 for panel in panels)]
         widths = [window.cluster_dock.width() * part // sum(parts) for part in parts]
         resize_docks(window, row, widths, Qt.Orientation.Horizontal)
@@ -126,7 +130,7 @@ def _room_for(below: list[PanelRow]) -> RoomBelow | None:
     """Return the room for the panels that a step shows below the stage."""
     if any(row.is_wide for row in below):
         return _FOR_CHART
-    if any(row.place is Place.BESIDE_STAGE for row in below):
+    if any(row.place is PanelPlace.BESIDE_STAGE for row in below):
         return _FOR_SIDE_PANEL
     if any(row.id != "timeline" for row in below):
         return _FOR_ROWS

@@ -10,7 +10,7 @@ from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.share.figure_painter import paint_figure_and_texts
-from raftviz.ui.teaching.share.stop_texts import TextColumn, TextPart
+from raftviz.ui.teaching.share.slide_text_column import TextColumn, TextPart
 
 _MARGIN = 16
 

@@ -1,7 +1,7 @@
 """The commands *Undo* and *Redo*, for the edits of the session and the changes of slides."""
 
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.slide_history import SlideHistory
 
@@ -23,15 +23,15 @@ def _redo_text(context: AppContext) -> str:
     return f"Redo {slides.redo_text if slides else context.session.undo_stack.redoText()}".strip()
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "undo", "Undo", "Edit", ("Ctrl+Z",),
         "Undo your last change, and go to the time at which you made it.",
         lambda c: (_slides(c) or c.session).undo(), requires(
         "There is nothing to undo.")(lambda c: bool(_slides(c) or c.session.undo_stack.canUndo())),
         says=_undo_text,
     ),
-    Command(
+    WindowCommand(
         "redo", "Redo", "Edit", ("Ctrl+Shift+Z", "Ctrl+Y"),
         "Repeat the change that you undid last.",
         lambda c: (_slides(c, redo=True) or c.session).redo(), requires(

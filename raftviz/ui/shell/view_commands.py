@@ -6,7 +6,7 @@ from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.selection import PickedServer
 from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Can, Command, Run, requires
+from raftviz.ui.base.session.command_type import Can, Run, WindowCommand, requires
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import text_label
@@ -149,101 +149,101 @@ _LAYOUTS = {
 }
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "settings", "Settings…", "Edit", ("Ctrl+,",),
         "Change the theme, the text size, the playback speed and other settings.",
         _show_settings,
     ),
-    Command(
+    WindowCommand(
         "menus", "Open the menus", "View", ("F10",),
         "Open the first menu. Use the arrow keys to go to the other menus.",
         lambda c: c.get(MenuBar).open_first(), _has_menus,
     ),
-    Command(
+    WindowCommand(
         "present", "Presenter mode", "View", ("F11",),
         "Show only the stage and the open lesson, in full screen and with large text. Press Esc "
         "to leave the presenter mode.",
         lambda c: c.get(PresenterMode).toggle(), formerly=("Show to a hall",),
     ),
-    Command(
+    WindowCommand(
         "present-next", "Presenter: forward", "View", ("PgDown",),
         "Go to the next important event, and after the last one to the next slide. The forward button of "
         "a presentation remote does the same.",
         lambda c: c.get(PresenterMode).forward(), _has_class, formerly=("Presenter: next event",),
     ),
-    Command(
+    WindowCommand(
         "present-back", "Presenter: back", "View", ("PgUp",),
         "Go back to the previous important event. The back button of a presentation remote does the same.",
         lambda c: c.get(PresenterMode).back(), _has_class, formerly=("Presenter: previous event",),
     ),
-    Command(
+    WindowCommand(
         "swap-screens", "Presenter: swap the screens", "View", ("Shift+F11",),
         "Show the class on the other screen, and your notes on this one.",
         lambda c: c.get(PresenterMode).swap_screens(),
         requires("First show a class plan on two screens.")(lambda c: c.get(PresenterMode).console is not None),
     ),
-    Command(
+    WindowCommand(
         "spotlight", "Spotlight", "View", ("Ctrl+L",),
         "Dim everything except the selected server. Press Esc to turn off the spotlight.",
         lambda c: c.get(PresenterMode).toggle_overlay("spotlight"),
     ),
-    Command(
+    WindowCommand(
         "blank", "Blank screen", "View", (".",),
         "Make the window black, so that the class looks at you. Press Esc to show the window "
         "again.",
         lambda c: c.get(PresenterMode).toggle_overlay("blank"),
     ),
-    Command(
+    WindowCommand(
         "speaker-note", "Speaker notes", "View", ("F9",),
         "Show or hide the speaker notes of the slide and the lesson step, or else the note of the "
         "last bookmark before the displayed time.",
         lambda c: c.get(PresenterMode).toggle_overlay("note"),
         formerly=("Speaker's note",),
     ),
-    Command(
+    WindowCommand(
         "theme", "Switch between light and dark", "View", ("Ctrl+T",),
         "Switch between the light and the dark theme.",
         lambda c: c.get(AppearanceController).toggle_theme(),
         formerly=("Light or dark",),
     ),
     *(
-        Command(
+        WindowCommand(
             f"theme-{theme}", title, "View", (f"Alt+{n}",), about, _wear(theme),
             checked=_is_theme(theme),
         )
         for n, (theme, title, about) in enumerate(_THEMES, 1)
     ),
     *(
-        Command(
+        WindowCommand(
             f"detail-{level}", f"Detail: {title.lower()}", "View", (), about,
             _choose_detail(level), checked=_is_detail(level),
         )
         for level, title, about in _LEVELS
     ),
-    Command(
+    WindowCommand(
         "larger", "Larger text", "View", ("Ctrl++", "Ctrl+="), "Make all text larger.",
         lambda c: c.get(AppearanceController).zoom(1),
         formerly=("Larger words",),
     ),
-    Command(
+    WindowCommand(
         "smaller", "Smaller text", "View", ("Ctrl+-",), "Make all text smaller.",
         lambda c: c.get(AppearanceController).zoom(-1),
         formerly=("Smaller words",),
     ),
-    Command(
+    WindowCommand(
         "usual-size", "Normal text size", "View", ("Ctrl+0",),
         "Reset the text to its normal size.", lambda c: c.get(AppearanceController).zoom(0),
         formerly=("Words of the usual size", "Default text size"),
     ),
-    Command(
+    WindowCommand(
         "reduced-motion", "Reduced motion", "View", ("Ctrl+Shift+M",),
         "Move messages in a few steps instead of smoothly.",
         lambda c: c.get(AppearanceController).set_reduced_motion(reduced=not c.preferences.reduced_motion),
         checked=lambda c: c.preferences.reduced_motion,
         formerly=("Less motion", "Reduce motion"),
     ),
-    Command(
+    WindowCommand(
         "arrange", "Arrange panels", "View", ("Ctrl+Shift+A",),
         "Show the title bars of the panels, so that you can move and close the panels. Choose "
         "this command again to hide the title bars.",
@@ -251,115 +251,115 @@ COMMANDS: tuple[Command, ...] = (
         formerly=("Arrange the views",),
     ),
     *(
-        Command(
+        WindowCommand(
             f"layout-{layout}", layout.capitalize(), "View", (f"Ctrl+{n}",), about, _lay_out(layout),
         )
         for n, (layout, about) in enumerate(_LAYOUTS.items(), 1)
     ),
-    Command(
+    WindowCommand(
         "lesson-tools", "Show all tools", "Lessons", (),
         "Show the menus, the timeline and all panels beside the lesson, or hide them again.",
         lambda c: c.get(Layouts).toggle_tools(), _has_lesson_view,
         says=lambda c: "Show all tools" if _shows_only_lesson(c) else "Hide the tools",
     ),
-    Command(
+    WindowCommand(
         "fit", "Show the whole timeline", "View", ("F",),
         "Zoom out until the timeline shows the whole branch.",
         _fit_timeline, formerly=("Whole timeline",),
     ),
-    Command(
+    WindowCommand(
         "leave-mode", "Leave the current mode", "View", ("Esc",),
         "Leave the current mode, such as a comparison. If no mode is active, clear the selection.",
         _leave_mode, says=_what_esc_does, formerly=("Leave the mode",),
     ),
     *(
-        Command(
+        WindowCommand(
             f"select-{n}", f"Select S{n}", "View", (str(n),), f"Select server S{n}.",
             _select(n), _exists(n),
         )
         for n in range(1, 10)
     ),
-    Command(
+    WindowCommand(
         "glossary", "Glossary", "Help", ("Shift+F1",),
         "Look up the meaning of words such as “heartbeat”.", lambda c: c.show_panel("glossary"),
     ),
-    Command(
+    WindowCommand(
         "guides", "Guides", "Help", ("Ctrl+Shift+G", "Ctrl+F3"),
         "Read about the scenario language, recordings, the search for counterexamples, writing lessons, and "
         "using raftviz from a terminal.",
         _show_guides,
     ),
-    Command(
+    WindowCommand(
         "tour", "Tour", "Help", ("F4",),
         "Learn about the parts of the window in half a minute.",
         lambda c: c.get(HelpController).take_tour(),
     ),
-    Command(
+    WindowCommand(
         "about", "About raftviz", "Help", ("Shift+F4", "Ctrl+F1"), "Show the version and a short description of raftviz.",
         _show_about,
     ),
-    Command.for_panel("story", "View", ("Ctrl+7",), "Show what has happened so far, term by term."),
-    Command.for_panel("inspector", "View", ("Ctrl+4",), "Show the state of the selected object, such as a server."),
-    Command(
+    WindowCommand.for_panel("story", "View", ("Ctrl+7",), "Show what has happened so far, term by term."),
+    WindowCommand.for_panel("inspector", "View", ("Ctrl+4",), "Show the state of the selected object, such as a server."),
+    WindowCommand(
         "logs", panel_title("logs"), "View", ("Ctrl+5",),
         "Move the keyboard focus to the logs. Then the arrow keys select a server.",
         lambda c: _logs(c).setFocus(),
     ),
-    Command.for_panel("timeline", "View", ("Ctrl+6",), "Show the events of each server over time."),
-    Command.for_panel(
+    WindowCommand.for_panel("timeline", "View", ("Ctrl+6",), "Show the events of each server over time."),
+    WindowCommand.for_panel(
         "rules", "View", ("F2",),
         "Show the steps of the last decision with their values, and the rules of Raft with their code.",
     ),
-    Command(
+    WindowCommand(
         "rule-next", "Next use of the rule", "View", ("Ctrl+.",),
         "Go to the next event in which a server uses the rule that is selected in the Rules panel. If "
         "there is no such event yet, continue the simulation until a server uses this rule.",
         lambda c: c.open_panel("rules").turn("next"), short="Next ▶",
         formerly=("Next time of the rule",),
     ),
-    Command(
+    WindowCommand(
         "rule-last", "Previous use of the rule", "View", ("Alt+.",),
         "Go back to the previous event in which a server uses the rule that is selected in the Rules panel.",
         lambda c: c.open_panel("rules").turn("last"), short="◀ Previous",
         formerly=("Last time of the rule",),
     ),
-    Command(
+    WindowCommand(
         "rule-code", "Code of the rule", "View", ("Ctrl+U",),
         "Show or hide the Python code of the rule that is selected in the Rules panel.",
         lambda c: c.open_panel("rules").toggle_code(),
     ),
-    Command(
+    WindowCommand(
         "go-to-entry", "Go to entry…", "View", ("F7",),
         "Show a log entry on the stage. You enter the index of the entry.",
         lambda c: _logs(c).ask_entry(), formerly=("Go to an entry",),
     ),
-    Command.for_panel(
+    WindowCommand.for_panel(
         "state-machines", "View", ("F3",),
         "Show the state machine of each server, and how the state machines differ.",
         id="machines", title="State machines",
     ),
-    Command(
+    WindowCommand(
         "sessions", "Client sessions", "View", ("Shift+F3",),
         "Show or hide the data that each server stores about each client: the number of the client's last "
         "command, and the response.",
         lambda c: c.open_panel("state-machines").switch.toggle(), formerly=("Sessions of clients",),
     ),
-    Command.for_panel(
+    WindowCommand.for_panel(
         "clients", "View", ("F5",),
         "Show the requests of clients with their responses, and whether the responses are linearizable.",
     ),
-    Command.for_panel(
+    WindowCommand.for_panel(
         "plots", "View", ("F6",), "Show terms, commits, log indexes and messages over time.",
     ),
-    Command.for_panel(
+    WindowCommand.for_panel(
         "election-timeouts", "View", ("Shift+F5",),
         "Measure how long a cluster has no leader after its leader crashes. Compare different "
         "election timeouts.",
     ),
-    Command(
+    WindowCommand(
         "export-plots", "Export plots…", "File", ("Shift+F6",),
         "Save the plots as an image (PNG or SVG), or save their data as a table (CSV).",
         lambda c: c.open_panel("plots").ask_export(),
     ),
-    Command.for_panel("legend", "Help", ("F8",), "Show the meaning of every symbol in the window."),
+    WindowCommand.for_panel("legend", "Help", ("F8",), "Show the meaning of every symbol in the window."),
 )  # fmt: skip

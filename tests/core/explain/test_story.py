@@ -8,7 +8,7 @@ from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.story import EARLIER, MOST_LINES, Story
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.milestones import Topic
+from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.raft.reasons import LEADER_COMMITS
@@ -71,7 +71,8 @@ def test_an_earlier_command_has_only_one_line():
 def test_a_win_says_how_long_there_was_no_leader():
     session = played(ELECTED + "crash S1\nrun 1s")
     duration_us = (
-        last_moment(session, Topic.WIN).time_us - last_moment(session, Topic.ACTION).time_us
+        last_moment(session, MilestoneKind.WIN).time_us
+        - last_moment(session, MilestoneKind.ACTION).time_us
     )
     assert any(duration_words(duration_us) in line.note for line in lines(session))
 
@@ -93,17 +94,20 @@ def test_a_violation_has_a_line():
 
 def test_the_response_says_how_long_the_command_took():
     session = played(TRAFFIC + "request mine=1 to S2\nrun 200ms")
-    asked, answered = last_moment(session, Topic.REQUEST), last_moment(session, Topic.RESPONSE)
+    asked, answered = (
+        last_moment(session, MilestoneKind.REQUEST),
+        last_moment(session, MilestoneKind.RESPONSE),
+    )
     assert duration_words(answered.time_us - asked.time_us) in sentence(answered)
 
 
 def test_the_sentence_names_the_overwritten_command():
     assert "lost=1" in sentence(
-        last_moment(played(OVERWRITTEN.replace("requests every 20ms", "")), Topic.OVERWRITE)
+        last_moment(played(OVERWRITTEN.replace("requests every 20ms", "")), MilestoneKind.OVERWRITE)
     )
 
 
-@pytest.mark.parametrize("kind", [Topic.TIE, Topic.MAJORITY, Topic.COMMIT])
+@pytest.mark.parametrize("kind", [MilestoneKind.TIE, MilestoneKind.MAJORITY, MilestoneKind.COMMIT])
 def test_an_open_question_hides_the_conclusion_of_a_sentence(kind):
     moment = last_moment(shipped("split-vote"), kind)
     assert len(sentence(attrs.evolve(moment, secrecy=OPEN_QUESTION))) < len(sentence(moment))
@@ -126,14 +130,16 @@ def test_the_reason_for_a_commit_includes_the_term_of_the_entry(command):
 def test_a_commit_is_called_safe_only_if_no_bug_is_enabled():
     text = ELECTED + "request x=1 to S1\nrun 100ms"
     correct, broken = (
-        sentence(last_moment(played(text.replace("request", f"{before}request")), Topic.COMMIT))
+        sentence(
+            last_moment(played(text.replace("request", f"{before}request")), MilestoneKind.COMMIT)
+        )
         for before in ("", f"{act_to_text(acts.EnableVariant(next(iter(VARIANTS))))}\n")
     )
     assert correct.startswith(broken)
     assert correct != broken
 
 
-@pytest.mark.parametrize("kind", [Topic.FIRST_COPY, Topic.MAJORITY])
+@pytest.mark.parametrize("kind", [MilestoneKind.FIRST_COPY, MilestoneKind.MAJORITY])
 def test_an_entry_that_is_not_on_disk_is_not_called_stored(kind):
     moment = last_moment(played(ELECTED + "request x=1 to S1\nrun 200ms\n"), kind)
     host = moment.last.after
@@ -147,4 +153,4 @@ def test_a_restart_names_the_term_on_the_disk_if_the_crash_lost_a_later_one(bug,
         f"raft 1\ncluster 3 no_op=off\n{bug}timeout S1\nuntil leader == S1 within 200ms\n"
         "crash S2\nrun 30ms\nrestart S2\n"
     )
-    assert ("term 0" in sentence(last_moment(session, Topic.ACTION))) is is_lost
+    assert ("term 0" in sentence(last_moment(session, MilestoneKind.ACTION))) is is_lost

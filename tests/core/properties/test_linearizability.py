@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from raftviz.core.properties import linearizability
 from raftviz.core.properties.linearizability import (
     KeyCheck,
-    Verdict,
+    ResponseVerdict,
     key_of_command,
     longest_order,
     new_check,
@@ -47,13 +47,13 @@ def checks(machine: str, *steps: str) -> Iterator[KeyCheck]:
         yield check
 
 
-def judge(machine: str, *steps: str) -> Verdict:
+def judge(machine: str, *steps: str) -> ResponseVerdict:
     """The verdict for the last response."""
     *_, check = checks(machine, *steps)
     return check.verdict
 
 
-FINE, BROKEN, UNKNOWN = Verdict.FINE, Verdict.BROKEN, Verdict.UNKNOWN
+FINE, BROKEN, UNKNOWN = ResponseVerdict.FINE, ResponseVerdict.BROKEN, ResponseVerdict.UNKNOWN
 
 
 class TestRegisters:

@@ -5,24 +5,24 @@ import re
 import pytest
 
 from raftviz.core.properties.properties import PROPERTIES
-from raftviz.core.reference.glossary import GLOSSARY, Entry, entry_of, linked, search
+from raftviz.core.reference.glossary import GLOSSARY, GlossaryEntry, entry_of, linked, search
 
 entries = pytest.mark.parametrize("entry", GLOSSARY, ids=lambda entry: entry.word)
 
 
-def references(entry: Entry) -> list[Entry | None]:
+def references(entry: GlossaryEntry) -> list[GlossaryEntry | None]:
     """Return the entries that a meaning refers to; None for a word without an entry."""
     return [entry_of(word) for word in re.findall(r"\[([^\]]+)\]", entry.meaning)]
 
 
 @entries
-def test_each_glossary_entry_refers_to_other_entries(entry: Entry) -> None:
+def test_each_glossary_entry_refers_to_other_entries(entry: GlossaryEntry) -> None:
     assert None not in references(entry)
     assert entry not in references(entry)
 
 
 @entries
-def test_each_glossary_entry_is_short_and_names_its_section(entry: Entry) -> None:
+def test_each_glossary_entry_is_short_and_names_its_section(entry: GlossaryEntry) -> None:
     assert 4 <= len(entry.meaning.split()) <= 50
     assert re.fullmatch(
         r"(§\d[\d.]*(, )?)+( of the dissertation)?|Figure \d|raftviz", entry.section
@@ -45,7 +45,7 @@ def test_important_entries_are_linked_from_other_entries() -> None:
         assert needed in reached
 
 
-def show(word: str, entry: Entry) -> str:
+def show(word: str, entry: GlossaryEntry) -> str:
     return f"<{entry.word}:{word}>"
 
 

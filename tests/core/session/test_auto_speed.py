@@ -16,7 +16,7 @@ from raftviz.core.session.auto_speed import (
     speed_changes,
 )
 from raftviz.core.session.linked_cursors import LinkedCursors
-from raftviz.core.session.milestones import Topic
+from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.actions import types as acts
@@ -269,7 +269,12 @@ def test_each_moment_of_a_story_takes_a_second(settings: str) -> None:
     times = [*frame_times(session, 0, session.end_of(branch), FRAME_S)]
     periods: dict[object, list[tuple[float, float]]] = {}
     for milestone in session.milestones.between(branch, 0, len(branch)):
-        if milestone.kind in (Topic.WIN, Topic.COMMIT, Topic.OVERWRITE, Topic.ACTION):
+        if milestone.kind in (
+            MilestoneKind.WIN,
+            MilestoneKind.COMMIT,
+            MilestoneKind.OVERWRITE,
+            MilestoneKind.ACTION,
+        ):
             start_us = branch[milestone.number].time_us
             periods.setdefault(milestone.kind, []).append((start_us, start_us + motion))
     for record in branch.records():
@@ -279,7 +284,7 @@ def test_each_moment_of_a_story_takes_a_second(settings: str) -> None:
                 periods.setdefault(type(flight.message), []).append(
                     (flight.sent_us, record.time_us)
                 )
-    assert {*periods} >= {Topic.OVERWRITE, AppendEntriesRequest, InstallSnapshotRequest}
+    assert {*periods} >= {MilestoneKind.OVERWRITE, AppendEntriesRequest, InstallSnapshotRequest}
     for kind in {*periods} - {RequestVoteResponse}:  # A vote changes the log of the winner.
         frames = [
             bisect_left(times, end) - bisect_left(times, start) for start, end in periods[kind]

@@ -6,7 +6,7 @@ import pytest
 from raftviz.core.session.auto_speed import HEARTBEAT_S, NOTABLE_SLOWDOWN, SpeedLimits, speed_at
 from raftviz.core.session.held_event import HOLD_S, HeldEvent
 from raftviz.core.session.milestone_index import MOST_STOPS
-from raftviz.core.session.milestones import Topic, Weight
+from raftviz.core.session.milestones import MilestoneKind, Weight
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.secrecy import OPEN_QUESTION
@@ -50,11 +50,14 @@ def test_a_latency_is_told_only_if_the_user_has_just_set_it():
 
 def test_an_own_command_is_followed_over_background_traffic():
     session = played(TRAFFIC + "request mine=1 to S1\nrun 120ms")
-    asked, answered = first(session, Topic.REQUEST).number, first(session, Topic.RESPONSE).number
+    asked, answered = (
+        first(session, MilestoneKind.REQUEST).number,
+        first(session, MilestoneKind.RESPONSE).number,
+    )
     told = session.milestones.told_between(session.branch, asked, session.count)
     assert {milestone.request for milestone in told} == {asked}
     assert [milestone.kind for milestone in told if milestone.is_stop] == [
-        Topic.REQUEST, Topic.APPEND, Topic.FIRST_COPY, Topic.MAJORITY, Topic.COMMIT, Topic.RESPONSE,
+        MilestoneKind.REQUEST, MilestoneKind.APPEND, MilestoneKind.FIRST_COPY, MilestoneKind.MAJORITY, MilestoneKind.COMMIT, MilestoneKind.RESPONSE,
     ]  # fmt: skip
     assert any(
         not milestone.weight
@@ -75,17 +78,21 @@ def test_a_command_is_followed_through_a_redirection_to_its_response(options):
     session.dispatch(acts.Request("x=1", 2))
     asked = session.count - 1
     session.advance_to(ms(600))
-    assert first(session, Topic.RETRY).request == first(session, Topic.RESPONSE).request == asked
+    assert (
+        first(session, MilestoneKind.RETRY).request
+        == first(session, MilestoneKind.RESPONSE).request
+        == asked
+    )
 
 
 def test_a_branch_follows_the_command_that_was_sent_before_it_began():
     session = played(TRAFFIC + "request mine=1 to S1\nrun 120ms")
-    session.seek_event(first(session, Topic.REQUEST).number)
+    session.seek_event(first(session, MilestoneKind.REQUEST).number)
     branch = session.open_branch()
     session.advance_to(session.time_us + ms(100))
     told = session.milestones.told_between(branch, branch.fork, session.count)
     assert all(milestone.is_own for milestone in told)
-    assert told[-1].kind is Topic.RESPONSE
+    assert told[-1].kind is MilestoneKind.RESPONSE
 
 
 def test_a_presentation_stops_at_the_tie_the_first_copy_the_majority_and_the_commit():
@@ -95,36 +102,41 @@ def test_a_presentation_stops_at_the_tie_the_first_copy_the_majority_and_the_com
         for milestone in session.milestones.between(session.branch, 0, session.count)
     }
     stops = {kinds[count] for count in session.milestones.stops(session.branch, 0, session.count)}
-    assert {Topic.TIE, Topic.FIRST_COPY, Topic.MAJORITY, Topic.COMMIT} <= stops
+    assert {
+        MilestoneKind.TIE,
+        MilestoneKind.FIRST_COPY,
+        MilestoneKind.MAJORITY,
+        MilestoneKind.COMMIT,
+    } <= stops
 
 
 def test_a_long_presentation_skips_background_traffic_but_not_a_crash():
     session = played(TRAFFIC + "run 2s\ncrash S4\nrun 1s")
     stops = session.milestones.stops(session.branch, 0, session.count)
     assert len(stops) <= MOST_STOPS
-    assert first(session, Topic.ACTION).number + 1 in stops
+    assert first(session, MilestoneKind.ACTION).number + 1 in stops
 
 
 @pytest.mark.parametrize(("servers", "ties"), [(2, 1), (3, 0), (5, 0)])
 def test_two_candidates_tie_only_if_neither_can_win(servers, ties):
     session = played(f"raft 1\ncluster {servers} seed=1\ntimeout S1\ntimeout S2\nrun 100ms")
-    assert told_kinds(session).count(Topic.TIE) == ties
+    assert told_kinds(session).count(MilestoneKind.TIE) == ties
 
 
 @pytest.mark.slow
 def test_overwritten_entries_are_still_told_after_other_commits():
     session = played(OVERWRITTEN)
-    overwrite = first(session, Topic.OVERWRITE).number
+    overwrite = first(session, MilestoneKind.OVERWRITE).number
     session.seek(session.branch[overwrite].time_us + ms(90))
     later = session.milestones.between(session.branch, overwrite, session.count)
-    assert Topic.COMMIT in [milestone.kind for milestone in later if not milestone.is_own]
+    assert MilestoneKind.COMMIT in [milestone.kind for milestone in later if not milestone.is_own]
     told = session.milestones.told_between(session.branch, overwrite, session.count)
-    assert all(milestone.kind is Topic.OVERWRITE or milestone.is_own for milestone in told)
+    assert all(milestone.kind is MilestoneKind.OVERWRITE or milestone.is_own for milestone in told)
 
 
 def test_playback_holds_overwritten_entries_long_enough_to_be_read():
     session, held = played(OVERWRITTEN), HeldEvent()
-    overwrite = first(session, Topic.OVERWRITE).number
+    overwrite = first(session, MilestoneKind.OVERWRITE).number
     session.restore_cursor(attrs.evolve(session.cursor, count=overwrite))
     held.follow(session, 0.0)
     session.playback.playing = True

@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.core.properties import properties
 from raftviz.core.properties.assumptions import BROKEN_ASSUMPTION, NOT_THE_ALGORITHM, STABLE_STORAGE
-from raftviz.core.session.milestones import Topic, milestone_at
+from raftviz.core.session.milestones import MilestoneKind, milestone_at
 from raftviz.core.sim.world import World
 from raftviz.raft.cluster import Options
 from raftviz.raft.extensions.reasons import RESEND_LOST_ENTRIES
@@ -104,7 +104,10 @@ def test_a_recording_contains_the_backup_and_the_loss(loss):
 def test_the_story_tells_the_action_that_deleted_the_entries():
     world = watched_with_leader(3).world
     do(world, "crash S3", "wipe S3")
-    assert milestone_at(world.history, world.branch, len(world.branch) - 1).kind is Topic.ACTION
+    assert (
+        milestone_at(world.history, world.branch, len(world.branch) - 1).kind
+        is MilestoneKind.ACTION
+    )
 
 
 def test_a_repair_waits_for_the_next_heartbeat_so_that_it_cannot_repeat_without_a_pause():

@@ -7,8 +7,8 @@ import pytest
 
 from raftviz.core.sim.decisions.decision import CASES
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam
-from raftviz.teaching.exams.part import Given
 from raftviz.teaching.exams.question import FORMS, MOST_GROUPS, _orders
+from raftviz.teaching.exams.question_part import Given
 from raftviz.teaching.exams.reasons import RULES
 from raftviz.teaching.rounds.topics import SUBJECTS, TOPICS, topics_of
 

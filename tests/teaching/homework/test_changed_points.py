@@ -6,7 +6,7 @@ import pytest
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.homework.changed_points import read_changes, remove_change, save_change
 from raftviz.teaching.homework.grade_table import as_csv
-from raftviz.teaching.homework.gradebook import Cause, GradeRow, PointChange
+from raftviz.teaching.homework.gradebook import GradeRow, PointChange, ProblemCause
 from raftviz.teaching.homework.roster import Roster, RosterStudent, TableForm
 from tests.teaching.homework.given_scores import ITEM, gradebook_of, graded
 
@@ -45,7 +45,7 @@ def test_a_row_has_the_changed_and_the_computed_points():
 
 def test_a_change_keeps_its_share_of_other_possible_points_and_is_listed():
     book = gradebook_of(ADA, changes=[PointChange("1", ITEM, 1, 2)])
-    assert (book.rows[0].total, book.problems[0].cause) == (3, Cause.CHANGED_POINTS)
+    assert (book.rows[0].total, book.problems[0].cause) == (3, ProblemCause.CHANGED_POINTS)
 
 
 def test_a_change_survives_the_correction_of_a_typo_in_the_id_of_its_item(tmp_path):
@@ -57,7 +57,7 @@ def test_a_change_survives_the_correction_of_a_typo_in_the_id_of_its_item(tmp_pa
 @pytest.mark.parametrize("other", [{"student_id": "2"}, {"item_id": "dropped"}])
 def test_a_change_without_a_row_or_an_item_is_listed(other):
     [problem] = gradebook_of(ADA, changes=[attrs.evolve(CHANGE, **other)]).problems
-    assert problem.cause is Cause.CHANGED_POINTS
+    assert problem.cause is ProblemCause.CHANGED_POINTS
 
 
 def test_a_change_follows_its_file_to_the_id_in_a_roster_and_can_be_removed_there(path):
@@ -66,7 +66,7 @@ def test_a_change_follows_its_file_to_the_id_in_a_roster_and_can_be_removed_ther
     assert (row.student_id, row.total, remove_change(path, "week", row, ITEM)) == ("17", 4.5, ())
 
 
-@pytest.mark.parametrize(("changes", "listed"), [([], [Cause.CHANGED_ITEM]), ([CHANGE], [])])
+@pytest.mark.parametrize(("changes", "listed"), [([], [ProblemCause.CHANGED_ITEM]), ([CHANGE], [])])
 def test_a_changed_item_is_listed_until_the_teacher_sets_points(changes, listed):
     file = graded("Ada", student_id="1", is_changed=True, is_checked=False)
     book = gradebook_of(file, changes=changes)

@@ -7,16 +7,16 @@ from raftviz.teaching.homework.class_results import ClassResults
 from raftviz.teaching.homework.code_checks import RuleCode
 from raftviz.teaching.homework.gradebook import (
     AnswerResult,
-    Cause,
     Gradebook,
     GradeColumn,
     GradeRow,
     ItemScore,
+    ProblemCause,
     Score,
     WrongAnswer,
 )
 from raftviz.teaching.homework.graded_file import GradedFile
-from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, Move, TimedAction
+from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, LessonMove, TimedAction
 from raftviz.teaching.write_raft.exercises import NOT_CHECKED, SURVIVED, VIOLATES
 from raftviz.teaching.write_raft.rule_search import RuleResult
 from tests.teaching.homework.given_scores import gradebook_of, graded
@@ -92,9 +92,9 @@ def test_all_files_of_a_student_are_listed_and_the_graded_one_is_last():
     files = [graded(name, student_id="x") for name in ("Ada", "Bob", "Cem")]
     problems = gradebook_of(*files).problems
     assert [(problem.file, problem.cause, problem.is_graded) for problem in problems] == [
-        ("Bob.file", Cause.DUPLICATE, False),
-        ("Cem.file", Cause.DUPLICATE, False),
-        ("Ada.file", Cause.DUPLICATE, True),
+        ("Bob.file", ProblemCause.DUPLICATE, False),
+        ("Cem.file", ProblemCause.DUPLICATE, False),
+        ("Ada.file", ProblemCause.DUPLICATE, True),
     ]
     assert "3" in problems[-1].sentence
 
@@ -103,8 +103,8 @@ def test_all_files_of_a_student_are_listed_and_the_graded_one_is_last():
     ("verdict", "points", "causes"),
     [
         (SURVIVED, 6, []),
-        (VIOLATES, 0, [Cause.FAILED_CODE]),
-        (NOT_CHECKED, None, [Cause.UNCHECKED_CODE]),
+        (VIOLATES, 0, [ProblemCause.FAILED_CODE]),
+        (NOT_CHECKED, None, [ProblemCause.UNCHECKED_CODE]),
     ],
 )
 def test_a_file_is_graded_whatever_the_check_of_its_code_says(verdict, points, causes):
@@ -148,11 +148,11 @@ def test_a_file_that_was_handed_in_again_counts_instead_of_one_with_a_changed_it
 )
 def test_equal_work_is_listed_only_if_chance_does_not_explain_it(answers, times_us, is_listed):
     actions = tuple(TimedAction(1, time_us, "crash S1") for time_us in times_us)
-    work = Evidence((Attempt((), (Move("answer", actions=actions, time_us=9),)),))
+    work = Evidence((Attempt((), (LessonMove("answer", actions=actions, time_us=9),)),))
     files = (
         attrs.evolve(graded(name, *map(answer, answers)), submission=submission(evidence=work))
         for name in ("Ada", "Bob")
     )
     assert [problem.cause for problem in gradebook_of(*files).problems] == [
-        Cause.IDENTICAL
+        ProblemCause.IDENTICAL
     ] * 2 * is_listed

@@ -13,7 +13,7 @@ from raftviz.teaching.homework.item_versions import is_same_text
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.student_work import AnsweredQuestion, TaskRun, work_on
 from raftviz.teaching.homework.submission import Submission, read_submission
-from raftviz.teaching.homework.translation import carry_over, version_of
+from raftviz.teaching.homework.work_matching import carry_over, version_of
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work
 from raftviz.teaching.lessons.running.runner import LessonRun

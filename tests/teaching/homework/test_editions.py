@@ -12,7 +12,7 @@ import pytest
 
 from raftviz import resources
 from raftviz.teaching.homework.assignment import read_assignment
-from raftviz.teaching.homework.gradebook import Cause
+from raftviz.teaching.homework.gradebook import ProblemCause
 from raftviz.teaching.homework.hand_in import evidence_of, submission_of
 from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.homework.scoring import score, score_item
@@ -20,7 +20,7 @@ from raftviz.teaching.homework.submission import SeenResult, read_submission
 from raftviz.teaching.lessons import catalog
 from raftviz.teaching.lessons.editions import edition_of, first_edition
 from raftviz.teaching.lessons.final_test.generator import final_test
-from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, Move
+from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, LessonMove
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from tests.teaching.homework.graded_class import PLAN, assignment, grade, hand_in, submission, work
@@ -199,10 +199,10 @@ class TestImpossibleReplays:
 
     @pytest.mark.slow
     def test_an_item_with_an_impossible_move_is_not_graded(self, tmp_path):
-        evidence = Evidence((*work().attempts, Attempt((), (Move("next", 99),))))
+        evidence = Evidence((*work().attempts, Attempt((), (LessonMove("next", 99),))))
         assert self.problems(tmp_path, submission(evidence=evidence)) == (
             [(None,)],
-            [(Cause.REPLAY, True)],
+            [(ProblemCause.REPLAY, True)],
         )
 
     @pytest.mark.parametrize("change", [{"edition": "0"}, {"correct_parts": 99}])
@@ -212,7 +212,7 @@ class TestImpossibleReplays:
             id_: SeenResult(**result._asdict() | change) for id_, result in made.results.items()
         }
         found = self.problems(tmp_path, attrs.evolve(made, results=results))
-        assert found == ([(None,)], [(Cause.REPLAY, True)])
+        assert found == ([(None,)], [(ProblemCause.REPLAY, True)])
 
 
 class TestSecondTries:
@@ -228,14 +228,14 @@ class TestSecondTries:
     def test_answers_that_were_left_without_a_name_are_listed(self, tmp_path):
         store = self.after_show_me().store
         store.identify("Ada", "1", takes_unnamed_work=False)
-        assert self.causes(tmp_path, store) == [Cause.LEFT_OUT]
+        assert self.causes(tmp_path, store) == [ProblemCause.LEFT_OUT]
 
     @pytest.mark.slow
     @pytest.mark.parametrize("is_all", [True, False])
     def test_answers_before_a_reset_are_listed(self, tmp_path, is_all):
         student = self.after_show_me()
         student.store.forget(None if is_all else student.run.lesson.ids)
-        assert self.causes(tmp_path, student.store) == [Cause.LEFT_OUT]
+        assert self.causes(tmp_path, student.store) == [ProblemCause.LEFT_OUT]
 
     def test_a_reset_of_correct_work_is_not_listed(self, tmp_path):
         store = do_homework(PLAN)

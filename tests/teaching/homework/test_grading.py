@@ -9,7 +9,7 @@ import pytest
 
 from raftviz.system import archives as log_archives
 from raftviz.teaching.homework import grading, submission_files
-from raftviz.teaching.homework.gradebook import Cause, Gradebook, GradingProgress
+from raftviz.teaching.homework.gradebook import Gradebook, GradingProgress, ProblemCause
 from raftviz.teaching.homework.submission import MAX_SIZE, SUFFIX, submission_bytes
 from tests.teaching.homework.graded_class import HEAD, assignment, grade, hand_in, submission, work
 
@@ -44,13 +44,16 @@ def test_a_file_in_an_archive_is_graded_without_being_unpacked(tmp_path, name):
 
 
 BAD_FILES = {
-    f"cut{SUFFIX}": (BOB[:-80], Cause.DAMAGED),
-    f"edited{SUFFIX}": (BOB.replace(b"Bob", b"Eve"), Cause.DAMAGED),
-    f"empty{SUFFIX}": (b"", Cause.DAMAGED),
-    f"huge{SUFFIX}": (b" " * (MAX_SIZE + 1), Cause.LIMIT),
-    f"other{SUFFIX}": (submission_bytes(submission(assignment_id="x")), Cause.OTHER_ASSIGNMENT),
-    "essay.pdf": (b"%PDF-\xff", Cause.OTHER_FILE),
-    "essay.docx": (b"PK\x03\x04", Cause.OTHER_FILE),
+    f"cut{SUFFIX}": (BOB[:-80], ProblemCause.DAMAGED),
+    f"edited{SUFFIX}": (BOB.replace(b"Bob", b"Eve"), ProblemCause.DAMAGED),
+    f"empty{SUFFIX}": (b"", ProblemCause.DAMAGED),
+    f"huge{SUFFIX}": (b" " * (MAX_SIZE + 1), ProblemCause.LIMIT),
+    f"other{SUFFIX}": (
+        submission_bytes(submission(assignment_id="x")),
+        ProblemCause.OTHER_ASSIGNMENT,
+    ),
+    "essay.pdf": (b"%PDF-\xff", ProblemCause.OTHER_FILE),
+    "essay.docx": (b"PK\x03\x04", ProblemCause.OTHER_FILE),
 }
 
 
@@ -68,7 +71,7 @@ def test_a_bad_file_is_listed_and_the_others_are_graded(tmp_path, name):
 def test_a_renamed_file_counts_for_the_student_in_it(tmp_path, name):
     (tmp_path / name).write_bytes(BOB)
     book = grade(tmp_path)
-    assert (book.rows[0].name, causes(book)) == ("Bob", [(Cause.RENAMED, True)])
+    assert (book.rows[0].name, causes(book)) == ("Bob", [(ProblemCause.RENAMED, True)])
 
 
 @pytest.mark.parametrize("prefix", ["0", "z"])
@@ -77,7 +80,7 @@ def test_of_two_files_of_a_student_the_better_one_counts(tmp_path, prefix):
     hand_in(tmp_path, submission("A1", evidence=work(0)), prefix)
     book = grade(tmp_path)
     assert [row.total for row in book.rows] == [6]
-    assert causes(book) == [(Cause.DUPLICATE, False), (Cause.DUPLICATE, True)]
+    assert causes(book) == [(ProblemCause.DUPLICATE, False), (ProblemCause.DUPLICATE, True)]
     assert {question.asked for question in book.questions} == {1}
 
 
@@ -92,13 +95,13 @@ def test_an_archive_beyond_a_limit_does_not_stop_the_others(tmp_path, monkeypatc
     monkeypatch.setattr(module, limit, 1)
     large = archive(tmp_path / "all.zip", {"a": BOB, "b": BOB})
     book = grade(large, hand_in(tmp_path, submission()))
-    assert (len(book.rows), causes(book)) == (1, [(Cause.LIMIT, False)])
+    assert (len(book.rows), causes(book)) == (1, [(ProblemCause.LIMIT, False)])
 
 
 def test_a_cut_archive_and_a_missing_file_are_listed(tmp_path):
     path = archive(tmp_path / "all.zip", {"a": BOB})
     path.write_bytes(path.read_bytes()[:-30])
-    assert causes(grade(path, tmp_path / "missing")) == [(Cause.UNREADABLE, False)] * 2
+    assert causes(grade(path, tmp_path / "missing")) == [(ProblemCause.UNREADABLE, False)] * 2
 
 
 def test_an_error_in_one_replay_does_not_stop_the_others(tmp_path, monkeypatch):
@@ -107,7 +110,7 @@ def test_an_error_in_one_replay_does_not_stop_the_others(tmp_path, monkeypatch):
     hand_in(tmp_path, submission())
     hand_in(tmp_path, submission("2", "Bob"))
     book = grade(tmp_path)
-    assert (len(book.rows), causes(book)) == (1, [(Cause.REPLAY, False)])
+    assert (len(book.rows), causes(book)) == (1, [(ProblemCause.REPLAY, False)])
 
 
 @pytest.mark.slow

@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.homework.grade_table import as_csv, import_hint, left_out
-from raftviz.teaching.homework.gradebook import Cause, FileChoice, FileProblem
+from raftviz.teaching.homework.gradebook import FileChoice, FileProblem, ProblemCause
 from raftviz.teaching.homework.roster import TableForm, is_roster, read_roster
 from tests.teaching.homework.given_scores import gradebook_of, graded
 
@@ -92,7 +92,7 @@ def test_a_roster_is_recognized_by_its_titles(tmp_path, text, expected):
 def test_a_student_without_a_file_has_a_row_without_a_grade(roster):
     book = gradebook_of(graded("Ada", student_id="007"), roster=roster(PARTICIPANTS))
     assert [row.final_total for row in book.rows] == [0, None]
-    assert (causes(book), book.has_unchecked_code) == ([("120", Cause.MISSING)], False)
+    assert (causes(book), book.has_unchecked_code) == ([("120", ProblemCause.MISSING)], False)
 
 
 @pytest.mark.parametrize(
@@ -106,12 +106,12 @@ def test_a_student_without_a_file_has_a_row_without_a_grade(roster):
 )
 def test_a_file_with_the_id_of_another_student_is_listed_with_its_uploader(roster, text, file):
     book = gradebook_of(graded("Ada", student_id="007", file=file), roster=roster(text))
-    assert causes(book) == [("007", Cause.MISSING), ("120", Cause.OTHER_ID)]
+    assert causes(book) == [("007", ProblemCause.MISSING), ("120", ProblemCause.OTHER_ID)]
 
 
 def test_a_mistyped_id_is_listed_and_the_name_decides(roster):
     book = gradebook_of(graded("ada lovelace", student_id="0O7"), roster=roster(CANVAS))
-    assert causes(book) == [("007", Cause.UNKNOWN_ID), ("120", Cause.MISSING)]
+    assert causes(book) == [("007", ProblemCause.UNKNOWN_ID), ("120", ProblemCause.MISSING)]
 
 
 @pytest.mark.parametrize(
@@ -125,14 +125,17 @@ def test_a_mistyped_id_is_listed_and_the_name_decides(roster):
 )
 def test_only_the_platform_marks_a_file_as_late(roster, text, file, is_late):
     book = gradebook_of(graded("Ada", student_id="007", file=file), roster=roster(text))
-    assert (("007", Cause.LATE) in causes(book)) is is_late
+    assert (("007", ProblemCause.LATE) in causes(book)) is is_late
 
 
 @pytest.mark.parametrize(("typed", "ids"), [("007", ["007", "120"]), ("120", ["7", "120"])])
 def test_lost_zeros_are_listed_and_restored_if_a_student_has_typed_them(roster, typed, ids):
     stripped = roster(PARTICIPANTS.replace("007", "7"))
     book = gradebook_of(graded("Ada", student_id=typed), roster=stripped)
-    assert ([row.student_id for row in book.rows], causes(book)[0]) == (ids, ("", Cause.ROSTER))
+    assert ([row.student_id for row in book.rows], causes(book)[0]) == (
+        ids,
+        ("", ProblemCause.ROSTER),
+    )
 
 
 def test_a_table_for_canvas_has_the_ids_of_the_roster_and_no_unknown_id(roster):
@@ -194,7 +197,7 @@ def totals(book):
 def test_the_file_of_another_person_gives_its_uploader_no_points(roster, name):
     files = uploaded("Ada Lovelace_51"), uploaded("Jörg Bär_52", name)
     book = gradebook_of(*files, roster=roster(WITHOUT_IDS))
-    assert (totals(book), causes(book)) == ({"51": 6, "52": None}, [("52", Cause.OTHER_ID)])
+    assert (totals(book), causes(book)) == ({"51": 6, "52": None}, [("52", ProblemCause.OTHER_ID)])
 
 
 @pytest.mark.parametrize("text", [WITHOUT_IDS, None])
@@ -224,9 +227,9 @@ def test_a_namesake_does_not_replace_the_file_of_a_student(roster, text, pattern
 
 
 def test_a_wrong_upload_is_listed_with_its_uploader(roster):
-    essay = FileProblem("barjorg_52_900_essay.pdf", Cause.OTHER_FILE, "no homework")
+    essay = FileProblem("barjorg_52_900_essay.pdf", ProblemCause.OTHER_FILE, "no homework")
     book = gradebook_of(essay, roster=roster(CANVAS))
-    assert causes(book) == [("007", Cause.MISSING), ("120", Cause.OTHER_FILE)]
+    assert causes(book) == [("007", ProblemCause.MISSING), ("120", ProblemCause.OTHER_FILE)]
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ import pytest
 
 from raftviz.benchmarks.simulated_class import simulated_work
 from raftviz.teaching.homework import code_checks, scoring
-from raftviz.teaching.homework.gradebook import Cause, Effort
+from raftviz.teaching.homework.gradebook import Effort, ProblemCause
 from raftviz.teaching.homework.hand_in import submission_with
 from raftviz.teaching.homework.scoring import codes_of, score
 from raftviz.teaching.homework.submission import SeenResult, read_submission, submission_bytes
@@ -222,7 +222,7 @@ def test_code_whose_worker_dies_once_is_checked_again(tmp_path, monkeypatch):
 def test_code_whose_workers_always_die_is_listed_and_has_no_points(tmp_path, monkeypatch):
     book = graded_with_killed_workers(tmp_path, monkeypatch, 99)
     assert book.rows[0].points == (None,)
-    assert [problem.cause for problem in book.problems] == [Cause.UNCHECKED_CODE]
+    assert [problem.cause for problem in book.problems] == [ProblemCause.UNCHECKED_CODE]
 
 
 @pytest.mark.slow
@@ -233,7 +233,7 @@ def test_code_that_fails_only_for_the_teacher_is_listed(tmp_path):
     book = grade(tmp_path, text=EXERCISE, runs_code=True)
     assert (book.rows[0].points, [problem.cause for problem in book.problems]) == (
         (0,),
-        [Cause.FAILED_CODE],
+        [ProblemCause.FAILED_CODE],
     )
 
 

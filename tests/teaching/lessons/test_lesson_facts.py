@@ -11,7 +11,7 @@ from raftviz.core.properties.client_operations import received_result
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.milestones import Topic
+from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.raft.log import Entry
 from raftviz.raft.reasons import HOLD_COMMIT
@@ -112,7 +112,7 @@ def test_a_late_response_names_its_command() -> None:
     run.solve(run.current.step)
     moment = run.session.moment
     words = [message_words(moment, flight) for flight in moment.state.flights.values()]
-    assert any(words and "new=4" in words.text for words in words)
+    assert any(label and "new=4" in label.text for label in words)
 
 
 @pytest.mark.parametrize(
@@ -137,7 +137,7 @@ def test_the_sentence_tells_that_a_follower_rejects_the_own_command_and_then_cat
     session = run.session
     told = session.milestones.told_between(session.branch, 0, session.count)
     last = [(session.branch[milestone.number].part, milestone.kind) for milestone in told[-2:]]
-    assert last == [(4, Topic.REPAIR), (4, Topic.CATCH_UP)]
+    assert last == [(4, MilestoneKind.REPAIR), (4, MilestoneKind.CATCH_UP)]
 
 
 @pytest.mark.usefixtures("shipped")

@@ -7,7 +7,7 @@ import pytest
 from raftviz.core.explain import decision_text
 from raftviz.core.sim.decisions.decision import CASES
 from raftviz.teaching.rounds.round import draw_round
-from raftviz.teaching.rounds.situation import Situation
+from raftviz.teaching.rounds.round_builder import RoundBuilder
 from raftviz.teaching.rounds.topics import TOPICS
 from tests.teaching.rounds.campaign import check_round
 
@@ -24,7 +24,7 @@ def test_each_reason_has_a_recipe_in_its_topic() -> None:
 
 @pytest.mark.parametrize("recipe", RECIPES, ids=lambda recipe: recipe.case.id)
 def test_a_recipe_leads_to_its_reason_with_different_answers_to_choose(recipe) -> None:
-    decision = recipe.prepare(Situation(Random(1), 5, seed=1))
+    decision = recipe.prepare(RoundBuilder(Random(1), 5, seed=1))
     assert decision.case is recipe.case
     texts = {decision_text.answer_text(decision, answer) for answer in decision.answers}
     assert len(texts) == len(decision.answers) > 1

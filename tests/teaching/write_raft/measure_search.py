@@ -9,7 +9,7 @@ import statistics
 import time
 
 from raftviz.teaching.write_raft.rule_search import RuleProcess, RuleRequest
-from raftviz.tools.search.results import Finding, Progress
+from raftviz.tools.search.results import SearchFinding, SearchProgress
 from raftviz.tools.search.search_process import SearchFailed
 from tests.teaching.write_raft.correct_solutions import CORRECT_SOLUTIONS
 from tests.teaching.write_raft.student_code import FILE, StudentCode
@@ -24,14 +24,14 @@ RUNS = 1_000
 
 def first_verdict(
     request: RuleRequest, limit_s: float
-) -> tuple[Finding | SearchFailed | None, float]:
+) -> tuple[SearchFinding | SearchFailed | None, float]:
     """Return the first report with a verdict, and the time until then in seconds."""
     began_s = time.monotonic()
     process = RuleProcess(request)
     try:
         while (taken_s := time.monotonic() - began_s) < limit_s:
             news = process.poll()
-            verdict = news.best if isinstance(news, Progress) else news
+            verdict = news.best if isinstance(news, SearchProgress) else news
             if verdict is not None:
                 return verdict, taken_s
             time.sleep(0.005)
@@ -56,7 +56,7 @@ def measure_solution(solution: StudentCode) -> str:
     """Return a line that says whether a correct solution survived."""
     request = RuleRequest(solution.text, FILE, solution.rule, runs=RUNS, limit_s=600)
     verdict, taken_s = first_verdict(request, 2 * request.limit_s)
-    if isinstance(verdict, Finding) and not verdict.found:
+    if isinstance(verdict, SearchFinding) and not verdict.found:
         return f"survived {verdict.runs} runs in {taken_s:.0f} s"
     return f"CALLED WRONG: {verdict}"
 

@@ -16,7 +16,7 @@ from raftviz.teaching.write_raft.rule_search import (
     RuleProcess,
     RuleRequest,
 )
-from raftviz.tools.search.results import Finding, Progress
+from raftviz.tools.search.results import SearchFinding, SearchProgress
 from raftviz.tools.search.search_process import News, SearchFailed
 
 pytestmark = pytest.mark.usefixtures("quick_processes")
@@ -40,7 +40,7 @@ def last_news(
     try:
         while time.monotonic() < until_s:
             news = process.poll()
-            if news is not None and not isinstance(news, Progress):
+            if news is not None and not isinstance(news, SearchProgress):
                 return news
             time.sleep(0.01)
     finally:
@@ -68,7 +68,7 @@ def test_a_call_that_does_not_end_is_reported(body: str, line: int | None) -> No
 def test_code_that_waits_for_a_busy_computer_is_not_endless() -> None:
     # While a process sleeps, it uses no processor time, as if other processes used the processor.
     text = "import time\ntime.sleep(0.8)\ndef may_vote(v, c): return v in (0, c)"
-    assert isinstance(last_news(text, call_s=0.6), Finding)
+    assert isinstance(last_news(text, call_s=0.6), SearchFinding)
 
 
 @pytest.mark.slow
@@ -128,7 +128,7 @@ def may_vote(v, c):
     os.write(1, b"written")
     return v in (0, c)
 """
-    assert isinstance(last_news(text), Finding)
+    assert isinstance(last_news(text), SearchFinding)
     assert capfd.readouterr() == ("", "")
 
 
@@ -140,4 +140,4 @@ threading.Thread(target=threading.Event().wait).start()
 def may_vote(v, c):
     return v in (0, c)
 """
-    assert isinstance(last_news(text), Finding)
+    assert isinstance(last_news(text), SearchFinding)

@@ -5,7 +5,7 @@ from textwrap import dedent
 import pytest
 
 from raftviz.teaching.write_raft import own_rule
-from raftviz.tools.search.results import Finding
+from raftviz.tools.search.results import SearchFinding
 from raftviz.tools.search.search_process import SearchFailed
 from tests.teaching.write_raft.trials import try_rule
 
@@ -112,5 +112,5 @@ CORRECT = {
 @pytest.mark.parametrize("case", CORRECT)
 def test_an_unusual_but_correct_rule_violates_no_property(case: str) -> None:
     verdict = try_rule(dedent(CORRECT[case]))
-    assert isinstance(verdict, Finding), verdict
+    assert isinstance(verdict, SearchFinding), verdict
     assert not verdict.found

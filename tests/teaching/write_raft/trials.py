@@ -3,13 +3,13 @@
 from raftviz.teaching.write_raft.own_rule import CallClock
 from raftviz.teaching.write_raft.rule_file import find_rules
 from raftviz.teaching.write_raft.rule_search import RuleRequest, search_with_rule
-from raftviz.tools.search.results import Finding
+from raftviz.tools.search.results import SearchFinding
 from raftviz.tools.search.search_process import SearchFailed
 
 FILE = "my_raft.py"
 
 
-def try_rule(text: str, runs: int = 16) -> Finding | SearchFailed:
+def try_rule(text: str, runs: int = 16) -> SearchFinding | SearchFailed:
     """Return the first verdict on the last rule of a file, before the run becomes shorter."""
     rule = find_rules(text, FILE)[-1]
     search = search_with_rule(RuleRequest(text, FILE, rule.name, rule.line, runs), CallClock())
@@ -17,7 +17,7 @@ def try_rule(text: str, runs: int = 16) -> Finding | SearchFailed:
         try:
             progress = next(search)
         except StopIteration as end:
-            verdict: Finding | SearchFailed = end.value
+            verdict: SearchFinding | SearchFailed = end.value
             return verdict
         if progress.best is not None:
             search.close()

@@ -20,7 +20,7 @@ from raftviz.raft.server import Candidate, Leader, Persistent, Server
 from raftviz.raft.transition import Timer
 from raftviz.tools.check.program import (
     Ability,
-    Applied,
+    CommandApplied,
     Envelope,
     ProgramError,
     Trouble,
@@ -144,7 +144,7 @@ class SimulatedGroup:
         if Ability.APPLY in self._program.abilities:
             for entry in after.log.slice(before.last_applied + 1, after.last_applied):
                 if _is_write(entry.command):
-                    self._outputs.append(Applied(after.id, entry.command))
+                    self._outputs.append(CommandApplied(after.id, entry.command))
         if transition.persist is not None:
             copy.disk = transition.persist
             self._step(copy, Persisted(after.current_term, after.log.last_index))
@@ -162,7 +162,7 @@ class SimulatedGroup:
 
     def _output(self, sender, receiver, message, request_id):
         if isinstance(message, ClientResponse) and message.serial in self._writes:
-            self._outputs.append(Applied(sender, self._writes[message.serial]))
+            self._outputs.append(CommandApplied(sender, self._writes[message.serial]))
         elif isinstance(message, ClientResponse):
             command = Command(f"x={message.result}") if message.result.isdigit() else None
             self._outputs.append(ValueRead(sender, command))

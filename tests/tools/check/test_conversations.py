@@ -10,11 +10,11 @@ from raftviz.raft.algorithm import step
 from raftviz.raft.rules import RULES, first_conflict
 from raftviz.tools.check.conversations import campaign
 from raftviz.tools.check.conversations.campaign import CONVERSATIONS, converse, run_conversation
-from raftviz.tools.check.conversations.moves import moves_of
+from raftviz.tools.check.conversations.random_turns import moves_of
 from raftviz.tools.check.situations.catalog import all_situations, situation_named
 from raftviz.tools.check.situations.outcome import Result
 from raftviz.tools.check.situations.runner import run_situation
-from raftviz.tools.check.situations.trial import TESTED
+from raftviz.tools.check.situations.situation_network import TESTED
 from tests.random_runs import runs
 from tests.tools.check.behaviors import program_with
 from tests.tools.check.correct_programs import PLAIN, REAL_TIME

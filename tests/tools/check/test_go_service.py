@@ -5,7 +5,7 @@ import threading
 import pytest
 
 from raftviz.tools.check.cluster.apply_watcher import ApplyError, ApplyWatcher
-from raftviz.tools.check.cluster.service_checks import service_cases
+from raftviz.tools.check.cluster.lab_interface_checks import service_cases
 from raftviz.tools.check.dialect.learning import learn
 from raftviz.tools.check.go_lab import built_lab
 from raftviz.tools.check.go_lab.service import EntryApplied, Restarted, SnapshotApplied, Started

@@ -7,7 +7,7 @@ import pytest
 from raftviz.core.reference.rulebook import RULES
 from raftviz.tools.check import check
 from raftviz.tools.check.all_cases import cases_with_copies
-from raftviz.tools.check.dialect.dialect import Field, Layout, Meaning
+from raftviz.tools.check.dialect.dialect import Field, Meaning, MessageFormat
 from raftviz.tools.check.dialect.learning import learn
 from raftviz.tools.check.go_lab import built_lab
 from raftviz.tools.check.program import Trouble
@@ -124,7 +124,7 @@ def test_endless_rejections_blame_the_server_that_can_end_them(index, server, ru
 
 @pytest.mark.parametrize("index", [6, 9, 10])
 def test_endless_rejections_show_their_hint(index):
-    layout = Layout(fields={"Term": Field(Meaning.TERM)})
+    layout = MessageFormat(fields={"Term": Field(Meaning.TERM)})
     hint = hint_text(layout, {"Term": 3, "Success": False, "XIndex": 11})
     assert hint == "XIndex = 11"
     assert hint in diagnose_rejections(2, 1, index, applied=6, confirmed=9, hint=hint).text

@@ -14,13 +14,13 @@ from raftviz.tools.check.judgement import Judgement
 from raftviz.tools.check.program import Ability, ProgramError, Trouble
 from raftviz.tools.check.report import LabPart, PartState, Severity, Verdict
 from raftviz.tools.check.situations.catalog import all_situations, situation_named
-from raftviz.tools.check.situations.outcome import Outcome, Result, Trait
-from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.situations.outcome import Result, SituationOutcome, Trait
+from raftviz.tools.check.situations.situation_network import Pace
 from raftviz.tools.check.transcript import Transcript
 from tests.tools.check.behaviors import MAELSTROM, program_with
 from tests.tools.check.correct_programs import PLAIN, REAL_TIME
 
-PASSED = Outcome(Result.PASSED, Transcript(5, 3, 3, ()))
+PASSED = SituationOutcome(Result.PASSED, Transcript(5, 3, 3, ()))
 FAILED = attrs.evolve(PASSED, result=Result.FAILED, sentence="S3 made a mistake.")
 NOT_REACHED = attrs.evolve(PASSED, result=Result.NOT_REACHED, sentence="The server slept.")
 DEADLOCK = ProgramError(Trouble.HANG, "Two lines wait for each other.", is_diagnosed=True)

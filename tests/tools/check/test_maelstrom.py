@@ -16,8 +16,8 @@ from raftviz.tools.check.maelstrom.clock import LOOK_S, FairClock
 from raftviz.tools.check.maelstrom.group import WaitLimits
 from raftviz.tools.check.maelstrom.launcher import MOST_PARALLEL, parallel_copies
 from raftviz.tools.check.program import (
-    Applied,
     CheckCancelledError,
+    CommandApplied,
     Envelope,
     ProgramError,
     Trouble,
@@ -118,7 +118,7 @@ send(receive()['src'], type='read_ok', value=write['body']['value'])"""
         group.read(1)
         while len(outputs) < 3 and (more := group.wait(HANGS_S)):
             outputs += more
-    assert outputs == [ValueRead(1, None), Applied(1, X1), ValueRead(1, X1)]
+    assert outputs == [ValueRead(1, None), CommandApplied(1, X1), ValueRead(1, X1)]
 
 
 @pytest.mark.slow
@@ -129,7 +129,7 @@ send('n1', got['src'], **got['body']) if got['dest'] == 'n0' else send(got['src'
         group.start(2)
         group.write(1, X1)
         group.send(*group.wait(HANGS_S))
-        assert group.wait(HANGS_S) == [Applied(2, X1)]
+        assert group.wait(HANGS_S) == [CommandApplied(2, X1)]
 
 
 @pytest.mark.slow

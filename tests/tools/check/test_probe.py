@@ -5,7 +5,7 @@ import pytest
 
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
 from raftviz.tools.check.all_cases import case_of
-from raftviz.tools.check.relevance import relevant
+from raftviz.tools.check.redundant_failures import relevant
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.catalog import situation_named
 from raftviz.tools.check.situations.outcome import Result, Trait

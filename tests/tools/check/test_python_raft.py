@@ -14,7 +14,7 @@ from raftviz.tools.check.program import Trouble
 from raftviz.tools.check.report import Verdict
 from raftviz.tools.check.situations.catalog import all_situations, situation_named
 from raftviz.tools.check.situations.outcome import Result
-from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.situations.situation_network import Pace
 from tests.tools.check import python_raft
 
 PATIENT = Pace(600, 1200, 120, is_exact=False)

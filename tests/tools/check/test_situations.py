@@ -19,7 +19,7 @@ from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.catalog import all_situations, parse_step, situation_named
 from raftviz.tools.check.situations.outcome import Result
 from raftviz.tools.check.situations.runner import run_situation
-from raftviz.tools.check.situations.trial import TESTED
+from raftviz.tools.check.situations.situation_network import TESTED
 from raftviz.tools.check.transcript import EventKind
 from tests.random_runs import runs
 from tests.tools.check.behaviors import program_with

@@ -13,7 +13,7 @@ from random import Random
 
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
-from raftviz.core.sim.decisions.finding import open_decisions
+from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.world import World
 from raftviz.system.generators import result_of
 from raftviz.teaching.rounds.round import draw_round

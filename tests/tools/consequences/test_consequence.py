@@ -3,7 +3,7 @@
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import NO, YES
-from raftviz.core.sim.decisions.finding import open_decisions
+from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.world import World
 from raftviz.system.generators import result_of
 from raftviz.tools.consequences.consequence import NO_DELAY_FOUND, NO_HARM_FOUND, find_consequence

@@ -19,8 +19,8 @@ from raftviz.tools.experiments.failover import (
 )
 from raftviz.tools.experiments.failover_trial import (
     LIMIT_US,
+    FailoverTrial,
     TimeoutRange,
-    Trial,
     run_trial,
     session_text,
 )
@@ -37,7 +37,7 @@ def elections(timeouts: TimeoutRange, trials: int) -> Elections:
     return done
 
 
-def opened(trial: Trial) -> Session:
+def opened(trial: FailoverTrial) -> Session:
     opening = SessionLoader(session_text(trial))
     for _ in opening.working():
         pass
@@ -66,7 +66,7 @@ def test_without_randomness_no_leader_is_elected_within_the_limit() -> None:
 
 
 def test_a_seed_gives_the_same_trial_on_every_computer() -> None:
-    assert run_trial(FIVE_MS, 10_000) == Trial(FIVE_MS, 10_000, 101_479, 299_206)
+    assert run_trial(FIVE_MS, 10_000) == FailoverTrial(FIVE_MS, 10_000, 101_479, 299_206)
 
 
 def test_the_order_in_which_workers_finish_has_no_effect() -> None:
@@ -121,7 +121,7 @@ def test_the_leader_crashes_within_one_heartbeat_interval() -> None:
 
 
 def test_a_session_without_a_leader_ends_at_the_limit() -> None:
-    trial = Trial(EQUAL, 1, 100_000, None)
+    trial = FailoverTrial(EQUAL, 1, 100_000, None)
 
     assert f"at {(LIMIT_US + 100_000) // 1000}ms bookmark" in session_text(trial)
 

@@ -2,7 +2,7 @@
 
 from raftviz.system.worker_pools import WorkerPool
 from raftviz.tools.search.random.search import search_randomly
-from raftviz.tools.search.results import Finding, Progress, Search, run_search
+from raftviz.tools.search.results import Search, SearchFinding, SearchProgress, run_search
 from raftviz.tools.search.run_plan import SearchGoal
 
 
@@ -11,9 +11,9 @@ def stopped_clock() -> float:
     return 0.0
 
 
-def run_to_end(search: Search) -> tuple[Finding, list[Progress]]:
+def run_to_end(search: Search) -> tuple[SearchFinding, list[SearchProgress]]:
     """Return the result of a search and all its progress reports."""
-    reports: list[Progress] = []
+    reports: list[SearchProgress] = []
     return run_search(search, reports.append), reports
 
 
@@ -23,7 +23,7 @@ def search_for(
     seed: int = 0,
     runs: int | None = None,
     pool: WorkerPool | None = None,
-) -> Finding:
+) -> SearchFinding:
     """Search for a run in which a variant violates a property, and return the result."""
     goal = SearchGoal.of(variant, falls)
     finding, _ = run_to_end(

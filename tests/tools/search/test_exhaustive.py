@@ -30,10 +30,10 @@ from raftviz.tools.search.exhaustive.counterexample import (
     settings_without_timeouts,
     trace_steps,
 )
-from raftviz.tools.search.exhaustive.coverage import Situation
+from raftviz.tools.search.exhaustive.coverage import CoverageGoal
 from raftviz.tools.search.exhaustive.search import CHECKED_ONLY, NONE_EXISTS, search_exhaustively
 from raftviz.tools.search.exhaustive.server_state import key_of
-from raftviz.tools.search.results import Finding, Progress, Search, run_search
+from raftviz.tools.search.results import Search, SearchFinding, SearchProgress, run_search
 from raftviz.tools.search.run_plan import (
     ANY_PROPERTY,
     NO_VARIANT,
@@ -44,7 +44,7 @@ from raftviz.tools.search.run_plan import (
 from tests.random_runs import runs
 
 
-def finding_of(search: Search) -> Finding:
+def finding_of(search: Search) -> SearchFinding:
     return run_search(search, lambda _: None)
 
 
@@ -58,13 +58,13 @@ def result_of(search: ExhaustiveSearch) -> SearchResult:
 @pytest.mark.parametrize(
     ("bounds", "level"),
     [
-        (Bounds(1, 2, 1, 1), Progress(states=8, steps=7, depth=4)),
-        (Bounds(3, 1, 0, 0), Progress(states=18, steps=33, depth=6)),
-        (Bounds(3, 1, 1, 0), Progress(states=317, steps=964, depth=12)),
-        (Bounds(3, 1, 1, 1), Progress(states=1154, steps=4729, depth=13)),
+        (Bounds(1, 2, 1, 1), SearchProgress(states=8, steps=7, depth=4)),
+        (Bounds(3, 1, 0, 0), SearchProgress(states=18, steps=33, depth=6)),
+        (Bounds(3, 1, 1, 0), SearchProgress(states=317, steps=964, depth=12)),
+        (Bounds(3, 1, 1, 1), SearchProgress(states=1154, steps=4729, depth=13)),
     ],
 )
-def test_the_number_of_states_is_unchanged(bounds: Bounds, level: Progress) -> None:
+def test_the_number_of_states_is_unchanged(bounds: Bounds, level: SearchProgress) -> None:
     assert result_of(ExhaustiveSearch(bounds)).level == level
 
 
@@ -144,15 +144,15 @@ def test_a_search_without_violation_reports_its_bounds_and_the_situations_it_rea
     assert finding.says.startswith(f"{NONE_EXISTS}: 2 servers, 3 terms, 1 command, 1 crash.")
     assert " 2,111 " in finding.says
     met, missed = finding.says.split("Situations that were never reached: ")
-    assert missed == f"{Situation.TWO_LEADERS}; {Situation.TRUNCATED}."
-    assert all(what in met for what in Situation if what not in missed)
+    assert missed == f"{CoverageGoal.TWO_LEADERS}; {CoverageGoal.TRUNCATED}."
+    assert all(what in met for what in CoverageGoal if what not in missed)
 
 
 @pytest.mark.slow
 def test_a_search_with_three_servers_reaches_two_leaders_at_the_same_time() -> None:
     finding = finding_of(search_exhaustively(SearchGoal.of(NO_VARIANT), Bounds(3, 2, 0, 0)))
     met, _ = finding.says.split("Situations that were never reached: ")
-    assert Situation.TWO_LEADERS in met
+    assert CoverageGoal.TWO_LEADERS in met
 
 
 @pytest.mark.slow

@@ -18,7 +18,7 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.tools.search.counterexample_session import BROKEN, WHOLE
 from raftviz.tools.search.random.run_generator import generate_run, random_cluster
 from raftviz.tools.search.random.search import APART, NONE_FOUND, search_randomly
-from raftviz.tools.search.results import SEARCHING, SHRINKING, Finding
+from raftviz.tools.search.results import SEARCHING, SHRINKING, SearchFinding
 from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal, run_to_violation
 from tests.tools.search.search_runner import run_to_end, search_for, stopped_clock
 
@@ -39,11 +39,11 @@ each_quick = pytest.mark.parametrize("variant", QUICK)
 
 
 @cache
-def finding_of(variant: str) -> Finding:
+def finding_of(variant: str) -> SearchFinding:
     return search_for(variant)
 
 
-def replayed(finding: Finding) -> tuple[ScenarioRunner, Checker]:
+def replayed(finding: SearchFinding) -> tuple[ScenarioRunner, Checker]:
     player = ScenarioRunner(parse_scenario(finding.session))
     checker = Checker(player.history)
     player.watch(checker)

@@ -8,7 +8,7 @@ from functools import partial
 import pytest
 
 from raftviz.tools.search.exhaustive.bounds import Bounds
-from raftviz.tools.search.results import Finding, Progress, Search
+from raftviz.tools.search.results import Search, SearchFinding, SearchProgress
 from raftviz.tools.search.search_process import (
     News,
     SearchFailed,
@@ -26,11 +26,11 @@ def search_forever(request: SearchRequest) -> Search:
     states = 0
     while True:
         states += 1
-        yield Progress(states=states)
+        yield SearchProgress(states=states)
 
 
 def exit_unexpectedly(request: SearchRequest) -> Search:
-    yield Progress()
+    yield SearchProgress()
     raise SystemExit(3)
 
 
@@ -65,8 +65,8 @@ def test_a_search_process_sends_its_result(processes: list[SearchProcess]) -> No
             SearchRequest("vote_not_persisted", exhaustive=True, bounds=Bounds(3, 1, 0, 1))
         )
     )
-    finding = wait_for(processes[0], Finding)
-    assert isinstance(finding, Finding)
+    finding = wait_for(processes[0], SearchFinding)
+    assert isinstance(finding, SearchFinding)
     assert finding.property == "election_safety"
     assert finding.session.startswith("raft 1\n")
 
@@ -76,7 +76,7 @@ def test_stopping_a_search_ends_its_process_immediately(processes: list[SearchPr
     processes.append(
         SearchProcess(SearchRequest("none"), partial(report_search, make=search_forever))
     )
-    wait_for(processes[0], Progress)
+    wait_for(processes[0], SearchProgress)
     processes[0].stop()
     assert_no_process_is_left()
     assert processes[0].poll() is None

@@ -2,16 +2,16 @@
 
 import pytest
 
-from raftviz.ui.base.session.command_type import Command
+from raftviz.ui.base.session.command_type import WindowCommand
 from raftviz.ui.shell.command_search import find_commands, matches_shortcut
 from raftviz.ui.shell.command_table import COMMANDS
 
 
-def command(title: str, about: str = "", keys: tuple[str, ...] = ()) -> Command:
-    return Command(title, title, "Time", keys, about, lambda _: None)
+def command(title: str, about: str = "", keys: tuple[str, ...] = ()) -> WindowCommand:
+    return WindowCommand(title, title, "Time", keys, about, lambda _: None)
 
 
-def titles(typed: str, *commands: Command, recent: tuple[str, ...] = ()) -> list[str]:
+def titles(typed: str, *commands: WindowCommand, recent: tuple[str, ...] = ()) -> list[str]:
     return [found.title for found in find_commands(typed, commands, recent)]
 
 

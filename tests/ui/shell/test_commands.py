@@ -21,9 +21,9 @@ from raftviz.core.sim.units import NEVER, ms
 from raftviz.raft.cluster import Options
 from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.tools.search.results import Finding
+from raftviz.tools.search.results import SearchFinding
 from raftviz.ui.base.preferences import Preferences
-from raftviz.ui.base.session.command_type import Command
+from raftviz.ui.base.session.command_type import WindowCommand
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.widgets.background_job import BackgroundJob
 from raftviz.ui.panels.next_events.panel import NextView
@@ -37,7 +37,7 @@ from tests.ui.user import ManualClock, Person
 pytestmark = pytest.mark.slow
 
 SETTINGS = Settings(servers=9, members=8, seed=4, requests_us=ms(20), options=Options(batch=3))
-FOUND = Finding(found=True, variant="vote_not_persisted", session="raftviz 1\n")
+FOUND = SearchFinding(found=True, variant="vote_not_persisted", session="raftviz 1\n")
 
 
 @pytest.fixture
@@ -83,7 +83,7 @@ def is_fresh(person: Person) -> bool:
     return not window.isVisible() and all(later.view is None for later in window.panels.values())
 
 
-def run(qtbot: QtBot, person: Person, command: Command) -> None:
+def run(qtbot: QtBot, person: Person, command: WindowCommand) -> None:
     """Run an enabled command. If it fails, the error names the command."""
     person.window.update_actions()
     action = person.window.command_actions[command.id]

@@ -15,7 +15,7 @@ from raftviz.raft.quorum import majority_text
 from raftviz.raft.reasons import Explanation
 
 
-class Values:
+class ExplanationValues:
     """The values of an explanation, as attributes: ``values.term`` is the term, or 0 if there is none."""
 
     def __init__(self, because: Explanation) -> None:

@@ -13,7 +13,7 @@ from raftviz.core.explain import election_causes as elections
 from raftviz.core.explain.causes import extension_causes as extensions
 from raftviz.core.explain.causes import message_causes as messages
 from raftviz.core.explain.causes import replication_causes as replication
-from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, Values
+from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, ExplanationValues
 from raftviz.core.explain.causes.fact_index import EventFacts
 from raftviz.core.explain.event_text import message_words, timer_words
 from raftviz.core.explain.outcomes import join_clauses, outcome
@@ -22,7 +22,7 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.reasons import Reason
 
-_Maker = Callable[[CauseLookup, Values], Iterator[Cause]]
+_Maker = Callable[[CauseLookup, ExplanationValues], Iterator[Cause]]
 
 _MAKERS: dict[Reason, _Maker] = {**elections.MAKERS, **replication.MAKERS, **extensions.MAKERS}
 
@@ -89,7 +89,7 @@ def _causes_of_reasons(lookup: CauseLookup) -> Iterator[Cause]:
     for because in record.because:
         make = _MAKERS.get(because.reason)
         if make is not None:
-            yield from make(lookup, Values(because))
+            yield from make(lookup, ExplanationValues(because))
     event = record.event
     if isinstance(event, Delivered | Lost):
         yield from messages.causes_of_ending(lookup, event.flight)

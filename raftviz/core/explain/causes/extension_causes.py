@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, Values
+from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, ExplanationValues
 from raftviz.core.explain.election_causes import start_election
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.host import Host
@@ -12,7 +12,7 @@ from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.state_machine import command_words
 
 
-def count_pre_votes(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def count_pre_votes(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """For each pre-vote, find the event in which the server received the pre-vote."""
     me = values.me
     began = lookup.last_change("role", me, lookup.number)
@@ -25,7 +25,7 @@ def count_pre_votes(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
         )
 
 
-def heard_from_leader(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def heard_from_leader(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event in which the server last heard from a leader, or became the leader."""
     me, before = values.me, lookup.record.before
     if not isinstance(before, Host):
@@ -49,7 +49,7 @@ def heard_from_leader(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
         )
 
 
-def lose_quorum(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def lose_quorum(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find out why the leader received no responses: servers have stopped, or messages were lost."""
     me, before = values.me, lookup.record.before
     if not isinstance(before, Host) or not isinstance(before.server.role, Leader):
@@ -73,7 +73,7 @@ def lose_quorum(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
                 break
 
 
-def transfer(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def transfer(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event in which the leader started to transfer the leadership."""
     yield from _transfer_by(lookup, values.me)
 
@@ -84,12 +84,12 @@ def _transfer_by(lookup: CauseLookup, leader: int) -> Iterator[Cause]:
         yield Cause(started, f"{lookup.naming.name(leader)} started to transfer the leadership")
 
 
-def take_over(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def take_over(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event in which the old leader started to transfer the leadership to this server."""
     yield from _transfer_by(lookup, values.other)
 
 
-def previous_configuration(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def previous_configuration(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event that appended the previous configuration, which had to be committed first."""
     before = lookup.record.before
     if isinstance(lookup.record.event, Acted) or not isinstance(before, Host):
@@ -98,7 +98,7 @@ def previous_configuration(lookup: CauseLookup, values: Values) -> Iterator[Caus
         yield lookup.appended(values.me, changes[-1][0], lookup.number)
 
 
-def answer_reads(lookup: CauseLookup, _: Values) -> Iterator[Cause]:
+def answer_reads(lookup: CauseLookup, _: ExplanationValues) -> Iterator[Cause]:
     """Find the requests of the clients whose reads the server answers."""
     before, after = lookup.record.before, lookup.record.after
     if not isinstance(before, Host) or not isinstance(after, Host):

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, Values
+from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, ExplanationValues
 from raftviz.core.sim.clients.client import IGNORE_HINT, RETRY, WAIT_FOR_LEADER, Client
 from raftviz.core.sim.events import Delivered, Lost, Woke
 from raftviz.core.sim.host import Host
@@ -13,7 +13,7 @@ from raftviz.raft.server import Follower, Leader, Server
 from raftviz.system.plurals import counted
 
 
-def leader_commits(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def leader_commits(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event that appended the entry, and the responses that the leader counted."""
     me, index = values.me, values.index
     # If the entry is not committed yet, the explanation does not name the servers that store it.
@@ -65,7 +65,7 @@ def _confirms(lookup: CauseLookup, event: int, index: int) -> bool:
     return not isinstance(message, AppendEntriesResponse) or message.match_index >= index
 
 
-def follower_commits(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def follower_commits(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the events in which the leader committed the entry and the follower stored it."""
     me, leader, index = values.me, values.leader, values.index
     yield Cause(
@@ -79,12 +79,12 @@ def follower_commits(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
         yield Cause(stored, lookup.origin_of_entry(me, stored, index))
 
 
-def store(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def store(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event that added the entries to the leader's log."""
     yield lookup.appended(values.leader, values.index, lookup.position_after_cause)
 
 
-def replace(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def replace(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the events that stored the old entry and the leader's entry."""
     me, conflict = values.me, values.conflict
     old = lookup.past.entry_event(me, conflict, lookup.number)
@@ -94,7 +94,7 @@ def replace(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     yield lookup.appended(values.leader, conflict, lookup.position_after_cause)
 
 
-def reject_missing(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def reject_missing(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find out why the follower does not have the entry that the leader expects."""
     me, leader = values.me, values.leader
     index, last = values.index, values.last_index
@@ -131,7 +131,7 @@ def _append_lost(lookup: CauseLookup, leader: int, me: int, since: int, index: i
     return -1
 
 
-def ignore_rejection(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def ignore_rejection(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event in which the leader learned that the follower stores the entry."""
     me, other, index = values.me, values.other, values.index
     known = lookup.entry_acknowledged_at(me, other, index)
@@ -141,27 +141,27 @@ def ignore_rejection(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
     )
 
 
-def reject_mismatch(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def reject_mismatch(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the events that stored the two conflicting entries."""
     yield lookup.appended(values.me, values.index, lookup.number)
     yield lookup.appended(values.leader, values.index, lookup.position_after_cause)
 
 
-def reject_committed(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def reject_committed(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event in which the server learned that the entry is committed."""
     me, index = values.me, values.index
     known = lookup.index_reached_at("commit", me, index, lookup.number)
     yield Cause(known, f"{lookup.naming.name(me)} had committed entry {index}")
 
 
-def compact(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def compact(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event that applied the last entry of the snapshot."""
     me, index = values.me, values.index
     applied = lookup.index_reached_at("applied", me, index, lookup.position_after)
     yield Cause(applied, f"{lookup.naming.name(me)} applied {entries_up_to(index)}")
 
 
-def from_snapshot(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def from_snapshot(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event that created the snapshot, and the events that delivered its earlier parts."""
     me, leader = values.me, values.leader
     facts, flight = lookup.past.facts, lookup.flight
@@ -188,7 +188,7 @@ def _received(lookup: CauseLookup, event: int) -> int:
     return len(incoming.text) if incoming is not None else 0
 
 
-def send_batch(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def send_batch(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the events that added the commands which a leader now sends together in one request."""
     before = lookup.record.before
     role = before.server.role if isinstance(before, Host) else None
@@ -216,7 +216,7 @@ def late_application(lookup: CauseLookup, old: Server, new: Server) -> Iterator[
         yield Cause(known, f"{lookup.naming.name(new.id)} had committed entry {new.last_applied}")
 
 
-def ask_again(lookup: CauseLookup, values: Values) -> Iterator[Cause]:
+def ask_again(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event in which the client last sent its request."""
     me = values.me
     asked = lookup.past.facts.last(("asked", me), lookup.number)

@@ -11,7 +11,7 @@ from raftviz.core.sim.clients.client import DONE
 from raftviz.core.sim.events import Applied, Delivered, Lost, TimedOut, Wrote
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.server_settings import Difference
+from raftviz.core.sim.server_settings import SettingDifference
 from raftviz.raft import messages
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
@@ -125,7 +125,7 @@ def _effective_bugs(past: EventFacts, number: int) -> list[str]:
     return [name for name, variant in VARIANTS.items() if variant.rule in changed]
 
 
-def _origin(past: EventFacts, server: int, difference: Difference, before: int) -> int:
+def _origin(past: EventFacts, server: int, difference: SettingDifference, before: int) -> int:
     """Return the action since which a server has a difference, or -1."""
     history = past.history
     for event, _ in past.facts.backwards("network", before):

@@ -7,7 +7,7 @@ from raftviz.core.sim.actions.action import NoEffect
 from raftviz.core.sim.actions.messages import MessageAction, continued
 from raftviz.core.sim.actions.targets import KIND_WORDS, selector_of
 from raftviz.core.sim.decisions.decision import DELETE, OpenDecision
-from raftviz.core.sim.decisions.finding import open_decisions
+from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.decisions.overruling import deliver_with_answer, mistake
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import NETWORK

@@ -40,7 +40,7 @@ class TimedAction(NamedTuple):
     text: str
 
 
-class Move(NamedTuple):
+class LessonMove(NamedTuple):
     """A change of the progress in a lesson, and the way to the position at which it happened.
 
     The way begins where the previous move ended. It keeps the first ``kept`` events, performs ``actions``,
@@ -71,7 +71,7 @@ class Attempt:
     """
 
     ids: tuple[str, ...]
-    moves: tuple[Move, ...]
+    moves: tuple[LessonMove, ...]
     draw: int = 0
     """The value of ``LessonText.draw``, which determines the hidden bug of the lesson."""
 

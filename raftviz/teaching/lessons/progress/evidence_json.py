@@ -6,7 +6,7 @@ from raftviz.teaching.lessons.progress.evidence import (
     Attempt,
     Evidence,
     Forfeit,
-    Move,
+    LessonMove,
     MoveKind,
     TimedAction,
 )
@@ -50,7 +50,7 @@ def evidence_from_json(found: object) -> Evidence:
     )
 
 
-def moves_from_json(found: object) -> tuple[Move, ...]:
+def moves_from_json(found: object) -> tuple[LessonMove, ...]:
     """Return the moves in a JSON list. Each move is a list of its fields."""
     return tuple(map(_move, _list(found, "moves")))
 
@@ -68,8 +68,10 @@ def _attempt(found: object) -> Attempt:
     return Attempt(ids, moves_from_json(parts.get("moves")), _count(parts.get("draw", 0)))
 
 
-def _move(found: object) -> Move:
-    kind, value, last, kept, actions, events, time_us = _list(found, "moves", len(Move._fields))
+def _move(found: object) -> LessonMove:
+    kind, value, last, kept, actions, events, time_us = _list(
+        found, "moves", len(LessonMove._fields)
+    )
     if kind not in get_args(MoveKind):
         raise ValueError("a move has an unknown kind")
     if not isinstance(value, int | float) or not abs(value) <= 1e308:
@@ -80,7 +82,9 @@ def _move(found: object) -> Move:
             _list(stored, "actions", 3) for stored in _list(actions, "actions")
         )
     )
-    return Move(kind, value, _count(last), _count(kept), timed, _count(events), _count(time_us))
+    return LessonMove(
+        kind, value, _count(last), _count(kept), timed, _count(events), _count(time_us)
+    )
 
 
 def _count(found: object) -> int:

@@ -17,8 +17,8 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.final_test.numbers import number_of_test
 from raftviz.teaching.lessons.model import Lesson, Question
-from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, Move
-from raftviz.teaching.lessons.running.assumptions import Place, Situation
+from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, LessonMove
+from raftviz.teaching.lessons.running.assumptions import Place, StepCircumstances
 from raftviz.teaching.lessons.running.runner import LessonRun, solved_situations
 
 MAX_EVENTS = 300_000
@@ -96,7 +96,7 @@ def _played(player: "MovePlayer", lesson: Lesson, attempt: Attempt) -> tuple[Les
     return run, ""
 
 
-def without_rechecks(lesson: Lesson, moves: tuple[Move, ...]) -> Lesson | None:
+def without_rechecks(lesson: Lesson, moves: tuple[LessonMove, ...]) -> Lesson | None:
     """Return the lesson as releases without the setting ``recheck`` ran it, if this matters for the moves.
 
     Moves do not name their release, so try this lesson if they do not fit.
@@ -124,7 +124,7 @@ class _SameLesson:
 
 
 @lru_cache(maxsize=16)
-def _solved(key: _SameLesson) -> tuple[tuple[Place, Situation], ...]:
+def _solved(key: _SameLesson) -> tuple[tuple[Place, StepCircumstances], ...]:
     return tuple(solved_situations(key.lesson))
 
 
@@ -183,7 +183,7 @@ class MovePlayer:
         self._events_left, self._moves_left = MAX_EVENTS, MAX_MOVES
         self._states_left: float = MAX_EVENTS
 
-    def play(self, run: LessonRun, moves: Iterable[Move]) -> None:
+    def play(self, run: LessonRun, moves: Iterable[LessonMove]) -> None:
         """Perform the moves in a run that has just begun."""
         for move in moves:
             self._moves_left -= 1 + len(move.actions)
@@ -196,7 +196,7 @@ class MovePlayer:
                 self.travel(run.session, move)
             change_progress(run, move)
 
-    def travel(self, session: Session, move: Move) -> None:
+    def travel(self, session: Session, move: LessonMove) -> None:
         """Go to the position of a move."""
         branch = session.branch
         if move.kept > min(len(branch), move.events):
@@ -239,7 +239,7 @@ def _begin(run: LessonRun, number: float) -> None:
         run.begin(int(number))
 
 
-def change_progress(run: LessonRun, move: Move) -> None:
+def change_progress(run: LessonRun, move: LessonMove) -> None:
     """Perform a move in a run that is at the position of the move."""
     if move.kind == "next":
         _begin(run, move.value)

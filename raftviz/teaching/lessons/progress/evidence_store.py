@@ -11,7 +11,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
 from raftviz.teaching.lessons.parsing.outline import LessonIds
-from raftviz.teaching.lessons.progress.evidence import Attempt, Forfeit, Move
+from raftviz.teaching.lessons.progress.evidence import Attempt, Forfeit, LessonMove
 from raftviz.teaching.lessons.progress.evidence_json import moves_from_json
 from raftviz.teaching.lessons.progress.progress_tables import Execute
 
@@ -37,7 +37,7 @@ class EvidenceStore:
         self._execute, self._student = execute, student
 
     def add(
-        self, keys: "WorkKeys", id_: str, first: FirstTry, moves: tuple[Move, ...], draw: int
+        self, keys: "WorkKeys", id_: str, first: FirstTry, moves: tuple[LessonMove, ...], draw: int
     ) -> None:
         """Store the first try of a question or a task, unless it has a row already."""
         text = json.dumps(moves, separators=(",", ":")) if moves else ""

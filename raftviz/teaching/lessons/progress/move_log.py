@@ -6,14 +6,14 @@ from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.events import Acted
-from raftviz.teaching.lessons.progress.evidence import Move, MoveKind, TimedAction
+from raftviz.teaching.lessons.progress.evidence import LessonMove, MoveKind, TimedAction
 
 
 @attrs.frozen
 class MoveLog:
     """The moves since the start of the lesson. ``end`` is the position after the last move and its effects."""
 
-    moves: tuple[Move, ...]
+    moves: tuple[LessonMove, ...]
     end: Cursor
 
     def plus(
@@ -30,5 +30,5 @@ class MoveLog:
             for number, record in records
             if isinstance(record.event, Acted)
         )
-        move = Move(kind, value, last, kept, actions, at.count, int(at.time_us))
+        move = LessonMove(kind, value, last, kept, actions, at.count, int(at.time_us))
         return MoveLog((*self.moves, move), end)

@@ -3,7 +3,7 @@
 import json
 from typing import NamedTuple
 
-from raftviz.teaching.lessons.progress.evidence import Move
+from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.evidence_json import moves_from_json
 
 
@@ -14,8 +14,8 @@ class LessonPlace(NamedTuple):
     """The id of the displayed step. If the student has gone back, the moves lead further."""
     draw: int
     """The value of ``Lesson.draw``."""
-    moves: tuple[Move, ...]
-    way: Move
+    moves: tuple[LessonMove, ...]
+    way: LessonMove
     """The way from the last move to the displayed time. Its kind has no meaning."""
     hints: int
     solved: tuple[int, ...]

@@ -9,7 +9,7 @@ from contextlib import suppress
 from raftviz.core.session.undo import Cursor
 from raftviz.teaching.lessons.final_test.numbers import number_of_test
 from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.progress.evidence import Move
+from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.evidence_replay import (
     REPLAY_ERRORS,
     MovePlayer,
@@ -81,7 +81,7 @@ def resumed_run(lesson: Lesson, place: LessonPlace) -> LessonRun | None:
     return run
 
 
-def _travel(run: LessonRun, player: MovePlayer, move: Move) -> None:
+def _travel(run: LessonRun, player: MovePlayer, move: LessonMove) -> None:
     """Go to the position of a move. If one of its actions is a dead end, the student can still undo it."""
     player.travel(run.session, move)
     for action in move.actions:
@@ -89,7 +89,7 @@ def _travel(run: LessonRun, player: MovePlayer, move: Move) -> None:
         run.look_ahead.note_action(run.current, at)
 
 
-def _play(run: LessonRun, player: MovePlayer, move: Move, place: LessonPlace) -> None:
+def _play(run: LessonRun, player: MovePlayer, move: LessonMove, place: LessonPlace) -> None:
     """Perform a move, and restore whose work it was."""
     number, step = run.number, run.current
     step.is_solved_by_lesson, step.is_skipped = number in place.solved, number in place.skipped

@@ -9,7 +9,7 @@ from raftviz.core.sim.actions.action import MessageSelector, NoEffect
 from raftviz.core.sim.actions.targets import is_of_kind, resolve, selector_of
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import OpenDecision
-from raftviz.core.sim.decisions.finding import open_decisions
+from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.links.network import Flight

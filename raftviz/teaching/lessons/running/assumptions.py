@@ -55,11 +55,11 @@ _LASTING = frozenset(
         "fail-write",
     }
 )
-"""The actions that also matter in later steps, although ``Situation.setup`` does not show them."""
+"""The actions that also matter in later steps, although ``StepCircumstances.setup`` does not show them."""
 
 
 @attrs.frozen
-class Situation:
+class StepCircumstances:
     """The cluster at the start of a step or at a question, and the actions that have led to it."""
 
     state: State
@@ -73,7 +73,7 @@ class Situation:
     @classmethod
     def at(
         cls, session: Session, cursor: Cursor, step: StepProgress, answer: float | None = None
-    ) -> "Situation":
+    ) -> "StepCircumstances":
         """Return the situation at a position in a step."""
 
         def actions(first: int) -> Counter[str]:
@@ -142,10 +142,10 @@ class AssumptionGuard:
         self,
         session: Session,
         lesson_events: Sequence[Part],
-        solved: Iterator[tuple[Place, Situation]],
+        solved: Iterator[tuple[Place, StepCircumstances]],
     ) -> None:
         self._session, self._lesson_events, self._solved = session, lesson_events, solved
-        self._assumed: dict[Place, Situation] = {}
+        self._assumed: dict[Place, StepCircumstances] = {}
         self._first = 0
         """The number of events before the first step."""
         self._checked: tuple[object, ...] = ()
@@ -158,7 +158,7 @@ class AssumptionGuard:
         is_summary = number == len(lesson.steps) - 1 and step.is_done
         is_free = is_summary or bool(lesson.candidates) or not self._has_acted(self._first)
         if not is_free and (assumed := self._assumed_at((number, None))):
-            own = Situation.at(self._session, self._session.cursor, step)
+            own = StepCircumstances.at(self._session, self._session.cursor, step)
             text = " ".join(block.text for block in step.step.all(Prose))
             if own.actions - assumed.actions and (sentence := _difference(text, own, assumed)):
                 step.start_departure = Departure(sentence, is_inherited=True)
@@ -178,7 +178,7 @@ class AssumptionGuard:
             if self._has_acted(self._first):
                 # Playback without an action does not change the question.
                 cursor = step.position if latest is None else session.cursor
-                own = Situation.at(session, cursor, step)
+                own = StepCircumstances.at(session, cursor, step)
                 step.question_departure = self._departure(number, step, own)
             if (posed := step.posed.get(step.block_index)) and posed.decision is None:
                 sentence = f"In your cluster, the {message_words(posed.message)} does not come."
@@ -192,7 +192,7 @@ class AssumptionGuard:
         answer.was_warned = step.question_departure is not None
         session, step.question_departure = self._session, None
         if not answer.by_lesson or self._has_acted(self._first):
-            own = Situation.at(session, session.cursor, step, answer.correct.value)
+            own = StepCircumstances.at(session, session.cursor, step, answer.correct.value)
             answer.departure = self._departure(number, step, own, is_answered=True)
 
     def check_result(self, answer: Answer) -> bool:
@@ -211,7 +211,7 @@ class AssumptionGuard:
         self,
         number: int,
         step: StepProgress,
-        own: Situation,
+        own: StepCircumstances,
         *,
         is_answered: bool = False,
     ) -> Departure | None:
@@ -236,7 +236,7 @@ class AssumptionGuard:
             for number in branch.act_numbers(first, self._session.count)
         )
 
-    def _assumed_at(self, place: Place) -> Situation | None:
+    def _assumed_at(self, place: Place) -> StepCircumstances | None:
         """Return what the text assumes at this place, or None if the solutions do not reach it."""
         while place not in self._assumed and (found := next(self._solved, None)):
             self._assumed.setdefault(*found)
@@ -249,7 +249,7 @@ def _word(record: Record) -> str:
     return event.act.word if isinstance(event, Acted) and not event.note else ""
 
 
-def _difference(text: str, own: Situation, assumed: Situation) -> str:
+def _difference(text: str, own: StepCircumstances, assumed: StepCircumstances) -> str:
     """Return a sentence about the first difference that can make the text false, or an empty text."""
     named = numbers_in(SERVER, text)
     for server in sorted(named & (own.running ^ assumed.running)):

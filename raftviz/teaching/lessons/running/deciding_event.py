@@ -5,7 +5,7 @@ something else, such as the retry after a rejection. The deciding event changes 
 correct answer, and the position from which the lesson continues, do not depend on it.
 """
 
-from raftviz.core.session.milestones import Topic, milestone_at
+from raftviz.core.session.milestones import MilestoneKind, milestone_at
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.events import Acted, Delivered
@@ -14,7 +14,9 @@ from raftviz.raft.reasons import BACK_OFF
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.running.step_progress import Answer
 
-_AFTERMATH = frozenset({Topic.VOTE, Topic.LOG_BEHIND, Topic.COPY, Topic.CATCH_UP})
+_AFTERMATH = frozenset(
+    {MilestoneKind.VOTE, MilestoneKind.LOG_BEHIND, MilestoneKind.COPY, MilestoneKind.CATCH_UP}
+)
 """Milestones that still happen after a result, such as the late votes of an election that is over."""
 
 
@@ -105,7 +107,12 @@ def _milestones(history: History, future: Branch, first: int) -> list[int]:
         milestone = milestone_at(history, future, number)
         if milestone and milestone.weight and not (is_over and milestone.kind in _AFTERMATH):
             found.append(number + 1)
-            is_over = milestone.kind in (Topic.TIE, Topic.WIN, Topic.OVERWRITE, Topic.RESPONSE)
+            is_over = milestone.kind in (
+                MilestoneKind.TIE,
+                MilestoneKind.WIN,
+                MilestoneKind.OVERWRITE,
+                MilestoneKind.RESPONSE,
+            )
     return found
 
 

@@ -21,7 +21,7 @@ from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.challenge import is_in
 from raftviz.teaching.lessons.running.obstacles import why_open
 from raftviz.teaching.lessons.running.step_progress import StepProgress, shared_events
-from raftviz.teaching.lessons.running.trials import WAITING_US, Plan, Trial, rests_of, word_of
+from raftviz.teaching.lessons.running.trials import WAITING_US, Plan, StepTrial, rests_of, word_of
 
 _MOST_PLANS = 12
 """If there are more ways to continue the solution, raftviz reports no dead end."""
@@ -108,9 +108,9 @@ class LookAhead:
         self, step: StepProgress, at: Cursor, rest: Plan
     ) -> Generator[None, None, Outlook]:
         """Find out whether the student's actions have missed a task that waiting does not finish."""
-        trial: Trial | None
+        trial: StepTrial | None
         if rest and not any(map(word_of, rest)):
-            trial, verdict = Trial(self._session, at, step), _NOT_ENOUGH
+            trial, verdict = StepTrial(self._session, at, step), _NOT_ENOUGH
             if (yield from trial.running(rest)) is None:
                 return Outlook(needs_time=True)
         else:
@@ -122,14 +122,14 @@ class LookAhead:
     def _effects(self, step: StepProgress, at: Cursor, rest: Plan) -> Generator[None, None, int]:
         """Return after how many events the cluster is quiet, or the solution must act before it is too late."""
         waits = tuple(takewhile(lambda placed: not word_of(placed), rest))
-        trial = Trial(self._session, at, step)
+        trial = StepTrial(self._session, at, step)
         if not (yield from trial.waiting(waits)):
-            return (yield from Trial(self._session, at, step).settling())
+            return (yield from StepTrial(self._session, at, step).settling())
         early = len(trial.world.branch)
         quiet = yield from trial.settling()
-        if quiet == early or not (yield from Trial(self._session, at, step).running(rest)):
+        if quiet == early or not (yield from StepTrial(self._session, at, step).running(rest)):
             return quiet
-        late = Trial(self._session, at, step)
+        late = StepTrial(self._session, at, step)
         yield from late.reaching(quiet)
         return quiet if (yield from late.running(rest[len(waits) :])) else early
 
@@ -137,7 +137,7 @@ class LookAhead:
         self, step: StepProgress, at: Cursor, rest: Plan
     ) -> Generator[None, None, int | None]:
         """Return after how many events waiting finishes all tasks, or the next one without harm to the others."""
-        trial = Trial(self._session, at, step)
+        trial = StepTrial(self._session, at, step)
         first, task = next(iter(trial.open.items()))
         if (yield from trial.running(() if any(map(word_of, rest)) else rest)):
             return max(trial.finished.values())
@@ -145,7 +145,7 @@ class LookAhead:
             return None
         wait = NumberedStatement(RunUntilCondition(task.condition, WAITING_US), task.line)
         plan = (wait, *dropwhile(lambda placed: not word_of(placed), rest))
-        works = yield from Trial(self._session, at, step).running(plan)
+        works = yield from StepTrial(self._session, at, step).running(plan)
         return trial.finished[first] if works else None
 
     def _plans(self, step: StepProgress, at: Cursor) -> Iterator[Plan]:
@@ -163,7 +163,7 @@ class LookAhead:
             yield rest
             yield from (rest[start:] for start, placed in enumerate(rest) if word_of(placed))
 
-    def _solving(self, step: StepProgress, at: Cursor) -> Generator[None, None, Trial | None]:
+    def _solving(self, step: StepProgress, at: Cursor) -> Generator[None, None, StepTrial | None]:
         """Return a trial of the solution that finishes the tasks, or else the most probable one.
 
         Return None if no trial has finished the tasks, but it is unknown whether all ways fail.
@@ -172,15 +172,15 @@ class LookAhead:
         plans = [*{tuple(map(id, plan)): plan for plan in found}.values()]
         is_certain, first = len(plans) <= _MOST_PLANS, None
         for plan in plans[:_MOST_PLANS]:
-            trial = Trial(self._session, at, step)
+            trial = StepTrial(self._session, at, step)
             works = yield from trial.running(plan)
             if works:
                 return trial
             is_certain, first = is_certain and works is not None, first or trial
-        quiet = yield from Trial(self._session, at, step).settling()
+        quiet = yield from StepTrial(self._session, at, step).settling()
         repairs = self._repairs(step, at)
         for plan in (*plans[:_MOST_PLANS], (*repairs, *plans[0]), (*repairs, *_solution(step))):
-            trial = Trial(self._session, at, step)
+            trial = StepTrial(self._session, at, step)
             yield from trial.reaching(quiet)
             if (yield from trial.running(plan)):
                 return trial
@@ -218,7 +218,7 @@ class LookAhead:
                 yield number, event
 
     def _dead_end(
-        self, step: StepProgress, at: Cursor, verdict: str, failed: Trial
+        self, step: StepProgress, at: Cursor, verdict: str, failed: StepTrial
     ) -> Generator[None, None, DeadEnd | None]:
         """Find the latest action before which the solution still worked, and say what it has changed."""
         for number, event in islice(self._suspects(step, at), _MOST_SUSPECTS):

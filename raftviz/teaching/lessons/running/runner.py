@@ -22,9 +22,9 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.final_test.numbers import number_of_test
 from raftviz.teaching.lessons.hidden_variants import hidden_variants
-from raftviz.teaching.lessons.progress.evidence import Move
+from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.move_log import MoveLog
-from raftviz.teaching.lessons.running.assumptions import AssumptionGuard, Place, Situation
+from raftviz.teaching.lessons.running.assumptions import AssumptionGuard, Place, StepCircumstances
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.open_questions import secrecy_of
 from raftviz.teaching.lessons.running.outlook import DeadEnd, LookAhead
@@ -48,7 +48,7 @@ class LessonRun:
         self,
         lesson: model.Lesson,
         session: Session | None = None,
-        solved: Iterator[tuple[Place, Situation]] | None = None,
+        solved: Iterator[tuple[Place, StepCircumstances]] | None = None,
     ) -> None:
         self.lesson = lesson
         self.is_slide = False
@@ -165,7 +165,7 @@ class LessonRun:
 
     # Go to another step
 
-    def begin(self, number: int, moves: tuple[Move, ...] = ()) -> None:
+    def begin(self, number: int, moves: tuple[LessonMove, ...] = ()) -> None:
         """Begin the step with this index at the time that the window shows. ``moves`` lead to this time."""
         self.progress.number = number
         start = self.session.cursor
@@ -200,8 +200,8 @@ class LessonRun:
         self.begin(self.number + 1, self._moves_to_next_step())
         return True
 
-    def _moves_to_next_step(self) -> tuple[Move, ...]:
-        return (*self.current.log.moves, Move("next", self.number + 1))
+    def _moves_to_next_step(self) -> tuple[LessonMove, ...]:
+        return (*self.current.log.moves, LessonMove("next", self.number + 1))
 
     def go(self, number: int) -> None:
         """Go to the step with this index. If this skips steps, run the solutions of these steps first.
@@ -227,7 +227,7 @@ class LessonRun:
                 self.reset()
             return
         if number_of_test(self.lesson.name):
-            self.begin(number, (Move("next", number),))
+            self.begin(number, (LessonMove("next", number),))
             return
         last = max(at for at in self.steps if at < number)
         self.begin(number, self._solve_steps(last, number))
@@ -240,7 +240,7 @@ class LessonRun:
             return seen
         return seen.union(range(max(at for at in self.steps if at < number), number))
 
-    def _solve_steps(self, first: int, number: int) -> tuple[Move, ...]:
+    def _solve_steps(self, first: int, number: int) -> tuple[LessonMove, ...]:
         """On a new branch, run the solutions from the step ``first`` up to the start of step ``number``.
 
         Return the moves that lead to this start.
@@ -256,7 +256,7 @@ class LessonRun:
                 self.blocks.return_to_lesson(f"step {at + 2}")
         return moves
 
-    def _start_of_attempt(self) -> tuple[Cursor, tuple[Move, ...]]:
+    def _start_of_attempt(self) -> tuple[Cursor, tuple[LessonMove, ...]]:
         """Return the position at which the current step begins again, and the moves that lead to it.
 
         If earlier steps have left a cluster that contradicts the text, run their solutions first.
@@ -330,17 +330,17 @@ class LessonRun:
         return self._solver.solving(step, delay_us)
 
 
-def solved_situations(lesson: model.Lesson) -> Iterator[tuple[Place, Situation]]:
+def solved_situations(lesson: model.Lesson) -> Iterator[tuple[Place, StepCircumstances]]:
     """Run the solutions of a lesson. Yield the situation at the start of each step and at each question."""
     session = Session.of_settings(lesson.settings)
     with suppress(ScriptError):  # `lessons check` reports the error
         run = LessonRun(lesson, session)
         for number, step in enumerate(lesson.steps):
-            yield (number, None), Situation.at(session, session.cursor, run.current)
+            yield (number, None), StepCircumstances.at(session, session.cursor, run.current)
             for _ in chain([None], run.solving(step)):
                 if question := run.current.question:
                     answer = run.questions.correct_answer(question).value
-                    situation = Situation.at(session, session.cursor, run.current, answer)
+                    situation = StepCircumstances.at(session, session.cursor, run.current, answer)
                     yield (number, run.current.block_index), situation
             if not run.next():
                 return

@@ -17,7 +17,7 @@ from raftviz.teaching.lessons.model import (
     ViewDirective,
     WritingTask,
 )
-from raftviz.teaching.lessons.progress.evidence import Move, task_id
+from raftviz.teaching.lessons.progress.evidence import LessonMove, task_id
 from raftviz.teaching.lessons.progress.move_log import MoveLog
 from raftviz.teaching.lessons.running.correct_answer import CorrectAnswer
 
@@ -147,7 +147,7 @@ class WrongTry:
     """A wrong answer after which its question stays open. ``moves`` replay it as an ordinary answer."""
 
     answer: Answer
-    moves: tuple[Move, ...]
+    moves: tuple[LessonMove, ...]
 
 
 @attrs.frozen
@@ -203,7 +203,7 @@ class StepProgress:
 
     The text of the lesson describes the cluster at this position.
     """
-    first_moves: tuple[Move, ...] = ()
+    first_moves: tuple[LessonMove, ...] = ()
     """The moves from the start of the lesson to the start of this step."""
     log: MoveLog = attrs.Factory(
         lambda self: MoveLog(self.first_moves, self.start), takes_self=True

@@ -33,7 +33,7 @@ _SLICE = 60
 """The number of events that a trial simulates at once. This takes about three milliseconds."""
 
 
-class Trial:
+class StepTrial:
     """A possible future of a step. ``finished`` has the number of events after which each task is done.
 
     ``open`` has the other tasks, and ``world`` is the cluster at the end of the trial.

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
-from raftviz.core.session.milestones import Topic
+from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment
 
-_TOPICS = (Topic.VIOLATION, Topic.OVERWRITE, Topic.TIE)
+_TOPICS = (MilestoneKind.VIOLATION, MilestoneKind.OVERWRITE, MilestoneKind.TIE)
 """Events that the end of a run may no longer show, the most important first."""
 
 
@@ -42,7 +42,7 @@ def start_moments(stretches: Sequence[Stretch]) -> list[Moment]:
     return [stretch.moment(stretch.start.count) for stretch in stretches]
 
 
-def _topics_at_start(stretch: Stretch) -> set[Topic]:
+def _topics_at_start(stretch: Stretch) -> set[MilestoneKind]:
     """Return the topics of the event that the sentence tells at the start, and of simultaneous events."""
     milestones, branch, count = stretch.cursor.milestones, stretch.branch, stretch.start.count
     told = milestones.told(branch, count)

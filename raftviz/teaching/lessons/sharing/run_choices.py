@@ -22,9 +22,9 @@ from raftviz.core.sim.units import NEVER, ms_text
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.sharing.shared_run import (
     MAX_SHARED_EVENTS,
-    Choice,
     Fork,
     Prediction,
+    ReaderChoice,
     SharedRun,
     ShareError,
 )
@@ -72,7 +72,7 @@ def with_choices(run: SharedRun, faults_at: Cursor | None = None) -> SharedRun:
         else passage
         for passage in run.passages
     )
-    played = Choice("", stretch, tuple(tree.forks(stretch, ends)))
+    played = ReaderChoice("", stretch, tuple(tree.forks(stretch, ends)))
     return attrs.evolve(run, passages=passages, played=played, omitted_choices=tree.omitted)
 
 
@@ -172,7 +172,7 @@ class _ChoiceTree:
             position = Cursor(stretch.branch, *place)
             yield Fork(position, self._label(position), tuple(choices[place]))
 
-    def _choice(self, place: tuple[int, int], ends: Sequence[Cursor]) -> Choice | None:
+    def _choice(self, place: tuple[int, int], ends: Sequence[Cursor]) -> ReaderChoice | None:
         """Return the choice for branches that begin alike, or None if the page has no room for it."""
         if not self._choices_left:
             self.omitted += len(ends)
@@ -185,7 +185,7 @@ class _ChoiceTree:
         self._choices_left -= 1
         self._events_left -= len(stretch)
         forks = self.forks(stretch, [cursor for cursor in ends if cursor is not end])
-        return Choice(self._label(stretch.start), stretch, tuple(forks))
+        return ReaderChoice(self._label(stretch.start), stretch, tuple(forks))
 
     def _label(self, position: Cursor) -> str:
         """Return the text of the button that continues a branch at a position."""

@@ -67,7 +67,7 @@ class Prediction:
 
 
 @attrs.frozen
-class Choice:
+class ReaderChoice:
     """What a page plays after the reader has pressed the button with the text ``label``."""
 
     label: str
@@ -88,7 +88,7 @@ class Fork:
 
     position: Cursor
     label: str
-    choices: tuple[Choice, ...]
+    choices: tuple[ReaderChoice, ...]
 
 
 @attrs.frozen
@@ -108,7 +108,7 @@ class SharedRun:
     """Whether the page shows the bookmarks and the notes of the branches."""
     secrecy: Secrecy = NO_SECRETS
     """What the page omits even after all answers, such as terms that its lesson has not introduced."""
-    played: Choice | None = None
+    played: ReaderChoice | None = None
     """If readers can choose, the first stretch with its forks. It can end later than in ``stretches``."""
     omitted_choices: int = 0
     """The number of branches and faults that readers cannot choose, because of the limits of a page."""

@@ -30,8 +30,8 @@ from raftviz.tools.check.program import (
     command_of,
 )
 from raftviz.tools.check.report import Severity
-from raftviz.tools.check.situations.outcome import NotReachedError, Outcome, Result
-from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.situations.outcome import NotReachedError, Result, SituationOutcome
+from raftviz.tools.check.situations.situation_network import Pace
 from raftviz.tools.check.transcript import Event, EventKind, Transcript
 
 WAIT_LIMIT_S = 10.0
@@ -45,7 +45,7 @@ _POLL_S = 0.1
 _MOST_EVENTS = 20_000
 
 
-class Fate(Enum):
+class MessageTreatment(Enum):
     """What happens to a message."""
 
     DELIVER = auto()
@@ -61,7 +61,7 @@ class LabCluster:
     def __init__(self, group: LabGroup, dialect: Dialect, size: int) -> None:
         self.group, self.dialect = group, dialect
         self.servers = tuple(range(1, size + 1))
-        self.route: Callable[[Envelope], Fate] = lambda _: Fate.DELIVER
+        self.route: Callable[[Envelope], MessageTreatment] = lambda _: MessageTreatment.DELIVER
         """Decides about each request and each response between connected servers."""
         self.isolated: set[int] = set()
         """These servers reach only each other."""
@@ -115,7 +115,7 @@ class LabCluster:
 
     def heal(self) -> None:
         """Connect all servers, and deliver all further messages. The held messages stay."""
-        self.isolated, self.route = set(), lambda _: Fate.DELIVER
+        self.isolated, self.route = set(), lambda _: MessageTreatment.DELIVER
 
     def run(self, seconds: float, until: Callable[[], object] = bool) -> bool:
         """Pass on messages for this time, and return whether ``until`` became true before."""
@@ -145,13 +145,13 @@ class LabCluster:
         self.sent.append(envelope)
         self.events.append(MessageEvent(EventKind.TIMEOUT, self.group.time_s, envelope))
         is_cut = (envelope.sender in self.isolated) != (envelope.receiver in self.isolated)
-        fate = Fate.DROP if is_cut else self.route(envelope)
-        if fate is Fate.DELIVER:
+        fate = MessageTreatment.DROP if is_cut else self.route(envelope)
+        if fate is MessageTreatment.DELIVER:
             arrival_s = self.group.time_s + _LATENCY_S
             if self.is_congested:
                 arrival_s = ceil(arrival_s / _BATCH_S) * _BATCH_S
             self._flying.append((arrival_s, envelope))
-        elif fate is Fate.HOLD:
+        elif fate is MessageTreatment.HOLD:
             self.held.append(envelope)
         else:
             self.drop(envelope)
@@ -258,7 +258,7 @@ class LabCluster:
 
 def run_script(
     script: Callable[[LabCluster], None], program: Program, dialect: Dialect, _pace: Pace
-) -> Outcome:
+) -> SituationOutcome:
     """Start three copies, and run a script, which can raise ServerMistakeError.
 
     The program needs ``Ability.SERVICE``. Raises CheckCancelledError.
@@ -275,7 +275,7 @@ def run_script(
         except ServerMistakeError as mistake:
             severity = Severity.SAFETY if isinstance(mistake, ApplyError) else None
             transcript = cluster.transcript(mistake.server)
-            return Outcome(
+            return SituationOutcome(
                 Result.FAILED,
                 transcript,
                 mistake.sentence,
@@ -284,10 +284,10 @@ def run_script(
                 stands_alone=mistake.stands_alone,
             )
         except NotReachedError as obstacle:
-            return Outcome(Result.NOT_REACHED, nothing, f"The server {obstacle}.")
+            return SituationOutcome(Result.NOT_REACHED, nothing, f"The server {obstacle}.")
         except ProgramError as error:
             server = cluster.seen[-1].server if cluster.seen else 1
-            return Outcome(
+            return SituationOutcome(
                 Result.TROUBLE, with_stopped_server(cluster.transcript(server)), error=error
             )
-    return Outcome(Result.PASSED, nothing)
+    return SituationOutcome(Result.PASSED, nothing)

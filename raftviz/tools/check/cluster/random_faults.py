@@ -6,10 +6,10 @@ Only what the services receive is judged, so no expectation depends on the cours
 from random import Random
 
 from raftviz.tools.check.cluster.apply_watcher import ApplyError
-from raftviz.tools.check.cluster.lab_cluster import Fate, LabCluster
+from raftviz.tools.check.cluster.lab_cluster import LabCluster, MessageTreatment
 from raftviz.tools.check.go_lab.service import Service
 from raftviz.tools.check.program import Envelope
-from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.situations.situation_network import Pace
 
 _PHASES = 16
 _STEPS = 4
@@ -41,10 +41,12 @@ def _play_phase(cluster: LabCluster, pace: Pace, random: Random, *, restarts: bo
     network, victim = Random(random.random()), random.choice(cluster.servers)
     is_muted, cut_steps = random.random() < 0.4, random.randrange(_STEPS)
 
-    def route(envelope: Envelope) -> Fate:
+    def route(envelope: Envelope) -> MessageTreatment:
         if cut_steps > 0 and victim in (envelope.sender, None if is_muted else envelope.receiver):
-            return Fate.DROP
-        return network.choices((Fate.DELIVER, Fate.DROP, Fate.HOLD), weights)[0]
+            return MessageTreatment.DROP
+        return network.choices(
+            (MessageTreatment.DELIVER, MessageTreatment.DROP, MessageTreatment.HOLD), weights
+        )[0]
 
     cluster.route = route
     for _ in range(_STEPS):

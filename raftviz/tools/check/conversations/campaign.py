@@ -10,21 +10,21 @@ from time import monotonic
 import attrs
 
 from raftviz.raft.messages import AppendEntriesRequest
-from raftviz.tools.check.case import Case
+from raftviz.tools.check.case import CheckCase
 from raftviz.tools.check.conversations.conversation import Conversation
-from raftviz.tools.check.conversations.moves import SIZE, Move, moves_of
+from raftviz.tools.check.conversations.random_turns import SIZE, ConversationTurn, moves_of
 from raftviz.tools.check.conversations.safety_rules import ViolationError
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.dialect.translator import Translator
 from raftviz.tools.check.go_lab import seeded
 from raftviz.tools.check.judgement import is_failure
 from raftviz.tools.check.program import Program, ProgramError, Trouble
-from raftviz.tools.check.report import LabPart, Progress, Severity
+from raftviz.tools.check.report import CheckProgress, LabPart, Severity
 from raftviz.tools.check.situations.catalog import parse_step
 from raftviz.tools.check.situations.other_servers import FIRST_TERM
-from raftviz.tools.check.situations.outcome import NotReachedError, Outcome, Result
-from raftviz.tools.check.situations.steps import Part
-from raftviz.tools.check.situations.trial import TESTED, Pace, Trial
+from raftviz.tools.check.situations.outcome import NotReachedError, Result, SituationOutcome
+from raftviz.tools.check.situations.situation_network import TESTED, Pace, SituationNetwork
+from raftviz.tools.check.situations.steps import RaftPart
 from raftviz.tools.check.transcript import Event, EventKind, Transcript
 
 _OPENING = ("elect S2 with S1 S4", "write x=1 to S2", "S2 replicates to S1 S4 S5 X")
@@ -43,8 +43,8 @@ _SLOW_SHRINKING_RUNS = 8
 class Run:
     """A conversation with the moves that were played."""
 
-    moves: Sequence[Move]
-    outcome: Outcome
+    moves: Sequence[ConversationTurn]
+    outcome: SituationOutcome
 
     def fails_like(self, other: "Run") -> bool:
         """Return whether both runs break the same rule, or end with the same error."""
@@ -52,16 +52,16 @@ class Run:
         return (outcome.rule, str(outcome.error)) == (another.rule, str(another.error))
 
 
-Player = Callable[[Sequence[Move]], Run]
+Player = Callable[[Sequence[ConversationTurn]], Run]
 
-CONVERSATIONS = Case(
+CONVERSATIONS = CheckCase(
     "random-conversations",
     "A random conversation with lost and late messages, elections and restarts",
     "log",
     Severity.SAFETY,
     LabPart.LOG,
     lambda program, dialect, pace: run_conversation(program, dialect, pace, moves_of(0)).outcome,
-    frozenset(Part),
+    frozenset(RaftPart),
 )
 """A failed outcome names the rule that the server broke."""
 
@@ -71,8 +71,8 @@ def converse(
     dialect: Dialect,
     pace: Pace,
     longer_s: float = 0.0,
-    on_progress: Callable[[Progress], None] = lambda _: None,
-) -> dict[Case, list[Outcome]]:
+    on_progress: Callable[[CheckProgress], None] = lambda _: None,
+) -> dict[CheckCase, list[SituationOutcome]]:
     """Return the outcomes of the first failure that repeats, or else of one conversation.
 
     In real time, a conversation is so slow that only ``longer_s`` gives it time. Without any conversation,
@@ -81,7 +81,7 @@ def converse(
     if not (dialect.has_heartbeats and dialect.has_entries):
         return {}
     play = partial(run_conversation, program, dialect, pace)
-    outcomes: list[Outcome] = []
+    outcomes: list[SituationOutcome] = []
     for run in _runs(program, dialect, pace, longer_s, on_progress):
         if not is_failure(run.outcome):
             if not outcomes or run.outcome.result is Result.PASSED:
@@ -89,7 +89,7 @@ def converse(
         elif again := _repetition(play, run):
             error = run.outcome.error
             is_slow = not pace.is_exact or (error is not None and error.trouble is Trouble.HANG)
-            on_progress(Progress("Shortening a conversation that failed"))
+            on_progress(CheckProgress("Shortening a conversation that failed"))
             short = _shrunk(play, run, _SLOW_SHRINKING_RUNS if is_slow else _SHRINKING_RUNS)
             shown = short if _repetition(play, short) else run
             return {CONVERSATIONS: [shown.outcome, again.outcome]}
@@ -101,7 +101,7 @@ def _runs(
     dialect: Dialect,
     pace: Pace,
     longer_s: float,
-    on_progress: Callable[[Progress], None],
+    on_progress: Callable[[CheckProgress], None],
 ) -> Iterator[Run]:
     """Yield the conversations in the order of their seeds."""
 
@@ -119,7 +119,7 @@ def _runs(
             if (left_s := end_s - monotonic()) <= 0:
                 return
             done = (seed, fixed) if seed < fixed else (int(longer_s - left_s), int(longer_s))
-            on_progress(Progress("Trying random conversations", *done))
+            on_progress(CheckProgress("Trying random conversations", *done))
             yield from pool.map(partial(play, end_s), range(seed, seed + program.parallel))
             seed += program.parallel
 
@@ -154,14 +154,14 @@ def run_conversation(
     program: Program,
     dialect: Dialect,
     pace: Pace,
-    moves: Sequence[Move],
+    moves: Sequence[ConversationTurn],
     end_s: float = float("inf"),
 ) -> Run:
     """Play the moves with a new copy of the program, but none after the monotonic time ``end_s``."""
-    played: list[Move] = []
+    played: list[ConversationTurn] = []
     begin, error, obstacle = 0, None, ""
     with closing(program.open(SIZE)) as group:
-        trial = Trial(group, Translator(program, dialect, SIZE), SIZE, pace)
+        trial = SituationNetwork(group, Translator(program, dialect, SIZE), SIZE, pace)
         conversation = Conversation(trial, program.abilities)
         try:
             group.start(TESTED)
@@ -180,15 +180,19 @@ def run_conversation(
         except ProgramError as trouble:
             error = trouble
     transcript = Transcript(SIZE, TESTED, FIRST_TERM, tuple(trial.events), begin=begin)
-    if is_failure(stop := Outcome(Result.TROUBLE, transcript, error=error)) and begin:
+    if is_failure(stop := SituationOutcome(Result.TROUBLE, transcript, error=error)) and begin:
         return Run(played, stop)
     if error is not None or not begin:
-        return Run(played, Outcome(Result.NOT_REACHED, transcript, obstacle or str(error)))
-    return Run(played, Outcome(Result.PASSED, transcript))
+        return Run(played, SituationOutcome(Result.NOT_REACHED, transcript, obstacle or str(error)))
+    return Run(played, SituationOutcome(Result.PASSED, transcript))
 
 
 def _failure(
-    moves: Sequence[Move], trial: Trial, begin: int, count: int, violation: ViolationError
+    moves: Sequence[ConversationTurn],
+    trial: SituationNetwork,
+    begin: int,
+    count: int,
+    violation: ViolationError,
 ) -> Run:
     """A vote request or a probe only proves that entries are lost. The server lost them earlier."""
     events = tuple(trial.events[: count if trial.probe is None else None])
@@ -204,7 +208,9 @@ def _failure(
         transcript = attrs.evolve(
             transcript, begin=min(begin, guilty), probe=probe, guilty=guilty, lost=lost
         )
-    return Run(moves, Outcome(Result.FAILED, transcript, str(violation), rule=violation.rule))
+    return Run(
+        moves, SituationOutcome(Result.FAILED, transcript, str(violation), rule=violation.rule)
+    )
 
 
 def _can_delete_entries(event: Event) -> bool:

@@ -13,7 +13,7 @@ from itertools import count
 from raftviz.raft.log import Command
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.server import Leader
-from raftviz.tools.check.conversations.moves import OTHERS, Move, MoveKind
+from raftviz.tools.check.conversations.random_turns import OTHERS, ConversationTurn, MoveKind
 from raftviz.tools.check.conversations.safety_rules import (
     SafetyRules,
     ViolationError,
@@ -22,7 +22,12 @@ from raftviz.tools.check.conversations.safety_rules import (
 from raftviz.tools.check.program import Ability
 from raftviz.tools.check.situations.outcome import NotReachedError
 from raftviz.tools.check.situations.probe import loss, lost_entries
-from raftviz.tools.check.situations.trial import TESTED, Link, Trial, is_positive
+from raftviz.tools.check.situations.situation_network import (
+    TESTED,
+    Link,
+    SituationNetwork,
+    is_positive,
+)
 from raftviz.tools.check.transcript import EventKind, SentMessage
 
 _INSTANT_S = 0.0005
@@ -31,14 +36,14 @@ _INSTANT_S = 0.0005
 class Conversation:
     """Its methods raise ViolationError and ProgramError, and NotReachedError if it cannot continue."""
 
-    def __init__(self, trial: Trial, abilities: frozenset[Ability]) -> None:
+    def __init__(self, trial: SituationNetwork, abilities: frozenset[Ability]) -> None:
         self._trial, self._others, self._abilities = trial, trial.others, abilities
         self.rules = SafetyRules(applies_all=Ability.APPLY in abilities)
         self._commands = (Command(f"x={number}") for number in count(2))
         self._delayed: list[SentMessage] = []
         self._restarted_in = 0
 
-    def play(self, move: Move) -> None:
+    def play(self, move: ConversationTurn) -> None:
         """Play a move, if it is possible."""
         for id_ in OTHERS:
             link = Link.DELAYED if id_ in move.delayed else Link.CUT
@@ -85,7 +90,7 @@ class Conversation:
 
     # The other servers
 
-    def _campaign(self, move: Move) -> None:
+    def _campaign(self, move: ConversationTurn) -> None:
         others = self._others
         term = max(others.highest_term, self._trial.seen.term) + (move.kind is MoveKind.ELECTION)
         able = [
@@ -101,7 +106,7 @@ class Conversation:
         for request in [others.ask(candidate, voter) for voter in voters]:
             self._pass(request, move)
 
-    def _lead(self, move: Move) -> None:
+    def _lead(self, move: ConversationTurn) -> None:
         """Mostly the latest leader acts, and sometimes one that does not know of its successor."""
         others = self._others
         terms = {id_: others[id_].current_term for id_ in OTHERS if others.is_leader(id_)}
@@ -122,7 +127,7 @@ class Conversation:
             if others.is_leader(leader):
                 self._replicate(leader, follower, move)
 
-    def _replicate(self, leader: int, follower: int, move: Move) -> None:
+    def _replicate(self, leader: int, follower: int, move: ConversationTurn) -> None:
         others = self._others
         log, role = tuple(others[leader].log), others[leader].role
         assert isinstance(role, Leader)
@@ -137,7 +142,7 @@ class Conversation:
         if is_refused and guess > lowest and move.choice // 60 % 4 and others.is_leader(leader):
             self._pass(others.send(leader, TESTED, lowest, len(log)), move)
 
-    def _pass(self, request: SentMessage, move: Move) -> bool:
+    def _pass(self, request: SentMessage, move: ConversationTurn) -> bool:
         """Return whether the tested server refuses the request."""
         is_late = request.receiver in move.delayed
         if request.receiver != TESTED:

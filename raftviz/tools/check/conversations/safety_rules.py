@@ -15,8 +15,8 @@ from raftviz.raft.messages import (
     RequestVoteResponse,
 )
 from raftviz.raft.server import Leader, Server
-from raftviz.tools.check.conversations.moves import OTHERS, SIZE
-from raftviz.tools.check.situations.trial import TESTED, is_positive
+from raftviz.tools.check.conversations.random_turns import OTHERS, SIZE
+from raftviz.tools.check.situations.situation_network import TESTED, is_positive
 from raftviz.tools.check.transcript import Event, EventKind, RaftResponse, SentMessage
 
 Entries = tuple[Entry, ...]

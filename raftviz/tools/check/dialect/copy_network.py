@@ -9,7 +9,7 @@ from raftviz.tools.check.dialect.copies import Copy
 from raftviz.tools.check.dialect.dialect import Meaning
 from raftviz.tools.check.dialect.json_values import leaves, with_value
 from raftviz.tools.check.dialect.names import is_named, is_named_error
-from raftviz.tools.check.dialect.observation import SIZE, Exchange, Observation
+from raftviz.tools.check.dialect.observation import SIZE, Exchange, ObservedMessages
 from raftviz.tools.check.program import Ability, Envelope, Program, ProgramError
 
 _MOST_EXCHANGES = 3_000
@@ -18,7 +18,7 @@ _MOST_EXCHANGES = 3_000
 class CopyNetwork:
     """Only one copy at a time sends requests, so no rival disturbs it. ``copies`` closes all copies."""
 
-    def __init__(self, program: Program, seen: Observation, copies: ExitStack) -> None:
+    def __init__(self, program: Program, seen: ObservedMessages, copies: ExitStack) -> None:
         self._program, self._seen, self._copies = program, seen, copies
         self._is_exact = Ability.EXACT_TIME in program.abilities
         self._received: dict[Copy, list[Envelope]] = {}

@@ -89,7 +89,7 @@ class Field:
 
 
 @attrs.frozen
-class Layout:
+class MessageFormat:
     """The type and the fields of a message, or the fields of an entry. The keys are paths."""
 
     type: str = ""
@@ -123,7 +123,7 @@ class Layout:
 class Dialect:
     """The layouts of the parts that a program sends. An unfinished program lacks some."""
 
-    layouts: Mapping[MessagePart, Layout]
+    layouts: Mapping[MessagePart, MessageFormat]
     election_timeouts_s: tuple[float, ...] = ()
     """The silent times before the campaigns that raftviz has seen."""
     failure: ProgramError | None = attrs.field(default=None, eq=False)

@@ -3,10 +3,10 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from raftviz.tools.check.dialect.dialect import Dialect, Layout, Meaning, MessagePart
+from raftviz.tools.check.dialect.dialect import Dialect, Meaning, MessageFormat, MessagePart
 from raftviz.tools.check.dialect.fitting import Fitting, Sample
 from raftviz.tools.check.dialect.mapping_file import StatedPart
-from raftviz.tools.check.dialect.observation import Observation
+from raftviz.tools.check.dialect.observation import ObservedMessages
 from raftviz.tools.check.program import Envelope, Program
 
 IDS = (Meaning.SENDER, Meaning.RECEIVER)
@@ -17,11 +17,11 @@ class Draft:
     """The layouts, and the sentences that say what raftviz does not understand."""
 
     def __init__(
-        self, program: Program, seen: Observation, stated: Mapping[MessagePart, StatedPart]
+        self, program: Program, seen: ObservedMessages, stated: Mapping[MessagePart, StatedPart]
     ) -> None:
         self.program, self.seen = program, seen
         self.stated = {part: stated.get(part, StatedPart()) for part in MessagePart}
-        self.layouts: dict[MessagePart, Layout] = {}
+        self.layouts: dict[MessagePart, MessageFormat] = {}
         self.problems: list[str] = []
         self.writing_problems: set[str] = set()
         """The problems despite which raftviz can read the messages."""
@@ -55,7 +55,7 @@ class Draft:
         )
         return fitting
 
-    def require(self, layout: Layout, subject: str, needed: Sequence[Meaning]) -> None:
+    def require(self, layout: MessageFormat, subject: str, needed: Sequence[Meaning]) -> None:
         """Note a problem for each of these meanings that no field has."""
         self.problems += [
             f'{subject} no field that raftviz recognizes as "{meaning}".'

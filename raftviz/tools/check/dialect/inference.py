@@ -7,7 +7,7 @@ from typing import Any
 
 import attrs
 
-from raftviz.tools.check.dialect.dialect import Field, Layout, Meaning, MessagePart
+from raftviz.tools.check.dialect.dialect import Field, Meaning, MessageFormat, MessagePart
 from raftviz.tools.check.dialect.draft import ABOUT_ENTRIES, IDS, Draft, ids_of
 from raftviz.tools.check.dialect.fitting import Fitting, Sample, most_common
 from raftviz.tools.check.dialect.json_values import commands_in, leaves, value_at
@@ -17,7 +17,7 @@ from raftviz.tools.check.dialect.response_inference import (
     learn_append_response,
     learn_vote_response,
 )
-from raftviz.tools.check.dialect.unreadable import UnreadableError
+from raftviz.tools.check.dialect.unreadable import UnreadableDialectError
 from raftviz.tools.check.program import Envelope, ProgramError, Trouble
 
 
@@ -53,7 +53,7 @@ class _Requests:
         other = stated.heartbeat_type or (
             "" if type_ == seen.heartbeat_type else seen.heartbeat_type
         )
-        layout = Layout(type_, when=stated.when, heartbeat_type=other)
+        layout = MessageFormat(type_, when=stated.when, heartbeat_type=other)
         if carriers := [envelope for envelope in carriers if layout.matches(envelope)]:
             self._learn_entries(
                 carriers[0],
@@ -99,7 +99,7 @@ class _Requests:
             self._learn_entry_fields()
         self._check_heartbeats(self._draft.layouts[MessagePart.APPEND_REQUEST], needed)
 
-    def _check_heartbeats(self, layout: Layout, needed: Sequence[Meaning]) -> None:
+    def _check_heartbeats(self, layout: MessageFormat, needed: Sequence[Meaning]) -> None:
         """Heartbeats can have their own type if both types have the fields of AppendEntries."""
         sent = [exchange.request for led in self._seen.leaderships for exchange in led]
         paths = {
@@ -124,7 +124,7 @@ class _Requests:
                 "of Figure 2 in both."
             )
             if len(of_entries & of_heartbeats) < len(needed):
-                raise UnreadableError(sentence)
+                raise UnreadableDialectError(sentence)
             self._draft.problems.insert(0, sentence)
 
     def _learn_entries(self, carrier: Envelope, sent: Sequence[Exchange]) -> None:
@@ -209,7 +209,7 @@ class _Requests:
             elif share == 1 and (fitting.varies(path) or is_named(path, Meaning.INDEX)):
                 fitting.fields[path] = field
         fields = fitting.finish(Meaning.CONSTANT, Meaning.COUNTER)
-        layout = self._draft.layouts[MessagePart.ENTRY] = Layout(
+        layout = self._draft.layouts[MessagePart.ENTRY] = MessageFormat(
             fields=fields, sample=commands[0][1]
         )
         self._draft.require(layout, "The entries have", [Meaning.TERM])
@@ -247,7 +247,7 @@ class _Requests:
 
     def _keep_wrong_last_index(self, fitting: Fitting) -> None:
         """An offset that neither the empty log nor AppendEntries confirms is a bug of the program."""
-        append = self._draft.layouts.get(MessagePart.APPEND_REQUEST, Layout())
+        append = self._draft.layouts.get(MessagePart.APPEND_REQUEST, MessageFormat())
         previous = append.fields.get(append.path_of(Meaning.PREV_INDEX) or "")
         stated = self._draft.stated[MessagePart.VOTE_REQUEST].fields
         for path, field in fitting.fields.items():
@@ -265,7 +265,7 @@ class _Requests:
         return Sample(leaves(request.body), truth)
 
     def _finish(
-        self, part: MessagePart, layout: Layout, fitting: Fitting, needed: Sequence[Meaning]
+        self, part: MessagePart, layout: MessageFormat, fitting: Fitting, needed: Sequence[Meaning]
     ) -> None:
         fields = fitting.finish(Meaning.CONSTANT, Meaning.UNKNOWN)
         layout = self._draft.layouts[part] = attrs.evolve(layout, fields=fields)

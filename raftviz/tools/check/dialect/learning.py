@@ -5,14 +5,14 @@ from concurrent.futures import ThreadPoolExecutor
 
 import attrs
 
-from raftviz.tools.check.dialect.dialect import Dialect, Layout, MessagePart
+from raftviz.tools.check.dialect.dialect import Dialect, MessageFormat, MessagePart
 from raftviz.tools.check.dialect.draft import Draft
 from raftviz.tools.check.dialect.inference import infer
 from raftviz.tools.check.dialect.mapping_file import mapping_text, read_mapping
-from raftviz.tools.check.dialect.observation import Observation
+from raftviz.tools.check.dialect.observation import ObservedMessages
 from raftviz.tools.check.dialect.scripted_run import observe
 from raftviz.tools.check.dialect.timeouts import LoneServers
-from raftviz.tools.check.dialect.unreadable import UnreadableError
+from raftviz.tools.check.dialect.unreadable import UnreadableDialectError
 from raftviz.tools.check.dialect.verification import Verification
 from raftviz.tools.check.program import Ability, Program, ProgramError, Trouble
 
@@ -58,7 +58,7 @@ def learn(program: Program, mapping: str = "") -> Dialect:
             timeouts_s += _plausible(
                 verification.check_follower(draft.last_index, draft.last_term), timeouts_s
             )
-    except UnreadableError as error:
+    except UnreadableDialectError as error:
         raise DialectError(error, "") from None
     except ProgramError as error:
         # A crash explains missing messages, but not a mistake in the mapping.
@@ -79,8 +79,8 @@ def learn(program: Program, mapping: str = "") -> Dialect:
 
 
 def _observe(
-    program: Program, stated: Mapping[MessagePart, Layout], lone: LoneServers
-) -> Observation:
+    program: Program, stated: Mapping[MessagePart, MessageFormat], lone: LoneServers
+) -> ObservedMessages:
     if Ability.EXACT_TIME in program.abilities:
         seen = observe(program, stated)
         if seen.elections:

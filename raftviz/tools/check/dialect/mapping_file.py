@@ -14,8 +14,8 @@ from raftviz.tools.check.dialect.dialect import (
     MEANINGS,
     Dialect,
     Field,
-    Layout,
     Meaning,
+    MessageFormat,
     MessagePart,
 )
 from raftviz.tools.check.program import ProgramError, Trouble
@@ -58,10 +58,10 @@ class StatedPart:
     places: Mapping[str, str] = attrs.Factory(dict)
 
     @property
-    def layout(self) -> Layout:
+    def layout(self) -> MessageFormat:
         """The layout that consists of these statements only."""
         fields = {path: Field(**stated) for path, stated in self.fields.items()}
-        return Layout(self.type, fields, self.when, self.heartbeat_type)
+        return MessageFormat(self.type, fields, self.when, self.heartbeat_type)
 
     def place_of(self, path: str) -> str:
         """Return where the mapping describes a field, as the beginning of a sentence."""

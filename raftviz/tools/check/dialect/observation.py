@@ -2,7 +2,7 @@
 
 import attrs
 
-from raftviz.tools.check.dialect.dialect import Layout
+from raftviz.tools.check.dialect.dialect import MessageFormat
 from raftviz.tools.check.dialect.json_values import value_at
 from raftviz.tools.check.program import Envelope, ProgramError
 
@@ -21,10 +21,10 @@ class Exchange:
 
 
 @attrs.define
-class Observation:
+class ObservedMessages:
     """The messages of the run. If the program fails early, the later lists are empty."""
 
-    vote: Layout = attrs.Factory(Layout)
+    vote: MessageFormat = attrs.Factory(MessageFormat)
     """Only the type, and the values that select the request."""
     term_path: str = ""
     """The field of a vote request that contains the term."""

@@ -10,7 +10,7 @@ from raftviz.raft.messages import (
     RequestVoteRequest,
     RequestVoteResponse,
 )
-from raftviz.tools.check.dialect.dialect import Dialect, Layout, Meaning, MessagePart
+from raftviz.tools.check.dialect.dialect import Dialect, Meaning, MessageFormat, MessagePart
 from raftviz.tools.check.dialect.json_values import commands_in, is_same, value_at
 from raftviz.tools.check.program import Envelope, ProgramError, Trouble
 from raftviz.tools.check.transcript import RaftRequest, RaftResponse
@@ -39,7 +39,7 @@ def read_message(dialect: Dialect, envelope: Envelope) -> RaftRequest | RaftResp
     return kind(term, body.is_success())
 
 
-def raw_entries(layout: Layout, envelope: Envelope) -> list[Any]:
+def raw_entries(layout: MessageFormat, envelope: Envelope) -> list[Any]:
     """Return the entries of an AppendEntries request as the program wrote them."""
     path = layout.path_of(Meaning.ENTRIES)
     entries = value_at(envelope.body, path) if path else None
@@ -81,7 +81,7 @@ def _append_request(dialect: Dialect, body: "_Body", envelope: Envelope) -> Appe
 
 
 class _Body:
-    def __init__(self, layout: Layout, value: Any, title: str) -> None:
+    def __init__(self, layout: MessageFormat, value: Any, title: str) -> None:
         self.layout, self._value, self._title = layout, value, title
 
     def number(self, meaning: Meaning) -> int:

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 import attrs
 
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
-from raftviz.tools.check.dialect.dialect import Layout, Meaning, MessagePart
+from raftviz.tools.check.dialect.dialect import Meaning, MessageFormat, MessagePart
 from raftviz.tools.check.dialect.draft import ABOUT_ENTRIES, IDS, Draft, ids_of
 from raftviz.tools.check.dialect.fitting import Fitting, Sample
 from raftviz.tools.check.dialect.json_values import leaves, value_at
@@ -91,8 +91,8 @@ def learn_append_response(draft: Draft) -> None:
 
 
 def _with_other_types(
-    draft: Draft, layout: Layout, pairs: Sequence[tuple[Envelope, Envelope]]
-) -> Layout:
+    draft: Draft, layout: MessageFormat, pairs: Sequence[tuple[Envelope, Envelope]]
+) -> MessageFormat:
     """Only the response to a heartbeat that has its own type can have a second type."""
     requests = draft.layouts[MessagePart.APPEND_REQUEST]
     for request, response in pairs:
@@ -158,9 +158,9 @@ def _sample(
     return Sample(leaves(response.body), truth, leaves(request.body, draft.entries_path))
 
 
-def _response_layout(draft: Draft, part: MessagePart, response: Envelope) -> Layout:
+def _response_layout(draft: Draft, part: MessagePart, response: Envelope) -> MessageFormat:
     stated = draft.stated[part]
-    layout = Layout(
+    layout = MessageFormat(
         stated.type or response.type,
         when=stated.when,
         heartbeat_type=stated.heartbeat_type,
@@ -176,7 +176,7 @@ def _response_layout(draft: Draft, part: MessagePart, response: Envelope) -> Lay
 def _finish_response(
     draft: Draft,
     part: MessagePart,
-    layout: Layout,
+    layout: MessageFormat,
     positive: Sequence[tuple[Envelope, Envelope]],
     negative: Sequence[tuple[Envelope, Envelope]],
 ) -> bool:

@@ -16,10 +16,15 @@ from raftviz.raft.log import Command
 from raftviz.tools.check.dialect import unreadable
 from raftviz.tools.check.dialect.copies import Copy
 from raftviz.tools.check.dialect.copy_network import CopyNetwork
-from raftviz.tools.check.dialect.dialect import Layout, Meaning, MessagePart
+from raftviz.tools.check.dialect.dialect import Meaning, MessageFormat, MessagePart
 from raftviz.tools.check.dialect.json_values import commands_in, leaves, value_at, with_value
 from raftviz.tools.check.dialect.names import is_named
-from raftviz.tools.check.dialect.observation import LONGEST_TIMEOUT_S, SIZE, Exchange, Observation
+from raftviz.tools.check.dialect.observation import (
+    LONGEST_TIMEOUT_S,
+    SIZE,
+    Exchange,
+    ObservedMessages,
+)
 from raftviz.tools.check.program import Ability, Envelope, Program, ProgramError, Trouble
 
 _TERM_STEP = 100
@@ -29,13 +34,13 @@ _REPLICATION_S = 4.0
 _SELECTOR = re.compile("pre|kind|type|phase", re.IGNORECASE)
 
 
-def observe(program: Program, stated: Mapping[MessagePart, Layout]) -> Observation:
+def observe(program: Program, stated: Mapping[MessagePart, MessageFormat]) -> ObservedMessages:
     """Perform the run. ``stated`` is what the user's mapping says. Raises UnreadableError."""
     with ExitStack() as copies:
         run = _Run(program, stated, copies)
         try:
             run.perform()
-        except unreadable.UnreadableError:
+        except unreadable.UnreadableDialectError:
             raise
         except ProgramError as error:
             run.seen.errors.append(error)
@@ -44,11 +49,11 @@ def observe(program: Program, stated: Mapping[MessagePart, Layout]) -> Observati
 
 class _Run:
     def __init__(
-        self, program: Program, stated: Mapping[MessagePart, Layout], copies: ExitStack
+        self, program: Program, stated: Mapping[MessagePart, MessageFormat], copies: ExitStack
     ) -> None:
-        self.seen = Observation()
+        self.seen = ObservedMessages()
         self._network = CopyNetwork(program, self.seen, copies)
-        self._stated_vote = stated.get(MessagePart.VOTE_REQUEST, Layout())
+        self._stated_vote = stated.get(MessagePart.VOTE_REQUEST, MessageFormat())
         self._moment_s = 0.3 if Ability.EXACT_TIME in program.abilities else 0.15
 
     def perform(self) -> None:
@@ -149,7 +154,7 @@ class _Run:
             and (isinstance(value, bool) or (_SELECTOR.search(path) and "prev" not in path.lower()))
         }
         stated = self._stated_vote
-        self.seen.vote = Layout(stated.type or last.type, when=stated.when or when)
+        self.seen.vote = MessageFormat(stated.type or last.type, when=stated.when or when)
         if not any(map(self.seen.vote.matches, requests[:end])):
             sentence = (
                 f"The program sends no {self.seen.vote.type} as the mapping describes it in "

@@ -5,7 +5,7 @@ from collections import defaultdict
 from contextlib import closing, suppress
 from itertools import pairwise
 
-from raftviz.tools.check.dialect.observation import LONGEST_TIMEOUT_S, SIZE, Observation
+from raftviz.tools.check.dialect.observation import LONGEST_TIMEOUT_S, SIZE, ObservedMessages
 from raftviz.tools.check.program import Ability, Envelope, Program, ProgramError
 
 _ENOUGH_CAMPAIGNS = 45
@@ -44,7 +44,7 @@ class LoneServers:
                 if len(campaigns) > _ENOUGH_CAMPAIGNS or len(self._requests) > _MOST_REQUESTS:
                     return
 
-    def timeouts_s(self, seen: Observation) -> list[float]:
+    def timeouts_s(self, seen: ObservedMessages) -> list[float]:
         """Return the times between campaigns, and those before a first campaign that are as long."""
         campaigns: defaultdict[int, list[float]] = defaultdict(list)
         terms: dict[int, int] = {}

@@ -14,7 +14,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
 from raftviz.raft.server import Server
 from raftviz.tools.check.dialect.copies import Copy
-from raftviz.tools.check.dialect.dialect import Dialect, Field, Layout, Meaning, MessagePart
+from raftviz.tools.check.dialect.dialect import Dialect, Field, Meaning, MessageFormat, MessagePart
 from raftviz.tools.check.dialect.json_values import value_at, with_command, with_value
 from raftviz.tools.check.dialect.reading import raw_entries, read_message
 from raftviz.tools.check.program import FIRST_VALUE, Envelope, Program, ProgramError, value_of
@@ -158,7 +158,7 @@ class Translator:
         return self._fill(layout, with_command(layout.sample, number), values)
 
     def _fill(
-        self, layout: Layout, body: Any, values: Mapping[Meaning, Any], request: Any = None
+        self, layout: MessageFormat, body: Any, values: Mapping[Meaning, Any], request: Any = None
     ) -> Any:
         for path, field in layout.fields.items():
             old = value_at(body, path)
@@ -202,11 +202,11 @@ def request_values(request: RaftRequest) -> dict[Meaning, Any]:
     }
 
 
-def _type_of(layout: Layout, values: Mapping[Meaning, Any]) -> str:
+def _type_of(layout: MessageFormat, values: Mapping[Meaning, Any]) -> str:
     return (layout.heartbeat_type if values.get(Meaning.NO_ENTRIES) else "") or layout.type
 
 
-def _needs_copy(layout: Layout, *, is_yes: bool) -> bool:
+def _needs_copy(layout: MessageFormat, *, is_yes: bool) -> bool:
     if is_yes:
         return layout.path_of(Meaning.UNKNOWN) is not None
     return not all(

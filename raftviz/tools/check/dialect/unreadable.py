@@ -13,7 +13,7 @@ from raftviz.tools.check.program import ProgramError, Trouble
 _STEADY_REQUESTS = 6
 
 
-class UnreadableError(ProgramError):
+class UnreadableDialectError(ProgramError):
     """No mapping file can describe the messages of a program."""
 
     def __init__(self, sentence: str) -> None:
@@ -31,7 +31,7 @@ def refuse_hidden_commands(before: Sequence[Exchange], after: Sequence[Exchange]
         for path, value in leaves(request.body).items():
             is_new_list = isinstance(value, list) and (path, value) not in old
             if value and (is_new_list or (isinstance(value, str) and path not in used)):
-                raise UnreadableError(
+                raise UnreadableDialectError(
                     f"After a command, the leader sends data in the field {path} of {request.type}, "
                     "but raftviz cannot find the command in this data. It can judge only programs "
                     "that send their entries as a list, with commands that are not encoded."
@@ -71,7 +71,7 @@ def refuse_one_message_type(sent: Sequence[Exchange], voters: Iterable[Copy]) ->
 
 
 def _one_type(type_: str, uses: str) -> ProgramError:
-    return UnreadableError(
+    return UnreadableDialectError(
         f"The program uses the message {type_} both for {uses}. "
         "raftviz can judge only programs in which these messages have different types."
     )

@@ -17,7 +17,7 @@ from raftviz.raft.messages import (
 from raftviz.tools.check.dialect.copies import Copy
 from raftviz.tools.check.dialect.dialect import Dialect, Meaning, MessagePart
 from raftviz.tools.check.dialect.json_values import commands_in, is_same, value_at
-from raftviz.tools.check.dialect.observation import LONGEST_TIMEOUT_S, SIZE, Observation
+from raftviz.tools.check.dialect.observation import LONGEST_TIMEOUT_S, SIZE, ObservedMessages
 from raftviz.tools.check.dialect.translator import Translator
 from raftviz.tools.check.program import Ability, Envelope, Program, ProgramError, Trouble
 from raftviz.tools.check.transcript import RaftRequest
@@ -33,7 +33,7 @@ _COPIED = (Meaning.CONSTANT, Meaning.COUNTER, Meaning.SENDER, Meaning.ENTRIES)
 class Verification:
     """The tests of a dialect. They raise ProgramError."""
 
-    def __init__(self, program: Program, dialect: Dialect, seen: Observation) -> None:
+    def __init__(self, program: Program, dialect: Dialect, seen: ObservedMessages) -> None:
         self._program, self._dialect, self._seen = program, dialect, seen
         self._translator = Translator(program, dialect, SIZE)
 

@@ -22,7 +22,7 @@ from raftviz.tools.check.go_lab.service import (
     ServiceEvent,
 )
 from raftviz.tools.check.program import (
-    Applied,
+    CommandApplied,
     Envelope,
     Output,
     ProgramError,
@@ -277,7 +277,7 @@ class LabGroup:
 
 def _plain(output: Envelope | ServiceEvent) -> Output | None:
     if isinstance(output, EntryApplied) and (command := command_of(output.value)):
-        return Applied(output.server, command, output.index)
+        return CommandApplied(output.server, command, output.index)
     return output if isinstance(output, Envelope) else None
 
 

@@ -17,7 +17,7 @@ from raftviz.tools.check.go_lab.group import LabExecutable, LabGroup, StoppedTim
 from raftviz.tools.check.go_lab.layout import find_layout
 from raftviz.tools.check.program import (
     Ability,
-    Applied,
+    CommandApplied,
     Envelope,
     Program,
     ProgramError,
@@ -111,7 +111,7 @@ def run_cluster(group: ServerGroup) -> bool:
                 messages += 1
                 if isinstance(output, Envelope):
                     group.send(output)
-                elif isinstance(output, Applied):
+                elif isinstance(output, CommandApplied):
                     applied.add(output.server)
             if len(applied) == len(servers):
                 return True

@@ -11,7 +11,7 @@ from contextlib import closing
 from pathlib import Path, PurePosixPath
 
 from raftviz.raft.log import Command
-from raftviz.tools.check.case import Case
+from raftviz.tools.check.case import CheckCase
 from raftviz.tools.check.go_lab.build import build
 from raftviz.tools.check.go_lab.group import LabExecutable, LabGroup
 from raftviz.tools.check.go_lab.lab_program import LabProgram
@@ -19,7 +19,7 @@ from raftviz.tools.check.go_lab.layout import find_layout
 from raftviz.tools.check.go_lab.service import Service
 from raftviz.tools.check.program import Envelope, ProgramError
 from raftviz.tools.check.report import LabPart, Severity
-from raftviz.tools.check.situations.outcome import Outcome, Result
+from raftviz.tools.check.situations.outcome import Result, SituationOutcome
 from raftviz.tools.check.transcript import Transcript
 
 _SERVERS = (1, 2, 3)
@@ -34,17 +34,19 @@ _SHOWN_RACES = 10
 _ACCESS = re.compile(r"^(?:Previous )?(?:atomic )?(read|write) at .*\n((?: .*\n)+)", re.I | re.M)
 _PLACE = re.compile(r"^ +(.+\.go):(\d+)", re.MULTILINE)
 
-RACES = Case(
+RACES = CheckCase(
     "data-races",
     "Three copies run with Go's race detector",
     "log",
     Severity.SAFETY,
     LabPart.LOG,
-    lambda *_: Outcome(Result.NOT_REACHED, _NO_EVENTS, "The race detector needs its own build."),
+    lambda *_: SituationOutcome(
+        Result.NOT_REACHED, _NO_EVENTS, "The race detector needs its own build."
+    ),
 )
 
 
-def find_races(folder: Path, cancelled: threading.Event) -> dict[Case, list[Outcome]]:
+def find_races(folder: Path, cancelled: threading.Event) -> dict[CheckCase, list[SituationOutcome]]:
     """Build and run the lab in a folder, and return outcomes for a judgement. Raises CheckCancelledError."""
     with tempfile.TemporaryDirectory(prefix="raftviz-", ignore_cleanup_errors=True) as name:
         scratch, obstacle = Path(name).resolve(), ""
@@ -53,7 +55,7 @@ def find_races(folder: Path, cancelled: threading.Event) -> dict[Case, list[Outc
             file = build(layout, scratch, cancelled, detects_races=True)
         except ProgramError as error:
             reason = " ".join([str(error), *(f"Go reports: “{line}”" for line in error.lines[-1:])])
-            return {RACES: [Outcome(Result.NOT_REACHED, _NO_EVENTS, reason)]}
+            return {RACES: [SituationOutcome(Result.NOT_REACHED, _NO_EVENTS, reason)]}
         program = LabProgram(LabExecutable(file, layout.package, cancelled, is_virtual=False))
         try:
             with closing(program.open(len(_SERVERS))) as group:
@@ -64,9 +66,13 @@ def find_races(folder: Path, cancelled: threading.Event) -> dict[Case, list[Outc
     if races := sorted(set(races_in("".join(reports), layout.package))):
         sentence = f"The program has a data race: {races[0]}, and no lock orders the two."
         lines = tuple(f"Another data race: {race}." for race in races[1:_SHOWN_RACES])
-        return {RACES: [Outcome(Result.FAILED, _NO_EVENTS, sentence, lines=lines)] * 2}
+        return {RACES: [SituationOutcome(Result.FAILED, _NO_EVENTS, sentence, lines=lines)] * 2}
     return {
-        RACES: [Outcome(Result.NOT_REACHED if obstacle else Result.PASSED, _NO_EVENTS, obstacle)]
+        RACES: [
+            SituationOutcome(
+                Result.NOT_REACHED if obstacle else Result.PASSED, _NO_EVENTS, obstacle
+            )
+        ]
     }
 
 

@@ -8,14 +8,19 @@ from collections.abc import Callable, Collection, Sequence
 from contextlib import closing
 from functools import partial
 
-from raftviz.tools.check.case import Case
+from raftviz.tools.check.case import CheckCase
 from raftviz.tools.check.maelstrom import wire
-from raftviz.tools.check.maelstrom.cluster import SERVERS, ClientRequest, Cluster, command_text
+from raftviz.tools.check.maelstrom.cluster import (
+    SERVERS,
+    KeyRequest,
+    MaelstromCluster,
+    command_text,
+)
 from raftviz.tools.check.maelstrom.command_program import CommandProgram
 from raftviz.tools.check.program import FIRST_VALUE, Program, ProgramError, command_of
 from raftviz.tools.check.report import LabPart, Severity
-from raftviz.tools.check.situations.outcome import NotReachedError, Outcome, Result
-from raftviz.tools.check.situations.steps import Part
+from raftviz.tools.check.situations.outcome import NotReachedError, Result, SituationOutcome
+from raftviz.tools.check.situations.steps import RaftPart
 from raftviz.tools.check.transcript import Transcript
 
 _RULE = "answer-committed"
@@ -45,21 +50,21 @@ class _ServiceError(Exception):
 class _Clients:
     """As in Maelstrom, concurrent clients can use the same ``msg_id``."""
 
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: MaelstromCluster) -> None:
         self.cluster = cluster
         self._numbers, self._ids = itertools.count(1), itertools.count(1)
 
-    def write(self, servers: Sequence[int]) -> list[ClientRequest]:
+    def write(self, servers: Sequence[int]) -> list[KeyRequest]:
         """Send a write request for a new key to each of these servers."""
         id_ = next(self._ids)
         return [self.cluster.ask("write", next(self._numbers), server, id_) for server in servers]
 
-    def read(self, writes: Sequence[ClientRequest], servers: Sequence[int]) -> list[ClientRequest]:
+    def read(self, writes: Sequence[KeyRequest], servers: Sequence[int]) -> list[KeyRequest]:
         """Ask each of these servers for the key of each confirmed write."""
         id_, numbers = next(self._ids), [request.number for request in writes if request.is_done]
         return [self.cluster.ask("read", key, server, id_) for key in numbers for server in servers]
 
-    def wait(self, requests: Sequence[ClientRequest]) -> None:
+    def wait(self, requests: Sequence[KeyRequest]) -> None:
         """Wait for the responses, and check those of all clients."""
         self.cluster.run(_RESPONSE_S, lambda: all(request.response for request in requests))
         for request in self.cluster.clients.values():
@@ -72,9 +77,9 @@ class _Clients:
             raise NotReachedError("Three copies had no leader that raftviz could recognize.")
         return leader
 
-    def complete_write(self, among: Collection[int] = SERVERS) -> ClientRequest | None:
+    def complete_write(self, among: Collection[int] = SERVERS) -> KeyRequest | None:
         """Write to the leader until it confirms a write, and return this write."""
-        writes: list[ClientRequest] = []
+        writes: list[KeyRequest] = []
         leader = self.leader(among)
         end_s = self.cluster.fair_s + _TRYING_S
         while len(writes) < _ATTEMPTS or self.cluster.fair_s < end_s:
@@ -86,13 +91,13 @@ class _Clients:
                 return done[-1]
         return None
 
-    def require_write(self, among: Collection[int] = SERVERS) -> ClientRequest:
+    def require_write(self, among: Collection[int] = SERVERS) -> KeyRequest:
         """Return a confirmed write."""
         if write := self.complete_write(among):
             return write
         raise NotReachedError("Three copies did not complete a write that the situation needs.")
 
-    def _check(self, request: ClientRequest) -> None:
+    def _check(self, request: KeyRequest) -> None:
         """A read request is sent only after the write of its key was confirmed."""
         response, server = request.response, request.responder
         if response is None:
@@ -167,8 +172,10 @@ def _replace_waiting_writes(clients: _Clients) -> None:
     clients.wait(clients.read([first, *waiting, *replacing, last], [last.server]))
 
 
-def _run(script: Callable[[_Clients], None], program: CommandProgram, *_: object) -> Outcome:
-    with closing(Cluster(program.shared)) as cluster:
+def _run(
+    script: Callable[[_Clients], None], program: CommandProgram, *_: object
+) -> SituationOutcome:
+    with closing(MaelstromCluster(program.shared)) as cluster:
 
         def transcript(server: int = 1, count: int | None = None) -> Transcript:
             events = tuple(cluster.events[:count])
@@ -179,33 +186,33 @@ def _run(script: Callable[[_Clients], None], program: CommandProgram, *_: object
             script(_Clients(cluster))
         except _ServiceError as mistake:
             shown = transcript(mistake.server, mistake.events)
-            return Outcome(
+            return SituationOutcome(
                 Result.FAILED, shown, str(mistake), rule=mistake.rule, severity=mistake.severity
             )
         except NotReachedError as obstacle:
-            return Outcome(Result.NOT_REACHED, transcript(), str(obstacle))
+            return SituationOutcome(Result.NOT_REACHED, transcript(), str(obstacle))
         except ProgramError as error:
             if program.shared.limit.has_passed():  # These long cases must not prevent a verdict.
-                return Outcome(Result.NOT_REACHED, transcript(), str(error))
-            return Outcome(
+                return SituationOutcome(Result.NOT_REACHED, transcript(), str(error))
+            return SituationOutcome(
                 Result.TROUBLE, transcript(), error=error, has_begun=bool(cluster.clients)
             )
-        return Outcome(Result.PASSED, transcript())
+        return SituationOutcome(Result.PASSED, transcript())
 
 
-def client_cases(program: Program) -> list[Case]:
+def client_cases(program: Program) -> list[CheckCase]:
     """Return the cases with clients, if this is a program for Maelstrom. They use no dialect and no pace."""
     if not isinstance(program, CommandProgram):
         return []
     return [
-        Case(
+        CheckCase(
             id_,
             title,
             _RULE,
             Severity.SAFETY,
             LabPart.LOG,
             partial(_run, script, program),
-            frozenset(Part),
+            frozenset(RaftPart),
             waits=10,
         )
         for id_, title, script in (

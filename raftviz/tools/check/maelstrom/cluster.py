@@ -25,7 +25,7 @@ _STABLE_S = 0.3
 
 
 @attrs.define(eq=False)
-class ClientRequest:
+class KeyRequest:
     """A request for the key with this number. Each key is written once, so ``k2`` can only be 2."""
 
     type: str
@@ -62,7 +62,7 @@ class _Streak:
     sent: Counter[int] = attrs.Factory(Counter)
 
 
-class Cluster(MaelstromGroup):
+class MaelstromCluster(MaelstromGroup):
     """Passes each message on at once and unchanged, unless its link is cut."""
 
     def __init__(self, shared: SharedState) -> None:
@@ -70,7 +70,7 @@ class Cluster(MaelstromGroup):
         self.cut: set[tuple[int, int]] = set()
         """The senders and receivers whose messages are lost."""
         self.events: list[Event] = []
-        self.clients: dict[str, ClientRequest] = {}
+        self.clients: dict[str, KeyRequest] = {}
         self.carried: set[tuple[int, int]] = set()
         """Each receiver with the number of a command that a server has sent it, apart from forwarding."""
         self._streaks: dict[int, _Streak] = {}
@@ -115,10 +115,10 @@ class Cluster(MaelstromGroup):
         """Record what a server did."""
         self.events.append(Event(EventKind.CALL, server, self.time_s, text=text))
 
-    def ask(self, type_: str, number: int, server: int, id_: int) -> ClientRequest:
+    def ask(self, type_: str, number: int, server: int, id_: int) -> KeyRequest:
         """Send the request of a new client."""
         client = f"c{len(self.clients) + 1}"
-        request = self.clients[client] = ClientRequest(type_, number, server, id_)
+        request = self.clients[client] = KeyRequest(type_, number, server, id_)
         body = {"type": type_, "key": KEY + number, "msg_id": id_}
         if type_ == "write":
             body["value"] = FIRST_VALUE + number

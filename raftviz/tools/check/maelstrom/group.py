@@ -18,7 +18,7 @@ from raftviz.tools.check.maelstrom.clock import LOOK_S, FairClock, TimeLimit
 from raftviz.tools.check.maelstrom.launcher import Launcher
 from raftviz.tools.check.maelstrom.wire import WireMessage, address_of
 from raftviz.tools.check.program import (
-    Applied,
+    CommandApplied,
     Envelope,
     Output,
     ProgramError,
@@ -336,7 +336,7 @@ class MaelstromGroup:
     def _add_result(self, server: int, client: str, body: Mapping[str, Any]) -> None:
         if (command := self._requests[client]) is not None:
             if body["type"] == "write_ok":
-                self._outputs.append(Applied(server, command))
+                self._outputs.append(CommandApplied(server, command))
         elif body["type"] == "read_ok":
             self._outputs.append(ValueRead(server, command_of(body.get("value"))))
         elif body["type"] == "error" and str(body.get("code")) == wire.KEY_DOES_NOT_EXIST:

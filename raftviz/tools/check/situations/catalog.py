@@ -12,38 +12,38 @@ from raftviz.tools.check.report import LabPart, Severity
 from raftviz.tools.check.situations.actions import ACTIONS
 from raftviz.tools.check.situations.expectations import EXPECTATIONS
 from raftviz.tools.check.situations.outcome import MistakeError, NotReachedError, Trait
-from raftviz.tools.check.situations.steps import Need, Part, Step, StepForm
+from raftviz.tools.check.situations.situation_network import SituationNetwork
+from raftviz.tools.check.situations.steps import Need, RaftPart, SituationStep, StepForm
 from raftviz.tools.check.situations.timer_expectations import TIMER_EXPECTATIONS
-from raftviz.tools.check.situations.trial import Trial
 
 _FILES = ("votes", "entries", "candidates", "leaders", "restarts")
 
 
 @cache
-def parse_step(text: str) -> Step:
+def parse_step(text: str) -> SituationStep:
     """Return the step in a line. Raises ValueError if the line has no known form."""
     word, _, rest = text.partition(" ")
     if word not in ("expect", "require"):
         return _parse(text, ACTIONS)
     step = _parse(rest, EXPECTATIONS + TIMER_EXPECTATIONS)
 
-    def require(trial: Trial) -> None:
+    def require(trial: SituationNetwork) -> None:
         try:
             step.perform(trial)
         except MistakeError as mistake:
             raise NotReachedError("did not reach the state that the situation needs") from mistake
 
-    return Step(text, require if word == "require" else step.perform, step.needs)
+    return SituationStep(text, require if word == "require" else step.perform, step.needs)
 
 
-def _parse(text: str, forms: Sequence[StepForm]) -> Step:
+def _parse(text: str, forms: Sequence[StepForm]) -> SituationStep:
     for form in forms:
         if step := form.parse(text, parse_step):
             return step
     raise ValueError(f"unknown step “{text}”")
 
 
-def _steps(text: str) -> tuple[Step, ...]:
+def _steps(text: str) -> tuple[SituationStep, ...]:
     return tuple(parse_step(line.strip()) for line in text.splitlines() if line.strip())
 
 
@@ -62,7 +62,7 @@ class Situation:
     severity: Severity = attrs.field(converter=Severity)
     sentence: str
     """The mistake, with fields such as ``{term}`` for the values."""
-    steps: tuple[Step, ...] = attrs.field(converter=_steps)
+    steps: tuple[SituationStep, ...] = attrs.field(converter=_steps)
     variant: str = ""
     """A variant that makes the same mistake."""
     relies_on: Sequence[str] = ()
@@ -91,7 +91,7 @@ class Situation:
         """The latest part of the lab that the steps need."""
         if Ability.RESTART in self.needs:
             return LabPart.PERSISTENCE
-        return LabPart.LOG if Part.ENTRIES in self.needs else LabPart.ELECTIONS
+        return LabPart.LOG if RaftPart.ENTRIES in self.needs else LabPart.ELECTIONS
 
 
 @cache

@@ -13,8 +13,14 @@ from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.actions import is_accepted, wait_for_response
 from raftviz.tools.check.situations.outcome import MistakeError, NotReachedError
 from raftviz.tools.check.situations.probe import loss, lost_entries
-from raftviz.tools.check.situations.steps import Part, StepForm, form
-from raftviz.tools.check.situations.trial import TESTED, Link, Question, Trial, is_positive
+from raftviz.tools.check.situations.situation_network import (
+    TESTED,
+    AskedRequest,
+    Link,
+    SituationNetwork,
+    is_positive,
+)
+from raftviz.tools.check.situations.steps import RaftPart, StepForm, form
 from raftviz.tools.check.transcript import EventKind
 
 _HEARTBEATS = 3
@@ -29,13 +35,13 @@ _LONGEST_STALL_S = 3.0
 """Even a busy computer does not stop a program for so long in two runs."""
 
 
-def _answered(trial: Trial) -> Question:
+def _answered(trial: SituationNetwork) -> AskedRequest:
     question = trial.questions[-1]
     wait_for_response(trial, question)
     return question
 
 
-def _require_prompt_responses(trial: Trial) -> None:
+def _require_prompt_responses(trial: SituationNetwork) -> None:
     if any(
         question.response_s - question.time_s > 2 * trial.pace.moment_s
         for question in trial.questions
@@ -56,7 +62,7 @@ def _texts(commands: Sequence[Command]) -> str:
 
 
 @form("yes")
-def _agrees(trial: Trial) -> None:
+def _agrees(trial: SituationNetwork) -> None:
     """The server grants the vote, or accepts the entries."""
     question = _answered(trial)
     if question.response is None:
@@ -75,21 +81,21 @@ def _agrees(trial: Trial) -> None:
 
 
 @form("no")
-def _refuses(trial: Trial) -> None:
+def _refuses(trial: SituationNetwork) -> None:
     """The server refuses or ignores the request."""
     if is_positive(_answered(trial).response):
         raise MistakeError
 
 
 @form("no yet")
-def _has_not_agreed(trial: Trial) -> None:
+def _has_not_agreed(trial: SituationNetwork) -> None:
     """The same without waiting, because a server that ignores the request would time out."""
     if is_positive(trial.questions[-1].response):
         raise MistakeError
 
 
 @form("the current term in the response")
-def _responds_with_term(trial: Trial) -> None:
+def _responds_with_term(trial: SituationNetwork) -> None:
     term = trial.seen.term
     response = _answered(trial).response
     if response is not None and not is_positive(response) and 0 <= response.term < term:
@@ -99,20 +105,20 @@ def _responds_with_term(trial: Trial) -> None:
 # Elections
 
 
-def require_no_extension(trial: Trial, unknown_requests: int) -> None:
+def require_no_extension(trial: SituationNetwork, unknown_requests: int) -> None:
     """With PreVote, a correct server starts no election until it receives suitable responses."""
     if trial.unknown_requests > unknown_requests:
         raise NotReachedError("sends other requests before its elections")
 
 
-def _has_handled_all(trial: Trial) -> bool:
+def _has_handled_all(trial: SituationNetwork) -> bool:
     """Return whether the server has responded to the last message that it received."""
     received = (event for event in reversed(trial.events) if event.kind is EventKind.DELIVER)
     return next((bool(event.sends) for event in received if event.server == TESTED), True)
 
 
 @form("an election")
-def _campaigns(trial: Trial) -> None:
+def _campaigns(trial: SituationNetwork) -> None:
     """The server starts an election with a term that is higher than all terms that it has seen.
 
     On a busy computer, the server can time out once before it handles the message with the term.
@@ -135,8 +141,8 @@ def _campaigns(trial: Trial) -> None:
     raise MistakeError(what=f"then started an election for term {seen.campaigns[first].term}")
 
 
-@form("a leader", Part.HEARTBEATS)
-def _leads(trial: Trial) -> None:
+@form("a leader", RaftPart.HEARTBEATS)
+def _leads(trial: SituationNetwork) -> None:
     seen, pace = trial.seen, trial.pace
     seconds = pace.longest_timeout_s + pace.wait_limit_s
     if trial.wait(seconds, lambda: seen.is_leader, may_campaign=True):
@@ -149,15 +155,15 @@ def _leads(trial: Trial) -> None:
     raise NotReachedError("received no majority of the votes")
 
 
-@form("no leader", Part.HEARTBEATS)
-def _does_not_lead(trial: Trial) -> None:
+@form("no leader", RaftPart.HEARTBEATS)
+def _does_not_lead(trial: SituationNetwork) -> None:
     """The server leads in no term in which it lacks the votes of a majority."""
     trial.wait_for_campaign(until=lambda: trial.seen.early_lead or trial.seen.is_leader)
     _raise(trial.seen.early_lead)
 
 
-@form("no leader after a yes", Part.HEARTBEATS)
-def _does_not_lead_after_vote(trial: Trial) -> None:
+@form("no leader after a yes", RaftPart.HEARTBEATS)
+def _does_not_lead_after_vote(trial: SituationNetwork) -> None:
     """The server does not win an election in which it has voted for a rival."""
     seen, question = trial.seen, trial.questions[-1]
     trial.wait_for_campaign(until=lambda: seen.is_leader and question.response)
@@ -166,20 +172,20 @@ def _does_not_lead_after_vote(trial: Trial) -> None:
 
 
 @form("a higher term for X")
-def _learns_term(trial: Trial) -> None:
+def _learns_term(trial: SituationNetwork) -> None:
     """A response has told the server the highest term."""
     _within_wait_limit(trial, lambda: trial.seen.term >= trial.others.highest_term)
 
 
 @form("no leader yet")
-def _has_not_led(trial: Trial) -> None:
+def _has_not_led(trial: SituationNetwork) -> None:
     _raise(trial.seen.early_lead)
 
 
 # The log
 
 
-def _entry_of(trial: Trial, command: Command) -> tuple[int, int]:
+def _entry_of(trial: SituationNetwork, command: Command) -> tuple[int, int]:
     """Return the index and the term of the entry with a command."""
     for log in (*(server.log for server in trial.others.servers.values()), trial.seen.log):
         for entry in log:
@@ -189,7 +195,7 @@ def _entry_of(trial: Trial, command: Command) -> tuple[int, int]:
 
 
 @form("the log to end with COMMAND")
-def _log_ends(trial: Trial, command: Command) -> None:
+def _log_ends(trial: SituationNetwork, command: Command) -> None:
     """The next vote request names the last entry."""
     index, term = _entry_of(trial, command)
     trial.probe = len(trial.events)
@@ -201,8 +207,8 @@ def _log_ends(trial: Trial, command: Command) -> None:
         raise MistakeError(found=found, expected=f"index {index} with term {term}")
 
 
-@form("no lost entry", Part.ENTRIES)
-def _keeps_entries(trial: Trial) -> None:
+@form("no lost entry", RaftPart.ENTRIES)
+def _keeps_entries(trial: SituationNetwork) -> None:
     """The probe that follows each situation, as the subject of this one."""
     if lost := lost_entries(trial):
         mistake = loss(trial, lost)
@@ -211,7 +217,7 @@ def _keeps_entries(trial: Trial) -> None:
 
 
 @form("COMMANDS to be applied", Ability.APPLY)
-def _applies(trial: Trial, commands: Sequence[Command]) -> None:
+def _applies(trial: SituationNetwork, commands: Sequence[Command]) -> None:
     """The server has applied exactly these commands, in this order."""
     applied = trial.seen.applied
     trial.wait(trial.pace.wait_limit_s, lambda: len(applied) >= len(commands), may_campaign=True)
@@ -231,38 +237,40 @@ def _applies(trial: Trial, commands: Sequence[Command]) -> None:
 
 
 @form("COMMAND to be applied at last", Ability.APPLY)
-def _applies_at_last(trial: Trial, command: Command) -> None:
+def _applies_at_last(trial: SituationNetwork, command: Command) -> None:
     _within_wait_limit(trial, lambda: command in trial.seen.applied, command=command.text)
 
 
-@form("no uncommitted command to be applied", Part.ENTRIES, Ability.APPLY)
-def _applies_only_committed(trial: Trial) -> None:
+@form("no uncommitted command to be applied", RaftPart.ENTRIES, Ability.APPLY)
+def _applies_only_committed(trial: SituationNetwork) -> None:
     """Only the applied commands show the commit index of a follower."""
     _does_not_commit.function(trial)
 
 
-@form("no early commit", Part.ENTRIES)
-def _does_not_commit(trial: Trial) -> None:
+@form("no early commit", RaftPart.ENTRIES)
+def _does_not_commit(trial: SituationNetwork) -> None:
     """The server applies, confirms and announces only what it can know to be committed."""
     seen = trial.seen
     trial.wait(trial.pace.watch_s, lambda: seen.early_commit, may_campaign=True)
     _raise(seen.early_commit)
 
 
-@form("no early commit yet", Part.ENTRIES)
-def _has_not_committed(trial: Trial) -> None:
+@form("no early commit yet", RaftPart.ENTRIES)
+def _has_not_committed(trial: SituationNetwork) -> None:
     _raise(trial.seen.early_commit)
 
 
 # Leaders
 
 
-def _within_wait_limit(trial: Trial, condition: Callable[[], object], **values: object) -> None:
+def _within_wait_limit(
+    trial: SituationNetwork, condition: Callable[[], object], **values: object
+) -> None:
     if not trial.wait(trial.pace.wait_limit_s, condition):
         raise MistakeError("", 0, seconds=f"{trial.pace.wait_limit_s:.1f}", **values)
 
 
-def _without_request(trial: Trial, servers: Sequence[int], seconds: float) -> list[str]:
+def _without_request(trial: SituationNetwork, servers: Sequence[int], seconds: float) -> list[str]:
     """Wait for a request to each server, and return the names of the servers that get none."""
     requests, before, term = trial.seen.requests, trial.seen.requests.copy(), trial.seen.term
 
@@ -280,16 +288,16 @@ def _without_request(trial: Trial, servers: Sequence[int], seconds: float) -> li
     return lacking()
 
 
-@form("heartbeats to SERVERS", Part.HEARTBEATS)
-def _sends_heartbeats(trial: Trial, servers: Sequence[int]) -> None:
+@form("heartbeats to SERVERS", RaftPart.HEARTBEATS)
+def _sends_heartbeats(trial: SituationNetwork, servers: Sequence[int]) -> None:
     for _ in range(_HEARTBEATS):
         began_s = trial.group.time_s
         if lacking := _without_request(trial, servers, trial.pace.wait_limit_s):
             raise MistakeError(follower=lacking[0], seconds=f"{trial.group.time_s - began_s:.1f}")
 
 
-@form("heartbeats to SERVERS in time", Part.HEARTBEATS, Ability.EXACT_TIME)
-def _sends_heartbeats_in_time(trial: Trial, servers: Sequence[int]) -> None:
+@form("heartbeats to SERVERS in time", RaftPart.HEARTBEATS, Ability.EXACT_TIME)
+def _sends_heartbeats_in_time(trial: SituationNetwork, servers: Sequence[int]) -> None:
     timeout_s = trial.pace.shortest_timeout_s
     for _ in range(_HEARTBEATS):
         if lacking := _without_request(trial, servers, timeout_s + _TOLERANCE_S):
@@ -297,22 +305,22 @@ def _sends_heartbeats_in_time(trial: Trial, servers: Sequence[int]) -> None:
 
 
 @form("no election", Ability.EXACT_TIME)
-def _keeps_leading(trial: Trial) -> None:
+def _keeps_leading(trial: SituationNetwork) -> None:
     if trial.wait_for_campaign():
         raise MistakeError
 
 
 @form("COMMAND on SERVERS")
-def _is_copied(trial: Trial, command: Command, servers: Sequence[int]) -> None:
+def _is_copied(trial: SituationNetwork, command: Command, servers: Sequence[int]) -> None:
     for server in servers:
         _wait_for_copy(trial, command, server)
 
 
-def _has_command(trial: Trial, server: int, command: Command) -> bool:
+def _has_command(trial: SituationNetwork, server: int, command: Command) -> bool:
     return any(entry.command == command for entry in trial.others[server].log)
 
 
-def _wait_for_copy(trial: Trial, command: Command, server: int) -> None:
+def _wait_for_copy(trial: SituationNetwork, command: Command, server: int) -> None:
     """A leader may go back by one entry with each heartbeat. So each different request gives it more time."""
     ranges = trial.seen.ranges[server]
     has_command = partial(_has_command, trial, server, command)
@@ -328,7 +336,7 @@ def _wait_for_copy(trial: Trial, command: Command, server: int) -> None:
         )
 
 
-def _rejected_indexes(trial: Trial, server: int) -> set[int]:
+def _rejected_indexes(trial: SituationNetwork, server: int) -> set[int]:
     """Return the previous indexes of the requests that a server has rejected."""
     return {
         event.message.message.prev_log_index
@@ -344,7 +352,7 @@ def _rejected_indexes(trial: Trial, server: int) -> set[int]:
 
 
 @form("COMMAND on SERVER after few rejections", Ability.EXACT_TIME)
-def _backs_up_quickly(trial: Trial, command: Command, server: int) -> None:
+def _backs_up_quickly(trial: SituationNetwork, command: Command, server: int) -> None:
     """Only the course's labs have exact times, and only their tests demand this."""
     has_command = partial(_has_command, trial, server, command)
     trial.wait(
@@ -358,7 +366,7 @@ def _backs_up_quickly(trial: Trial, command: Command, server: int) -> None:
 
 
 @form("COMMAND to be committed")
-def _commits(trial: Trial, command: Command) -> None:
+def _commits(trial: SituationNetwork, command: Command) -> None:
     seen = trial.seen
     _within_wait_limit(
         trial,
@@ -368,14 +376,14 @@ def _commits(trial: Trial, command: Command) -> None:
 
 
 @form("COMMAND to be announced")
-def _announces(trial: Trial, command: Command) -> None:
+def _announces(trial: SituationNetwork, command: Command) -> None:
     seen = trial.seen
     index = seen.index_of(command)
     _within_wait_limit(trial, lambda: index <= seen.announced, command=command.text, index=index)
 
 
 @form("correct requests until COMMAND is on SERVER")
-def _requests_match_log(trial: Trial, command: Command, server: int) -> None:
+def _requests_match_log(trial: SituationNetwork, command: Command, server: int) -> None:
     trial.wait_for_campaign(
         until=lambda: trial.seen.wrong_request or _has_command(trial, server, command)
     )
@@ -383,7 +391,7 @@ def _requests_match_log(trial: Trial, command: Command, server: int) -> None:
 
 
 @form("no read of COMMAND", Ability.READ)
-def _reads_no_old_value(trial: Trial, command: Command) -> None:
+def _reads_no_old_value(trial: SituationNetwork, command: Command) -> None:
     trial.group.read(TESTED)
     trial.wait(trial.pace.watch_s, lambda: trial.values_read, may_campaign=True)
     if command in trial.values_read:

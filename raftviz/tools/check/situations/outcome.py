@@ -53,7 +53,7 @@ class Result(StrEnum):
 
 
 @attrs.frozen
-class Outcome:
+class SituationOutcome:
     """The result of one run, with its evidence."""
 
     result: Result

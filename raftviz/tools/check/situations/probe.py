@@ -5,7 +5,12 @@ from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.other_servers import common_index
 from raftviz.tools.check.situations.outcome import MistakeError, NotReachedError
-from raftviz.tools.check.situations.trial import TESTED, Link, Trial, is_positive
+from raftviz.tools.check.situations.situation_network import (
+    TESTED,
+    Link,
+    SituationNetwork,
+    is_positive,
+)
 from raftviz.tools.check.transcript import EventKind
 
 _COMMAND = Command("x=99")
@@ -14,7 +19,7 @@ _TRIES = 3
 """A server may reject the request that tells it a higher term."""
 
 
-def probe(trial: Trial) -> None:
+def probe(trial: SituationNetwork) -> None:
     """Raise MistakeError if an entry is gone that the server must keep. In doubt, return.
 
     A correct server needs one round trip. Afterwards, the trial is over.
@@ -27,7 +32,7 @@ def probe(trial: Trial) -> None:
         raise loss(trial, lost)
 
 
-def lost_entries(trial: Trial) -> tuple[Entry, ...]:
+def lost_entries(trial: SituationNetwork) -> tuple[Entry, ...]:
     """A leader backs up until the server accepts its request. Raises NotReachedError."""
     if not trial.seen.kept:
         return ()
@@ -42,7 +47,7 @@ def lost_entries(trial: Trial) -> tuple[Entry, ...]:
     raise NotReachedError("did not accept a correct AppendEntries request")
 
 
-def loss(trial: Trial, lost: tuple[Entry, ...]) -> MistakeError:
+def loss(trial: SituationNetwork, lost: tuple[Entry, ...]) -> MistakeError:
     """Return the mistake, and blame the last restart, or else the last rejection."""
     events = [
         (at, event)
@@ -71,7 +76,7 @@ def loss(trial: Trial, lost: tuple[Entry, ...]) -> MistakeError:
     return mistake
 
 
-def _leader(trial: Trial) -> int:
+def _leader(trial: SituationNetwork) -> int:
     """Return the leader of the highest term. If it is not another server, elect the most up-to-date one."""
     others = trial.others
     term = max(others.highest_term, trial.seen.term)
@@ -92,7 +97,7 @@ def _leader(trial: Trial) -> int:
     return best
 
 
-def _accepts(trial: Trial, leader: int, previous: int) -> bool:
+def _accepts(trial: SituationNetwork, leader: int, previous: int) -> bool:
     last = trial.others[leader].log.last_index
     question = trial.ask(trial.others.send(leader, TESTED, previous, last))
     trial.wait(2 * trial.pace.moment_s, lambda: question.response)

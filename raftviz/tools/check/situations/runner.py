@@ -10,9 +10,14 @@ from raftviz.tools.check.program import Program, ProgramError, Trouble
 from raftviz.tools.check.situations.actions import NothingSavedError
 from raftviz.tools.check.situations.catalog import Situation, parse_step
 from raftviz.tools.check.situations.other_servers import FIRST_TERM
-from raftviz.tools.check.situations.outcome import MistakeError, NotReachedError, Outcome, Result
+from raftviz.tools.check.situations.outcome import (
+    MistakeError,
+    NotReachedError,
+    Result,
+    SituationOutcome,
+)
 from raftviz.tools.check.situations.probe import probe
-from raftviz.tools.check.situations.trial import TESTED, Pace, Trial
+from raftviz.tools.check.situations.situation_network import TESTED, Pace, SituationNetwork
 from raftviz.tools.check.transcript import EventKind, Transcript
 
 _INPUTS = (EventKind.DELIVER, EventKind.RESTART, EventKind.WRITE)
@@ -20,12 +25,14 @@ _INPUTS = (EventKind.DELIVER, EventKind.RESTART, EventKind.WRITE)
 _UNFINISHED = "The program saves no state yet, so it was not restarted."
 
 
-def run_situation(situation: Situation, program: Program, dialect: Dialect, pace: Pace) -> Outcome:
+def run_situation(
+    situation: Situation, program: Program, dialect: Dialect, pace: Pace
+) -> SituationOutcome:
     """Put a new copy of the program into a situation, and probe it. Raises CheckCancelledError."""
     size, begin = situation.size, None
     result, sentence, error, mistake = Result.PASSED, "", None, MistakeError()
     with closing(program.open(size)) as group:
-        trial = Trial(group, Translator(program, dialect, size), size, pace)
+        trial = SituationNetwork(group, Translator(program, dialect, size), size, pace)
         try:
             group.start(TESTED)
             for line in _opening(dialect, situation, pace):
@@ -54,7 +61,7 @@ def run_situation(situation: Situation, program: Program, dialect: Dialect, pace
     if result is Result.FAILED and (mistake.lost or situation.rule != "start-election"):
         transcript = _with_probe(transcript, trial.probe, mistake)
     traits, has_begun = frozenset(trial.seen.traits), begin is not None
-    return Outcome(
+    return SituationOutcome(
         result, transcript, sentence, error, has_begun, traits, mistake.rule, mistake.severity
     )
 
@@ -87,7 +94,7 @@ def _opening(dialect: Dialect, situation: Situation, pace: Pace) -> list[str]:
     return [*lines, f"S2 replicates to {others}", *requests * ["S2 replicates to X"]]
 
 
-def _sentence(situation: Situation, trial: Trial, mistake: MistakeError) -> str:
+def _sentence(situation: Situation, trial: SituationNetwork, mistake: MistakeError) -> str:
     question = trial.questions[-1].values if trial.questions else {}
     values = {"X": f"S{TESTED}", "term": trial.seen.term, **question, **mistake.values}
     return (mistake.sentence or situation.sentence).format_map(values)

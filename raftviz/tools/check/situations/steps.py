@@ -9,25 +9,25 @@ import attrs
 
 from raftviz.raft.log import Command
 from raftviz.tools.check.program import Ability
-from raftviz.tools.check.situations.trial import TESTED, Trial
+from raftviz.tools.check.situations.situation_network import TESTED, SituationNetwork
 
 
-class Part(StrEnum):
+class RaftPart(StrEnum):
     """A part of Raft that an unfinished program can lack."""
 
     HEARTBEATS = "heartbeats"
     ENTRIES = "entries"
 
 
-Need = Ability | Part
+Need = Ability | RaftPart
 
 
 @attrs.frozen
-class Step:
+class SituationStep:
     """A line of a situation."""
 
     text: str
-    perform: Callable[[Trial], None]
+    perform: Callable[[SituationNetwork], None]
     needs: frozenset[Need]
 
     @property
@@ -58,7 +58,7 @@ class StepForm:
     needs: frozenset[Need]
     function: Callable[..., None]
 
-    def parse(self, text: str, parse_step: Callable[[str], Step]) -> Step | None:
+    def parse(self, text: str, parse_step: Callable[[str], SituationStep]) -> SituationStep | None:
         """Return the step if the text has this form. ``STEPS`` are other steps, joined by “, ”."""
         pattern = _PLACEHOLDER.sub(lambda word: f"({_ARGUMENTS[word[0]][0]})", self.form)
         match = re.fullmatch(pattern, text)
@@ -72,8 +72,8 @@ class StepForm:
                 arguments.append(inner)
             else:
                 arguments.append(_ARGUMENTS[kind][1](part))
-                needs |= {Part.ENTRIES} if kind.startswith("COMMAND") else set()
-        return Step(text, lambda trial: self.function(trial, *arguments), needs)
+                needs |= {RaftPart.ENTRIES} if kind.startswith("COMMAND") else set()
+        return SituationStep(text, lambda trial: self.function(trial, *arguments), needs)
 
 
 def form(text: str, *needs: Need) -> Callable[[Callable[..., None]], StepForm]:

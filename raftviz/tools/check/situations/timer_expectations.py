@@ -6,8 +6,8 @@ from itertools import pairwise
 from raftviz.tools.check.program import Ability, Envelope
 from raftviz.tools.check.situations.expectations import require_no_extension
 from raftviz.tools.check.situations.outcome import MistakeError, NotReachedError
-from raftviz.tools.check.situations.steps import Step, StepForm, form
-from raftviz.tools.check.situations.trial import TESTED, Trial, is_positive
+from raftviz.tools.check.situations.situation_network import TESTED, SituationNetwork, is_positive
+from raftviz.tools.check.situations.steps import SituationStep, StepForm, form
 
 _HASTY_ELECTIONS = 4
 
@@ -15,7 +15,7 @@ _TIMEOUTS = 8
 """The number of election timeouts that must be equal before they count as not random."""
 
 
-def _repeat(trial: Trial, steps: Sequence[Step], seconds: float) -> bool:
+def _repeat(trial: SituationNetwork, steps: Sequence[SituationStep], seconds: float) -> bool:
     """Repeat the steps at short intervals, and return whether the server starts an election."""
     campaigns, count = trial.seen.campaigns, len(trial.seen.campaigns)
     end_s = trial.group.time_s + seconds
@@ -32,7 +32,7 @@ def _repeat(trial: Trial, steps: Sequence[Step], seconds: float) -> bool:
 
 
 @form("no election while STEPS")
-def _stays_follower(trial: Trial, steps: Sequence[Step]) -> None:
+def _stays_follower(trial: SituationNetwork, steps: Sequence[SituationStep]) -> None:
     """If the computer was too busy to deliver the last requests in time, the election proves nothing."""
     first, campaigns, pace = len(trial.questions), len(trial.seen.campaigns), trial.pace
     if _repeat(trial, steps, 2 * pace.longest_timeout_s):
@@ -51,7 +51,7 @@ def _stays_follower(trial: Trial, steps: Sequence[Step]) -> None:
 
 
 @form("an election while STEPS")
-def _times_out(trial: Trial, steps: Sequence[Step]) -> None:
+def _times_out(trial: SituationNetwork, steps: Sequence[SituationStep]) -> None:
     first, unknown = len(trial.questions), trial.unknown_requests
     if not _repeat(trial, steps, trial.pace.wait_limit_s):
         require_no_extension(trial, unknown)
@@ -60,7 +60,7 @@ def _times_out(trial: Trial, steps: Sequence[Step]) -> None:
         raise MistakeError(seconds=f"{trial.pace.wait_limit_s:.1f}")
 
 
-def _timeouts_ms(trial: Trial, server: int) -> set[int]:
+def _timeouts_ms(trial: SituationNetwork, server: int) -> set[int]:
     """Return the times between the elections of a copy that receives no messages."""
     group, started_s = trial.group, dict[int, float]()
     end_s = group.time_s + _TIMEOUTS * trial.pace.wait_limit_s
@@ -79,7 +79,7 @@ def _timeouts_ms(trial: Trial, server: int) -> set[int]:
 
 
 @form("time for responses", Ability.EXACT_TIME)
-def _waits_for_votes(trial: Trial) -> None:
+def _waits_for_votes(trial: SituationNetwork) -> None:
     """At least one of several elections lasts longer than a moment."""
     if not trial.wait_for_campaign():
         raise NotReachedError("started no election")
@@ -92,7 +92,7 @@ def _waits_for_votes(trial: Trial) -> None:
 
 
 @form("new timeouts", Ability.EXACT_TIME)
-def _draws_timeouts(trial: Trial) -> None:
+def _draws_timeouts(trial: SituationNetwork) -> None:
     for _ in range(2):  # These elections are the evidence in the recording.
         trial.wait_for_campaign()
     if len(timeouts_ms := _timeouts_ms(trial, TESTED)) == 1:
@@ -100,7 +100,7 @@ def _draws_timeouts(trial: Trial) -> None:
 
 
 @form("other timeouts than SERVER", Ability.EXACT_TIME)
-def _differs(trial: Trial, server: int) -> None:
+def _differs(trial: SituationNetwork, server: int) -> None:
     """A copy of the program takes the place of this server."""
     try:
         _draws_timeouts.function(trial)

@@ -5,18 +5,18 @@ from functools import partial
 
 import attrs
 
-from raftviz.tools.check.case import Case
+from raftviz.tools.check.case import CheckCase
 from raftviz.tools.check.cluster.apply_watcher import ServerMistakeError
 from raftviz.tools.check.cluster.lab_cluster import LabCluster, run_script
 from raftviz.tools.check.dialect.dialect import Dialect
 from raftviz.tools.check.go_lab.service import SnapshotApplied
 from raftviz.tools.check.program import Ability, Program
 from raftviz.tools.check.report import LabPart, Severity
-from raftviz.tools.check.situations.outcome import NotReachedError, Outcome, Result
-from raftviz.tools.check.situations.steps import Part
-from raftviz.tools.check.situations.trial import Pace
+from raftviz.tools.check.situations.outcome import NotReachedError, Result, SituationOutcome
+from raftviz.tools.check.situations.situation_network import Pace
+from raftviz.tools.check.situations.steps import RaftPart
 from raftviz.tools.check.snapshots import installation, trimmed_log
-from raftviz.tools.check.snapshots.trial import SnapshotTrial
+from raftviz.tools.check.snapshots.situation_steps import SnapshotTrial
 
 _Script = Callable[[SnapshotTrial], None]
 
@@ -124,22 +124,24 @@ _RELIES_ON = {
 }
 
 
-def snapshot_cases(program: Program) -> list[Case]:
+def snapshot_cases(program: Program) -> list[CheckCase]:
     """Return no cases unless raftviz plays the program's service."""
     if Ability.SERVICE not in program.abilities:
         return []
-    needs = frozenset({*Part, Ability.EXACT_TIME})
+    needs = frozenset({*RaftPart, Ability.EXACT_TIME})
     cases = []
     for script, rule, title in _SITUATIONS:
         id_, run = script.__name__.replace("_", "-"), partial(run_trial, script)
-        case = Case(id_, title, rule, Severity.LIVENESS, LabPart.SNAPSHOTS, run, needs, waits=5)
+        case = CheckCase(
+            id_, title, rule, Severity.LIVENESS, LabPart.SNAPSHOTS, run, needs, waits=5
+        )
         cases.append(
             attrs.evolve(case, relies_on=_RELIES_ON.get(id_, ()), remark=_REMARKS.get(id_, ""))
         )
     return cases
 
 
-def run_trial(script: _Script, program: Program, dialect: Dialect, pace: Pace) -> Outcome:
+def run_trial(script: _Script, program: Program, dialect: Dialect, pace: Pace) -> SituationOutcome:
     """Run a script after the opening. Raises CheckCancelledError."""
     trials: list[SnapshotTrial] = []
 

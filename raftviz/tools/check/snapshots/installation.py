@@ -2,13 +2,13 @@
 
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
 from raftviz.tools.check.cluster.cluster_transcript import is_install
-from raftviz.tools.check.cluster.lab_cluster import WAIT_LIMIT_S, Fate
+from raftviz.tools.check.cluster.lab_cluster import WAIT_LIMIT_S, MessageTreatment
 from raftviz.tools.check.dialect.json_values import commands_in, leaves
 from raftviz.tools.check.go_lab.service import Service, Started
 from raftviz.tools.check.program import Envelope, value_of
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.outcome import NotReachedError
-from raftviz.tools.check.snapshots.trial import SnapshotTrial
+from raftviz.tools.check.snapshots.situation_steps import SnapshotTrial
 
 _NOT_SENT = "sent no InstallSnapshot request at the moment that the situation needs"
 _INSTALLED = "After a follower received InstallSnapshot"
@@ -183,7 +183,7 @@ def snapshot_confirms_no_entries(trial: SnapshotTrial) -> None:
     trial.leave_behind()
     cluster, leader, third = trial.cluster, trial.leader, trial.third
     trial.fate = lambda envelope: (
-        Fate.HOLD if envelope.sender == third and envelope.reply_to else None
+        MessageTreatment.HOLD if envelope.sender == third and envelope.reply_to else None
     )
     cluster.run(trial.pace.shortest_timeout_s, lambda: cluster.held)
     trial.fate = lambda _: None
@@ -191,7 +191,9 @@ def snapshot_confirms_no_entries(trial: SnapshotTrial) -> None:
     started = trial.start(1)
     trial.step("After the response to InstallSnapshot")
     trial.connect(trial.follower)
-    trial.fate = lambda envelope: Fate.DROP if _contains(envelope, started.value) else None
+    trial.fate = lambda envelope: (
+        MessageTreatment.DROP if _contains(envelope, started.value) else None
+    )
     cluster.run(trial.pace.shortest_timeout_s, lambda: trial.installed(trial.follower))
     trial.pause()
     for response in cluster.held:
@@ -225,7 +227,7 @@ def _stale_request(trial: SnapshotTrial) -> tuple[Envelope, int]:
     follower = trial.follower
     trial.cluster.drop(trial.intercept())
     trial.campaign_of(follower)
-    trial.fate = lambda envelope: Fate.HOLD if is_install(envelope) else None
+    trial.fate = lambda envelope: MessageTreatment.HOLD if is_install(envelope) else None
     request = trial.next_sent(
         lambda envelope: is_install(envelope) and envelope.receiver == follower, 1
     )
@@ -250,7 +252,9 @@ def snapshot_of_old_leader(trial: SnapshotTrial) -> None:
 def term_in_snapshot_response(trial: SnapshotTrial) -> None:
     """The leader learns of a higher term only from the response."""
     request, term = _stale_request(trial)
-    trial.fate = lambda envelope: Fate.DELIVER if envelope.reply_to == request.id else None
+    trial.fate = lambda envelope: (
+        MessageTreatment.DELIVER if envelope.reply_to == request.id else None
+    )
     trial.cluster.deliver(request)
     response = trial.next_sent(lambda envelope: envelope.reply_to == request.id, 0.1)
     trial.pause()
@@ -269,7 +273,7 @@ def timer_after_snapshot(trial: SnapshotTrial) -> None:
     cluster, pace, follower = trial.cluster, trial.pace, trial.follower
     requests, arrived_s, campaigns_s = [trial.intercept()], [cluster.group.time_s], list[float]()
 
-    def fate(envelope: Envelope) -> Fate | None:
+    def fate(envelope: Envelope) -> MessageTreatment | None:
         if envelope.sender == follower and isinstance(trial.read(envelope), RequestVoteRequest):
             campaigns_s.append(cluster.group.time_s)
         elif (
@@ -280,7 +284,7 @@ def timer_after_snapshot(trial: SnapshotTrial) -> None:
         ):
             requests.append(envelope)
             arrived_s.append(cluster.group.time_s)
-            return Fate.DELIVER
+            return MessageTreatment.DELIVER
         return None
 
     trial.isolate(follower)

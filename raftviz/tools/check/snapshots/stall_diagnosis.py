@@ -6,7 +6,7 @@ from typing import NamedTuple
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.tools.check.cluster.cluster_transcript import is_install, message_in
 from raftviz.tools.check.cluster.lab_cluster import LabCluster
-from raftviz.tools.check.dialect.dialect import Layout, Meaning, MessagePart
+from raftviz.tools.check.dialect.dialect import Meaning, MessageFormat, MessagePart
 from raftviz.tools.check.dialect.json_values import leaves
 from raftviz.tools.check.program import Envelope
 from raftviz.tools.check.report import Severity
@@ -83,7 +83,7 @@ def diagnose_rejections(
     return Diagnosis(leader, text, "back-off")
 
 
-def hint_text(layout: Layout, rejection: object) -> str:
+def hint_text(layout: MessageFormat, rejection: object) -> str:
     """Return the numbers that can tell a leader where to continue, with the program's own names."""
     others = {path for path, field in layout.fields.items() if field.means in _NO_HINTS}
     return ", ".join(

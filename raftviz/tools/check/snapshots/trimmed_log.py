@@ -1,11 +1,11 @@
 """The situations in which servers work with logs that their own snapshots have trimmed."""
 
 from raftviz.raft.messages import RequestVoteResponse
-from raftviz.tools.check.cluster.lab_cluster import Fate
+from raftviz.tools.check.cluster.lab_cluster import MessageTreatment
 from raftviz.tools.check.go_lab.service import Service
 from raftviz.tools.check.program import Envelope
 from raftviz.tools.check.report import Severity
-from raftviz.tools.check.snapshots.trial import SnapshotTrial
+from raftviz.tools.check.snapshots.situation_steps import SnapshotTrial
 
 _RESTARTED = "After a restart with a snapshot"
 
@@ -54,14 +54,14 @@ def elect_with_snapshots(trial: SnapshotTrial) -> None:
     trial.leave_behind(2)
     candidate = trial.follower
 
-    def fate(envelope: Envelope) -> Fate | None:
+    def fate(envelope: Envelope) -> MessageTreatment | None:
         message, is_request = trial.read(envelope), envelope.reply_to is None
         is_vote = isinstance(message, RequestVoteResponse) and message.vote_granted
         if is_vote and envelope.receiver == candidate and not trial.cluster.dialect.is_guess:
             text = f"voted for S{candidate}, whose log lacks entries of this snapshot"
             trial.fail(envelope.sender, text, severity=Severity.SAFETY)
         return (
-            Fate.DELIVER
+            MessageTreatment.DELIVER
             if candidate == (envelope.sender if is_request else envelope.receiver)
             else None
         )
@@ -163,7 +163,7 @@ def _delay_responses(trial: SnapshotTrial) -> None:
     cluster, follower = trial.cluster, trial.follower
     trial.connect()
     trial.fate = lambda envelope: (
-        Fate.HOLD if envelope.sender == follower and envelope.reply_to else None
+        MessageTreatment.HOLD if envelope.sender == follower and envelope.reply_to else None
     )
     trial.start(2)
     cluster.run(trial.pace.shortest_timeout_s, lambda: cluster.held)

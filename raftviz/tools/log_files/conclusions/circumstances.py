@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from raftviz.tools.log_files.conclusions.evidence import Evidence
+from raftviz.tools.log_files.conclusions.evidence import CitedLine
 from raftviz.tools.log_files.conclusions.server_events import EPISODE_US
 
 
@@ -11,7 +11,7 @@ class TermStep(NamedTuple):
     """The first line of a server in a term."""
 
     term: int
-    line: Evidence
+    line: CitedLine
 
 
 class Circumstances:
@@ -20,14 +20,14 @@ class Circumstances:
     def __init__(self) -> None:
         self.rises: list[list[TermStep]] = []
         """The series of terms through which a server passed without naming a leader."""
-        self.without_voters: dict[int, Evidence] = {}
+        self.without_voters: dict[int, CitedLine] = {}
         """The servers that know no voters, unless a later line shows voters or a leader."""
-        self.leaving_candidates: list[tuple[Evidence, Evidence]] = []
+        self.leaving_candidates: list[tuple[CitedLine, CitedLine]] = []
         """The lines in which a server begins to leave, each with its next line as a candidate."""
         self._rising: dict[int, list[TermStep]] = {}
-        self._leaving: dict[int, Evidence] = {}
+        self._leaving: dict[int, CitedLine] = {}
 
-    def note(self, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def note(self, line: CitedLine, facts: Mapping[str, Any]) -> None:
         """Note what a line says."""
         server, event, role = line.server, facts.get("event"), facts.get("role")
         has_leader = role == "leader" or facts.get("leader") or facts.get("elected")

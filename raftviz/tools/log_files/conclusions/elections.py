@@ -21,7 +21,7 @@ import attrs
 from raftviz.core.sim.units import US_PER_S
 from raftviz.raft.quorum import majority
 from raftviz.tools.log_files.cluster_log import ClusterLog
-from raftviz.tools.log_files.conclusions.evidence import Basis, Evidence, basis_of
+from raftviz.tools.log_files.conclusions.evidence import Basis, CitedLine, basis_of
 from raftviz.tools.log_files.conclusions.leaders import CLOSING_US
 from raftviz.tools.log_files.conclusions.periods import Leadership
 
@@ -43,16 +43,16 @@ class Candidacy:
     """The attempt of a server to become the leader of a term."""
 
     term: int
-    line: Evidence
+    line: CitedLine
     kind: ElectionKind = "unknown"
-    reason: Evidence | None = None
+    reason: CitedLine | None = None
     """The line that shows the kind."""
     size: int = 0
     """The number of voting members, or 0 if it is unknown."""
     last_leader: int = 0
     is_pre_vote: bool = False
     """Whether a line shows that the attempt began with a pre-vote."""
-    loss: Evidence | None = None
+    loss: CitedLine | None = None
     """The line with which the candidate gave up."""
 
 
@@ -61,20 +61,20 @@ class Election:
     """All that the logs say about the election of one term."""
 
     term: int
-    first: Evidence
+    first: CitedLine
     """The line of the first candidate. Without such a line: the first line about this election."""
     candidates: dict[int, Candidacy] = attrs.Factory(dict)
     votes: dict[int, set[int]] = attrs.Factory(lambda: defaultdict(set))
     """For each candidate, the servers that voted for it."""
     refusals: dict[int, set[int]] = attrs.Factory(lambda: defaultdict(set))
     """For each candidate, the servers that refused to vote for it."""
-    vote_lines: list[Evidence] = attrs.Factory(list)
+    vote_lines: list[CitedLine] = attrs.Factory(list)
     """The first line about each vote."""
     victory: Leadership | None = None
-    failure: Sequence[Evidence] = ()
+    failure: Sequence[CitedLine] = ()
     """The lines that prove that no server won."""
     kind: ElectionKind = "unknown"
-    reason: Evidence | None = None
+    reason: CitedLine | None = None
     """The line that shows the kind."""
     is_doubtful: bool = False
     """Whether the lines can also be about a pre-vote."""
@@ -98,7 +98,7 @@ class Election:
         return sorted(self.votes.get(best, ()))
 
     @property
-    def lines(self) -> Sequence[Evidence]:
+    def lines(self) -> Sequence[CitedLine]:
         """The lines that show the election and its outcome."""
         return [self.first, *([self.victory.first] if self.victory else self.failure)]
 
@@ -123,15 +123,15 @@ class _Voter:
     last_leader: int = 0
     """The leader that it has lost since it was last a follower."""
     has_lines: bool = False
-    loaded: Evidence | None = None
+    loaded: CitedLine | None = None
     """The last line in which it began as a follower with its stored state."""
     members: Sequence[int] = ()
     asked: set[int] = attrs.Factory(set)
     """The servers from which it has requested a vote in its last attempt."""
-    reason: tuple[ElectionKind, Evidence] | None = None
+    reason: tuple[ElectionKind, CitedLine] | None = None
     """Why it is about to become a candidate."""
     attempt: Candidacy | None = None
-    passes: list[tuple[int, Evidence]] = attrs.Factory(list)
+    passes: list[tuple[int, CitedLine]] = attrs.Factory(list)
     """Each term in which a line shows its role, with the first of these lines."""
 
 
@@ -147,7 +147,7 @@ class ElectionFinder:
         """For each term, the last attempt that can have been only a pre-vote."""
         self._first_pre_vote = 0
         """The lowest term for which a server won a pre-vote, or 0."""
-        self._removals: dict[int, Evidence] = {}
+        self._removals: dict[int, CitedLine] = {}
         """For each server, the first line about its removal."""
         self._has_timeouts = self._has_whole_leadership = False
         self._has_changes = False
@@ -155,7 +155,7 @@ class ElectionFinder:
         self.members: Sequence[int] = ()
         """The voting members according to the last line that lists them."""
 
-    def note(self, line: Evidence, facts: Mapping[str, Any]) -> int:
+    def note(self, line: CitedLine, facts: Mapping[str, Any]) -> int:
         """Note what a line says. Return the term of the server, or 0 if it is not known at this line."""
         voter, term, role = self._voters[line.server], facts.get("term", 0), facts.get("role")
         if not term and role == "leader" and voter.role in ("candidate", "leader"):
@@ -170,7 +170,7 @@ class ElectionFinder:
         voter.has_lines, voter.last_leader = True, facts.get("last_leader", voter.last_leader)
         return int(term)
 
-    def _note_reason(self, voter: _Voter, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def _note_reason(self, voter: _Voter, line: CitedLine, facts: Mapping[str, Any]) -> None:
         event = facts.get("event")
         if event == "start":
             voter.role, voter.reason, voter.attempt, voter.is_starting = "", None, None, True
@@ -194,7 +194,7 @@ class ElectionFinder:
             if is_clear or not self._log.files[0].pattern.knows("transfer"):
                 voter.reason = "timeout", line
 
-    def _note_members(self, voter: _Voter, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def _note_members(self, voter: _Voter, line: CitedLine, facts: Mapping[str, Any]) -> None:
         if members := facts.get("members"):
             self._has_changes |= bool(self._elections) and len(members) != len(self.members)
             self.members = voter.members = members
@@ -205,7 +205,7 @@ class ElectionFinder:
         if facts.get("message") in ("requestvote", "prevote") and (to := facts.get("to")):
             voter.asked.add(to)
 
-    def _note_role(self, voter: _Voter, line: Evidence, role: str, term: int) -> None:
+    def _note_role(self, voter: _Voter, line: CitedLine, role: str, term: int) -> None:
         attempt = voter.attempt
         if role == "candidate" and attempt and attempt.term == term and not self._hides_pre_votes:
             return  # some programs repeat their state
@@ -226,7 +226,7 @@ class ElectionFinder:
         if shown > 0 and (not voter.passes or voter.passes[-1][0] < shown):
             voter.passes.append((shown, line))
 
-    def _begin(self, voter: _Voter, line: Evidence, term: int) -> Candidacy:
+    def _begin(self, voter: _Voter, line: CitedLine, term: int) -> Candidacy:
         kind, reason = voter.reason or ("unknown", None)
         if voter.is_fresh and kind != "transfer" and term <= FIRST_TERM:
             kind = "start"
@@ -258,7 +258,7 @@ class ElectionFinder:
         election.candidates.setdefault(server, attempt)
         election.votes[server].add(server)
 
-    def _note_votes(self, line: Evidence, facts: Mapping[str, Any], term: int) -> None:
+    def _note_votes(self, line: CitedLine, facts: Mapping[str, Any], term: int) -> None:
         server = line.server
         for candidate, voter in ((server, facts.get("voter")), (facts.get("voted_for"), server)):
             if candidate and voter:
@@ -273,7 +273,7 @@ class ElectionFinder:
         if known and refused in known.candidates:
             known.refusals[refused].add(server)
 
-    def _election(self, term: int, line: Evidence) -> Election:
+    def _election(self, term: int, line: CitedLine) -> Election:
         if term not in self._elections:
             self._elections[term] = Election(term, line)
         return self._elections[term]
@@ -317,7 +317,7 @@ class ElectionFinder:
             if term > max(self._elections, default=1) and (0 < last.term < term or may_be_later):
                 self._election(term, line)
 
-    def _kind(self, election: Election) -> tuple[ElectionKind, Evidence | None]:
+    def _kind(self, election: Election) -> tuple[ElectionKind, CitedLine | None]:
         first = election.candidates.get(election.first.server)
         earlier = self._elections.get(election.term - 1)
         old = earlier.victory if earlier else None
@@ -347,7 +347,7 @@ class ElectionFinder:
             return "unknown", None
         return ("unknown" if first.kind == "start" and old else first.kind), first.reason
 
-    def _precedes(self, line: Evidence, election: Election, old: Leadership | None) -> bool:
+    def _precedes(self, line: CitedLine, election: Election, old: Leadership | None) -> bool:
         """Return whether a line was written before an election began, even if a clock is wrong."""
         server, first = line.server, election.first
         terms = [
@@ -372,7 +372,7 @@ class ElectionFinder:
         }
         return bool(winners) and winners[max(winners)] != leader
 
-    def _has_election_since(self, line: Evidence, election: Election) -> bool:
+    def _has_election_since(self, line: CitedLine, election: Election) -> bool:
         """Return whether an earlier election began or was won after a line. Its winner can be unknown."""
         return any(
             other_election.term < election.term
@@ -389,7 +389,7 @@ class ElectionFinder:
             and abs(old.end.time_us - attempt.line.time_us) <= _AT_ONCE_US
         )
 
-    def _failure(self, election: Election) -> Sequence[Evidence]:
+    def _failure(self, election: Election) -> Sequence[CitedLine]:
         """Return the lines that prove that no server won an election. Without a proof, return no line."""
         size = min(
             (candidacy.size for candidacy in election.candidates.values() if candidacy.size),
@@ -420,7 +420,7 @@ class ElectionFinder:
         is_complete = all(self._log.has_own_log(server) for server in range(1, count + 1))
         return count if count >= 3 and is_complete and self._has_whole_leadership else 0
 
-    def _loss(self, server: int, election: Election) -> Evidence | None:
+    def _loss(self, server: int, election: Election) -> CitedLine | None:
         """Return the line with which a server left a term, if its log shows that it did not win."""
         if candidacy := election.candidates.get(server):
             before, after = candidacy.line, candidacy.loss
@@ -438,6 +438,6 @@ class ElectionFinder:
 
 
 def _is_recent(
-    reason: tuple[ElectionKind, Evidence] | None, kind: ElectionKind, line: Evidence
+    reason: tuple[ElectionKind, CitedLine] | None, kind: ElectionKind, line: CitedLine
 ) -> bool:
     return bool(reason and reason[0] == kind and line.time_us - reason[1].time_us <= _AT_ONCE_US)

@@ -11,12 +11,12 @@ import attrs
 
 from raftviz.tools.log_files.cluster_log import ClusterLog
 from raftviz.tools.log_files.conclusions.elections import Election
-from raftviz.tools.log_files.conclusions.evidence import Evidence
+from raftviz.tools.log_files.conclusions.evidence import CitedLine
 from raftviz.tools.log_files.conclusions.outages import Outage
 from raftviz.tools.log_files.conclusions.periods import LeaderlessView, Leadership
 from raftviz.tools.log_files.conclusions.server_events import ServerEvent, is_long_before
 
-Doubt = Election | Outage | Evidence | ServerEvent
+Doubt = Election | Outage | CitedLine | ServerEvent
 
 
 @attrs.frozen
@@ -51,7 +51,7 @@ def end_state(
     outages: Sequence[Outage],
     views: Sequence[LeaderlessView],
     events: Sequence[ServerEvent],
-    stray_losses: Sequence[Evidence],
+    stray_losses: Sequence[CitedLine],
 ) -> EndState:
     """Return the state at the end of the logs. In ``stray_losses``, an unknown server knows no leader."""
     last = leaderships[-1] if leaderships else None
@@ -77,8 +77,8 @@ def end_state(
 
 
 def _last_losses(
-    log: ClusterLog, views: Sequence[LeaderlessView], strays: Sequence[Evidence], last: Leadership
-) -> Iterator[Evidence]:
+    log: ClusterLog, views: Sequence[LeaderlessView], strays: Sequence[CitedLine], last: Leadership
+) -> Iterator[CitedLine]:
     """Yield the lines without a leader after which no line shows that the last leader still runs."""
     found_us = (view.end.time_us for view in views if view.end and view.next_leader == last.leader)
     sign_us = max(last.last.time_us, max(found_us, default=0))

@@ -14,7 +14,7 @@ Basis = Literal["seen", "concluded", "guess"]
 """A line says it; it follows from lines in every correct Raft; or it is only probable."""
 
 
-class Evidence(NamedTuple):
+class CitedLine(NamedTuple):
     """A line of a log: where it is, which server wrote it, and when."""
 
     file: str
@@ -26,22 +26,22 @@ class Evidence(NamedTuple):
     is_certain: bool = True
     """Whether the meaning and the writer of the line are certain."""
 
-    def is_same(self, other: "Evidence | None") -> bool:
+    def is_same(self, other: "CitedLine | None") -> bool:
         """Return whether another evidence is the same line."""
         return other is not None and (self.file, self.line) == (other.file, other.line)
 
 
-def time_of(line: Evidence) -> int:
+def time_of(line: CitedLine) -> int:
     """Return the place of a line in the order of time."""
     return line.time_us
 
 
-def basis_of(lines: Iterable[Evidence], basis: Basis) -> Basis:
+def basis_of(lines: Iterable[CitedLine], basis: Basis) -> Basis:
     """Return the basis of a statement. What rests on an uncertain line is a guess."""
     return basis if all(line.is_certain for line in lines) else "guess"
 
 
-def _distinct(lines: Iterable[Evidence | None]) -> tuple[Evidence, ...]:
+def _distinct(lines: Iterable[CitedLine | None]) -> tuple[CitedLine, ...]:
     return tuple(
         {(evidence.file, evidence.line): evidence for evidence in lines if evidence}.values()
     )
@@ -53,7 +53,7 @@ class Statement:
 
     text: str
     _basis: Basis
-    lines: tuple[Evidence, ...] = attrs.field(
+    lines: tuple[CitedLine, ...] = attrs.field(
         converter=_distinct, validator=attrs.validators.min_len(1)
     )
     server: int = 0
@@ -83,14 +83,14 @@ class Interval:
             raise ValueError(f"no duration is between {self.min_us} and {self.max_us}")
 
 
-def line_at(log: ClusterLog, line: Evidence, time_us: int) -> Evidence:
+def line_at(log: ClusterLog, line: CitedLine, time_us: int) -> CitedLine:
     """Return the line that the same server wrote at another time. That line need not be about Raft."""
     place = log.place_at(line.server, time_us) if time_us != line.time_us else None
     file, number = place or (line.file, line.line)
     return line._replace(file=file, line=number, time_us=time_us)
 
 
-def time_between(log: ClusterLog, first: Evidence, last: Evidence) -> Interval | None:
+def time_between(log: ClusterLog, first: CitedLine, last: CitedLine) -> Interval | None:
     """Return the time between two lines, or None if a time is unknown.
 
     The limits include the precision of the times and the error of the clocks. If the clocks cannot be

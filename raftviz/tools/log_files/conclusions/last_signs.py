@@ -21,7 +21,7 @@ from itertools import chain
 from raftviz.core.sim.units import US_PER_MS, US_PER_S
 from raftviz.tools.log_files.cluster_log import ClusterLog
 from raftviz.tools.log_files.conclusions.elections import Election
-from raftviz.tools.log_files.conclusions.evidence import Evidence, time_of
+from raftviz.tools.log_files.conclusions.evidence import CitedLine, time_of
 from raftviz.tools.log_files.conclusions.leaders import CLOSING_US
 from raftviz.tools.log_files.conclusions.periods import LeaderlessView, Leadership
 from raftviz.tools.log_files.conclusions.server_events import EventFinder
@@ -59,8 +59,8 @@ class SignFinder:
             self._replaced_us[leadership.end.server] = leadership.end.time_us
 
     def last_sign(
-        self, leadership: Leadership, following: Leadership, trouble: Evidence, *, is_direct: bool
-    ) -> Evidence | None:
+        self, leadership: Leadership, following: Leadership, trouble: CitedLine, *, is_direct: bool
+    ) -> CitedLine | None:
         """Return the last sign of a leader. ``trouble`` is the line in which a server has missed it."""
         election = self._elections.get(following.term)
         is_next = following.term == leadership.term + 1 if leadership.term else is_direct
@@ -91,8 +91,8 @@ class SignFinder:
         return sign._replace(time_us=min(line.time_us for line in limits if line))
 
     def _own_sign(
-        self, leadership: Leadership, trouble: Evidence, *, is_next: bool
-    ) -> Evidence | None:
+        self, leadership: Leadership, trouble: CitedLine, *, is_next: bool
+    ) -> CitedLine | None:
         end, until_us = leadership.end, trouble.time_us
         if not leadership.is_victory and (
             leadership.is_stalled or leadership.first.time_us > until_us
@@ -114,7 +114,7 @@ class SignFinder:
         rivals = self._elections.get(leadership.term + 1) if leadership.term else None
         return bool(rivals and (rivals.candidates or (rivals.victory and rivals.victory.is_own)))
 
-    def _foreign_sign(self, leadership: Leadership, trouble: Evidence) -> Evidence | None:
+    def _foreign_sign(self, leadership: Leadership, trouble: CitedLine) -> CitedLine | None:
         """Guess when a leader without a log still worked. A follower can handle its messages much later."""
         won = self._elections.get(leadership.term)
         sign = won.first if won and won.first is not leadership.first else None
@@ -132,12 +132,12 @@ class SignFinder:
             return None
         return sign._replace(is_certain=False)
 
-    def starts_between(self, first: Evidence, last: Evidence) -> bool:
+    def starts_between(self, first: CitedLine, last: CitedLine) -> bool:
         """Return whether the writer of the last line started between two lines."""
         starts_us = self._starts_us.get(last.server, [])
         return bisect_right(starts_us, first.time_us) < bisect_right(starts_us, last.time_us)
 
-    def _last_line(self, leadership: Leadership, trouble: Evidence) -> Evidence | None:
+    def _last_line(self, leadership: Leadership, trouble: CitedLine) -> CitedLine | None:
         """Return the last line of a leader before the other servers can have missed it."""
         end, until_us = leadership.end, trouble.time_us
         if leadership.why == "follower" and (leadership.term or not leadership.is_victory):
@@ -166,7 +166,9 @@ class SignFinder:
         line = leadership.last if leadership.last.time_us <= trouble.time_us else leadership.first
         return line._replace(time_us=time_us)
 
-    def closing(self, leadership: Leadership, after_us: int, trouble: Evidence) -> Evidence | None:
+    def closing(
+        self, leadership: Leadership, after_us: int, trouble: CitedLine
+    ) -> CitedLine | None:
         """Return the line in which a follower notices that the process of its leader has ended."""
         if leadership.why not in ("", "start"):
             return None
@@ -178,8 +180,8 @@ class SignFinder:
         return closing if closing and closing.time_us <= until_us else None
 
     def _common_closing(
-        self, leadership: Leadership, after_us: int, trouble: Evidence
-    ) -> Evidence | None:
+        self, leadership: Leadership, after_us: int, trouble: CitedLine
+    ) -> CitedLine | None:
         """Return the closing of a leader if a second server has noticed it, too."""
         closing = self.closing(leadership, after_us, trouble)
         if closing is None or closing not in leadership.common_closings:
@@ -190,11 +192,11 @@ class SignFinder:
 
     def without_clocks(
         self,
-        sign: Evidence,
+        sign: CitedLine,
         leadership: Leadership,
         following: Leadership,
         views: Sequence[LeaderlessView],
-    ) -> tuple[Evidence, bool]:
+    ) -> tuple[CitedLine, bool]:
         """Move a sign to a time that does not rely on the clock of its leader. Also return whether this worked.
 
         ``views`` are those that last until the election of the next leader.
@@ -213,7 +215,7 @@ class SignFinder:
             is_confirmed = own in lost and not self._is_early(following)
         return sign._replace(time_us=min([sign.time_us, *times_us])), is_confirmed
 
-    def _loss_before(self, line: Evidence) -> LeaderlessView | None:
+    def _loss_before(self, line: CitedLine) -> LeaderlessView | None:
         """Return the view in which the writer of a line has last lost a leader."""
         views = self._views.get(line.server, ())
         at = bisect_right(views, line.time_us, key=lambda view: view.first.time_us)

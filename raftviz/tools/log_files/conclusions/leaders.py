@@ -22,7 +22,7 @@ from typing import Any
 
 from raftviz.core.sim.units import US_PER_MS, US_PER_S
 from raftviz.tools.log_files.cluster_log import ClusterLog
-from raftviz.tools.log_files.conclusions.evidence import Evidence
+from raftviz.tools.log_files.conclusions.evidence import CitedLine
 from raftviz.tools.log_files.conclusions.periods import Ending, LeaderlessView, Leadership
 
 _CANDIDATES = ("pre-candidate", "candidate")
@@ -70,23 +70,23 @@ class LeaderFinder:
         """For each server, the last leader that it has named."""
         self._is_member: dict[int, bool] = {}
         """Whether each server is still a voting member according to its own log."""
-        self._closings: dict[int, Evidence] = {}
+        self._closings: dict[int, CitedLine] = {}
         """For each server, the first of the latest lines about its closed connections."""
-        self._stops: dict[int, Evidence] = {}
+        self._stops: dict[int, CitedLine] = {}
         """For each server, the line in which its current process was told to stop."""
         self._roles: dict[int, str] = {}
         self._terms: dict[int, int] = {}
         """For each server, the term in the last line that shows its role."""
-        self._yields: dict[int, Evidence] = {}
+        self._yields: dict[int, CitedLine] = {}
         """For each server, the last line in which it gave up a candidacy without a higher term."""
         self._views: dict[int, list[LeaderlessView]] = defaultdict(list)
         self._logs_each_leader = log.files[0].pattern.logs_each_leader
         self._announces = self._logs_each_leader
         """Whether followers log each new leader. Their lines show this if they contain its term."""
-        self._changes: set[Evidence] = set()
+        self._changes: set[CitedLine] = set()
         """The lines without a term in which a server changes from one leader to another one, or finds one again."""
 
-    def note(self, line: Evidence, facts: Mapping[str, Any], term: int) -> None:
+    def note(self, line: CitedLine, facts: Mapping[str, Any], term: int) -> None:
         """Note what a line says. ``term`` is the term of its server, or 0 if this is unknown."""
         server, event, role = line.server, facts.get("event"), facts.get("role")
         is_without = event in WITHOUT_LEADER or role in _CANDIDATES
@@ -121,7 +121,7 @@ class LeaderFinder:
         if views and not (views[-1].next_leader or views[-1].is_cut):
             views[-1].end, views[-1].is_cut = views[-1].end or views[-1].last, True
 
-    def _note_gap(self, line: Evidence, role: str | None, term: int) -> None:
+    def _note_gap(self, line: CitedLine, role: str | None, term: int) -> None:
         """Notice missing lines by the time that has passed, or by the terms that a candidate has skipped."""
         server, views = line.server, self._views.get(line.server)
         before = self._terms.get(server, 0) if self._roles.get(server) in _CANDIDATES else 0
@@ -141,7 +141,7 @@ class LeaderFinder:
             event == "late-heartbeat" and server not in self._roles
         )
 
-    def _note_own(self, line: Evidence, facts: Mapping[str, Any], term: int) -> None:
+    def _note_own(self, line: CitedLine, facts: Mapping[str, Any], term: int) -> None:
         server = line.server
         leadership = self._known.get((term, server)) if term else self._current.get(server)
         if leadership is None or not leadership.is_own:
@@ -161,7 +161,7 @@ class LeaderFinder:
         if leadership.end is None:
             leadership.last = line
 
-    def _note_former_role(self, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def _note_former_role(self, line: CitedLine, facts: Mapping[str, Any]) -> None:
         """Note the leadership that a line ends. The lines about its beginning can be missing."""
         server, term = line.server, facts.get("led_term")
         if facts.get("event") == "stop":
@@ -186,7 +186,7 @@ class LeaderFinder:
         if has_resigned:
             self._known[term, server].resignation = line
 
-    def _note_followed(self, line: Evidence, facts: Mapping[str, Any], leader: int) -> None:
+    def _note_followed(self, line: CitedLine, facts: Mapping[str, Any], leader: int) -> None:
         is_announced = leader in (facts.get("leader"), facts.get("elected"))
         term = facts.get("term", 0)
         term = term if is_announced else facts.get("message_term", term)
@@ -211,7 +211,7 @@ class LeaderFinder:
         if not leadership.is_own:
             leadership.last = line
 
-    def _is_change(self, line: Evidence, facts: Mapping[str, Any], leader: int) -> bool:
+    def _is_change(self, line: CitedLine, facts: Mapping[str, Any], leader: int) -> bool:
         """Return whether a server gives up the last leader that the logs show, or finds it again after a view."""
         last = self._termless[-1] if self._termless else None
         if last is None or not (self._logs_each_leader or "elected" in facts):
@@ -221,7 +221,7 @@ class LeaderFinder:
         is_without = self._views.get(line.server) and not self._views[line.server][-1].next_leader
         return bool(is_without) and line.server == last.first.server and not last.is_own
 
-    def _note_end(self, leadership: Leadership, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def _note_end(self, leadership: Leadership, line: CitedLine, facts: Mapping[str, Any]) -> None:
         event, term = facts.get("event"), facts.get("term", 0)
         if event == "hand-over":
             leadership.hand_over, leadership.successor, leadership.last = (
@@ -247,7 +247,7 @@ class LeaderFinder:
         if why != "stop":  # a leader that is told to stop can first transfer its role
             del self._current[leadership.leader]
 
-    def _note_removal(self, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def _note_removal(self, line: CitedLine, facts: Mapping[str, Any]) -> None:
         server, members = line.server, facts.get("members", ())
         led = self._current.get(server)
         # A server that has never been a member can become one without a line.
@@ -259,7 +259,7 @@ class LeaderFinder:
         if led and not self._is_member.get(server, True):
             led.removal = led.removal or line
 
-    def _note_closing(self, line: Evidence, gone: int) -> None:
+    def _note_closing(self, line: CitedLine, gone: int) -> None:
         if not gone:
             return
         first = self._closings.get(gone)
@@ -268,7 +268,7 @@ class LeaderFinder:
         elif first.server != line.server and gone in self._latest:
             self._latest[gone].common_closings.add(first)
 
-    def _note_without(self, line: Evidence, facts: Mapping[str, Any], led_term: int) -> None:
+    def _note_without(self, line: CitedLine, facts: Mapping[str, Any], led_term: int) -> None:
         views = self._views[line.server]
         if views and line.is_same(views[-1].end) and not views[-1].next_leader:
             # The line that made the server a follower also says that it has no leader.
@@ -296,7 +296,7 @@ class LeaderFinder:
     def _can_follow_silently(self, server: int) -> bool:
         return not (self._logs_each_leader or self._roles.get(server) in _CANDIDATES)
 
-    def _note_requests(self, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def _note_requests(self, line: CitedLine, facts: Mapping[str, Any]) -> None:
         views = self._views.get(line.server)
         if not views or views[-1].end:
             return
@@ -304,7 +304,7 @@ class LeaderFinder:
             views[-1].asked.add(facts["to"])
         views[-1].answered.update(facts[key] for key in _ANSWERS if key in facts)
 
-    def _end_view(self, line: Evidence, leader: int, *, is_proof: bool) -> None:
+    def _end_view(self, line: CitedLine, leader: int, *, is_proof: bool) -> None:
         views = self._views.get(line.server)
         if not views or views[-1].is_cut:
             return
@@ -407,23 +407,23 @@ class LeaderFinder:
         return not self._roles.get(server) and log.shares_file(server)
 
 
-def _is_just_before(earlier: Evidence | None, line: Evidence) -> bool:
+def _is_just_before(earlier: CitedLine | None, line: CitedLine) -> bool:
     return earlier is not None and line.time_us - earlier.time_us <= _TIMEOUTS_US
 
 
-def _denies_role(leadership: Leadership, line: Evidence, event: str | None) -> bool:
+def _denies_role(leadership: Leadership, line: CitedLine, event: str | None) -> bool:
     """Return whether a leader writes that it knows no leader. Just after its victory, such a line can be late."""
     is_late = line.is_timed and line.time_us - leadership.first.time_us <= CLOSING_US
     return event in ("no-leader", "timeout") and leadership.is_own and not is_late
 
 
-def _is_second_loss(view: LeaderlessView, line: Evidence, facts: Mapping[str, Any]) -> bool:
+def _is_second_loss(view: LeaderlessView, line: CitedLine, facts: Mapping[str, Any]) -> bool:
     """Return whether a server loses a leader again, so that it has had one since its view began."""
     is_later = line.time_us - view.last.time_us >= _MOMENT_US
     return bool(view.last_leader and facts.get("last_leader") and is_later)
 
 
-def _continue(view: LeaderlessView, line: Evidence, facts: Mapping[str, Any]) -> None:
+def _continue(view: LeaderlessView, line: CitedLine, facts: Mapping[str, Any]) -> None:
     """End the view of a follower if it can have known a leader before its next line without one."""
     gap_us, event = line.time_us - view.last.time_us, facts.get("event")
     if gap_us < _MOMENT_US or event in ("election-failed", "pre-vote-failed"):

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from raftviz.core.sim.units import US_PER_S
-from raftviz.tools.log_files.conclusions.evidence import Evidence
+from raftviz.tools.log_files.conclusions.evidence import CitedLine
 from raftviz.tools.log_files.conclusions.server_events import EventKind, ServerEvent
 from raftviz.tools.log_files.times.log_times import read_duration
 
@@ -34,12 +34,12 @@ _MOST_COMPARED = 20
 """The number of problems of one kind and server that are compared with a loss."""
 
 
-class Problem(NamedTuple):
+class ServerProblem(NamedTuple):
     """A time in which a server had a problem. ``server`` is 0 if it is unknown."""
 
     kind: EventKind
     server: int
-    line: Evidence
+    line: CitedLine
     start_us: int
     end_us: int
 
@@ -54,29 +54,29 @@ class LikelyCauses:
 
     def __init__(self, precision_us: int) -> None:
         self._precision_us = precision_us
-        self._problems: dict[tuple[EventKind, int, int], list[Problem]] = defaultdict(list)
+        self._problems: dict[tuple[EventKind, int, int], list[ServerProblem]] = defaultdict(list)
         """For each kind, server and writer, the problems in the order of their ends."""
 
-    def note(self, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def note(self, line: CitedLine, facts: Mapping[str, Any]) -> None:
         """Note a stall, because an event of many lines does not keep its time. Without a writer, also an error."""
         if facts.get("event") == "panic" and not line.server:
-            self._add(Problem("panic", 0, line, line.time_us, line.time_us))
+            self._add(ServerProblem("panic", 0, line, line.time_us, line.time_us))
         if kind := _STALLS.get(facts.get("event", "")):
             start_us = line.time_us - (read_duration(facts.get("duration", "")) or 0)
-            self._add(Problem(kind, line.server, line, start_us, line.time_us))
+            self._add(ServerProblem(kind, line.server, line, start_us, line.time_us))
 
     def note_events(self, events: Iterable[ServerEvent]) -> None:
         """Note the errors and the failed connections."""
         for event in events:
             if event.kind in ("panic", "unreachable"):
                 first_us, last_us = event.first.time_us, event.last.time_us
-                self._add(Problem(event.kind, event.server, event.first, first_us, last_us))
+                self._add(ServerProblem(event.kind, event.server, event.first, first_us, last_us))
 
-    def _add(self, problem: Problem) -> None:
+    def _add(self, problem: ServerProblem) -> None:
         if problem.line.is_timed:
             self._problems[problem.kind, problem.server, problem.line.server].append(problem)
 
-    def of(self, loss: Evidence, leader: int) -> tuple[Problem, bool] | None:
+    def of(self, loss: CitedLine, leader: int) -> tuple[ServerProblem, bool] | None:
         """Return the best cause of a loss, and whether it is likely. ``leader`` is 0 if it is unknown."""
         found = [
             (problem, _is_likely(problem, loss, leader))
@@ -87,12 +87,12 @@ class LikelyCauses:
         ]
         return min(found, key=lambda pair: (not pair[1], *_rank(pair[0])), default=None)
 
-    def panic(self, last: Evidence) -> Problem | None:
+    def panic(self, last: CitedLine) -> ServerProblem | None:
         """Return the error with which a process ended. ``last`` is its last line."""
         own = (problem for problem in self._near(last) if problem.server == last.server)
         return next((problem for problem in own if problem.kind == "panic"), None)
 
-    def _near(self, loss: Evidence) -> Iterator[Problem]:
+    def _near(self, loss: CitedLine) -> Iterator[ServerProblem]:
         for (kind, *_), problems in self._problems.items() if loss.is_timed else ():
             until_us = loss.time_us + self._precision_us + _AFTER_US * (kind == "unreachable")
             at = bisect_left(
@@ -102,7 +102,7 @@ class LikelyCauses:
             yield from (problem for problem in near if problem.start_us <= until_us)
 
 
-def _is_likely(problem: Problem, loss: Evidence, leader: int) -> bool:
+def _is_likely(problem: ServerProblem, loss: CitedLine, leader: int) -> bool:
     if problem.kind == "unreachable":
         ends = problem.line.server, problem.server
         return leader != loss.server and (problem.server == leader or ends == (leader, loss.server))
@@ -112,7 +112,7 @@ def _is_likely(problem: Problem, loss: Evidence, leader: int) -> bool:
     return is_leader and not is_brief
 
 
-def _rank(problem: Problem) -> tuple[int, int]:
+def _rank(problem: ServerProblem) -> tuple[int, int]:
     return _KINDS.index(
         problem.kind
     ), problem.start_us if problem.kind == "unreachable" else -problem.length_us

@@ -25,7 +25,7 @@ from raftviz.tools.log_files.cluster_log import ClusterLog
 from raftviz.tools.log_files.conclusions.elections import FIRST_TERM, Election
 from raftviz.tools.log_files.conclusions.evidence import (
     Basis,
-    Evidence,
+    CitedLine,
     Interval,
     basis_of,
     time_between,
@@ -43,9 +43,9 @@ _QUIET_US = 10 * US_PER_S
 class Outage:
     """A time without a leader."""
 
-    first: Evidence
+    first: CitedLine
     """The first line that shows the loss. The outage can have begun earlier."""
-    end: Evidence | None
+    end: CitedLine | None
     """The line that ends the outage, or None if it lasts."""
     duration: Interval | None
     """None if the times are unknown."""
@@ -53,9 +53,9 @@ class Outage:
     """The view that gives the lower limit. If this limit is proved for the cluster, it is None."""
     previous: Leadership | None = None
     next: Leadership | None = None
-    sign: Evidence | None = None
+    sign: CitedLine | None = None
     """The last sign that the previous leader worked."""
-    last: Evidence | None = None
+    last: CitedLine | None = None
     """The last line that shows that there is no leader."""
     assumes_clocks: bool = False
     """Whether the limits compare the clocks of two servers, and no line shows that these clocks agree."""
@@ -68,7 +68,7 @@ class Outage:
         return basis_of(self.lines, "guess" if self.assumes_clocks else "concluded")
 
     @property
-    def lines(self) -> Sequence[Evidence]:
+    def lines(self) -> Sequence[CitedLine]:
         """The lines that give the limits."""
         begin = self.view.first if self.view else None
         if self.previous and self.next and not (begin or self.sign or self.next.is_victory):
@@ -188,7 +188,7 @@ class OutageFinder:
 
     def _has_upper_limit(
         self,
-        sign: Evidence,
+        sign: CitedLine,
         following: Leadership,
         views: Sequence[LeaderlessView],
         *,
@@ -205,13 +205,13 @@ class OutageFinder:
         is_termless = not following.term and (following.is_own or is_back)
         return not (following.why == "no-majority" or is_termless)
 
-    def _unrivaled(self, win: Evidence, election: Election | None) -> Evidence:
+    def _unrivaled(self, win: CitedLine, election: Election | None) -> CitedLine:
         """Return the line until which no later term had a leader. A stalled candidate counts its votes late."""
         candidacy = election.candidates.get(win.server) if election else None
         is_late = candidacy and win.time_us - candidacy.line.time_us > self._notice_us // 2
         return candidacy.line if candidacy and is_late else win
 
-    def _is_checked(self, evidence: Evidence | None, other: Evidence) -> bool:
+    def _is_checked(self, evidence: CitedLine | None, other: CitedLine) -> bool:
         """Return whether the times of two lines can be compared without an assumption."""
         if evidence is None or evidence.server == other.server:
             return True
@@ -242,7 +242,7 @@ class OutageFinder:
         between = (self._elections.get(term) for term in range(previous.term + 1, following.term))
         return all(election and election.outcome == "failed" for election in between)
 
-    def _role_end(self, leadership: Leadership, win: Evidence) -> Evidence | None:
+    def _role_end(self, leadership: Leadership, win: CitedLine) -> CitedLine | None:
         """Return when a leader had lost its role at the latest, if this was before the next victory."""
         end = leadership.end
         if end is None or not end.is_timed or end.time_us > win.time_us:
@@ -259,8 +259,8 @@ class OutageFinder:
         return end._replace(time_us=min(until_us, max(time_us, end.time_us, *closed)))
 
     def _first_line(
-        self, previous: Leadership, sign: Evidence, first: Evidence, *, is_direct: bool
-    ) -> Evidence:
+        self, previous: Leadership, sign: CitedLine, first: CitedLine, *, is_direct: bool
+    ) -> CitedLine:
         """Return the line that most probably marks the beginning of an outage, at the latest ``first``."""
         if closing := self._signs.closing(previous, sign.time_us, first):
             return (
@@ -364,7 +364,7 @@ def _is_one(previous: Leadership, following: Leadership) -> bool:
     return previous.leader == following.leader and previous.first.time_us == following.first.time_us
 
 
-def _reaches(view: LeaderlessView, line: Evidence) -> bool:
+def _reaches(view: LeaderlessView, line: CitedLine) -> bool:
     """Return whether a view lasts until a line. If its log ends long before, it is about an earlier failure."""
     if view.end:
         return view.end.time_us >= line.time_us

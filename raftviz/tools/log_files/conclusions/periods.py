@@ -4,7 +4,7 @@ from typing import Literal
 
 import attrs
 
-from raftviz.tools.log_files.conclusions.evidence import Evidence
+from raftviz.tools.log_files.conclusions.evidence import CitedLine
 
 Ending = Literal["", "follower", "no-majority", "stop", "start"]
 
@@ -15,8 +15,8 @@ class Leadership:
 
     leader: int
     term: int
-    first: Evidence
-    last: Evidence
+    first: CitedLine
+    last: CitedLine
     """The last line that shows the server as the leader."""
     is_own: bool = False
     """Whether the log of the leader shows this. Otherwise, only its followers do."""
@@ -24,23 +24,23 @@ class Leadership:
     """Whether ``first`` is the moment of the victory. Otherwise, the victory was earlier."""
     is_announced: bool = False
     """Whether a line names the leader. Otherwise, the logs contain only a message from it."""
-    end: Evidence | None = None
+    end: CitedLine | None = None
     """The first line of the leader after it lost its role."""
     why: Ending = ""
-    stop: Evidence | None = None
+    stop: CitedLine | None = None
     """The line in which the leader was told to stop."""
-    hand_over: Evidence | None = None
+    hand_over: CitedLine | None = None
     """The last line in which the leader began to transfer its role."""
-    resignation: Evidence | None = None
+    resignation: CitedLine | None = None
     """The line in which the leader says that it gives up its role within its term."""
     successor: int = 0
     has_lost_majority: bool = False
     """Whether it gave up without a majority, also after it was told to stop."""
-    removal: Evidence | None = None
+    removal: CitedLine | None = None
     """The first line of this leadership at which the leader knew that it was no member."""
     is_stalled: bool = False
     """Whether ``first`` is about a late heartbeat or a newer term. The leader can have been replaced long before."""
-    common_closings: set[Evidence] = attrs.Factory(set)
+    common_closings: set[CitedLine] = attrs.Factory(set)
     """The lines about a closed connection to the leader that a second server confirms at once."""
 
 
@@ -48,12 +48,12 @@ class Leadership:
 class LeaderlessView:
     """A time in which one server knew no leader: at least from ``first`` to ``last``."""
 
-    first: Evidence
-    last: Evidence
+    first: CitedLine
+    last: CitedLine
     last_leader: int = 0
     followed: int = 0
     """The last leader that a line of this process named before the view, or 0."""
-    end: Evidence | None = None
+    end: CitedLine | None = None
     """The line after which the server knew a leader or can have known one."""
     is_end_seen: bool = False
     """Whether the server was a candidate until ``end``."""

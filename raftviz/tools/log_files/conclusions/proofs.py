@@ -49,7 +49,7 @@ _VOTE_REQUESTS = ("requestvote", "msgvote")
 
 
 @attrs.frozen
-class Finding:
+class Contradiction:
     """Two lines that contradict a property. ``doubt`` says why they are no proof, or is empty."""
 
     property: Property
@@ -93,7 +93,7 @@ class ProofFinder:
         self._pattern = pattern = log.files[0].pattern
         self._knows_starts = pattern.knows("start")
         self._continuity = Continuity(log)
-        self._found: dict[tuple[str, int, int], Finding] = {}
+        self._found: dict[tuple[str, int, int], Contradiction] = {}
         self._runs: dict[int, _Run] = defaultdict(_Run)
         self._started: set[int] = set()
         """The servers whose logs show starts. The others can be filtered."""
@@ -150,7 +150,7 @@ class ProofFinder:
                     self._wiped_term = max(self._wiped_term, old)
                 run.commit = run.own_entries = None
             text = f"The term of {self._name(server)} decreased from {old} to {term}."
-            self._add(Finding(properties.MONOTONIC_TERM, text, last, line, doubt), old)
+            self._add(Contradiction(properties.MONOTONIC_TERM, text, last, line, doubt), old)
         run.term = self._terms[server] = line
 
     def _can_be_start(self, line: Sight) -> bool:
@@ -198,7 +198,7 @@ class ProofFinder:
                 f"{self._name(server)} voted for {self._name(old.server)} in term {term}, and then {again} "
                 "in the same term."
             )
-            self._add(Finding(properties.VOTE_ONCE, text, old.line, line, doubt, term), term)
+            self._add(Contradiction(properties.VOTE_ONCE, text, old.line, line, doubt, term), term)
 
     def _note_log(self, run: _Run, line: Sight, term: int) -> None:
         me, facts = self._name(line.server), line.facts
@@ -209,13 +209,15 @@ class ProofFinder:
             is_leader = facts.get("role") == "leader" and term == last.facts.get("term")
             if is_leader or not doubt:  # a start explains it, and is no fault
                 text = f"The commit index of {me} decreased from {old} to {commit} while the server was running."
-                self._add(Finding(properties.MONOTONIC_COMMIT_INDEX, text, last, line), old)
+                self._add(Contradiction(properties.MONOTONIC_COMMIT_INDEX, text, last, line), old)
         if index is not None and commit is not None and index < commit:
             text = f"The commit index of {me} is {commit}, but its log ends with entry {index}."
-            self._add(Finding(properties.ORDERING, text, line, line), 0)
+            self._add(Contradiction(properties.ORDERING, text, line, line), 0)
         elif index is not None and last and index < old:
             text = f"{me} knew that entry {old} is committed, but later its log ends with entry {index}."
-            self._add(Finding(properties.COMMITTED_ENTRIES_KEPT, text, last, line, doubt), old)
+            self._add(
+                Contradiction(properties.COMMITTED_ENTRIES_KEPT, text, last, line, doubt), old
+            )
         if commit is not None:
             run.commit = line
             if term and commit > self._commits.setdefault(term, line).facts["commit"]:
@@ -233,15 +235,15 @@ class ProofFinder:
                 f"{self._name(line.server)} is the leader of term {term}, but it deleted entry {index + 1} of its "
                 "own log."
             )
-            self._add(Finding(properties.LEADER_APPEND_ONLY, text, last, line), term)
+            self._add(Contradiction(properties.LEADER_APPEND_ONLY, text, last, line), term)
 
-    def _add(self, finding: Finding, number: int) -> None:
+    def _add(self, finding: Contradiction, number: int) -> None:
         """Keep one finding for each property, server and number. A proof replaces a suspicion."""
         key = finding.property.name, finding.second.server, number
         if key not in self._found or (self._found[key].doubt and not finding.doubt):
             self._found[key] = finding
 
-    def finish(self) -> tuple[list[Finding], list[Finding]]:
+    def finish(self) -> tuple[list[Contradiction], list[Contradiction]]:
         """Return the proved violations and the suspicions, each in the order of time."""
         self._compare_leaders()
         self._compare_leader_logs()
@@ -264,7 +266,7 @@ class ProofFinder:
                 text = f"{self._name(earlier.server)} and {self._name(two.server)} are both leaders of term {term}."
                 lines = earlier.line, two.line
                 self._add(
-                    Finding(properties.ELECTION_SAFETY, text, *lines, other.doubt, term), term
+                    Contradiction(properties.ELECTION_SAFETY, text, *lines, other.doubt, term), term
                 )
 
     def _compare_leader_logs(self) -> None:
@@ -279,13 +281,13 @@ class ProofFinder:
                 )
                 first, second = sorted((highest, line), key=lambda sight: sight.time_us)
                 self._add(
-                    Finding(properties.LEADER_COMPLETENESS, text, first, second, term=1), term
+                    Contradiction(properties.LEADER_COMPLETENESS, text, first, second, term=1), term
                 )
             own = self._commits.get(term)
             if own and (highest is None or own.facts["commit"] > highest.facts["commit"]):
                 highest = own
 
-    def _doubt(self, finding: Finding) -> str:
+    def _doubt(self, finding: Contradiction) -> str:
         """Return the most important reason why a finding is no proof, or ""."""
         if any(
             self._log.files[line.file].pattern.trust != "exact"
@@ -304,7 +306,7 @@ class ProofFinder:
         doubt = finding.doubt or self._continuity.doubt(finding.first, finding.second)
         return doubt or ("" if not needs_order or self._is_ordered(finding) else UNKNOWN_ORDER)
 
-    def _lost_term(self, finding: Finding) -> float:
+    def _lost_term(self, finding: Contradiction) -> float:
         """Return the highest term in which a loss of data explains a finding."""
         lost = [*self._lost_terms.values()]
         if finding.property is properties.ELECTION_SAFETY:
@@ -319,7 +321,7 @@ class ProofFinder:
                 ]
         return max([self._wiped_term, *lost])
 
-    def _is_ordered(self, finding: Finding) -> bool:
+    def _is_ordered(self, finding: Contradiction) -> bool:
         """Return whether the first line was certainly written first. A file can have the newest line first."""
         first, second = finding.first, finding.second
         if first is second:

@@ -20,7 +20,13 @@ import attrs
 
 from raftviz.core.sim.units import US_PER_MS, US_PER_S
 from raftviz.tools.log_files.cluster_log import ClusterLog
-from raftviz.tools.log_files.conclusions.evidence import Basis, Evidence, basis_of, line_at, time_of
+from raftviz.tools.log_files.conclusions.evidence import (
+    Basis,
+    CitedLine,
+    basis_of,
+    line_at,
+    time_of,
+)
 from raftviz.tools.log_files.times.log_times import read_duration
 
 EventKind = Literal[
@@ -66,8 +72,8 @@ class ServerEvent:
 
     kind: EventKind
     server: int
-    first: Evidence
-    last: Evidence
+    first: CitedLine
+    last: CitedLine
     kind_basis: Basis = "seen"
     count: int = 1
     details: Counter[str] = attrs.Factory(Counter)
@@ -79,9 +85,9 @@ class ServerEvent:
     is_from_leader: bool = False
     """Whether one of the failed requests is of a kind that only leaders send."""
     longest_us: int = 0
-    closing: Evidence | None = None
+    closing: CitedLine | None = None
     """For an end, the line in which another server first notices a closed or refused connection."""
-    raft_line: Evidence | None = None
+    raft_line: CitedLine | None = None
     """For an end or a pause, an earlier line about Raft, because ``first`` can be a line of any kind."""
     is_interrupted: bool = False
     """Whether the writer has heard from an unreachable server since the last line."""
@@ -100,8 +106,8 @@ class ServerEvent:
 class _Process:
     """What the lines say about a server since its last start."""
 
-    first: Evidence | None = None
-    last: Evidence | None = None
+    first: CitedLine | None = None
+    last: CitedLine | None = None
     """The last line before the lines of the next start."""
     start: ServerEvent | None = None
     stop: ServerEvent | None = None
@@ -112,7 +118,7 @@ class _Process:
     is_leader: bool = False
     leader: int = 0
     """The last leader that it has named."""
-    refusals: list[Evidence] = attrs.Factory(list)
+    refusals: list[CitedLine] = attrs.Factory(list)
     """The lines in which it refuses the connections of others, at most one in a second."""
     is_alone: bool = False
     """Whether it knows only one member, as it does when it begins to apply the earlier changes."""
@@ -123,7 +129,7 @@ class _Process:
     has_omission: bool = False
     """Whether lines are left out, which can include those of a shutdown."""
 
-    def is_starting(self, line: Evidence) -> bool:
+    def is_starting(self, line: CitedLine) -> bool:
         """Return whether another line about a start belongs to the start of this process."""
         if self.start is None or self.is_stopped or self.has_failed:
             return False
@@ -142,7 +148,7 @@ class EventFinder:
         """For each server, its current problems by their kind and by the server that logs them."""
         self._changes: dict[int, EventKind] = {}
         """For each server, whether it was last added or removed."""
-        self._removals: dict[int, Evidence] = {}
+        self._removals: dict[int, CitedLine] = {}
         self._additions: dict[int, ServerEvent] = {}
         """For each writer, its last line about an added server."""
         self.starts_us: dict[int, list[int]] = {}
@@ -153,14 +159,14 @@ class EventFinder:
         """For each file, the servers that wrote it."""
         self._led: set[int] = set()
         """The servers that have known a leader, and so have stored a term."""
-        self.closings: dict[int, list[Evidence]] = defaultdict(list)
+        self.closings: dict[int, list[CitedLine]] = defaultdict(list)
         """For each server, the lines in which others notice that it has closed a connection."""
-        self.prompt_closings: set[Evidence] = set()
+        self.prompt_closings: set[CitedLine] = set()
         """The closings that are logged at once. A request can fail long after its connection was closed."""
         self.timeout_us = 0
         """The longest election timeout in the logs, or 0."""
 
-    def note(self, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def note(self, line: CitedLine, facts: Mapping[str, Any]) -> None:
         """Note what a line says."""
         server, event = line.server, facts.get("event", "")
         if event == "start":
@@ -211,7 +217,7 @@ class EventFinder:
         """Note that lines of a server are missing before its next line."""
         self._processes[server].has_omission = True
 
-    def _note_term(self, process: _Process, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def _note_term(self, process: _Process, line: CitedLine, facts: Mapping[str, Any]) -> None:
         if facts.get("term") and (process.is_leader or facts.get("leader")):
             self._led.add(line.server)
         elif (
@@ -223,7 +229,7 @@ class EventFinder:
             self._led.remove(line.server)
             self._repeat("lost_data", line.server, line).kind_basis = "concluded"
 
-    def _note_start(self, line: Evidence) -> None:
+    def _note_start(self, line: CitedLine) -> None:
         server, old = line.server, self._processes[line.server]
         if old.start and old.is_starting(line):
             old.start.count += 1  # each start has several lines
@@ -264,12 +270,12 @@ class EventFinder:
         self._processes[server] = _Process(start=start)
         self._episodes[server].clear()
 
-    def _last_sign(self, last: Evidence, start: Evidence) -> Evidence:
+    def _last_sign(self, last: CitedLine, start: CitedLine) -> CitedLine:
         """Return the last line of any kind that a process wrote."""
         time_us = self._log.last_line_until(last.server, start.time_us - _STARTUP_US)
         return line_at(self._log, last, max(last.time_us, time_us or last.time_us))
 
-    def _note_members(self, process: _Process, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def _note_members(self, process: _Process, line: CitedLine, facts: Mapping[str, Any]) -> None:
         if "members" in facts:
             process.is_alone = len(facts["members"]) == 1
         is_starting = process.start is not None or process.is_alone
@@ -316,7 +322,7 @@ class EventFinder:
                 self._events.append(event)
             self._changes[added] = "added"
 
-    def _note_recovery(self, process: _Process, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def _note_recovery(self, process: _Process, line: CitedLine, facts: Mapping[str, Any]) -> None:
         """Note that a starting server has joined the cluster, or that attempts are counted from 1 again."""
         if process.start and not process.has_joined and (process.is_leader or facts.get("leader")):
             process.has_joined = True
@@ -328,7 +334,7 @@ class EventFinder:
             if event and line.time_us - event.last.time_us > _RETRY_US:
                 event.is_interrupted = True
 
-    def _note_contacts(self, process: _Process, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def _note_contacts(self, process: _Process, line: CitedLine, facts: Mapping[str, Any]) -> None:
         """Note a refused connection, or a sign of a server: its vote, its victory, or a response."""
         heard = [facts.get("voter"), facts.get("pre_voter")]
         if facts.get("role") in ("candidate", "pre-candidate"):
@@ -349,7 +355,7 @@ class EventFinder:
             if not refusals or line.time_us - refusals[-1].time_us > _STARTUP_US:
                 refusals.append(line)
 
-    def _note_others(self, line: Evidence, facts: Mapping[str, Any]) -> None:
+    def _note_others(self, line: CitedLine, facts: Mapping[str, Any]) -> None:
         server, how = line.server, facts.get("how", "")
         other: int = facts.get("unreachable", 0)
         closed: int = facts.get("gone") or (other if how == "closed" else 0)
@@ -374,12 +380,12 @@ class EventFinder:
         if candidate := facts.get("refused") or facts.get("pre_refused"):
             self._repeat("refused", candidate, line, facts.get("why", ""))
 
-    def _add(self, kind: EventKind, server: int, line: Evidence) -> ServerEvent:
+    def _add(self, kind: EventKind, server: int, line: CitedLine) -> ServerEvent:
         self._events.append(ServerEvent(kind, server, line, line))
         return self._events[-1]
 
     def _repeat(
-        self, kind: EventKind, server: int, line: Evidence, detail: str = ""
+        self, kind: EventKind, server: int, line: CitedLine, detail: str = ""
     ) -> ServerEvent:
         """Note a line about a problem. Return the event that this line begins or continues."""
         episodes = self._episodes[server]
@@ -438,7 +444,7 @@ class EventFinder:
         return found
 
 
-def is_long_before(line: Evidence, later: Evidence) -> bool:
+def is_long_before(line: CitedLine, later: CitedLine) -> bool:
     """Return whether the times and the order of one file put two lines in different episodes."""
     is_in_order = line.file == later.file and line.line < later.line
     are_timed = line.is_timed and later.is_timed

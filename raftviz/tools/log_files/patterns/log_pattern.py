@@ -124,7 +124,7 @@ def _field(key: str) -> re.Pattern[str]:
 
 
 @attrs.frozen
-class Topic:
+class LineTopic:
     """Lines that the report describes, although nothing about leaders follows from them."""
 
     says: str
@@ -180,7 +180,7 @@ class LogPattern:
         """Whether the user has written this pattern. The shipped patterns have no time limit."""
         return self.limit_s is not None
 
-    topics: tuple[Topic, ...] = ()
+    topics: tuple[LineTopic, ...] = ()
     """The ``lines`` of a topic have its number as the fact “topic”."""
     signs: regex.Pattern[str] | None = None
     """Fits any line of the program. The group “subject” is the part of the program that wrote the line."""
@@ -410,10 +410,10 @@ class _Reader:
             (fact, _field(key)) for fact in fields for key in self.text(fields, fact, "").split()
         )
 
-    def topic(self, told: Mapping[str, Any]) -> Topic:
+    def topic(self, told: Mapping[str, Any]) -> LineTopic:
         if not (says := self.text(told, "says", "")):
             raise self.error("a “[[topic]]” needs a sentence in “says”", "[[topic]]")
-        return Topic(says, self.text(told, "fetch", ""), self.switch(told, "frequent"))
+        return LineTopic(says, self.text(told, "fetch", ""), self.switch(told, "frequent"))
 
     def topic_line(self, number: int, told: Mapping[str, Any]) -> LinePattern:
         self.known(told, ("contains", "expression", "says", "fetch", "frequent"))

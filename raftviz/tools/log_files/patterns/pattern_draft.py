@@ -208,7 +208,7 @@ def _unit(form: str, lines: Sequence[str]) -> str:
     return "s" if "." in found["time"] else _UNITS.get(len(found["time"]), "ms")
 
 
-class Part(NamedTuple):
+class RecognizedPart(NamedTuple):
     """A part of a line that a pattern recognizes. ``fact`` is a key of ``FACTS``."""
 
     start: int
@@ -216,18 +216,18 @@ class Part(NamedTuple):
     fact: str
 
 
-def recognized_parts(pattern: LogPattern, line: bytes) -> list[Part]:
+def recognized_parts(pattern: LogPattern, line: bytes) -> list[RecognizedPart]:
     """Return the parts of a line that a pattern recognizes. Raises SlowPatternError."""
     parts = []
     # ``time_in`` limits the time of the expression.
     found = pattern.time.search(line) if pattern.time and pattern.time_in(line) else None
     if found is not None:
         start, end = (len(line[:at].decode("utf-8", "replace")) for at in found.span("time"))
-        parts.append(Part(start, end, "time"))
+        parts.append(RecognizedPart(start, end, "time"))
     return parts + list(_parts(pattern, line))
 
 
-def _parts(pattern: LogPattern, line: bytes) -> Iterator[Part]:
+def _parts(pattern: LogPattern, line: bytes) -> Iterator[RecognizedPart]:
     text = line.decode("utf-8", "replace")
     for part, expressions in pattern.lines:
         for line_pattern in expressions if part in line else ():
@@ -238,6 +238,6 @@ def _parts(pattern: LogPattern, line: bytes) -> Iterator[Part]:
             for found in matches if line_pattern.is_repeated else matches[:1]:
                 for fact in FACTS:
                     if found.groupdict().get(fact):
-                        yield Part(*found.span(fact), fact)
+                        yield RecognizedPart(*found.span(fact), fact)
             if matches:
                 return

@@ -41,7 +41,7 @@ def without_colors(text: bytes, *, is_large: bool = False) -> bytes:
     return text
 
 
-class Block(NamedTuple):
+class LineBlock(NamedTuple):
     """Whole lines of a log without colors. The last line also ends with a line break."""
 
     data: bytes
@@ -52,7 +52,7 @@ class Block(NamedTuple):
     """1 if the first line was too long. It is empty in ``data``."""
 
 
-def blocks_of(log: IO[bytes]) -> Iterator[Block]:
+def blocks_of(log: IO[bytes]) -> Iterator[LineBlock]:
     """Yield the blocks of a log. The memory does not depend on the length of the log or of its lines."""
     rest, size, is_skipping, skipped = b"", 0, False, 0
     chunk = log.read(BLOCK)
@@ -65,7 +65,7 @@ def blocks_of(log: IO[bytes]) -> Iterator[Block]:
         begun = len(rest) - rest.rfind(b"\n") - 1
         if is_skipping or begun + (len(chunk) if line_end < 0 else line_end) > LONGEST_LINE:
             if whole := rest[: len(rest) - begun]:
-                yield Block(without_colors(whole), size, is_last=False, skipped=skipped)
+                yield LineBlock(without_colors(whole), size, is_last=False, skipped=skipped)
             is_skipping, skipped, rest = line_end < 0, 1, b""
             chunk = b"" if is_skipping else chunk[line_end:]
         data = rest + chunk
@@ -73,7 +73,7 @@ def blocks_of(log: IO[bytes]) -> Iterator[Block]:
             data += b"\n"
         end = _end_of_records(data) if following else len(data)
         data, rest, chunk = data[:end], data[end:], following
-        yield Block(
+        yield LineBlock(
             without_colors(data, is_large=size > BLOCK), size, not chunk, skipped * bool(data)
         )
         skipped *= not data
@@ -98,7 +98,7 @@ def _start_of_line(data: bytes, place: int) -> int:
     return data.rfind(b"\n", 0, place) + 1
 
 
-class Record(NamedTuple):
+class LogFileRecord(NamedTuple):
     """A record as one line, with the place of its lines in the block."""
 
     start: int
@@ -121,17 +121,17 @@ _JOURNAL_FIELD = re.compile(rb"^" + _MARGIN + rb"([A-Z_][A-Z_\d]*)=([^\r\n]*)", 
 _BINARY_MESSAGE = re.compile(rb"^MESSAGE\n.{8}([^\n]*)", re.MULTILINE | re.DOTALL)
 
 
-def record_at(data: bytes, place: int, earliest: int = 0) -> Record:
+def record_at(data: bytes, place: int, earliest: int = 0) -> LogFileRecord:
     """Return the record that contains a place. The records before ``earliest`` are already known."""
     start, end = _start_of_line(data, place), data.index(b"\n", place) + 1
-    line = Record(start, end, data[start : end - 1].rstrip(b"\r"))
+    line = LogFileRecord(start, end, data[start : end - 1].rstrip(b"\r"))
     earliest = max(earliest, start - _LONGEST_RECORD)
     if found := _IN_RECORD.match(line.text):
         return (_json_record if found["json"] else _journal_record)(data, line, earliest) or line
     return _joined_parts(data, line, earliest) if _part_in(line.text) else line
 
 
-def _json_record(data: bytes, line: Record, earliest: int) -> Record | None:
+def _json_record(data: bytes, line: LogFileRecord, earliest: int) -> LogFileRecord | None:
     """Return the JSON object around a line, if each of its values has its own line."""
     outermost = data.rfind(b"\n{", max(0, earliest - 1), line.end) + 1
     for opening in _OPENING.finditer(data, max(earliest, outermost), line.end):
@@ -142,11 +142,11 @@ def _json_record(data: bytes, line: Record, earliest: int) -> Record | None:
         if closing >= line.start:
             lines = data[opening.start() : closing].split(b"\n")
             text = b" ".join(other_line.lstrip(b"> \t").rstrip() for other_line in lines) + b"}"
-            return Record(opening.start(), data.index(b"\n", closing + 1) + 1, text)
+            return LogFileRecord(opening.start(), data.index(b"\n", closing + 1) + 1, text)
     return None
 
 
-def _journal_record(data: bytes, line: Record, earliest: int) -> Record | None:
+def _journal_record(data: bytes, line: LogFileRecord, earliest: int) -> LogFileRecord | None:
     """Return an entry of ``journalctl -o verbose`` or ``-o export`` in the form of ``-o json``."""
     near = max(earliest, line.start - _GLANCE)
     starts = list(_JOURNAL_START.finditer(data, near, line.end))
@@ -166,7 +166,7 @@ def _journal_record(data: bytes, line: Record, earliest: int) -> Record | None:
     if b"MESSAGE" not in fields:
         return None
     told = {key.decode(): value.decode("utf-8", "replace") for key, value in fields.items()}
-    return Record(first.start(), data.index(b"\n", last) + 1, json.dumps(told).encode())
+    return LogFileRecord(first.start(), data.index(b"\n", last) + 1, json.dumps(told).encode())
 
 
 class _Part(NamedTuple):
@@ -196,7 +196,7 @@ def _part_in(line: bytes) -> _Part | None:
     return None
 
 
-def _joined_parts(data: bytes, line: Record, earliest: int) -> Record:
+def _joined_parts(data: bytes, line: LogFileRecord, earliest: int) -> LogFileRecord:
     """Return the record of which a line of Docker or Kubernetes is a part."""
     start = line.start
     for _ in range(_MOST_PARTS - 1):
@@ -214,4 +214,6 @@ def _joined_parts(data: bytes, line: Record, earliest: int) -> Record:
         end = line_end + 1
     if parts[-1].is_continued and parts[0].tail:  # a tool has removed all line breaks
         return line
-    return Record(start, end, parts[0].head + b"".join(part.text for part in parts) + parts[0].tail)
+    return LogFileRecord(
+        start, end, parts[0].head + b"".join(part.text for part in parts) + parts[0].tail
+    )

@@ -15,7 +15,7 @@ from raftviz.tools.log_files.reading.json_lines import objects_in
 from raftviz.tools.log_files.reading.log_blocks import (
     BLOCK,
     LONGEST_LINE,
-    Block,
+    LineBlock,
     blocks_of,
     record_at,
 )
@@ -149,7 +149,7 @@ class LogLines:
             self.line_count += data.count(b"\n", start, end)
             yield from self._unwrapped(number, text, unwrapper)
 
-    def _chosen_lines(self, block: Block, unwrapper: Unwrapper) -> Iterator[RawLine]:
+    def _chosen_lines(self, block: LineBlock, unwrapper: Unwrapper) -> Iterator[RawLine]:
         from raftviz.tools.log_files.reading import text_search  # noqa: PLC0415 - NumPy starts slowly
 
         data = block.data
@@ -177,7 +177,7 @@ class LogLines:
                 yield from self._unwrapped(number, text, unwrapper)
         self.line_count += text_search.count_lines(data, end, len(data))
 
-    def _events(self, blocks: Iterable[Block]) -> Iterator[RawLine]:
+    def _events(self, blocks: Iterable[LineBlock]) -> Iterator[RawLine]:
         """Yield the events in a log for ShiViz. The sums of their vector clocks stand for the times."""
         parts = []
         for block in blocks:

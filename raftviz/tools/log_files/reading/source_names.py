@@ -19,7 +19,7 @@ _ENDINGS = re.compile(
 _ADDRESS = re.compile(r"\d+(?:\.\d+){3}")
 
 
-class Place(NamedTuple):
+class LogOrigin(NamedTuple):
     """Where a log comes from."""
 
     short: str
@@ -28,10 +28,10 @@ class Place(NamedTuple):
     parts: tuple[str, ...]
     """The names of all folders and archives, and of the file. A pipe has none."""
 
-    def inside(self, parts: tuple[str, ...]) -> "Place":
+    def inside(self, parts: tuple[str, ...]) -> "LogOrigin":
         """Return the place of a member of the archive at this place."""
         inner = without_control_characters("/".join(parts))
-        return Place(f"{self.short}/{inner}", f"{self.long}/{inner}", self.parts + parts)
+        return LogOrigin(f"{self.short}/{inner}", f"{self.long}/{inner}", self.parts + parts)
 
 
 def some_names(names: Sequence[str]) -> str:
@@ -48,7 +48,7 @@ def inputs_title(names: Sequence[InputName]) -> str:
     return without_control_characters(some_names([str(source) for source in short]))
 
 
-def name_sources(places: Mapping[LogSource, Place]) -> None:
+def name_sources(places: Mapping[LogSource, LogOrigin]) -> None:
     """Give each log a different name."""
     counts = Counter(place.short for place in places.values())
     given: Counter[str] = Counter()
@@ -58,7 +58,7 @@ def name_sources(places: Mapping[LogSource, Place]) -> None:
         source.name = name if given[name] == 1 else f"{name} ({given[name]})"
 
 
-def set_stems(places: Mapping[LogSource, Place]) -> None:
+def set_stems(places: Mapping[LogSource, LogOrigin]) -> None:
     """Set the stems of the logs of one cluster: “n1” for n1.log and n1.log.2.gz, and “a” for a/raft.log."""
     files = {source: place.parts for source, place in places.items() if place.parts}
     stems = _stems([parts[-1] for parts in files.values()])

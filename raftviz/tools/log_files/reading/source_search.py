@@ -7,7 +7,7 @@ from pathlib import Path, PurePosixPath
 
 from raftviz.live.folder import FolderError, open_folder
 from raftviz.system.archives import MAX_UNPACKED, Member, tar_members, zip_members
-from raftviz.system.input_copy import InputCopy, InputName, TemporaryFolder
+from raftviz.system.input_copy import InputCopy, InputName, SelfDeletingFolder
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.packed_files import (
     MAX_BYTES,
@@ -25,7 +25,7 @@ from raftviz.tools.log_files.reading.log_source import (
     with_head,
     without_compression,
 )
-from raftviz.tools.log_files.reading.source_names import Place, name_sources
+from raftviz.tools.log_files.reading.source_names import LogOrigin, name_sources
 
 MAX_FILES = 2_000
 """The maximum number of files and folders, including those in archives."""
@@ -47,14 +47,14 @@ class SourceSearch:
 
     def __init__(self, names: Sequence[InputName]) -> None:
         self._names = names
-        self.places: dict[LogSource, Place] = {}
+        self.places: dict[LogSource, LogOrigin] = {}
         """All texts that were found, with their origins."""
         self.skipped: list[ScriptError] = []
         """Why other files cannot be used."""
         self.cut: list[str] = []
         """The names of archives and their members whose end is missing."""
         self._seen: set[Path] = set()
-        self._folder: TemporaryFolder | None = None
+        self._folder: SelfDeletingFolder | None = None
         self._count = self._stored = self._unpacked = self._packed = 0
 
     def working(self) -> Steps:
@@ -77,7 +77,7 @@ class SourceSearch:
 
     # Files and folders
 
-    def _files_of(self, name: InputName) -> Iterator[tuple[LogSource, Place]]:
+    def _files_of(self, name: InputName) -> Iterator[tuple[LogSource, LogOrigin]]:
         path = Path(name)
         if path.is_dir():
             os.scandir(path).close()  # a folder that the user has named must be readable
@@ -90,14 +90,17 @@ class SourceSearch:
             raise ScriptError(NO_FILE.format(name))
         path.open("rb").close()  # a file that the user has named must be readable
         if isinstance(name, InputCopy):
-            yield LogSource(str(name), path, "", size, owner=name), Place(str(name), str(name), ())
+            yield (
+                LogSource(str(name), path, "", size, owner=name),
+                LogOrigin(str(name), str(name), ()),
+            )
         elif self._is_new(path):
             yield (
                 LogSource(path.name, path, "", size),
-                Place(path.name, name, path.absolute().parts),
+                LogOrigin(path.name, name, path.absolute().parts),
             )
 
-    def _files_in(self, folder: Path) -> Iterator[tuple[LogSource, Place]]:
+    def _files_in(self, folder: Path) -> Iterator[tuple[LogSource, LogOrigin]]:
         for path in entries_in(folder):
             self._count_entry()
             name = path.relative_to(folder).as_posix()
@@ -108,7 +111,7 @@ class SourceSearch:
                 elif path.is_dir():
                     os.scandir(path).close()
                 elif path.is_file() and self._is_new(path):
-                    place = Place(name, str(path), path.absolute().parts)
+                    place = LogOrigin(name, str(path), path.absolute().parts)
                     yield LogSource(name, path, "", path.stat().st_size), place
             except OSError as error:
                 self.skipped.append(ScriptError(unreadable_text(error, name)))
@@ -118,7 +121,7 @@ class SourceSearch:
         self._seen.add(path.resolve())
         return len(self._seen) > known
 
-    def _add(self, source: LogSource, place: Place, depth: int) -> Steps:
+    def _add(self, source: LogSource, place: LogOrigin, depth: int) -> Steps:
         """Add a text, or the texts in an archive. If neither is possible, note why."""
         known = len(self.places)
         try:
@@ -141,7 +144,7 @@ class SourceSearch:
     # Archives
 
     def _add_archive(
-        self, source: LogSource, place: Place, depth: int, packing: str, chunks: Iterator[bytes]
+        self, source: LogSource, place: LogOrigin, depth: int, packing: str, chunks: Iterator[bytes]
     ) -> Steps:
         if depth == MAX_DEPTH:
             raise LimitError(TOO_DEEP.format(source.name))
@@ -163,7 +166,9 @@ class SourceSearch:
         except EOFError:
             self.cut.append(source.name)
 
-    def _add_member(self, member: Member, outer: Place, depth: int, *, is_counted: bool) -> Steps:
+    def _add_member(
+        self, member: Member, outer: LogOrigin, depth: int, *, is_counted: bool
+    ) -> Steps:
         parts = PurePosixPath(member.path.lstrip("/")).parts
         if member.chunks is None or any(_is_hidden(part) for part in parts if part != ".."):
             return
@@ -198,7 +203,7 @@ class SourceSearch:
             yield chunk
 
     def _new_path(self) -> Path:
-        self._folder = self._folder or TemporaryFolder()
+        self._folder = self._folder or SelfDeletingFolder()
         self._stored += 1
         return self._folder.path / str(self._stored)
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from raftviz.core.sim.units import US_PER_S
-from raftviz.tools.log_files.conclusions.evidence import Evidence, time_of
+from raftviz.tools.log_files.conclusions.evidence import CitedLine, time_of
 from raftviz.tools.log_files.sentences.wording import Wording, limit_text, moment, names_text
 from raftviz.tools.log_files.times.log_times import DAY_US
 
@@ -58,7 +58,7 @@ def advice(words: Wording) -> Iterator[str]:
         yield "Fetch the logs with their times, to learn when each line was written."
 
 
-def _since(words: Wording, question: Evidence | None, servers: list[int]) -> str:
+def _since(words: Wording, question: CitedLine | None, servers: list[int]) -> str:
     """Return words about a time before the open question, and before the first trouble with some servers."""
     if not (question and question.is_timed):
         return ""
@@ -90,7 +90,7 @@ def _logs(words: Wording, servers: list[int]) -> str:
     return f"logs of {names}" if len(servers) > 1 else f"log of {names}"
 
 
-def _open_question(words: Wording) -> Evidence | None:
+def _open_question(words: Wording) -> CitedLine | None:
     """Return the line with which the last trouble begins."""
     story = words.story
     if story.outages:

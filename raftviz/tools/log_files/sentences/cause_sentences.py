@@ -1,8 +1,8 @@
 """Write the sentences that say why a leader was lost, and why an election began."""
 
 from raftviz.tools.log_files.conclusions.elections import Election
-from raftviz.tools.log_files.conclusions.evidence import Evidence
-from raftviz.tools.log_files.conclusions.likely_causes import Problem
+from raftviz.tools.log_files.conclusions.evidence import CitedLine
+from raftviz.tools.log_files.conclusions.likely_causes import ServerProblem
 from raftviz.tools.log_files.conclusions.outages import Outage
 from raftviz.tools.log_files.conclusions.periods import LeaderlessView, Leadership
 from raftviz.tools.log_files.sentences.wording import Wording, span_text
@@ -30,7 +30,7 @@ _ENDINGS = {
     "follower": STEPPED_DOWN,
 }
 
-Cause = tuple[str, list[Evidence | None]]
+Cause = tuple[str, list[CitedLine | None]]
 """A sentence, and its lines."""
 
 
@@ -83,20 +83,20 @@ class CauseSentences:
             return self._with_problem(cause, panic, is_likely=True) if panic else cause
         return self._explained(cause, old.end, old.leader) if old.end and not old.stop else cause
 
-    def _explained(self, cause: Cause, loss: Evidence, leader: int, otherwise: str = "") -> Cause:
+    def _explained(self, cause: Cause, loss: CitedLine, leader: int, otherwise: str = "") -> Cause:
         """Add the problem that explains the loss of a leader. If there is none, add ``otherwise``."""
         if found := self._story.causes.of(loss, leader):
             return self._with_problem(cause, found[0], is_likely=found[1])
         return f"{cause[0]} {otherwise}".strip(), cause[1]
 
-    def _with_problem(self, cause: Cause, problem: Problem, *, is_likely: bool) -> Cause:
+    def _with_problem(self, cause: Cause, problem: ServerProblem, *, is_likely: bool) -> Cause:
         """Add a problem. If its line is uncertain, only this sentence is a guess, and not the whole statement."""
         text, lines = cause
         mark = GUESSED if not problem.line.is_certain else LIKELY if is_likely else POSSIBLE
         line = problem.line._replace(is_certain=True)
         return f"{text} {mark}{self._problem(problem)}.".strip(), [line, *lines]
 
-    def _problem(self, problem: Problem) -> str:
+    def _problem(self, problem: ServerProblem) -> str:
         words, when = self._words, self._words.when("at", problem.line)
         name = self._name(problem.server) if problem.server else "a server"
         length = span_text(problem.length_us)
@@ -179,7 +179,7 @@ class CauseSentences:
         return self._explained(cause, loss, leader)
 
 
-def _has_ended(leadership: Leadership, line: Evidence) -> bool:
+def _has_ended(leadership: Leadership, line: CitedLine) -> bool:
     """Return whether a leader was told to stop or had lost its role before a line."""
     end = leadership.stop or leadership.end
     return end is not None and end.time_us <= line.time_us

@@ -7,7 +7,7 @@ import attrs
 
 from raftviz.core.sim.units import US_PER_S
 from raftviz.system.plurals import counted
-from raftviz.tools.log_files.conclusions.evidence import Evidence, Statement, time_between
+from raftviz.tools.log_files.conclusions.evidence import CitedLine, Statement, time_between
 from raftviz.tools.log_files.conclusions.periods import LeaderlessView
 from raftviz.tools.log_files.conclusions.server_events import EPISODE_US, EventKind, ServerEvent
 from raftviz.tools.log_files.sentences.wording import Wording, limit_text, names_text, span_text
@@ -181,7 +181,7 @@ def _problem(words: Wording, events: Sequence[ServerEvent]) -> Statement:
     return Statement(text, events[0].basis, cited, events[0].server)
 
 
-def when_repeated(words: Wording, first: Evidence, last: Evidence, count: int) -> str:
+def when_repeated(words: Wording, first: CitedLine, last: CitedLine, count: int) -> str:
     """Return words about the time and the number of some lines that say the same."""
     when = words.when("at", first)
     if count > 1:
@@ -219,7 +219,7 @@ def _unreachable(words: Wording, events: Sequence[ServerEvent], when: str) -> st
     return text
 
 
-def _silence(words: Wording, events: Sequence[ServerEvent]) -> tuple[str, list[Evidence]]:
+def _silence(words: Wording, events: Sequence[ServerEvent]) -> tuple[str, list[CitedLine]]:
     """Return a sentence and its line if a server stopped responding long before the first failure."""
     silence = words.story.silences.longest(events)
     if not silence or silence.start_us >= events[0].first.time_us - _LONG_SILENCE_US:

@@ -7,7 +7,12 @@ from raftviz.core.sim.units import US_PER_MS, US_PER_S
 from raftviz.raft.quorum import majority
 from raftviz.system.plurals import counted
 from raftviz.tools.log_files.conclusions.elections import Election
-from raftviz.tools.log_files.conclusions.evidence import Evidence, Interval, Statement, time_between
+from raftviz.tools.log_files.conclusions.evidence import (
+    CitedLine,
+    Interval,
+    Statement,
+    time_between,
+)
 from raftviz.tools.log_files.conclusions.outages import Outage
 from raftviz.tools.log_files.conclusions.periods import LeaderlessView, Leadership
 from raftviz.tools.log_files.conclusions.server_events import (
@@ -104,7 +109,7 @@ class LeaderSentences:
             return f"It found no winner of term {doubt.term}.", [doubt.first]
         if isinstance(doubt, Outage):
             return f"Later, {self._name(doubt.first.server)} lost contact with it.", [doubt.first]
-        if isinstance(doubt, Evidence):
+        if isinstance(doubt, CitedLine):
             name = self._name(doubt.server) if doubt.server else "a server"
             return f"Later, {name} knew no leader.", [doubt]
         assert isinstance(doubt, ServerEvent)
@@ -209,7 +214,7 @@ class LeaderSentences:
         server = outage.next.leader if outage.next else outage.first.server
         return Statement(text, "concluded", [outage.end, *outage.lines, *lines], server)
 
-    def _then(self, outage: Outage, end: Evidence) -> str:
+    def _then(self, outage: Outage, end: CitedLine) -> str:
         """Return the beginning of the sentence about the end. Between wide limits, the times of the lines help."""
         most_us = outage.duration.max_us if outage.duration else None
         if outage.duration is None or most_us is None or 2 * outage.duration.min_us > most_us:

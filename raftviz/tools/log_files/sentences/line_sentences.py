@@ -7,11 +7,11 @@ from typing import Any
 
 import attrs
 
-from raftviz.tools.log_files.conclusions.evidence import Evidence, Statement
+from raftviz.tools.log_files.conclusions.evidence import CitedLine, Statement
 from raftviz.tools.log_files.conclusions.server_events import EPISODE_US
 from raftviz.tools.log_files.observations import Sight
 from raftviz.tools.log_files.patterns.log_facts import TOPIC_VALUES
-from raftviz.tools.log_files.patterns.log_pattern import Topic
+from raftviz.tools.log_files.patterns.log_pattern import LineTopic
 from raftviz.tools.log_files.sentences.event_sentences import when_repeated
 from raftviz.tools.log_files.sentences.wording import Wording, span_text
 from raftviz.tools.log_files.times.log_times import read_duration
@@ -19,22 +19,22 @@ from raftviz.tools.log_files.times.log_times import read_duration
 WRITER_UNKNOWN = "The log does not say which server this is."
 
 _EVENTS = {
-    "lost-data": Topic("A server reported missing data{when}."),
-    "panic": Topic("A server ended with an error{when}. The error: “{subject}”"),
-    "slow-disk": Topic("The disk of a server was slow{when}. A write took {delay}."),
-    "late-heartbeat": Topic(
+    "lost-data": LineTopic("A server reported missing data{when}."),
+    "panic": LineTopic("A server ended with an error{when}. The error: “{subject}”"),
+    "slow-disk": LineTopic("The disk of a server was slow{when}. A write took {delay}."),
+    "late-heartbeat": LineTopic(
         "A leader sent heartbeats too late{when}. The longest delay was {delay}."
     ),
-    "no-majority": Topic("A leader stepped down{when}, because it could not reach a majority."),
-    "not-leader": Topic("A server lost the role of the leader{when}."),
-    "removed-self": Topic("A server learned{when} that it is no longer a member."),
-    "leave": Topic("A server began to leave the cluster{when}."),
-    "stop": Topic("A server began its shutdown{when}."),
+    "no-majority": LineTopic("A leader stepped down{when}, because it could not reach a majority."),
+    "not-leader": LineTopic("A server lost the role of the leader{when}."),
+    "removed-self": LineTopic("A server learned{when} that it is no longer a member."),
+    "leave": LineTopic("A server began to leave the cluster{when}."),
+    "stop": LineTopic("A server began its shutdown{when}."),
 }
-_VICTORY = Topic("A server won the election of term {subject}{when}.")
-_NO_LEADER = Topic("A server knew no leader{when}.")
-_FAILURE = Topic("Requests of a server to {subject} failed{when}.")
-_REFUSAL = Topic("A server refused {subject} a vote or pre-vote{when}.")
+_VICTORY = LineTopic("A server won the election of term {subject}{when}.")
+_NO_LEADER = LineTopic("A server knew no leader{when}.")
+_FAILURE = LineTopic("Requests of a server to {subject} failed{when}.")
+_REFUSAL = LineTopic("A server refused {subject} a vote or pre-vote{when}.")
 
 _STRAY = (*_EVENTS.values(), _VICTORY, _NO_LEADER, _FAILURE, _REFUSAL)
 """What lines without a writer can say, the most serious first."""
@@ -64,9 +64,9 @@ class _Episode:
     """Lines that say the same about one subject, without a long time between them."""
 
     subject: str
-    first: Evidence
-    last: Evidence
-    longest: Evidence
+    first: CitedLine
+    last: CitedLine
+    longest: CitedLine
     longest_us: int = 0
     count: int = 0
     trends: dict[str, _Trend] = attrs.Factory(dict)
@@ -78,8 +78,8 @@ class LineSentences:
     def __init__(self, words: Wording) -> None:
         self._words, self._story = words, words.story
         story, log = self._story, self._story.log
-        self._episodes: dict[Topic, list[_Episode]] = defaultdict(list)
-        self._current: dict[tuple[Topic, int, str], _Episode] = {}
+        self._episodes: dict[LineTopic, list[_Episode]] = defaultdict(list)
+        self._current: dict[tuple[LineTopic, int, str], _Episode] = {}
         self._won = {election.term for election in story.elections if election.leader}
         self._told = {(event.kind, event.server) for event in story.events}
         for sight in log.sights(frozenset({"topic"})):
@@ -89,11 +89,11 @@ class LineSentences:
             if found:
                 self._note(sight, *found)
 
-    def _topic_of(self, sight: Sight) -> tuple[Topic, str]:
+    def _topic_of(self, sight: Sight) -> tuple[LineTopic, str]:
         topics = self._story.log.files[sight.file].pattern.topics
         return topics[int(sight.facts["topic"])], sight.facts.get("subject", "")
 
-    def _event_of(self, facts: Mapping[str, Any]) -> tuple[Topic, str] | None:
+    def _event_of(self, facts: Mapping[str, Any]) -> tuple[LineTopic, str] | None:
         """Return what a line without a writer says, unless other lines already tell it."""
         event = facts.get("event", "")
         if event in _EVENTS:
@@ -110,7 +110,7 @@ class LineSentences:
                 return topic, self._words.name(other)
         return None
 
-    def _note(self, sight: Sight, topic: Topic, subject: str) -> None:
+    def _note(self, sight: Sight, topic: LineTopic, subject: str) -> None:
         line, key = self._story.evidence(sight), (topic, sight.server, subject)
         episode = self._current.get(key)
         if episode is None or line.time_us - episode.last.time_us > EPISODE_US:
@@ -140,7 +140,7 @@ class LineSentences:
         """Return which lines tell more about the topics."""
         return [*dict.fromkeys(topic.fetch for topic in self._episodes if topic.fetch)]
 
-    def _statements(self, topic: Topic) -> Iterator[Statement]:
+    def _statements(self, topic: LineTopic) -> Iterator[Statement]:
         """Yield the episodes with the longest delays, or else the last ones."""
         episodes = self._episodes.get(topic, [])
         chosen = sorted(episodes, key=lambda episode: episode.longest_us)[-_MOST_ALIKE:]
@@ -154,7 +154,7 @@ class LineSentences:
                 text, "seen", [episode.first, episode.longest, episode.last], episode.first.server
             )
 
-    def _text(self, topic: Topic, episode: _Episode) -> str:
+    def _text(self, topic: LineTopic, episode: _Episode) -> str:
         """Fill in the sentences of a topic. A later sentence is left out if the lines lack its value."""
         server = episode.first.server
         values = {

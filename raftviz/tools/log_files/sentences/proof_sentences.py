@@ -5,10 +5,10 @@ from functools import cached_property
 
 from raftviz.system.text_rules import for_display
 from raftviz.tools.log_files.conclusions.evidence import Statement
-from raftviz.tools.log_files.conclusions.proofs import FREE_TEXT, Finding
+from raftviz.tools.log_files.conclusions.proofs import FREE_TEXT, Contradiction
 from raftviz.tools.log_files.patterns.pattern_draft import exact_draft
 from raftviz.tools.log_files.reading.log_file import quoted_lines
-from raftviz.tools.log_files.story import Story
+from raftviz.tools.log_files.story import ClusterStory
 
 VIOLATED = "Raft was violated: "
 
@@ -27,13 +27,13 @@ _MOST_SUSPICIONS = 10
 class ProofSentences:
     """Writes what the comparison of the lines of a cluster has found."""
 
-    def __init__(self, story: Story) -> None:
+    def __init__(self, story: ClusterStory) -> None:
         self._story = story
         self.suspicious = story.suspicions[:_MOST_SUSPICIONS]
         self.is_free_text = story.log.files[0].pattern.trust != "exact"
         self._texts: dict[int, dict[int, str]] = {}
 
-    def violation(self, finding: Finding, place: str = "") -> Statement:
+    def violation(self, finding: Contradiction, place: str = "") -> Statement:
         """Return a violation. ``place`` names its cluster if the report is about another one."""
         text = f"{VIOLATED}{finding.explanation}{f' This is in {place}.' if place else ''}"
         lines = map(self._story.evidence, (finding.second, finding.first))
@@ -41,7 +41,7 @@ class ProofSentences:
             text, "concluded", lines, 0 if place else finding.second.server, is_violation=True
         )
 
-    def suspicion(self, finding: Finding) -> Statement:
+    def suspicion(self, finding: Contradiction) -> Statement:
         """Return what two lines seem to say, and why this is not certain."""
         lines = map(self._story.evidence, (finding.second, finding.first))
         return Statement(
@@ -51,7 +51,7 @@ class ProofSentences:
             finding.second.server,
         )
 
-    def quotes(self, finding: Finding) -> Iterator[str]:
+    def quotes(self, finding: Contradiction) -> Iterator[str]:
         """Yield the lines of a finding with their places."""
         for file, line in dict.fromkeys(
             (it.file, it.line) for it in (finding.first, finding.second)

@@ -6,9 +6,9 @@ from datetime import UTC, datetime, timedelta
 
 from raftviz.core.sim.time_display import clock_text, decimals_of
 from raftviz.core.sim.units import US_PER_MS, US_PER_S, ms_words
-from raftviz.tools.log_files.conclusions.evidence import Evidence, Interval
+from raftviz.tools.log_files.conclusions.evidence import CitedLine, Interval
 from raftviz.tools.log_files.reading.log_file import LogFile
-from raftviz.tools.log_files.story import Story
+from raftviz.tools.log_files.story import ClusterStory
 
 _HOUR_US = 3_600 * US_PER_S
 
@@ -63,7 +63,7 @@ def interval_text(interval: Interval) -> str:
     return f"{least} and {most}" if low >= 1_000 else most
 
 
-def lines_text(lines: Sequence[Evidence]) -> str:
+def lines_text(lines: Sequence[CitedLine]) -> str:
     """Return where some lines are: “n1.log:7,9 n2.log:12”."""
     numbers = defaultdict(list)
     for evidence in lines[:_MOST_LINES]:
@@ -78,7 +78,7 @@ def moment(time_us: int) -> datetime:
     return datetime.fromtimestamp(0, UTC) + timedelta(microseconds=time_us)
 
 
-def _day_format(story: Story) -> str:
+def _day_format(story: ClusterStory) -> str:
     """Return a format for days that tells all days in the files apart."""
     if not story.has_dates:
         return ""
@@ -102,7 +102,7 @@ def _day_format(story: Story) -> str:
 class Wording:
     """Writes the names and times of one cluster."""
 
-    def __init__(self, story: Story) -> None:
+    def __init__(self, story: ClusterStory) -> None:
         self.story = story
         self.name = story.name
         self._is_relative = story.log.files[0].time_kind == "relative" and not story.has_dates
@@ -117,7 +117,7 @@ class Wording:
         """Return the names of some servers."""
         return names_text([self.name(server) for server in sorted(set(servers))])
 
-    def precision_us(self, line: Evidence) -> int:
+    def precision_us(self, line: CitedLine) -> int:
         """Return the precision of the time in a line."""
         return max(file.precision_at(line.line) for file in self._files[line.file])
 
@@ -138,7 +138,7 @@ class Wording:
         """Whether each time contains its whole date."""
         return "%Y" in self._day_format
 
-    def time_of(self, line: Evidence) -> str:
+    def time_of(self, line: CitedLine) -> str:
         """Return the time of a line with the precision that the line has, or "" if the time is unknown."""
         return self.clock(line.time_us, self.precision_us(line)) if line.is_timed else ""
 
@@ -152,11 +152,11 @@ class Wording:
             return f"up to {most}"
         return f"{limit_text(span_us - error_us, is_upper=False)} to {most}"
 
-    def when(self, word: str, line: Evidence) -> str:
+    def when(self, word: str, line: CitedLine) -> str:
         """Return words such as “ since 10:00:01.000”. If the time of the line is unknown, return ""."""
         return f" {word} {self.time_of(line)}" if line.is_timed else ""
 
-    def between(self, first: Evidence, last: Evidence) -> str:
+    def between(self, first: CitedLine, last: CitedLine) -> str:
         """Return words such as “ between 10:00:01 and 10:00:05”. If a time is unknown, return ""."""
         if first.is_timed and last.is_timed:
             return self.when("between", first) + self.when("and", last)

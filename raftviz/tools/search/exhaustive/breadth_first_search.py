@@ -18,18 +18,18 @@ from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.server import Candidate, Leader
 from raftviz.system.immutable import value
 from raftviz.tools.search.exhaustive.bounds import MOST_STATES, PLAIN, Bounds
-from raftviz.tools.search.exhaustive.coverage import Situation
+from raftviz.tools.search.exhaustive.coverage import CoverageGoal
 from raftviz.tools.search.exhaustive.invariants import GhostState, update_past, violated_invariants
 from raftviz.tools.search.exhaustive.server_state import Names
 from raftviz.tools.search.exhaustive.transition_table import (
     MESSAGE_SET_BITS,
     MemoDict,
-    Move,
     Numbering,
+    ServerTransition,
     TransitionEffect,
     TransitionTable,
 )
-from raftviz.tools.search.results import Progress
+from raftviz.tools.search.results import SearchProgress
 
 State = tuple[int, ...]
 """A state of the cluster: the ids of the servers' states, then an id for what happened before."""
@@ -54,7 +54,7 @@ class SearchResult:
     - ``last``: the state before the step that violated these properties.
     """
 
-    level: Progress
+    level: SearchProgress
     complete: bool
     sometimes: frozenset[str]
     broken: Broken = ()
@@ -109,7 +109,7 @@ class ExhaustiveSearch:
         nodes = self.stations.begin()
         return nodes, self._pasts.id_of(GhostState((0,) * (self.bounds.terms + 1)))
 
-    def searching(self) -> Generator[Progress, None, SearchResult]:
+    def searching(self) -> Generator[SearchProgress, None, SearchResult]:
         """Explore all states, yield the progress regularly, and return the result."""
         states, size = self.states, self.bounds.servers
         frontier = [self.canonical(*self.begin())]
@@ -128,20 +128,20 @@ class ExhaustiveSearch:
                         following.append(reached)
                         broken += self._check_state(then, later, move.effect)
                     if broken and self._wants(broken):
-                        level = Progress(states=len(states), steps=steps, depth=depth + 1)
+                        level = SearchProgress(states=len(states), steps=steps, depth=depth + 1)
                         return self._reached(level, complete=False, broken=broken, last=state)
                 if done % _AT_A_TIME == 0:
-                    level = Progress(states=len(states), steps=steps, depth=depth)
+                    level = SearchProgress(states=len(states), steps=steps, depth=depth)
                     if len(states) > self.most_states:
                         return self._reached(level, complete=False)
                     yield level
             frontier = following
             depth += bool(following)
-        level = Progress(states=len(states), steps=steps, depth=depth)
+        level = SearchProgress(states=len(states), steps=steps, depth=depth)
         return self._reached(level, complete=True)
 
     def _reached(
-        self, level: Progress, *, complete: bool, broken: Broken = (), last: State = ()
+        self, level: SearchProgress, *, complete: bool, broken: Broken = (), last: State = ()
     ) -> SearchResult:
         sometimes = frozenset(self.marks | self.stations.marks)
         return SearchResult(level, complete, sometimes, broken, last)
@@ -149,7 +149,9 @@ class ExhaustiveSearch:
     def _wants(self, broken: Broken) -> bool:
         return self.wanted is None or not self.wanted.isdisjoint(broken)
 
-    def _possible_moves(self, nodes: Sequence[int], past: int) -> Iterator[tuple[int, Move, int]]:
+    def _possible_moves(
+        self, nodes: Sequence[int], past: int
+    ) -> Iterator[tuple[int, ServerTransition, int]]:
         """Yield each possible next action, with the index of the server and an id for the past events.
 
         Past events are, for example, elections and crashes. If the action is a client request or a
@@ -172,7 +174,7 @@ class ExhaustiveSearch:
                     yield place, asked, self._requested[past]
 
     def _apply_move(
-        self, nodes: list[int], past: int, place: int, move: Move
+        self, nodes: list[int], past: int, place: int, move: ServerTransition
     ) -> tuple[list[int], int, Broken]:
         """Return the state after an action, and the names of the properties that the action violates.
 
@@ -228,9 +230,9 @@ class ExhaustiveSearch:
         servers = [self.stations.site_of(node).server for node in nodes]
         standing = [s.current_term for s in servers if isinstance(s.role, Candidate)]
         if len(set(standing)) < len(standing):
-            self.marks.add(Situation.TWO_CANDIDATES)
+            self.marks.add(CoverageGoal.TWO_CANDIDATES)
         if sum(isinstance(server.role, Leader) for server in servers) > 1:
-            self.marks.add(Situation.TWO_LEADERS)
+            self.marks.add(CoverageGoal.TWO_LEADERS)
 
     # Store past events that the checks need
 
@@ -307,7 +309,7 @@ class Successor:
     """An action, the state after the action, and the properties that the action has violated."""
 
     place: int
-    move: Move
+    move: ServerTransition
     nodes: list[int]
     past: int
     broken: Broken

@@ -26,8 +26,8 @@ from raftviz.tools.search.exhaustive.breadth_first_search import (
 from raftviz.tools.search.exhaustive.transition_table import (
     MESSAGE_SET_BITS,
     Action,
-    Move,
     ReceivedMessage,
+    ServerTransition,
     command_text,
 )
 from raftviz.tools.search.run_plan import Plan, PlanRunner, SearchGoal
@@ -99,7 +99,7 @@ def trace_steps(search: ExhaustiveSearch, nodes: list[int], found: Successor) ->
     return steps
 
 
-def _deliver(search: ExhaustiveSearch, nodes: list[int], move: Move) -> bool:
+def _deliver(search: ExhaustiveSearch, nodes: list[int], move: ServerTransition) -> bool:
     """Give the messages to their receivers. Return whether at least one message was new to its receiver."""
     before = nodes.copy()
     for target, message_set in move.effect.message_sets:
@@ -107,7 +107,9 @@ def _deliver(search: ExhaustiveSearch, nodes: list[int], move: Move) -> bool:
     return nodes != before
 
 
-def _trace_step(search: ExhaustiveSearch, place: int, move: Move, *, silent: bool) -> TraceStep:
+def _trace_step(
+    search: ExhaustiveSearch, place: int, move: ServerTransition, *, silent: bool
+) -> TraceStep:
     table = search.stations
     kind, which = move.effect.action
     received = table.received_messages[which] if kind == "message" else None

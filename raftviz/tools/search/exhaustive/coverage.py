@@ -12,7 +12,7 @@ from raftviz.raft.server import Follower, Leader
 from raftviz.tools.search.exhaustive.server_state import InputOutcome
 
 
-class Situation(StrEnum):
+class CoverageGoal(StrEnum):
     """A situation, in the order in which a run usually reaches them."""
 
     ELECTED = "a leader was elected"
@@ -31,24 +31,24 @@ class Situation(StrEnum):
 
 
 _BY_REASON: dict[Reason, str] = {
-    why.WIN_ELECTION: Situation.ELECTED,
-    why.REFUSE_VOTE_ALREADY_VOTED: Situation.REFUSED,
-    why.REFUSE_VOTE_LOG_BEHIND: Situation.BEHIND,
-    why.STORE_ENTRIES: Situation.APPENDED,
-    why.REPLACE_ENTRIES: Situation.TRUNCATED,
-    why.LEADER_COMMITS: Situation.COMMITTED,
-    why.FOLLOWER_COMMITS: Situation.LEARNED,
-    why.REJECT_STALE_LEADER: Situation.STALE,
-    why.BACK_OFF: Situation.BACKED_OFF,
+    why.WIN_ELECTION: CoverageGoal.ELECTED,
+    why.REFUSE_VOTE_ALREADY_VOTED: CoverageGoal.REFUSED,
+    why.REFUSE_VOTE_LOG_BEHIND: CoverageGoal.BEHIND,
+    why.STORE_ENTRIES: CoverageGoal.APPENDED,
+    why.REPLACE_ENTRIES: CoverageGoal.TRUNCATED,
+    why.LEADER_COMMITS: CoverageGoal.COMMITTED,
+    why.FOLLOWER_COMMITS: CoverageGoal.LEARNED,
+    why.REJECT_STALE_LEADER: CoverageGoal.STALE,
+    why.BACK_OFF: CoverageGoal.BACKED_OFF,
 }
 
 
 def coverage_goals(outcome: InputOutcome) -> set[str]:
     """Return which of these situations, such as an election, occurred in this step."""
     if outcome.crashed:
-        return {Situation.CRASHED}
+        return {CoverageGoal.CRASHED}
     marks = {_BY_REASON[reason] for reason in outcome.reasons if reason in _BY_REASON}
     old, new = outcome.before.server, outcome.after.server
     if isinstance(old.role, Leader) and isinstance(new.role, Follower):
-        marks.add(Situation.DEPOSED)
+        marks.add(CoverageGoal.DEPOSED)
     return marks

@@ -23,7 +23,7 @@ from raftviz.system.immutable import value
 from raftviz.tools.search.exhaustive.server_state import (
     InputOutcome,
     Names,
-    ServerState,
+    SearchedServer,
     last_kept_index,
     votes_in,
 )
@@ -153,7 +153,7 @@ def concerns_others(outcome: InputOutcome) -> bool:
 
 
 def violated_invariants(
-    states: Sequence[ServerState], past: GhostState, outcome: InputOutcome
+    states: Sequence[SearchedServer], past: GhostState, outcome: InputOutcome
 ) -> Iterator[str]:
     """Yield the names of the properties that a step has violated.
 
@@ -192,11 +192,11 @@ def _match(log: Log, other: Log) -> bool:
     )
 
 
-def _holders(states: Sequence[ServerState], index: int, term: int) -> int:
+def _holders(states: Sequence[SearchedServer], index: int, term: int) -> int:
     return sum(state.durable.log.term_at(index) == term for state in states)
 
 
-def _has_quorum(states: Sequence[ServerState], leader: Server) -> bool:
+def _has_quorum(states: Sequence[SearchedServer], leader: Server) -> bool:
     index = leader.commit_index
     term = leader.log.term_at(index)
     if term is None:
@@ -207,7 +207,7 @@ def _has_quorum(states: Sequence[ServerState], leader: Server) -> bool:
     return _holders(states, index, term) >= majority(len(states))
 
 
-def _is_sound(states: Sequence[ServerState], leader: Server) -> bool:
+def _is_sound(states: Sequence[SearchedServer], leader: Server) -> bool:
     """Return whether a leader's ``match_index`` is correct: each follower has all entries up to there."""
     role = leader.role
     if not isinstance(role, Leader):
@@ -257,7 +257,7 @@ def _while_running(cluster: Cluster, outcome: InputOutcome) -> Iterator[Property
         yield properties.APPLIED_IN_ORDER
 
 
-def _in_order(state: ServerState) -> bool:
+def _in_order(state: SearchedServer) -> bool:
     server, log = state.server, state.server.log
     terms = [entry.term for entry in log]
     return (
@@ -267,7 +267,7 @@ def _in_order(state: ServerState) -> bool:
     )
 
 
-def _is_what_it_applied(cluster: Cluster, state: ServerState) -> bool:
+def _is_what_it_applied(cluster: Cluster, state: SearchedServer) -> bool:
     """Return whether the state machine is the result of applying all entries up to last_applied.
 
     The log still contains all entries, because the exhaustive search does not compact logs.

@@ -24,8 +24,8 @@ from raftviz.tools.search.exhaustive.bounds import (
 )
 from raftviz.tools.search.exhaustive.breadth_first_search import ExhaustiveSearch, SearchResult
 from raftviz.tools.search.exhaustive.counterexample import actions_to_violation, plan_of
-from raftviz.tools.search.exhaustive.coverage import Situation
-from raftviz.tools.search.results import SHRINKING, Finding, Search
+from raftviz.tools.search.exhaustive.coverage import CoverageGoal
+from raftviz.tools.search.results import SHRINKING, Search, SearchFinding
 from raftviz.tools.search.run_plan import ANY_PROPERTY, SNAPSHOT_RULES, SearchGoal
 
 CHECKED_ONLY = "The search checked only {}."
@@ -116,7 +116,7 @@ def _searching(
         plan = plan_of(actions_to_violation(search, reached), bounds, options, goal)
         looked = f" The search explored {counted(level.states, 'state')}."
         return finding_of(plan, goal, level, clock() - began, more=looked)
-    return Finding(
+    return SearchFinding(
         found=False,
         variant=goal.variant,
         seconds=round(clock() - began, 3),
@@ -149,6 +149,8 @@ def _coverage_text(goal: SearchGoal, bounds: Bounds, reached: SearchResult) -> I
         yield CHECKED_ONLY.format(title)
     for when, is_reached in (("reached", True), ("never reached", False)):
         if some := [
-            situation for situation in Situation if (situation in reached.sometimes) is is_reached
+            situation
+            for situation in CoverageGoal
+            if (situation in reached.sometimes) is is_reached
         ]:
             yield f"Situations that were {when}: {'; '.join(some)}."

@@ -44,7 +44,7 @@ Names = tuple[int, ...]
 
 
 @value
-class ServerState:
+class SearchedServer:
     """The state of a server and its disk in the exhaustive search.
 
     ``told`` contains votes that the server has sent, but not stored on its disk. In the correct
@@ -64,20 +64,20 @@ class InputOutcome:
     and restarted instead, ``crashed`` is True.
     """
 
-    before: ServerState
-    after: ServerState
+    before: SearchedServer
+    after: SearchedServer
     sent: Sent
     reasons: tuple[Reason, ...] = ()
     crashed: bool = False
 
 
-def initial_state(cluster: Cluster, server: int) -> ServerState:
+def initial_state(cluster: Cluster, server: int) -> SearchedServer:
     """Return the state of a server at its first start."""
     data = Persistent()
-    return ServerState(server_after_restart(server, data, cluster.options.blank), data)
+    return SearchedServer(server_after_restart(server, data, cluster.options.blank), data)
 
 
-def after_input(cluster: Cluster, state: ServerState, event: Input) -> InputOutcome:
+def after_input(cluster: Cluster, state: SearchedServer, event: Input) -> InputOutcome:
     """Return the effect of a message, a request or a timeout on a running server and its disk.
 
     Raises an exception if a bug leads the server to an impossible state.
@@ -105,18 +105,18 @@ def after_input(cluster: Cluster, state: ServerState, event: Input) -> InputOutc
         # The algorithm does not use the list of servers that refused their votes. With this list, the
         # search would have to explore more states.
         server = server.with_role(Candidate(role.granted))
-    after = ServerState(server, durable, _told(cluster, state, durable, sent))
+    after = SearchedServer(server, durable, _told(cluster, state, durable, sent))
     return InputOutcome(state, after, sent, reasons)
 
 
-def after_crash(cluster: Cluster, state: ServerState, found: Persistent) -> InputOutcome:
+def after_crash(cluster: Cluster, state: SearchedServer, found: Persistent) -> InputOutcome:
     """Return the effect of a crash and a restart. ``found`` is the data on the disk.
 
     The server restarts immediately. A server that stays crashed is not needed in the search, because it
     has the same effect on the other servers as a server that receives no messages.
     """
     server = server_after_restart(state.server.id, found, cluster.options.blank)
-    after = ServerState(server, found, _still_told(cluster, state.told, found))
+    after = SearchedServer(server, found, _still_told(cluster, state.told, found))
     return InputOutcome(state, after, (), crashed=True)
 
 
@@ -130,7 +130,7 @@ def votes_in(me: int, sent: Sent) -> SentVotes:
     )
 
 
-def _told(cluster: Cluster, state: ServerState, durable: Persistent, sent: Sent) -> SentVotes:
+def _told(cluster: Cluster, state: SearchedServer, durable: Persistent, sent: Sent) -> SentVotes:
     known = dict(state.told)
     for term, candidate in votes_in(state.server.id, sent):
         known.setdefault(term, candidate)
@@ -155,7 +155,7 @@ def _still_told(cluster: Cluster, told: SentVotes, durable: Persistent) -> SentV
 # Swap the names of the servers in a state
 
 
-def renamed(state: ServerState, names: Names) -> ServerState:
+def renamed(state: SearchedServer, names: Names) -> SearchedServer:
     """Return the same state of a server after the servers have got new numbers."""
     server, durable = state.server, state.durable
     other = attrs.evolve(
@@ -166,7 +166,7 @@ def renamed(state: ServerState, names: Names) -> ServerState:
     )
     disk = attrs.evolve(durable, voted_for=names[durable.voted_for])
     told = tuple((term, names[candidate]) for term, candidate in state.told)
-    return ServerState(other, disk, told)
+    return SearchedServer(other, disk, told)
 
 
 def _renamed_role(role: Role, names: Names) -> Role:
@@ -198,7 +198,7 @@ def renamed_message(message: Message, names: Names) -> Message:
 # Create dictionary keys for states
 
 
-def key_of(state: ServerState) -> tuple[object, ...]:
+def key_of(state: SearchedServer) -> tuple[object, ...]:
     """Return a dictionary key for the state of a server. Equal states have equal keys."""
     server = state.server
     return (
@@ -215,7 +215,7 @@ def key_of(state: ServerState) -> tuple[object, ...]:
     )
 
 
-def shape_of(state: ServerState) -> tuple[object, ...]:
+def shape_of(state: SearchedServer) -> tuple[object, ...]:
     """Return the part of a server's state that stays the same if the servers get new numbers.
 
     If this part differs between two states, new numbers cannot make the states equal.
@@ -266,7 +266,7 @@ def last_kept_index(old: Log, new: Log) -> int:
 # Find responses that can no longer have an effect
 
 
-def is_without_effect(rules: Rules, state: ServerState, source: int, message: Message) -> bool:
+def is_without_effect(rules: Rules, state: SearchedServer, source: int, message: Message) -> bool:
     """Return whether a response from the server ``source`` can no longer change its receiver.
 
     ``state`` is the state of the receiver. If a bug is enabled with which the receiver could still
@@ -286,7 +286,7 @@ def is_without_effect(rules: Rules, state: ServerState, source: int, message: Me
 
 
 def _is_vote_without_effect(
-    rules: Rules, state: ServerState, source: int, message: RequestVoteResponse
+    rules: Rules, state: SearchedServer, source: int, message: RequestVoteResponse
 ) -> bool:
     """Return whether a response to a RequestVote request can no longer have an effect.
 
@@ -301,7 +301,7 @@ def _is_vote_without_effect(
 
 
 def _is_append_without_effect(
-    rules: Rules, state: ServerState, source: int, message: AppendEntriesResponse
+    rules: Rules, state: SearchedServer, source: int, message: AppendEntriesResponse
 ) -> bool:
     """Return whether a response to an AppendEntries request can no longer have an effect.
 

@@ -32,7 +32,7 @@ from raftviz.tools.search.exhaustive.invariants import (
 from raftviz.tools.search.exhaustive.server_state import (
     InputOutcome,
     Names,
-    ServerState,
+    SearchedServer,
     after_crash,
     after_input,
     initial_state,
@@ -125,7 +125,7 @@ class TransitionEffect:
 
 
 @value
-class Move:
+class ServerTransition:
     """An action on a server, its effect, and the new state of the server with its received messages."""
 
     local_state: int
@@ -138,27 +138,31 @@ class TransitionTable:
     def __init__(self, cluster: Cluster, bounds: Bounds, *, at_once: bool = True) -> None:
         self.cluster = cluster
         self.bounds = bounds
-        self.server_states: Numbering[ServerState] = Numbering(key_of)
+        self.server_states: Numbering[SearchedServer] = Numbering(key_of)
         self.received_messages: Numbering[ReceivedMessage] = Numbering()
         self.message_sets: Numbering[tuple[int, ...]] = Numbering()
         self.local_states: Numbering[tuple[int, tuple[int, ...]]] = Numbering()
         self.shapes: list[int] = []
         """For each state of a server, a number that stays the same if the servers get new numbers."""
-        self.moves: MemoDict[int, tuple[Move, ...]] = MemoDict(self._moves)
+        self.moves: MemoDict[int, tuple[ServerTransition, ...]] = MemoDict(self._moves)
         """For each state of a server, the actions that change this state.
 
         Client requests and crashes are not included.
         """
         self.sends: MemoDict[int, Outbox] = MemoDict(self._sends)
         """For each state of a server, the messages that it can send without changing its state."""
-        self.crashes = MemoDict[int, Move](lambda local_state: self._move(local_state, CRASH))
+        self.crashes = MemoDict[int, ServerTransition](
+            lambda local_state: self._move(local_state, CRASH)
+        )
         """For each state of a server, its state after a crash and a restart."""
-        self.damages = MemoDict[int, Move](lambda local_state: self._move(local_state, DAMAGE))
+        self.damages = MemoDict[int, ServerTransition](
+            lambda local_state: self._move(local_state, DAMAGE)
+        )
         """For each state of a server, its state after a crash and a restart with damaged data on the disk.
 
         In the correct algorithm, a server with a damaged disk does not restart.
         """
-        self.requests: MemoDict[tuple[int, int], Move | None] = MemoDict(self._request)
+        self.requests: MemoDict[tuple[int, int], ServerTransition | None] = MemoDict(self._request)
         """For each state of a server and each client, the state of the server after a request from
         this client.
 
@@ -208,7 +212,7 @@ class TransitionTable:
             self.shapes.append(self._shapes.id_of(shape))
         return number
 
-    def site_of(self, local_state: int) -> ServerState:
+    def site_of(self, local_state: int) -> SearchedServer:
         """Return the state of the server and its disk in the state with the id ``local_state``."""
         return self.server_states[self.local_states[local_state][0]]
 
@@ -237,7 +241,7 @@ class TransitionTable:
 
     # Compute the possible actions and their effects
 
-    def _possible(self, local_state: int) -> list[Move]:
+    def _possible(self, local_state: int) -> list[ServerTransition]:
         server_state, message_ids = self.local_states[local_state]
         found = [self._move(local_state, ("message", message_id)) for message_id in message_ids]
         server = self.server_states[server_state].server
@@ -245,7 +249,7 @@ class TransitionTable:
             found.append(self._move(local_state, TIMER))
         return found
 
-    def _moves(self, local_state: int) -> tuple[Move, ...]:
+    def _moves(self, local_state: int) -> tuple[ServerTransition, ...]:
         possible = self._possible(local_state)
         self.sends[local_state] = self._sent_by(self._silent(local_state, possible))
         return tuple(
@@ -256,11 +260,11 @@ class TransitionTable:
             or (move.effect.message_sets and not self._at_once)
         )
 
-    def silent(self, local_state: int) -> list[Move]:
+    def silent(self, local_state: int) -> list[ServerTransition]:
         """Return the actions that make a server send messages, but do not change its state."""
         return self._silent(local_state, self._possible(local_state))
 
-    def _silent(self, local_state: int, possible: list[Move]) -> list[Move]:
+    def _silent(self, local_state: int, possible: list[ServerTransition]) -> list[ServerTransition]:
         if not self._at_once:
             return []
         return [
@@ -275,22 +279,22 @@ class TransitionTable:
         self.moves[local_state] = self._moves(local_state)
         return self.sends[local_state]
 
-    def _sent_by(self, moves: list[Move]) -> Outbox:
+    def _sent_by(self, moves: list[ServerTransition]) -> Outbox:
         sent: dict[int, set[int]] = {}
         for move in moves:
             for place, message_set in move.effect.message_sets:
                 sent.setdefault(place, set()).update(self.message_sets[message_set])
         return tuple((place, self._message_set(message_ids)) for place, message_ids in sent.items())
 
-    def _request(self, key: tuple[int, int]) -> Move | None:
+    def _request(self, key: tuple[int, int]) -> ServerTransition | None:
         local_state, which = key
         leads = isinstance(self.site_of(local_state).server.role, Leader)
         return self._move(local_state, ("request", which)) if leads else None
 
-    def _move(self, local_state: int, action: Action) -> Move:
+    def _move(self, local_state: int, action: Action) -> ServerTransition:
         server_state, message_ids = self.local_states[local_state]
         effect = self._outcomes[server_state, action]
-        return Move(self.local_state(effect.server_state, message_ids), effect)
+        return ServerTransition(self.local_state(effect.server_state, message_ids), effect)
 
     def _compute_effect(self, key: tuple[int, Action]) -> TransitionEffect:
         number, action = key

@@ -18,7 +18,7 @@ from raftviz.system.worker_pools import InlinePool, TaskDispatcher, WorkerPool, 
 from raftviz.tools.search.counterexample_session import finding_of
 from raftviz.tools.search.random.run_generator import APART, generate_run
 from raftviz.tools.search.random.shrinker import Shrinker
-from raftviz.tools.search.results import SHRINKING, Finding, Progress, Search
+from raftviz.tools.search.results import SHRINKING, Search, SearchFinding, SearchProgress
 from raftviz.tools.search.run_plan import ANY_PROPERTY, Plan, SearchGoal, run_to_violation
 
 NONE_FOUND = "No violation was found"
@@ -115,7 +115,7 @@ def search_randomly(
     dispatcher = TaskDispatcher(pool, search_seed_range, tasks)
     # The first task runs in this process. For most bugs, it finds a violation before other processes have started.
     results = chain(map(search_seed_range, islice(tasks, 1)), dispatcher.results())
-    progress, found = Progress(), SeedRangeResult(0)
+    progress, found = SearchProgress(), SeedRangeResult(0)
 
     def has_lower_seeds(task: SeedRange) -> bool:
         return task.first < found.seed
@@ -146,10 +146,10 @@ def search_randomly(
     return finding
 
 
-def _progress_after(progress: Progress, done: SeedRangeResult) -> Progress:
+def _progress_after(progress: SearchProgress, done: SeedRangeResult) -> SearchProgress:
     if done.wrong:
         raise WorkerPoolError(done.wrong)
-    return Progress(runs=progress.runs + done.runs, depth=max(progress.depth, done.depth))
+    return SearchProgress(runs=progress.runs + done.runs, depth=max(progress.depth, done.depth))
 
 
 def _tasks(goal: SearchGoal, first: int, runs: int | None) -> Iterator[SeedRange]:
@@ -161,26 +161,26 @@ def _tasks(goal: SearchGoal, first: int, runs: int | None) -> Iterator[SeedRange
         yield SeedRange(goal, first + begin, left, this)
 
 
-def _nothing_found(goal: SearchGoal, runs: int, seconds: float) -> Finding:
+def _nothing_found(goal: SearchGoal, runs: int, seconds: float) -> SearchFinding:
     says = f"{NONE_FOUND} in {counted(runs, 'random run')}."
     variant = VARIANTS.get(goal.variant)
     if variant is not None and goal.property_name == ANY_PROPERTY and variant.slowdown:
         says += f" The bug {goal.variant} only affects performance: {variant.slowdown}."
-    return Finding(
+    return SearchFinding(
         found=False, variant=goal.variant, seconds=round(seconds, 3), runs=runs, says=says
     )
 
 
 def _shrink_and_report(
-    goal: SearchGoal, first: SeedRangeResult, found: Progress, seconds: Callable[[], float]
-) -> Iterator[Finding]:
+    goal: SearchGoal, first: SeedRangeResult, found: SearchProgress, seconds: Callable[[], float]
+) -> Iterator[SearchFinding]:
     """Remove unnecessary actions from the counterexample. After each attempt, yield the shortest run so far.
 
     ``first`` contains the counterexample. If the result is still long, also look for counterexamples in other
     random runs, and make those shorter.
     """
     wanted, plan, tried = goal, first.plan, 0
-    best: Finding | None = None
+    best: SearchFinding | None = None
     for seed in range(first.seed, first.seed + 1 + _FURTHER_RUNS):
         if best is not None:
             if _is_short(best, goal) or tried > _OTHERS:
@@ -207,22 +207,22 @@ def _shrink_and_report(
         yield attrs.evolve(best, seconds=round(seconds(), 3))
 
 
-def _size(finding: Finding, goal: SearchGoal) -> int:
+def _size(finding: SearchFinding, goal: SearchGoal) -> int:
     """Return how much users must understand: the number of actions and, for their own rules, of servers."""
     return finding.acts + (finding.servers if goal.own_rules else 0)
 
 
-def _is_short(finding: Finding, goal: SearchGoal) -> bool:
+def _is_short(finding: SearchFinding, goal: SearchGoal) -> bool:
     return _size(finding, goal) <= _SHORT + (_FEW_SERVERS if goal.own_rules else 0)
 
 
 def _shrinking_findings(
-    goal: SearchGoal, seed: int, plan: Plan, found: Progress, seconds: Callable[[], float]
-) -> Iterator[Finding]:
+    goal: SearchGoal, seed: int, plan: Plan, found: SearchProgress, seconds: Callable[[], float]
+) -> Iterator[SearchFinding]:
     """Remove unnecessary actions from the run ``plan``, and regularly yield the shortest run so far."""
     shrinker = Shrinker(plan, goal)
 
-    def finding() -> Finding:
+    def finding() -> SearchFinding:
         minimal = shrinker.is_minimal
         return finding_of(shrinker.plan, goal, found, seconds(), seed=seed, minimal=minimal)
 

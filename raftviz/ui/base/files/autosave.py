@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, QTimer
 
-from raftviz.files.backups import Backup, UnsavedSession, unsaved_sessions
+from raftviz.files.backups import SessionBackup, UnsavedSession, unsaved_sessions
 from raftviz.files.scenario_files import UnreadableError, read_text
 from raftviz.ui.base.files.controller import DocumentController, SessionCopies
 from raftviz.ui.base.files.recent_menu import session_label
@@ -61,7 +61,7 @@ class AutosaveController(QObject, SessionCopies):
         self._filing = filing
         self._opener = opener
         self._folder = folder
-        self._copy = Backup(folder)
+        self._copy = SessionBackup(folder)
         self._on_its_way: Future[None] | None = None
         self._writing: Iterator[None] | None = None
         self._tried: object = None

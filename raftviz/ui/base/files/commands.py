@@ -9,7 +9,7 @@ from raftviz.ui.base.files.recent_menu import RecentMenu
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.qt.image_file import save_png
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.base.session.command_type import WindowCommand, requires
 
 
 @requires(
@@ -36,60 +36,60 @@ def _save_picture(context: AppContext) -> None:
     context.save_file(path, lambda: save_png(window.grab(), path))
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "new", "New cluster…", "File", ("Ctrl+N",),
         "Start a new cluster with the number of servers and the settings that you choose.",
         lambda c: c.get(SessionOpener).new_cluster(),
     ),
-    Command(
+    WindowCommand(
         "cluster-size", "Number of servers…", "Cluster", (),
         "Start a new cluster with three, five, seven or another number of servers.",
         lambda c: c.get(SessionOpener).new_cluster(),
     ),
-    Command(
+    WindowCommand(
         "open", "Open…", "File", ("Ctrl+O",),
         "Open a scenario, session, recording, page, lesson, class plan or homework, or log files or their folder.",
         lambda c: c.get(SessionOpener).open(),
     ),
-    Command(
+    WindowCommand(
         "open-folder", "Open a folder of logs…", "File", ("Alt+Shift+F",),
         "Open the logs of a Raft cluster in a folder and its subfolders. Other files are skipped.",
         lambda c: c.get(SessionOpener).open_folder(),
     ),
-    Command(
+    WindowCommand(
         "recent", "Recent files", "File", ("Ctrl+Shift+O",),
         "Open one of the files that you used recently.",
         lambda c: c.get(RecentMenu).open(), formerly=("Open recent",),
     ),
-    Command(
+    WindowCommand(
         "save", "Save", "File", ("Ctrl+S",),
         "Save the session: all branches, bookmarks and notes, and the displayed time. For a real cluster, save a "
         "recording of its events.",
         lambda c: c.get(DocumentController).save(), _can_be_saved,
     ),
-    Command(
+    WindowCommand(
         "save-as", "Save as…", "File", ("Ctrl+Shift+S",),
         "Save the session to another file.",
         lambda c: c.get(DocumentController).save_as(), _can_be_saved,
     ),
-    Command(
+    WindowCommand(
         "copy-session", "Copy session as text", "Edit", ("Ctrl+Shift+C",),
         "Copy the session to the clipboard as text, for example to send it by email.",
         lambda c: c.get(DocumentController).copy(), _can_be_copied,
     ),
-    Command(
+    WindowCommand(
         "paste-session", "Paste session or log", "Edit", ("Ctrl+V",),
         "Open a session or the lines of a log that were copied to the clipboard as text.",
         lambda c: c.get(SessionOpener).paste(), formerly=("Paste session",),
     ),
-    Command(
+    WindowCommand(
         "export", "Export recording…", "File", ("Ctrl+E",),
         "Write all events to a recording. raftviz can open this file later, and other programs can read it as "
         "JSON Lines. You can also write a log for ShiViz, a program that draws the logs of distributed systems.",
         lambda c: c.get(DocumentController).export(), formerly=("Export trace",),
     ),
-    Command(
+    WindowCommand(
         "picture", "Save screenshot…", "Edit", ("Ctrl+Alt+S",),
         "Save a screenshot of the window.",
         _save_picture, formerly=("Save picture",),

@@ -33,8 +33,8 @@ if TYPE_CHECKING:
     from raftviz.files.page_file import PageOpening
     from raftviz.files.session_file import SessionFile, SessionLoader
     from raftviz.files.trace_files import RecordingOpening
-    from raftviz.tools.experiments.failover_trial import Trial
-    from raftviz.tools.search.results import Finding
+    from raftviz.tools.experiments.failover_trial import FailoverTrial
+    from raftviz.tools.search.results import SearchFinding
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
@@ -189,7 +189,7 @@ class SessionOpener(QObject):
         """Open a session from its text, and then call ``then``. Error messages contain ``name``."""
         self._filing.keep_before(lambda: self._open_text(text, name, None, then))
 
-    def open_found(self, finding: "Finding", then: Then = nothing) -> None:
+    def open_found(self, finding: "SearchFinding", then: Then = nothing) -> None:
         """Open a counterexample: a simulation in which a search found a violated property.
 
         The window shows a second branch beside it, which has the same actions but not the bug. Then
@@ -197,7 +197,7 @@ class SessionOpener(QObject):
         """
         self.open_text(finding.session, "the counterexample", then)
 
-    def open_trial(self, trial: "Trial") -> None:
+    def open_trial(self, trial: "FailoverTrial") -> None:
         """Open a simulated election that the user clicked in the panel of the experiment.
 
         If this would close a lesson, ask the user first.

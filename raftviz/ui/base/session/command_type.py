@@ -28,7 +28,7 @@ def always(_: AppContext) -> bool:
 
 
 @value
-class Condition:
+class CommandCondition:
     """A condition under which a command can run.
 
     ``hint`` tells the user how to fulfill the condition.
@@ -42,16 +42,16 @@ class Condition:
         return self.is_met(context)
 
 
-def requires(hint: str) -> Callable[[Can], Condition]:
+def requires(hint: str) -> Callable[[Can], CommandCondition]:
     """Return a decorator for a function that tells whether a command can run.
 
     If the command cannot run, the user sees ``hint``, such as "Select a server first".
     """
-    return lambda is_met: Condition(is_met, hint)
+    return lambda is_met: CommandCondition(is_met, hint)
 
 
 @value
-class Command:
+class WindowCommand:
     """A command that the user can run from the command palette or with a keyboard shortcut.
 
     The menus contain the most useful commands; see ``ui/shell/menu_bar.py``. Each command is described once, in the table ``COMMANDS`` of its feature. The class method
@@ -91,7 +91,7 @@ class Command:
     @classmethod
     def for_panel(
         cls, panel: str, group: str, keys: tuple[str, ...], about: str, **fields: Any
-    ) -> "Command":
+    ) -> "WindowCommand":
         """Return the command that shows a panel.
 
         Its id and its title are those of the panel, unless ``fields`` contains others.
@@ -112,7 +112,7 @@ class Command:
     @property
     def hint(self) -> str:
         """A sentence that tells the user what to do before the command can run, or an empty text."""
-        return self.can.hint if isinstance(self.can, Condition) else ""
+        return self.can.hint if isinstance(self.can, CommandCondition) else ""
 
 
 def obstacle_text(obstacle: str) -> str:

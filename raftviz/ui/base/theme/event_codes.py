@@ -42,7 +42,7 @@ class Kind(IntEnum):
     OTHER_ANSWER = 11, "dashed", 1.3, 0.85, "arrow"
 
 
-class Fate(IntEnum):
+class MessageFate(IntEnum):
     """What happened to a message: for example, whether it was delivered or lost."""
 
     FLYING = 0

@@ -69,7 +69,7 @@ class Box(NamedTuple):
         return low < high
 
 
-class Line(NamedTuple):
+class LineSegment(NamedTuple):
     """A line segment between two points."""
 
     x1: float
@@ -109,7 +109,7 @@ class Line(NamedTuple):
         near_x, near_y = self.nearest(x, y)
         return hypot(x - near_x, y - near_y)
 
-    def crossing(self, other: "Line") -> float | None:
+    def crossing(self, other: "LineSegment") -> float | None:
         """Return the point of this line at which another line crosses it.
 
         The result is a position from 0 (start of this line) to 1 (end). If the lines do not cross,

@@ -6,7 +6,7 @@ from typing import Any, Protocol
 from PySide6.QtCore import QObject, QTimer, Signal
 from PySide6.QtWidgets import QProgressBar, QWidget
 
-from raftviz.tools.search.results import Progress
+from raftviz.tools.search.results import SearchProgress
 from raftviz.tools.search.search_process import SearchProcess
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import OptionButton
@@ -24,7 +24,7 @@ class Computation(Protocol):
     def poll(self) -> object:
         """Return the latest report. If there is no new report, return None.
 
-        A ``Progress`` or a list of results says that the computation continues. Any other report is the
+        A ``SearchProgress`` or a list of results says that the computation continues. Any other report is the
         last one.
         """
 
@@ -76,7 +76,7 @@ class BackgroundJob(QObject):
     def look(self) -> None:
         """If there is a new report, emit a signal with this report."""
         news = self._running.poll() if self._running is not None else None
-        if isinstance(news, Progress | list):
+        if isinstance(news, SearchProgress | list):
             self.progressed.emit(news)
         elif news is not None:
             self.stop()

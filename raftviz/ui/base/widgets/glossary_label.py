@@ -6,7 +6,7 @@ from textwrap import fill
 from PySide6.QtCore import QEvent, Qt, Signal
 from PySide6.QtGui import QEnterEvent
 
-from raftviz.core.reference.glossary import Entry, entry_of, linked, plain_meaning
+from raftviz.core.reference.glossary import GlossaryEntry, entry_of, linked, plain_meaning
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.labels import TEXT_LINK, LinkLabel
 
@@ -22,7 +22,7 @@ def with_words(text: str) -> str:
     return linked(text, lambda word, entry: word_link(entry, word, TEXT_LINK), escape)
 
 
-def word_link(entry: Entry, text: str, attributes: str = "") -> str:
+def word_link(entry: GlossaryEntry, text: str, attributes: str = "") -> str:
     """Return a link to a glossary entry as HTML."""
     return f'<a href="{SCHEME}{escape(entry.word)}" {attributes}>{escape(text)}</a>'
 

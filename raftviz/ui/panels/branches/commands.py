@@ -3,7 +3,7 @@
 from raftviz.core.session.edits import bookmark_at_cursor
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.panels.branches.controller import ONLY_IN_SIMULATIONS, BranchController
 from raftviz.ui.stage.playback.state_buttons import BranchSwitcher
 
@@ -23,65 +23,65 @@ def _has_bookmarks(context: AppContext) -> bool:
     return bool(context.session.session.bookmarks)
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "open-branch", "New branch", "Branch", ("N",),
         "Create a branch that begins at the displayed time. The current branch keeps its later events.",
         lambda c: c.session.open_branch(), _can_have_branches, short="New branch",
         formerly=("Open a branch here",),
     ),
-    Command(
+    WindowCommand(
         "next-branch", "Next branch", "Branch", ("Ctrl+B",),
         "Switch to the next branch, and stay at the displayed time.",
         lambda c: c.get(BranchController).look_further(1), _has_several,
     ),
-    Command(
+    WindowCommand(
         "last-branch", "Previous branch", "Branch", ("Ctrl+Shift+B",),
         "Switch to the previous branch, and stay at the displayed time.",
         lambda c: c.get(BranchController).look_further(-1), _has_several,
     ),
-    Command(
+    WindowCommand(
         "list-branches", "Choose a branch…", "Branch", ("Alt+B",),
         "Open the list of branches in the toolbar, so that you can choose another branch.",
         lambda c: c.get(BranchSwitcher).open_list(),
     ),
-    Command(
+    WindowCommand(
         "show-branches", "Branch tree", "Branch", ("Shift+B",),
         "Show all branches as a tree, with their notes and bookmarks.",
         lambda c: c.show_panel("branches"), formerly=("Tree of branches",),
     ),
-    Command(
+    WindowCommand(
         "rename-branch", "Rename the branch", "Branch", ("Alt+Shift+B", "Ctrl+F2"),
         "Enter a new name for the current branch.",
         lambda c: c.get(BranchController).rename(),
     ),
-    Command(
+    WindowCommand(
         "describe-branch", "Edit the branch…", "Branch", ("Shift+F2",),
         "Change the name, note and color of the current branch.",
         lambda c: c.get(BranchController).describe(), formerly=("Name, note and colour",),
     ),
-    Command(
+    WindowCommand(
         "delete-branch", "Delete the branch…", "Branch", ("Ctrl+Delete", "Ctrl+Backspace"),
         "Delete the current branch. You can undo this.",
         lambda c: c.get(BranchController).delete(), _has_several,
     ),
-    Command(
+    WindowCommand(
         "bookmark", "Bookmark…", "Branch", ("Ctrl+D",),
         "Add a bookmark at the displayed time. If this time already has a bookmark, edit it.",
         lambda c: c.get(BranchController).bookmark(), short="Bookmark…",
         formerly=("Bookmark here",),
     ),
-    Command(
+    WindowCommand(
         "next-bookmark", "Next bookmark", "Branch", ("Ctrl+Down",),
         "Go to the next bookmark of this branch.",
         lambda c: c.get(BranchController).go_further(), _has_bookmarks,
     ),
-    Command(
+    WindowCommand(
         "last-bookmark", "Previous bookmark", "Branch", ("Ctrl+Up",),
         "Go back to the previous bookmark of this branch.",
         lambda c: c.get(BranchController).go_further(back=True), _has_bookmarks,
     ),
-    Command(
+    WindowCommand(
         "delete-bookmark", "Delete the bookmark", "Branch", ("Ctrl+Shift+D",),
         "Delete the bookmark at the displayed time. You can undo this.",
         lambda c: c.get(BranchController).delete_bookmark(), requires(

@@ -143,7 +143,9 @@ class BranchController(QObject):
         has_color: bool = False,
     ) -> None:
         """Open a dialog in which the user edits a name and a note. It calls ``change`` with them."""
-        dialog = Naming(title, change, label, self._theme, self._window, has_color=has_color)
+        dialog = NameAndNoteDialog(
+            title, change, label, self._theme, self._window, has_color=has_color
+        )
         dialog.accepted.connect(self._controller.refresh)
         self._show(dialog)
 
@@ -388,7 +390,7 @@ class BranchController(QObject):
         self._context.open_dialog(dialog)
 
 
-class Naming(ScrollingDialog):
+class NameAndNoteDialog(ScrollingDialog):
     """A dialog that asks for the name and the note of a branch or bookmark.
 
     If ``has_color`` is True, the dialog also asks for the color of the branch. When the user confirms

@@ -24,7 +24,7 @@ from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.one_scroll_bar import OneScrollBar
 from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.branches.controller import BranchController
-from raftviz.ui.panels.branches.tree_widget import OWN_KEYS, BranchTree
+from raftviz.ui.panels.branches.tree_widget import OWN_KEYS, BranchTreeWidget
 
 _MOST_GAPS = 4
 """The maximum number of branches whose time without a leader is shown."""
@@ -49,7 +49,7 @@ class BranchPanel(View):
 
     def __init__(self, branches: BranchController, actions: Mapping[str, QAction]) -> None:
         super().__init__()
-        self.tree = BranchTree(branches)
+        self.tree = BranchTreeWidget(branches)
         self.bookmarks = BookmarkList(branches)
         self._only = _hint(_ONE_BRANCH)
         self._none = _hint(_NO_BOOKMARK)

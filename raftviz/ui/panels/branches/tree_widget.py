@@ -39,7 +39,7 @@ OWN_KEYS = (
 """The keys that the branches panel uses itself, although they are also shortcuts of the window."""
 
 
-class BranchTree(PaintedArea):
+class BranchTreeWidget(PaintedArea):
     """Shows all branches of a session on a shared time axis."""
 
     rows_changed = Signal()

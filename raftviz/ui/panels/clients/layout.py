@@ -6,21 +6,21 @@ from raftviz.core.sim.units import in_ms
 from raftviz.raft.addresses import Address, Naming
 from raftviz.system.immutable import value
 from raftviz.ui.base.theme.time_axis import TimeScale
-from raftviz.ui.panels.clients.model import Operation, Operations
+from raftviz.ui.panels.clients.model import ChartOperation, Operations
 
 MOST_BARS = 400
 """The maximum number of bars in a row. More bars would be too narrow to distinguish."""
 
 
 @value(eq=False)
-class Bar:
+class OperationBar:
     """The bar of an operation, from ``x0`` to ``x1``.
 
     ``waits`` is True if the client has no response yet. ``tries`` are the positions where the
     client sent the request again.
     """
 
-    operation: Operation
+    operation: ChartOperation
     row: int
     x0: float
     x1: float
@@ -42,22 +42,22 @@ class Crowd:
 
 
 @value(eq=False)
-class Chart:
+class OperationsLayout:
     """The layout of the chart. ``clients`` contains the rows from top to bottom."""
 
     clients: tuple[Address, ...]
-    bars: tuple[Bar, ...]
+    bars: tuple[OperationBar, ...]
     crowds: tuple[Crowd, ...]
 
 
 def chart(
     operations: Operations, scale: TimeScale, clients: Sequence[Address], head_us: int
-) -> Chart:
+) -> OperationsLayout:
     """Calculate the layout of the chart for these clients.
 
     The simulated time ends at ``head_us``.
     """
-    bars: list[Bar] = []
+    bars: list[OperationBar] = []
     crowds: list[Crowd] = []
     for row, client in enumerate(clients):
         found = operations.between(client, scale.start_us, scale.end_us)
@@ -68,17 +68,17 @@ def chart(
             crowds.append(Crowd(row, x0, x1, len(found)))
             found = [operation for operation in found if operation.unexplained]
         bars += [_bar(operation, row, scale, head_us) for operation in found]
-    return Chart(tuple(clients), tuple(bars), tuple(crowds))
+    return OperationsLayout(tuple(clients), tuple(bars), tuple(crowds))
 
 
-def _bar(operation: Operation, row: int, scale: TimeScale, head_us: int) -> Bar:
+def _bar(operation: ChartOperation, row: int, scale: TimeScale, head_us: int) -> OperationBar:
     waits = operation.answer is None
     end = head_us if waits else operation.answer_us
     tries = tuple(scale.x(attempt.time_us) for attempt in operation.attempts[1:])
-    return Bar(operation, row, scale.x(operation.call_us), scale.x(end), waits, tries)
+    return OperationBar(operation, row, scale.x(operation.call_us), scale.x(end), waits, tries)
 
 
-def bar_at(seen: Chart, x: float, row: int, reach: float) -> Operation | None:
+def bar_at(seen: OperationsLayout, x: float, row: int, reach: float) -> ChartOperation | None:
     """Return the operation with the nearest bar in a row, or None.
 
     The bar must be at most ``reach`` pixels away from the position ``x``.
@@ -89,8 +89,8 @@ def bar_at(seen: Chart, x: float, row: int, reach: float) -> Operation | None:
 
 
 def next_operation(
-    operations: Operations, current: Operation | None, count: int, step: int
-) -> Operation | None:
+    operations: Operations, current: ChartOperation | None, count: int, step: int
+) -> ChartOperation | None:
     """Return the next operation if ``step`` is 1, or the previous operation if ``step`` is -1.
 
     Operations are in the order of their requests. If ``current`` is None, return the last operation
@@ -101,7 +101,7 @@ def next_operation(
     return known[min(max(wanted, 0), len(known) - 1)] if known else None
 
 
-def operation_words(operation: Operation, head_us: int, naming: Naming) -> str:
+def operation_words(operation: ChartOperation, head_us: int, naming: Naming) -> str:
     """Return the tooltip that describes a client's operation."""
     is_waiting, asked_us = operation.answer is None, operation.call_us
     ended_us = head_us if is_waiting else operation.answer_us
@@ -116,7 +116,7 @@ def operation_words(operation: Operation, head_us: int, naming: Naming) -> str:
     return "\n".join(lines)
 
 
-def steps(operation: Operation, naming: Naming) -> list[tuple[int, str]]:
+def steps(operation: ChartOperation, naming: Naming) -> list[tuple[int, str]]:
     """Return the events of an operation, such as the response, with numbers and descriptions."""
     first, *again = operation.attempts
     told = [(first.event, f"{_ms(first.time_us)}  Request to {naming.name(first.server)}")]
@@ -128,7 +128,7 @@ def steps(operation: Operation, naming: Naming) -> list[tuple[int, str]]:
     return told
 
 
-def _response(operation: Operation) -> str:
+def _response(operation: ChartOperation) -> str:
     return f"Response “{operation.result}”" if operation.result else "Empty response"
 
 

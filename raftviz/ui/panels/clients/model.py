@@ -10,7 +10,7 @@ import attrs
 
 from raftviz.core.properties import client_operations
 from raftviz.core.properties.branch_facts import BranchFacts
-from raftviz.core.properties.linearizability import Verdict
+from raftviz.core.properties.linearizability import ResponseVerdict
 from raftviz.core.session.branch_index import BranchIndex
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import Branch, History, Record
@@ -23,7 +23,7 @@ TOO_MANY_ORDERS = "Too many operations overlap in time to check linearizability.
 
 
 @value
-class Attempt:
+class SendAttempt:
     """One attempt of a client to send a request to ``server``."""
 
     event: int
@@ -32,7 +32,7 @@ class Attempt:
 
 
 @attrs.define(eq=False)
-class Operation:
+class ChartOperation:
     """A client's command, from the first request to the response.
 
     ``call`` and ``answer`` are the event numbers of the first request and the response. ``answer``
@@ -44,7 +44,7 @@ class Operation:
     client: Address
     serial: int
     text: str
-    attempts: list[Attempt]
+    attempts: list[SendAttempt]
     answer: int | None = None
     answer_us: int = 0
     result: str = ""
@@ -60,12 +60,12 @@ class Operation:
         """The time of the first request in µs."""
         return self.attempts[0].time_us
 
-    def before(self, count: int) -> "Operation":
+    def before(self, count: int) -> "ChartOperation":
         """Return the operation as it was after the first ``count`` events."""
         attempts = [attempt for attempt in self.attempts if attempt.event < count]
         if self.answer is not None and self.answer < count:
             return self
-        return Operation(self.number, self.client, self.serial, self.text, attempts)
+        return ChartOperation(self.number, self.client, self.serial, self.text, attempts)
 
 
 class Operations(BranchIndex):
@@ -74,14 +74,14 @@ class Operations(BranchIndex):
     def __init__(self, history: History, branch: Branch, parent: "Operations | None") -> None:
         super().__init__(branch, parent)
         self.history = history
-        self.all: list[Operation] = []
-        self.of_client: dict[Address, list[Operation]] = {}
-        self._open: dict[Address, Operation] = {}
+        self.all: list[ChartOperation] = []
+        self.of_client: dict[Address, list[ChartOperation]] = {}
+        self._open: dict[Address, ChartOperation] = {}
         facts = parent._facts if parent is not None else None
         self._facts: BranchFacts = BranchFacts(history, branch, facts, {}, history.start.network)
         if parent is None:
             client_operations.note_if_checkable(self._facts, -1)
-        self._doubts: list[tuple[int, Verdict, Operation]] = []
+        self._doubts: list[tuple[int, ResponseVerdict, ChartOperation]] = []
         """The responses that violate linearizability or cannot be checked.
 
         For each response: its event number, the result of the check, and the operation.
@@ -100,7 +100,7 @@ class Operations(BranchIndex):
         self._doubts = [doubt for doubt in parent._doubts if doubt[0] < fork]
         self._answers = parent._answers[: bisect_left(parent._answers, fork)]
 
-    def _add(self, operation: Operation) -> None:
+    def _add(self, operation: ChartOperation) -> None:
         self.all.append(operation)
         self.of_client.setdefault(operation.client, []).append(operation)
 
@@ -117,10 +117,10 @@ class Operations(BranchIndex):
         now = after.operation
         if now is None:
             return
-        attempt = Attempt(number, record.time_us, now.asked)
+        attempt = SendAttempt(number, record.time_us, now.asked)
         if begun is not None:
             command = begun.command
-            new = Operation(len(self.all), after.id, command.serial, command.text, [attempt])
+            new = ChartOperation(len(self.all), after.id, command.serial, command.text, [attempt])
             self._add(new)
             self._open[after.id] = new
         elif (
@@ -141,9 +141,9 @@ class Operations(BranchIndex):
         operation.answer, operation.answer_us = number, record.time_us
         operation.result = client_operations.received_result(record) or ""
         self._answers.append(number)
-        if checked is not None and checked.verdict is not Verdict.FINE:
+        if checked is not None and checked.verdict is not ResponseVerdict.FINE:
             self._doubts.append((number, checked.verdict, operation))
-            operation.unexplained = checked.verdict is Verdict.BROKEN
+            operation.unexplained = checked.verdict is ResponseVerdict.BROKEN
 
     # Queries
 
@@ -157,7 +157,7 @@ class Operations(BranchIndex):
         """All clients that have sent a request, C1 first."""
         return sorted(self.of_client, reverse=True)
 
-    def verdict_at(self, count: int) -> tuple[Verdict, Operation | None]:
+    def verdict_at(self, count: int) -> tuple[ResponseVerdict, ChartOperation | None]:
         """Return whether the operations are linearizable after ``count`` events.
 
         Also return the operation that causes a negative result: its response violates
@@ -165,13 +165,13 @@ class Operations(BranchIndex):
         such operation, return None.
         """
         doubts = [doubt for doubt in self._doubts if doubt[0] < count]
-        for wanted in (Verdict.BROKEN, Verdict.UNKNOWN):
+        for wanted in (ResponseVerdict.BROKEN, ResponseVerdict.UNKNOWN):
             for _, verdict, operation in doubts:
                 if verdict is wanted:
                     return verdict, operation
-        return Verdict.FINE, None
+        return ResponseVerdict.FINE, None
 
-    def between(self, client: Address, first_us: float, last_us: float) -> list[Operation]:
+    def between(self, client: Address, first_us: float, last_us: float) -> list[ChartOperation]:
         """Return a client's operations that overlap a time range."""
         own = self.of_client[client]
         low = max(0, bisect_right(own, first_us, key=lambda o: o.call_us) - 1)
@@ -200,7 +200,7 @@ def verdict_words(operations: Operations, count: int) -> str:
             f"{many}. Linearizability cannot be checked, because the logs already contained entries when "
             "the simulation started. It is unknown when clients sent the commands in these entries."
         )
-    if verdict is Verdict.UNKNOWN:
+    if verdict is ResponseVerdict.UNKNOWN:
         return f"{many}. {TOO_MANY_ORDERS}"
     if not told:
         return "No client has received a response yet."

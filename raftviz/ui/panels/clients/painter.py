@@ -9,8 +9,8 @@ from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 from raftviz.ui.base.theme.chart_style import LEFT, RIGHT, Style, clipped, colored, pen, write
 from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale, ticks
-from raftviz.ui.panels.clients.layout import Bar, Chart, Crowd
-from raftviz.ui.panels.clients.model import Operation
+from raftviz.ui.panels.clients.layout import Crowd, OperationBar, OperationsLayout
+from raftviz.ui.panels.clients.model import ChartOperation
 from raftviz.ui.panels.clients.words import WAITS_PX, placed_words
 from raftviz.ui.stage.timeline.marker_painter import paint_axis, paint_cursor
 
@@ -65,9 +65,9 @@ class Rows:
 def paint_chart(
     painter: QPainter,
     area: QRectF,
-    seen: Chart,
+    seen: OperationsLayout,
     rows: Rows,
-    selected: Operation | None,
+    selected: ChartOperation | None,
     naming: Naming,
     *,
     head_us: int,
@@ -105,7 +105,7 @@ def paint_chart(
             write(painter, box, naming.name(client), style.bold, style.theme.text, RIGHT)
 
 
-def _paint_bar(painter: QPainter, bar: Bar, rows: Rows, *, selected: bool) -> None:
+def _paint_bar(painter: QPainter, bar: OperationBar, rows: Rows, *, selected: bool) -> None:
     """Paint the bar of an operation.
 
     If the client has no response yet, the bar is dashed and open on the right.
@@ -138,7 +138,7 @@ def _paint_bar(painter: QPainter, bar: Bar, rows: Rows, *, selected: bool) -> No
         painter.fillRect(QRectF(x - 0.7, y - 3, 1.4, box.height() + 4), QColor(theme.text))
 
 
-def _paint_words(painter: QPainter, seen: Chart, rows: Rows) -> None:
+def _paint_words(painter: QPainter, seen: OperationsLayout, rows: Rows) -> None:
     style = rows.style
     for bar, text, left in placed_words(
         seen, rows.scale.width, QFontMetricsF(style.small).horizontalAdvance

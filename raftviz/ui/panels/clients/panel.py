@@ -6,7 +6,7 @@ from PySide6.QtCore import QPointF, QRectF, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QResizeEvent, QWheelEvent
 from PySide6.QtWidgets import QListWidget, QListWidgetItem, QSizePolicy, QWidget
 
-from raftviz.core.properties.linearizability import Verdict
+from raftviz.core.properties.linearizability import ResponseVerdict
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.time_display import SINCE_START
@@ -22,14 +22,14 @@ from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.painted_area import set_scroll_range
 from raftviz.ui.base.widgets.time_chart import TimeChart
 from raftviz.ui.panels.clients.layout import (
-    Chart,
+    OperationsLayout,
     bar_at,
     chart,
     next_operation,
     operation_words,
     steps,
 )
-from raftviz.ui.panels.clients.model import Operation, Operations, verdict_words
+from raftviz.ui.panels.clients.model import ChartOperation, Operations, verdict_words
 from raftviz.ui.panels.clients.painter import Rows, paint_chart
 
 HINT = (
@@ -50,16 +50,16 @@ class ClientsChart(TimeChart):
     event_wanted = Signal(int)
     """Emitted with the number of the event to which the user wants to go."""
     selected = Signal(object)
-    """Emitted with the selected ``Operation``, or with None if no operation is selected."""
+    """Emitted with the selected ``ChartOperation``, or with None if no operation is selected."""
 
     def __init__(self) -> None:
         super().__init__(first_span_us=_FIRST_SPAN_US)
         self._operations: Operations | None = None
         self._moment: Moment | None = None
         self.naming = STANDARD_NAMING
-        self._chart: Chart | None = None
+        self._chart: OperationsLayout | None = None
         self._made_of: tuple[object, ...] = ()
-        self.chosen: Operation | None = None
+        self.chosen: ChartOperation | None = None
         self.setAccessibleName("Operations of clients")
         self.setToolTip(HINT)
         self.setAccessibleDescription(
@@ -90,7 +90,7 @@ class ClientsChart(TimeChart):
         super()._restyle()
         self._fit_rows()
 
-    def _seen(self) -> Chart:
+    def _seen(self) -> OperationsLayout:
         """Return the layout of the visible bars.
 
         If nothing has changed, return the previous layout.
@@ -133,7 +133,7 @@ class ClientsChart(TimeChart):
 
     # Handle mouse and keyboard input
 
-    def operation_at(self, at: QPointF) -> Operation | None:
+    def operation_at(self, at: QPointF) -> ChartOperation | None:
         """Return the operation at a position in the widget, or None."""
         if self._operations is None or at.x() < self._style.gutter:
             return None
@@ -211,14 +211,14 @@ class ClientsChart(TimeChart):
         if event is not None:
             self.event_wanted.emit(event)
 
-    def _choose(self, operation: Operation | None) -> None:
+    def _choose(self, operation: ChartOperation | None) -> None:
         if operation is not self.chosen:
             self.chosen = operation
             self.selected.emit(operation)
             self.viewport().update()
 
 
-def _same(operations: Operations, chosen: Operation) -> Operation | None:
+def _same(operations: Operations, chosen: ChartOperation) -> ChartOperation | None:
     """Find the operation on another branch that is the same as the selected one.
 
     Return None if the branches diverged before this operation began.
@@ -246,7 +246,7 @@ class ClientsView(IndexedPage[Operations]):
     def __init__(self) -> None:
         super().__init__(lambda history: Indexes(partial(Operations, history)))
         self._is_new_history = True
-        self._told: tuple[Operation | None, list[tuple[int, str]]] = (None, [])
+        self._told: tuple[ChartOperation | None, list[tuple[int, str]]] = (None, [])
         self.chart = ClientsChart()
         self.steps = QListWidget()
         self.verdict = text_label()
@@ -292,12 +292,12 @@ class ClientsView(IndexedPage[Operations]):
         verdict, _ = operations.verdict_at(moment.count)
         is_told = operations.all and not moment.secrecy.shows_only_facts
         self.verdict.setText(verdict_words(operations, moment.count) if is_told else "")
-        tone = "broken" if verdict is Verdict.BROKEN else "text"
+        tone = "broken" if verdict is ResponseVerdict.BROKEN else "text"
         set_style_property(self.verdict, "tone", tone)
 
     # User input
 
-    def _show_steps(self, operation: Operation | None) -> None:
+    def _show_steps(self, operation: ChartOperation | None) -> None:
         told = (operation, steps(operation, self.chart.naming) if operation is not None else [])
         if told == self._told:
             return

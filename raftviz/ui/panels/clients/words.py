@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator
 
-from raftviz.ui.panels.clients.layout import Bar, Chart, Crowd
+from raftviz.ui.panels.clients.layout import Crowd, OperationBar, OperationsLayout
 
 WAITS_PX = 10.0
 """How far the bar of an operation without a response extends beyond the last event, in pixels."""
@@ -11,21 +11,21 @@ _MARGIN_PX = 5.0
 
 
 def placed_words(
-    chart: Chart, width: float, measure: Callable[[str], float]
-) -> Iterator[tuple[Bar, str, float]]:
+    chart: OperationsLayout, width: float, measure: Callable[[str], float]
+) -> Iterator[tuple[OperationBar, str, float]]:
     """Yield each bar whose text has room, with the text and its left edge.
 
     ``width`` is the width of the chart, and ``measure`` returns the width of a text.
     """
-    rows: dict[int, list[Bar | Crowd]] = {}
-    parts: tuple[Bar | Crowd, ...] = (*chart.bars, *chart.crowds)
+    rows: dict[int, list[OperationBar | Crowd]] = {}
+    parts: tuple[OperationBar | Crowd, ...] = (*chart.bars, *chart.crowds)
     for part in sorted(parts, key=lambda part: part.x0):
         rows.setdefault(part.row, []).append(part)
     for row in rows.values():
         free = 0.0
         for part, following in zip(row, (*(shape.x0 for shape in row[1:]), width), strict=True):
             before, free = free, part.x1
-            if not isinstance(part, Bar):
+            if not isinstance(part, OperationBar):
                 continue
             command, start = part.operation.text, max(part.x0, 0.0)
             whole = command if part.waits else f"{command} → {part.operation.result or '–'}"

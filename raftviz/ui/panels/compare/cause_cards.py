@@ -19,7 +19,7 @@ from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout
-from raftviz.ui.panels.compare.difference_text import Step
+from raftviz.ui.panels.compare.difference_text import CauseStep
 from raftviz.ui.panels.why.reason_band import sections
 
 MOST_CARDS = 10
@@ -39,8 +39,8 @@ class ChainView(PageArea):
     def __init__(self) -> None:
         super().__init__()
         self.setAccessibleName("Causes of the difference")
-        self._coming: Iterator[Step] = iter(())
-        self._steps: list[Step] = []
+        self._coming: Iterator[CauseStep] = iter(())
+        self._steps: list[CauseStep] = []
         self._places: dict[int, int] = {}
         self._first = 0
         self._here = -1
@@ -50,7 +50,7 @@ class ChainView(PageArea):
             lambda: self._turn_to(self._first - MOST_CARDS),
             tip="Show the previous page of causes",
         )
-        self.cards = [StepCard() for _ in range(MOST_CARDS)]
+        self.cards = [CauseCard() for _ in range(MOST_CARDS)]
         self.next = push_button(
             "More causes",
             lambda: self._turn_to(self._first + MOST_CARDS),
@@ -71,7 +71,7 @@ class ChainView(PageArea):
         column.addLayout(_indented(self.next))
         column.addStretch(1)
 
-    def show_steps(self, head: str, steps: Iterable[Step]) -> None:
+    def show_steps(self, head: str, steps: Iterable[CauseStep]) -> None:
         """Show a difference between two branches, followed by its causes.
 
         ``head`` is an optional title that describes this difference.
@@ -134,7 +134,7 @@ class ChainView(PageArea):
         return self._steps[place].index if place < len(self._steps) else None
 
 
-class StepCard(QFrame):
+class CauseCard(QFrame):
     """A card that describes an event that differs between two branches, and the cause."""
 
     wanted = Signal(int)
@@ -167,7 +167,7 @@ class StepCard(QFrame):
         column.addWidget(self._reason)
         column.addWidget(self._link)
 
-    def show_step(self, step: Step) -> None:
+    def show_step(self, step: CauseStep) -> None:
         """Show an event on this card."""
         self.index = step.index
         when = f"{ms_text(step.time_us)} ms"

@@ -1,7 +1,7 @@
 """The commands that compare two branches."""
 
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.panels.compare.controller import CompareController
 
 
@@ -15,8 +15,8 @@ def _can_compare(context: AppContext) -> bool:
     return _comparing(context) or not context.session.session.spoilers.secrecy.viewpoint
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "compare", "Compare branches", "Branch", ("=",),
         "Show the current branch and the most similar branch side by side. Choose this command "
         "again to close the comparison. To compare with another branch, use the list of branches in "
@@ -24,40 +24,40 @@ COMMANDS: tuple[Command, ...] = (
         lambda c: c.get(CompareController).toggle(), _can_compare, short="Close comparison (Esc)",
         says=lambda c: "Close comparison" if _comparing(c) else "Compare branches",
     ),
-    Command(
+    WindowCommand(
         "compare-file", "Compare with a file…", "Branch", ("Alt+=",),
         "Compare the current branch with the simulation in a .raft file.",
         lambda c: c.get(CompareController).choose_file(), _can_compare,
     ),
-    Command(
+    WindowCommand(
         "next-difference", "Next difference", "Branch", ("I",),
         "Go to the next event that differs between the two compared branches.",
         lambda c: c.get(CompareController).go_further(), _comparing, short="Next difference ▸",
     ),
-    Command(
+    WindowCommand(
         "last-difference", "Previous difference", "Branch", ("Shift+I",),
         "Go back to the previous event that differs between the two compared branches.",
         lambda c: c.get(CompareController).go_further(back=True), _comparing,
         short="◂ Previous difference",
     ),
-    Command(
+    WindowCommand(
         "first-difference", "First difference", "Branch", ("Ctrl+Shift+I",),
         "Go to the first event that differs between the two compared branches.",
         lambda c: c.get(CompareController).go_to_divergence(), _comparing,
     ),
-    Command(
+    WindowCommand(
         "difference-cause", "Cause of the difference", "Branch", ("Alt+I",),
         "Go from the displayed difference to the earlier difference that caused it.",
         lambda c: c.get(CompareController).go_to_cause(), _comparing,
     ),
-    Command(
+    WindowCommand(
         "turn-side", "Select the other side", "Branch", ("\\",),
         "Select the other branch of the comparison. Your actions change only the selected branch. "
         "You can also click a branch to select it.",
         lambda c: c.get(CompareController).turn(), _comparing,
         formerly=("Other side", "Switch sides"),
     ),
-    Command(
+    WindowCommand(
         "swap-sides", "Swap left and right", "Branch", ("|",),
             "Show the left branch on the right, and the right branch on the left.",
         lambda c: c.session.comparing.swap(), _comparing,

@@ -29,7 +29,7 @@ DIFFERENT_START = "The branches already differ at the start of the simulation."
 
 
 @attrs.frozen
-class Step:
+class CauseStep:
     """An event in the list of causes of a difference. The list begins with the latest event.
 
     ``where`` names the branch in which the event happened. ``link`` describes how this event was
@@ -110,23 +110,23 @@ def _settings_words(comparison: Comparison, unlike: tuple[str, ...], sides: Side
     return "; ".join(words)
 
 
-def steps(comparison: Comparison, sides: Sides, index: int) -> Iterator[Step]:
+def steps(comparison: Comparison, sides: Sides, index: int) -> Iterator[CauseStep]:
     """Yield a difference, its cause, the cause of this cause, and so on."""
     return (_step(comparison, sides, at, link) for at, link in cause_chain(comparison, index))
 
 
-def step_without_terms(step: Step, moment: Moment) -> Step:
+def step_without_terms(step: CauseStep, moment: Moment) -> CauseStep:
     """If a lesson hides terms, remove them from a cause."""
     texts = step.sentence, step.reason, step.link
     sentence, reason, link = (text_without_terms(text, moment) for text in texts)
     return attrs.evolve(step, sentence=sentence or f"{LATER_LESSON}.", reason=reason, link=link)
 
 
-def _step(comparison: Comparison, sides: Sides, index: int, link: CauseLink) -> Step:
+def _step(comparison: Comparison, sides: Sides, index: int, link: CauseLink) -> CauseStep:
     left, right = comparison.records(index)
     record = left or right
     assert record is not None
-    return Step(
+    return CauseStep(
         index,
         comparison.time_us(index),
         _where(comparison, index, sides),

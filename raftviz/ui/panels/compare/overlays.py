@@ -55,7 +55,7 @@ def paint_sign(painter: QPainter, at: QPointF, radius: float, theme: Theme, widt
     paint_unequal(painter, at, 1.05 * radius, QColor(theme.text))
 
 
-class Marks(Overlay):
+class MarkOverlay(Overlay):
     """A transparent layer that paints marks on another widget. Clicks go to that widget."""
 
     def __init__(self, over: QWidget) -> None:
@@ -81,7 +81,7 @@ class Marks(Overlay):
         raise NotImplementedError
 
 
-class ServerMarks(Marks):
+class ServerMarks(MarkOverlay):
     """Paints the symbol ≠ on each server whose state differs between the two branches."""
 
     def __init__(self, canvas: ClusterCanvas) -> None:
@@ -109,7 +109,7 @@ class ServerMarks(Marks):
                 yield QPointF(sign.x - away, sign.y - away), min(_BADGE, 0.45 * sign.radius)
 
 
-class EntryMarks(Marks):
+class EntryMarks(MarkOverlay):
     """Marks each log entry that differs between the branches, or that only one branch contains."""
 
     def __init__(self, logs: LogsView) -> None:

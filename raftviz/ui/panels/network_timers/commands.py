@@ -2,12 +2,12 @@
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, has_server
+from raftviz.ui.base.session.command_type import WindowCommand, has_server
 from raftviz.ui.panels.network_timers.controller import NetworkTimersController
 from raftviz.ui.stage.ring.commands import naming_server
 
 
-def _switch(option: str, title: str, key: str, about: str) -> Command:
+def _switch(option: str, title: str, key: str, about: str) -> WindowCommand:
     """Return the command that turns an option on or off."""
 
     def is_on(context: AppContext) -> bool:
@@ -21,7 +21,7 @@ def _switch(option: str, title: str, key: str, about: str) -> Command:
         server = context.session.selected_server
         context.session.dispatch(acts.SetOption(option, not is_on(context), server))
 
-    return Command(
+    return WindowCommand(
         option.replace("_", "-"), title, "Cluster", (key,),
         f"{about} The option applies to the selected server, or to all if no server is selected.",
         run, says=naming_server(f"{title} ({{}})", title), acts=(acts.SetOption,), checked=is_on,
@@ -32,8 +32,8 @@ def _show_bugs(context: AppContext) -> None:
     context.show_in_panel("variants", context.session.selected_server)
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "load", "Network and timers…", "Cluster", ("Shift+R",),
         "Change the loss, latency, election timeout, heartbeat, disk and clock of the selected server or "
         "link, or of the whole cluster.",
@@ -56,7 +56,7 @@ COMMANDS: tuple[Command, ...] = (
         "parallel_write", "Send while writing", "Alt+Shift+I",
         "A leader sends an entry while it writes the entry to its own disk (parallel_write).",
     ),
-    Command(
+    WindowCommand(
         "server-variants", "Enable bugs on one server…", "Cluster", ("Alt+Shift+G",),
         "Open the list of typical bugs, and enable them only on the selected server.",
         _show_bugs, has_server, says=naming_server("Enable bugs on {}…", "Enable bugs on one server…"),

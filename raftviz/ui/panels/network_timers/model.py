@@ -14,7 +14,7 @@ from raftviz.core.sim.server_settings import settings_of, timing_warning
 from raftviz.core.sim.units import US_PER_S
 from raftviz.system.immutable import value
 from raftviz.teaching.lessons.model import ChallengeRules
-from raftviz.ui.panels.network_timers.rows import Group, Row, Span, Values
+from raftviz.ui.panels.network_timers.rows import Group, SettingRow, SettingValues, Span
 
 Scope = PickedServer | PickedLink | None
 """The object to which the sliders apply. None means the whole cluster."""
@@ -63,7 +63,7 @@ def headings(moment: Moment, scope: Scope) -> dict[Group, str]:
 
 
 def row_states(
-    session: Session, rows: tuple[Row, ...], scope: Scope, rules: ChallengeRules | None
+    session: Session, rows: tuple[SettingRow, ...], scope: Scope, rules: ChallengeRules | None
 ) -> list[RowState]:
     """Return the state of each row at the displayed time. ``rules`` are those of the open challenge.
 
@@ -89,14 +89,14 @@ def obstacle(session: Session, kind: type[acts.Action], rules: ChallengeRules | 
     return session.obstacle(kind) or ("" if is_allowed else NOT_IN_CHALLENGE)
 
 
-def _values(moment: Moment, network: Network, scope: Scope) -> Values:
+def _values(moment: Moment, network: Network, scope: Scope) -> SettingValues:
     settings, server, quality = moment.history.settings, _server(scope), network.quality
     if isinstance(scope, PickedLink):
         quality = network.quality_of(scope.source, scope.target)
     elif server:
         quality = quality_of_server(settings, network, server)
     every_us = max((client.every_us for client in moment.state.clients.values()), default=0)
-    return Values(quality, settings_of(settings, network, server), _per_second(every_us))
+    return SettingValues(quality, settings_of(settings, network, server), _per_second(every_us))
 
 
 def _per_second(every_us: int) -> int:
@@ -107,7 +107,7 @@ def _server(scope: Scope) -> int:
     return scope.id if isinstance(scope, PickedServer) else 0
 
 
-def action_for(row: Row, span: Span, scope: Scope) -> acts.Action:
+def action_for(row: SettingRow, span: Span, scope: Scope) -> acts.Action:
     """Return the action that sets the value of a row in a scope."""
     act = row.action(span)
     if scope is None or row.group == "clients":

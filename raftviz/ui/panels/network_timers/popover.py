@@ -30,7 +30,7 @@ from raftviz.ui.base.widgets.plain_text import literal
 from raftviz.ui.panels.network_timers import model
 from raftviz.ui.panels.network_timers.effects import Effects
 from raftviz.ui.panels.network_timers.row_editor import RowEditor
-from raftviz.ui.panels.network_timers.rows import ROWS, Group, Row, Span
+from raftviz.ui.panels.network_timers.rows import ROWS, Group, SettingRow, Span
 from raftviz.ui.stage.ring.request_text import suggested_target
 from raftviz.ui.stage.ring.requests import RequestController
 
@@ -201,7 +201,7 @@ class NetworkTimers(QFrame):
 
     # Act
 
-    def _act(self, row: Row, span: Span) -> None:
+    def _act(self, row: SettingRow, span: Span) -> None:
         self._session.dispatch(model.action_for(row, span, self.scope))
 
     def _send(self) -> None:

@@ -13,7 +13,7 @@ from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.panels.network_timers.model import RowState
-from raftviz.ui.panels.network_timers.rows import Row, Span
+from raftviz.ui.panels.network_timers.rows import SettingRow, Span
 from raftviz.ui.panels.network_timers.slider import Slider
 
 _ENDS = (", shortest", ", longest")
@@ -30,7 +30,7 @@ class RowEditor(QObject):
     failed = Signal(str)
     """Emitted with a sentence about an invalid typed value."""
 
-    def __init__(self, row: Row, parent: QWidget) -> None:
+    def __init__(self, row: SettingRow, parent: QWidget) -> None:
         super().__init__(parent)
         self.row = row
         self._state: RowState | None = None

@@ -25,7 +25,7 @@ MOST_REQUESTS = US_PER_S // MIN_REQUEST_INTERVAL_US
 
 
 @value
-class Values:
+class SettingValues:
     """The values of all rows. ``requests`` is the number of regular requests per second."""
 
     quality: LinkQuality
@@ -34,7 +34,7 @@ class Values:
 
 
 @value(eq=False)
-class Row:
+class SettingRow:
     """A row with a slider and a text field.
 
     ``read`` finds its value, and ``kind`` is the action that sets the value. If the slider has one
@@ -45,14 +45,14 @@ class Row:
     about: str
     group: Group
     kind: Callable[[Any], acts.Action]
-    read: Callable[[Values], Any]
+    read: Callable[[SettingValues], Any]
     scale: Scale
     unit: Literal["ms", "%", "/s"] = "ms"
     is_range: bool = False
     handles: int = 1
     spread: float = 1.0
 
-    def span(self, values: Values) -> Span:
+    def span(self, values: SettingValues) -> Span:
         """Return the value of this row."""
         found = self.read(values)
         return (found[0], found[1]) if self.is_range else (found, found)
@@ -102,39 +102,39 @@ def _durations(low_ms: float, high_ms: float, *, has_zero: bool = False) -> Scal
 
 
 ROWS = (
-    Row(
+    SettingRow(
         "Loss", "The percentage of messages that are lost.",
         "links", acts.SetLoss, lambda values: values.quality.loss,
         _percent(0, 1, 2, 3, 5, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100), "%",
     ),
-    Row(
+    SettingRow(
         "Latency", "The time that a message needs to reach its receiver.",
         "links", acts.SetLatency, lambda values: values.quality.latency_us,
         _durations(1, 1_000, has_zero=True), is_range=True, spread=1.5,
     ),
-    Row(
+    SettingRow(
         "Election timeout", "A server that hears from no leader for a random time in this range starts an election.",
         "servers", acts.SetElectionTimeout, lambda values: values.server.election_timeout_us,
         _durations(5, 5_000), is_range=True, handles=2,
     ),
-    Row(
+    SettingRow(
         "Heartbeat", "The time between two heartbeats of a leader.",
         "servers", acts.SetHeartbeat, lambda values: values.server.heartbeat_us, _durations(5, 5_000),
     ),
-    Row(
+    SettingRow(
         "Disk", "The time that a server needs to write to its disk.",
         "servers", acts.SetDisk, lambda values: values.server.disk_us, _durations(1, 1_000), is_range=True,
     ),
-    Row(
+    SettingRow(
         "Apply", "The time that the state machine needs to apply committed entries.",
         "servers", acts.SetApply, lambda values: values.server.apply_us, _durations(1, 1_000, has_zero=True),
     ),
-    Row(
+    SettingRow(
         "Clock", "The speed of the clock. Above 100 %, all timers of the server expire earlier.",
         "servers", acts.SetClock, lambda values: values.server.clock,
         _percent(25, 33, 50, 60, 70, 80, 90, 95, 100, 105, 110, 120, 130, 150, 200, 300, 400), "%",
     ),
-    Row(
+    SettingRow(
         "Requests", "Regular requests per second. A client waits for each response, so it can send fewer.",
         "clients", acts.SetRequests, lambda values: values.requests,
         Scale.logarithmic(1, MOST_REQUESTS, has_zero=True), "/s",

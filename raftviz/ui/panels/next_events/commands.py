@@ -4,7 +4,7 @@ from typing import Any
 
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.base.session.command_type import WindowCommand, requires
 
 
 def _choose(context: AppContext) -> Any:
@@ -19,20 +19,20 @@ def _can_let_happen(context: AppContext) -> bool:
     return view is not None and view.row is not None
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "next", "Choose the next event", "Time", ("A",),
         "Pause the simulation, and choose from a list which event happens next.",
         _choose, formerly=("What may happen next",),
     ),
-    Command(
+    WindowCommand(
         "let-happen", "Run the chosen event", "Time", ("E",),
         "Let the event that is selected in the list of next events happen now, even if it would usually "
         "happen later.",
         lambda c: c.panels["next-events"].view.let_happen(), _can_let_happen, short="Run event",
         formerly=("Let it happen now",),
     ),
-    Command(
+    WindowCommand(
         "next-only", "Show only events of the selected server", "Time", ("Shift+A",),
         native_keys("In the list of next events, show only events of the selected server or client. Press "
         "Shift+A again to show all events."),

@@ -8,7 +8,7 @@ from raftviz.core.sim.host import Host, Status
 from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import command_words
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Can, Command, requires
+from raftviz.ui.base.session.command_type import Can, WindowCommand, requires
 from raftviz.ui.base.session.controller import SessionController
 
 
@@ -55,70 +55,70 @@ def _can_go(step: int) -> Can:
     return requires(hint)(lambda c: 0 <= _history_position(c)[0] + step <= _history_position(c)[1])
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "why", "Why?", "Why", ("Q",),
         "Explain what happened to the selected server, message, log entry or vote, and show the "
         "causes and effects. If nothing is selected, explain the last event.",
         _ask,
     ),
-    Command(
+    WindowCommand(
         "contradiction", "Explain the violation", "Why", ("Shift+Q",),
         "Show the two events that together violate a property of Raft.",
         _show_contradiction, requires("No property of Raft is violated.")(lambda c: bool(c.session.session.violations)),
         formerly=("Show the contradiction",),
     ),
-    Command(
+    WindowCommand(
         "entry-before", "Select the previous entry", "Why", ("L",),
         "Select the log entry before the selected entry. If no entry is selected, select the newest "
         "entry of the selected server, or of the leader if no server is selected.",
         lambda c: choose_entry(c.session, -1), formerly=("Select an entry",),
     ),
-    Command(
+    WindowCommand(
         "entry-behind", "Select the next entry", "Why", ("Shift+L",),
         "Select the log entry after the selected entry.",
         lambda c: choose_entry(c.session, 1), formerly=("Select a newer entry",),
     ),
-    Command(
+    WindowCommand(
         "next-vote", "Select the next vote", "Why", ("O",),
         "Select the next vote in the current election. If no vote is selected, select the first one.",
         lambda c: choose_vote(c.session, 1), formerly=("Select a vote",),
     ),
-    Command(
+    WindowCommand(
         "last-vote", "Select the previous vote", "Why", ("Shift+O",),
         "Select the previous vote in the current election. If no vote is selected, select the last one.",
         lambda c: choose_vote(c.session, -1),
     ),
-    Command(
+    WindowCommand(
         "why-up", "Explain a cause", "Why", ("Alt+Up",),
         "Show the explanation of the cause that is selected in the Why panel. If no cause is selected, "
         "use the first cause.",
         lambda c: c.open_panel("why").up(), formerly=("Walk to what led to it",),
     ),
-    Command(
+    WindowCommand(
         "why-down", "Explain an effect", "Why", ("Alt+Down",),
         "Show the explanation of the effect that is selected in the Why panel. If no effect is selected, "
         "use the first effect.",
         lambda c: c.open_panel("why").down(), formerly=("Walk to what it caused",),
     ),
-    Command(
+    WindowCommand(
         "why-back", "Back", "Why", ("Alt+Left",),
         "Go back to the previous explanation in the Why panel.",
         lambda c: c.open_panel("why").back(), _can_go(-1), formerly=("Back on the walk",),
     ),
-    Command(
+    WindowCommand(
         "why-forward", "Forward", "Why", ("Alt+Right",),
         "Go to the explanation that the Why panel showed before you went back.",
         lambda c: c.open_panel("why").forward(), _can_go(1), formerly=("Forward on the walk",),
     ),
-    Command(
+    WindowCommand(
         "why-now", "Back to the selection", "Why", ("Alt+Home",),
         "In the Why panel, go back to the explanation of the selected object, for example a server. If "
         "nothing is selected, go to the explanation of the last event.",
         lambda c: c.open_panel("why").now(), _can_go(-1),
         formerly=("End the walk", "Explain the current event"),
     ),
-    Command(
+    WindowCommand(
         "why-go", "Go to this event", "Why", ("Ctrl+Return",),
         "Go to the time of the event that the Why panel explains.", lambda c: c.open_panel("why").go_there(),
         formerly=("Go there in time",),

@@ -25,7 +25,7 @@ from raftviz.system.immutable import NOTHING, frequent_value, value
 from raftviz.system.text_rules import for_display
 from raftviz.ui.base.theme.theme import Stripes
 from raftviz.ui.stage.logs.focus import LogsFocus, focus_of, shown_log
-from raftviz.ui.stage.logs.replication import Arrival, Tally, arrival_of, tally_of
+from raftviz.ui.stage.logs.replication import ArrivingEntries, CopyTally, arrival_of, tally_of
 from raftviz.ui.stage.model.islands import Groups, Regrouping
 from raftviz.ui.stage.model.motion import Start
 from raftviz.ui.stage.model.state import StageState
@@ -79,7 +79,7 @@ class LogRow:
     head: RowHead
     body: RowBody
     band_end: int = 0
-    arrivals: tuple[Arrival, ...] = ()
+    arrivals: tuple[ArrivingEntries, ...] = ()
 
 
 @frequent_value
@@ -127,7 +127,7 @@ class LogsTable:
     rows: tuple[LogRow, ...]
     extent: Extent
     commit: Commit = attrs.Factory(Commit)
-    tallies: tuple[Tally, ...] = ()
+    tallies: tuple[CopyTally, ...] = ()
     focus: LogsFocus = attrs.Factory(LogsFocus)
     details: Details = USUAL_DETAILS
     stripes: Stripes = ()

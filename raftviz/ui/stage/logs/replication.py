@@ -15,7 +15,7 @@ from raftviz.system.plurals import counted
 
 
 @frequent_value
-class Arrival:
+class ArrivingEntries:
     """Entries that a follower lacks, and that are on their way from ``since_us`` to ``arrives_us``.
 
     The follower will delete its entries from ``conflict`` on, unless this index is 0.
@@ -57,7 +57,7 @@ class ConsistencyCheck:
 
 
 @frequent_value
-class Tally:
+class CopyTally:
     """The copies that a leader knows of, for its uncommitted entries from ``first`` on.
 
     ``groups`` has the ``match_index`` of each voter. During joint consensus, it has two items: the old
@@ -104,7 +104,7 @@ class Tally:
         return f"{name} knows of {known}, and {needs} {old_needed} and {new_needed}."
 
 
-def arrival_of(moment: Moment, flight: Flight, host: Host) -> Arrival | None:
+def arrival_of(moment: Moment, flight: Flight, host: Host) -> ArrivingEntries | None:
     """Describe a request with entries that is on its way to a host.
 
     Return None if the host has the entries, or if the stage shows that the request will be lost.
@@ -123,7 +123,9 @@ def arrival_of(moment: Moment, flight: Flight, host: Host) -> Arrival | None:
     conflict = (
         _predicted_conflict(moment, request, host) if entries[0].index <= log.last_index else 0
     )
-    return Arrival(flight.source, tuple(entries), flight.time_of(0), flight.arrives_us, conflict)
+    return ArrivingEntries(
+        flight.source, tuple(entries), flight.time_of(0), flight.arrives_us, conflict
+    )
 
 
 def _predicted_conflict(moment: Moment, request: AppendEntriesRequest, host: Host) -> int:
@@ -179,7 +181,7 @@ def check_in(branch: Branch, number: int) -> ConsistencyCheck | None:
     return ConsistencyCheck(event.flight.source, host.id, index, term, found, is_usual)
 
 
-def tally_of(moment: Moment, committed: Committed, leader: Host) -> Tally | None:
+def tally_of(moment: Moment, committed: Committed, leader: Host) -> CopyTally | None:
     """Count the copies of a leader's uncommitted entries, unless this would answer a question."""
     server, log, history = leader.server, leader.server.log, moment.history
     if server.commit_index >= log.last_index or moment.secrecy.hides_conclusions:
@@ -201,4 +203,4 @@ def tally_of(moment: Moment, committed: Committed, leader: Host) -> Tally | None
         if voters
     ]
     has_bug = bool(variants or history.own_rules) or moment.network.is_overruled
-    return Tally(leader.id, server.current_term, log, first + 1, tuple(groups), has_bug)
+    return CopyTally(leader.id, server.current_term, log, first + 1, tuple(groups), has_bug)

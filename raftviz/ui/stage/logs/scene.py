@@ -26,7 +26,7 @@ from raftviz.ui.stage.logs.pieces import (
     SignLook,
     TextLook,
 )
-from raftviz.ui.stage.logs.replication import Arrival, ConsistencyCheck
+from raftviz.ui.stage.logs.replication import ArrivingEntries, ConsistencyCheck
 from raftviz.ui.stage.logs.row_pieces import body_pieces, fitting, head_pieces
 from raftviz.ui.stage.model.islands import Groups
 from raftviz.ui.stage.model.motion import Start
@@ -390,7 +390,9 @@ def _copies(
     yield Piece(TextLook(text, size, align=-1), Box(x, places.bottom - 1, wide, places.line))
 
 
-def _flights(shape: RowShape, flights: tuple[tuple[Arrival, float, float], ...]) -> Iterator[Piece]:
+def _flights(
+    shape: RowShape, flights: tuple[tuple[ArrivingEntries, float, float], ...]
+) -> Iterator[Piece]:
     """Yield a copy of each entry that is on its way between two rows."""
     for arrival, source, target in flights:
         if arrival.arrives_us < NEVER:

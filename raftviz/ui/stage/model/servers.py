@@ -48,7 +48,7 @@ _YOU, _YOUR_SERVER = Words("you", "accent"), Words("your server", "accent")
 
 
 @frequent_value
-class Election:
+class WonElection:
     """The event in which a server became the leader, and the sender of the deciding vote, or 0."""
 
     start: Start
@@ -83,7 +83,7 @@ class ServerState(Replaceable):
     remarks: tuple[Words, ...] = ()
     is_broken: bool = False
     is_writing: bool = False
-    election: Election | None = None
+    election: WonElection | None = None
     is_seen: bool = True
 
     @property
@@ -275,7 +275,7 @@ def _count_words(host: Host, cluster: Cluster) -> str:
     return f"{counted(of_new, noun)}, needs {majority(len(new))}"
 
 
-def _election(moment: Moment, leader: Server) -> Election | None:
+def _election(moment: Moment, leader: Server) -> WonElection | None:
     branch, history = moment.branch, moment.history
     since = branch.count_at(branch.time_at(moment.count) - motion_us(history.settings))
     if type(history.host_at(branch, leader.id, since).server.role) is Leader:
@@ -285,6 +285,6 @@ def _election(moment: Moment, leader: Server) -> Election | None:
         record = branch[number]
         if isinstance(record.before, Host) and type(record.before.server.role) is not Leader:
             voter = record.event.flight.source if isinstance(record.event, Delivered) else 0
-            return Election(Start(number, record.time_us), voter)
+            return WonElection(Start(number, record.time_us), voter)
         number = branch.last_change(leader.id, number)
     return None

@@ -64,7 +64,7 @@ class ClientState:
 
 
 @value(eq=False)
-class Setting:
+class StageBackdrop:
     """The parts of the stage that change only with the network, a lesson's secrets, or a violation.
 
     ``bug_words`` are the texts for the badge of the enabled bugs, the longest first.
@@ -87,7 +87,7 @@ class StageState:
 
     moment: Moment
     cluster: State
-    setting: Setting
+    setting: StageBackdrop
     members: Mapping[int, Members]
     servers: tuple[ServerState, ...]
     clients: tuple[ClientState, ...]
@@ -174,7 +174,7 @@ def _setting(
     network: Network,
     broken: Broken,
     inputs: tuple[object, ...],
-) -> Setting:
+) -> StageBackdrop:
     cluster = cluster_at(moment)
     options = {
         server: network.current_options(cluster.options, server)
@@ -186,7 +186,7 @@ def _setting(
     groups = groups_of(servers, network)
     bugs = network.all_variants if "bugs" in around.details else ()
     named = [f"Bug: {title_of(bugs[0])}"] if len(bugs) == 1 and moment.named_variants else []
-    return Setting(
+    return StageBackdrop(
         inputs,
         network,
         groups,
@@ -240,7 +240,7 @@ def _client(moment: Moment, client: Client) -> ClientState:
     return ClientState(client.id, name, command, moment.naming.name(operation.asked))
 
 
-def _islands(moment: Moment, cluster: State, setting: Setting) -> tuple[Island, ...]:
+def _islands(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[Island, ...]:
     if not setting.groups:
         return ()
     sides = partition_sides(cluster.hosts, setting.network, cluster_at(moment))

@@ -5,7 +5,7 @@ from functools import partial
 
 from raftviz.core.session.event_search import BY_ID
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command
+from raftviz.ui.base.session.command_type import WindowCommand
 from raftviz.ui.stage.playback.navigation import Navigation
 
 _KINDS = {
@@ -22,10 +22,10 @@ _KINDS = {
 """For each kind of event: the key of its commands, a description, and its former titles."""
 
 
-def _of_each_kind(word: str, go: str, modifiers: str, *, back: bool) -> Iterator[Command]:
+def _of_each_kind(word: str, go: str, modifiers: str, *, back: bool) -> Iterator[WindowCommand]:
     """Yield the commands that go to the next or previous event of a kind, such as the next commit."""
     for kind, (key, about, *former) in _KINDS.items():
-        yield Command(
+        yield WindowCommand(
             f"{'last' if back else 'next'}-{kind}", f"{word} {BY_ID[kind].title}", "Time", (f"{modifiers}+{key}",),
             f"{go} event in which {about}.",
             partial(_go_to, kind=kind, back=back),
@@ -37,39 +37,39 @@ def _go_to(context: AppContext, *, kind: str, back: bool) -> None:
     context.get(Navigation).to_kind(BY_ID[kind], back=back)
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "play", "Play or pause", "Time", ("Space",), "Start or pause the simulation.",
         lambda c: c.session.toggle(),
     ),
-    Command(
+    WindowCommand(
         "step", "Next event", "Time", ("Right",), "Go to the next event.",
         lambda c: c.session.step(),
     ),
-    Command(
+    WindowCommand(
         "step-back", "Previous event", "Time", ("Left",), "Go back by one event.",
         lambda c: c.session.step_back(),
     ),
-    Command(
+    WindowCommand(
         "step-notable", "Next important event", "Time", ("Shift+Right",),
         "Go to the next important event: an action (such as a crash), a commit, or a change of role or "
         "term.",
         lambda c: c.get(Navigation).to_important(), formerly=("Next event worth looking at",),
     ),
-    Command(
+    WindowCommand(
         "step-back-notable", "Previous important event", "Time", ("Shift+Left",),
         "Go back to the previous important event: an action (such as a crash), a commit, or a change of "
         "role or term.",
         lambda c: c.get(Navigation).to_important(back=True),
         formerly=("Previous event worth looking at",),
     ),
-    Command(
+    WindowCommand(
         "step-by", "Next event of the chosen kind", "Time", ("Ctrl+Right",),
         "Go to the next event of the kind that you chose. To choose a kind, click the time in the "
         "toolbar, then “Step by”.",
         lambda c: c.get(Navigation).to_kind(), formerly=("Next of the chosen kind",),
     ),
-    Command(
+    WindowCommand(
         "step-back-by", "Previous event of the chosen kind", "Time", ("Ctrl+Left",),
         "Go back to the previous event of the kind that you chose. To choose a kind, click the time in "
         "the toolbar, then “Step by”.",
@@ -77,38 +77,38 @@ COMMANDS: tuple[Command, ...] = (
     ),
     *_of_each_kind("Next", "Go to the next", "Alt", back=False),
     *_of_each_kind("Previous", "Go back to the previous", "Alt+Shift", back=True),
-    Command(
+    WindowCommand(
         "go-to", "Go to…", "Time", ("Ctrl+G",),
         "Enter a time, such as 1284.2ms, or the number of an event, such as #412. raftviz then goes to "
         "this time or event.",
         lambda c: c.get(Navigation).ask_place(),
     ),
-    Command(
+    WindowCommand(
         "until", "Find a moment…", "Time", ("Ctrl+F",),
         "Go to the next or previous time at which a condition becomes true, such as "
         "“leader.term >= 3”.",
         lambda c: c.get(Navigation).ask_condition(), formerly=("Go on until",),
     ),
-    Command(
+    WindowCommand(
         "home", "Go to the start", "Time", ("Home",), "Go to the start of the simulation.",
         lambda c: c.session.home(), formerly=("To the beginning",),
     ),
-    Command(
+    WindowCommand(
         "end", "Go to the end", "Time", ("End",),
         "Go to the last event that has been simulated so far.",
         lambda c: c.session.end(), formerly=("To the end",),
     ),
-    Command(
+    WindowCommand(
         "auto-speed", "Auto speed", "Time", ("Shift+Space",),
         "Play elections, commits, failures and your actions slowly, and everything else "
         "fast.",
         lambda c: c.session.set_speed(None),
     ),
-    Command(
+    WindowCommand(
         "slower", "Slower", "Time", ("[",), "Play the simulation more slowly.",
         lambda c: c.session.change_speed(-1),
     ),
-    Command(
+    WindowCommand(
         "faster", "Faster", "Time", ("]",), "Play the simulation faster.",
         lambda c: c.session.change_speed(1),
     ),

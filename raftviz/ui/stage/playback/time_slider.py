@@ -8,7 +8,7 @@ from raftviz.core.explain.facts import is_told
 from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.termless_text import without_terms
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.milestones import Milestone, Topic, Weight
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
 from raftviz.core.sim.host import Host
 from raftviz.ui.base.qt.accessibility import announce
 from raftviz.ui.base.qt.hover import show_tooltip
@@ -126,9 +126,9 @@ class TimeSlider(QWidget):
     def _color(self, mark: Milestone) -> str:
         session, theme = self._controller.session, self._theme
         after = session.branch[mark.number].after
-        if mark.kind is Topic.VIOLATION:
+        if mark.kind is MilestoneKind.VIOLATION:
             return theme.broken
-        if isinstance(after, Host) and mark.kind is not Topic.ACTION:
+        if isinstance(after, Host) and mark.kind is not MilestoneKind.ACTION:
             return theme.term(after.server.current_term).line
         return theme.text
 

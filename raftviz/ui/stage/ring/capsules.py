@@ -12,8 +12,14 @@ from raftviz.ui.base.theme.message_symbols import REFUSALS, REQUESTS, Shape
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.ring.lanes import NEAR_THE_CUT, Lane, free_stretch, lane_of, lane_with_room
-from raftviz.ui.stage.ring.layout_types import Layout, line_height
-from raftviz.ui.stage.ring.message_data import Capsule, MessageFace, MessageLook, Outline, Row
+from raftviz.ui.stage.ring.layout_types import RingLayout, line_height
+from raftviz.ui.stage.ring.message_data import (
+    Capsule,
+    CapsuleRow,
+    MessageFace,
+    MessageLook,
+    Outline,
+)
 from raftviz.ui.stage.ring.notes import halves, note_places
 
 PADDING, MARK, TILE_PADDING = 0.55, 1.15, 0.35
@@ -26,7 +32,7 @@ _WIDEST_LINE = 13.0
 
 _QUESTIONS = frozenset({"vote", "pre_vote", "lens"})
 
-_Choices = tuple[tuple[Row, ...], ...]
+_Choices = tuple[tuple[CapsuleRow, ...], ...]
 """The lines of several capsules for the same message, the best first."""
 
 
@@ -46,7 +52,7 @@ def token_face(
 
 @lru_cache(maxsize=4096)
 def message_look(
-    plan: Layout,
+    plan: RingLayout,
     link: tuple[Address, Address],
     shape: Shape,
     term: int,
@@ -86,30 +92,31 @@ def _wordings(words: MessageWords, fate: str) -> tuple[_Choices, _Choices]:
     prefix = fate or (f"term {words.term}" if words.term else "")
     said = f"“{words.text}”" if fate and words.importance < Importance.ROUTINE else words.text
     text = short_terms(f"{prefix}: {said}" if prefix else said)
-    tile, (*upper, lower) = _tile(words) if fate != "lost" else Row(""), halves(text)
-    single_row: tuple[Row, ...] = (Row(text, *tile[1:]),)
-    two = *map(Row, upper), Row(lower, *tile[1:])
-    two = (Row(text), tile) if tile.tile else two
+    tile, (*upper, lower) = _tile(words) if fate != "lost" else CapsuleRow(""), halves(text)
+    single_row: tuple[CapsuleRow, ...] = (CapsuleRow(text, *tile[1:]),)
+    two = *map(CapsuleRow, upper), CapsuleRow(lower, *tile[1:])
+    two = (CapsuleRow(text), tile) if tile.tile else two
     if row_width(single_row[0], 10) > 10 * _WIDEST_LINE:
         single_row, two = two, single_row
-    short = single_row, two, *[(Row(fate),)] * bool(fate)
+    short = single_row, two, *[(CapsuleRow(fate),)] * bool(fate)
     if not words.values or fate == "lost":
         return short, ()
-    brief = Row(words.values.replace(" of term ", ", t"))
-    return short, ((*single_row, Row(words.values)), (*single_row, brief), (*two, brief))
+    brief = CapsuleRow(words.values.replace(" of term ", ", t"))
+    return short, ((*single_row, CapsuleRow(words.values)), (*single_row, brief), (*two, brief))
 
 
 def _asked_capsule(
-    plan: Layout, link: tuple[Address, Address], token: MessageFace, words: MessageWords
+    plan: RingLayout, link: tuple[Address, Address], token: MessageFace, words: MessageWords
 ) -> tuple[Lane, Capsule] | None:
     """Return a capsule with all values, and a lane that has room for it. A tiny diagram has none."""
-    term, text, tile = Row(f"term {words.term}"), words.text, _tile(words)[1:]
+    term, text, tile = CapsuleRow(f"term {words.term}"), words.text, _tile(words)[1:]
     values = words.values.splitlines()
     brief = [
-        Row(value.replace(" of term ", ", t").replace("my commit", "commit")) for value in values
+        CapsuleRow(value.replace(" of term ", ", t").replace("my commit", "commit"))
+        for value in values
     ]
-    whole = Row(f"{term.text}: {text}", *tile), *map(Row, values)
-    choices = whole, (Row(f"{term.text}: {text}"), *brief), (term, Row(text), *brief)
+    whole = CapsuleRow(f"{term.text}: {text}", *tile), *map(CapsuleRow, values)
+    choices = whole, (CapsuleRow(f"{term.text}: {text}"), *brief), (term, CapsuleRow(text), *brief)
     for scale, rows in product((1.0, 0.8), choices):
         face = capsule_face(token, rows, scale * plan.font)
         if lane := lane_with_room(plan, *link, (face.half_w, face.half_h)):
@@ -117,31 +124,31 @@ def _asked_capsule(
     return None
 
 
-def _tile(words: MessageWords) -> Row:
+def _tile(words: MessageWords) -> CapsuleRow:
     if not words.entries:
-        return Row("")
+        return CapsuleRow("")
     texts = [
         "config" if entry.configuration else for_display(entry.text) for entry in words.entries[:3]
     ]
     text = ", ".join(texts)
     if len(text) > _LONGEST_TILE:
         text = f"{texts[0][: _LONGEST_TILE - 2]}{', ' * (len(texts) > 1)}…"
-    return Row("", text, first_with_color(words.entries[-1].term))
+    return CapsuleRow("", text, first_with_color(words.entries[-1].term))
 
 
-def row_width(row: Row, font: float) -> float:
+def row_width(row: CapsuleRow, font: float) -> float:
     """Return the width of a line of a capsule."""
     tile = text_width(row.tile, font) + 2 * TILE_PADDING * font if row.tile else 0.0
     return tile + (text_width(row.text, font) + 0.3 * font * bool(tile) if row.text else 0.0)
 
 
-def row_height(row: Row, font: float) -> float:
+def row_height(row: CapsuleRow, font: float) -> float:
     """Return the height of a line of a capsule."""
     return line_height(font) + (2 if row.tile else -1)
 
 
 @lru_cache(maxsize=256)
-def capsule_face(token: MessageFace, rows: tuple[Row, ...], font: float) -> MessageFace:
+def capsule_face(token: MessageFace, rows: tuple[CapsuleRow, ...], font: float) -> MessageFace:
     """Return the capsule with these lines for a token."""
     has_mark = token.outline != "request" or token.is_held
     sides = 2 * PADDING + MARK * has_mark + 0.5 * (token.outline == "no")
@@ -152,7 +159,7 @@ def capsule_face(token: MessageFace, rows: tuple[Row, ...], font: float) -> Mess
 
 
 def _fitted(
-    plan: Layout,
+    plan: RingLayout,
     link: tuple[Address, Address],
     token: MessageFace,
     choices: _Choices,
@@ -171,7 +178,7 @@ def _fitted(
 
 @lru_cache(maxsize=4096)
 def _stretch(
-    plan: Layout, link: tuple[Address, Address], half: tuple[int, int], *, is_cut: bool
+    plan: RingLayout, link: tuple[Address, Address], half: tuple[int, int], *, is_cut: bool
 ) -> tuple[float, float] | None:
     """Return where a capsule can travel. On a cut lane, it stays off other islands."""
     places, own = note_places(plan), plan.island_of(link[0])

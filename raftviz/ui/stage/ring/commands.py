@@ -11,7 +11,13 @@ from raftviz.core.sim.members import members_at, wanted_voters_at
 from raftviz.core.sim.units import ms
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import REQUESTS_US, Command, Says, has_server, requires
+from raftviz.ui.base.session.command_type import (
+    REQUESTS_US,
+    Says,
+    WindowCommand,
+    has_server,
+    requires,
+)
 from raftviz.ui.stage.ring.controller import ClusterController
 from raftviz.ui.stage.ring.requests import RequestController
 from raftviz.ui.stage.ring.touch.island_moves import isolate, other_islands, rejoin
@@ -47,7 +53,7 @@ def action_command(
     hint: str,
     make: Make | None = None,
     **fields: Any,
-) -> Command:
+) -> WindowCommand:
     """Return a command that performs an action. It can run if the action would have an effect.
 
     ``names`` are the id, the title and the group. The parameter ``make`` is only needed for other
@@ -66,7 +72,7 @@ def action_command(
         act = make(context)
         return act is not None and not act.why_not(_moment(context).state)
 
-    return Command(id_, title, group, (key,), about, run, can, acts=(kind,), **fields)
+    return WindowCommand(id_, title, group, (key,), about, run, can, acts=(kind,), **fields)
 
 
 def naming_server(text: str, otherwise: str) -> Says:
@@ -162,21 +168,21 @@ def _transfer(context: AppContext) -> acts.Action | None:
     return acts.TransferLeadership(server)
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "type-request", "Request…", "Cluster", ("Shift+N",),
         "Type a command, such as x=5, and choose the server that receives it. Playback then follows the "
         "command until the client has its response.",
         lambda c: c.get(RequestController).toggle_field(), acts=(acts.Request,),
         formerly=("Type a request",),
     ),
-    Command(
+    WindowCommand(
         "request", "Send a request", "Cluster", ("C",),
         "Let a client send a request to the server that the client believes to be the leader.",
         lambda c: c.get(RequestController).send_suggestion(),
         acts=(acts.Request,),
     ),
-    Command(
+    WindowCommand(
         "request-to", "Send a request to the selected server", "Cluster", ("Shift+C",),
         "Let a client send a request to the selected server, even if another server is the "
         "leader.",
@@ -184,7 +190,7 @@ COMMANDS: tuple[Command, ...] = (
         has_server, says=naming_server("Send a request to {}", "Send a request to the selected server"),
         acts=(acts.Request,),
     ),
-    Command(
+    WindowCommand(
         "read-from", "Read from the selected server", "Cluster", (),
         "Let a client read from the selected server. The client asks for the value that was written last.",
         lambda c: c.get(RequestController).send_read(c.session.selected_server),
@@ -227,14 +233,14 @@ COMMANDS: tuple[Command, ...] = (
         "Select a paused server first.", says=naming_server("Resume {}", "Resume server"),
         formerly=("Resume the server",),
     ),
-    Command(
+    WindowCommand(
         "partition", "Partition…", "Cluster", ("X",),
         "Choose two groups of servers in the diagram, and cut the network between them.",
         lambda c: c.get(ClusterController).partition(), _has_links,
         says=lambda c: "Cut network" if c.get(ClusterController).is_planning else "Partition…",
         short="Partition", acts=(acts.Partition,),
     ),
-    Command(
+    WindowCommand(
         "partition-one-way", "One-way partition…", "Cluster", ("Alt+X",),
         native_keys("Block all messages from one group of servers to another group. Messages in the opposite "
         "direction still arrive. While you choose the groups in the diagram, press Alt+X to change the "
@@ -254,7 +260,7 @@ COMMANDS: tuple[Command, ...] = (
         "Move the selected server to the largest other island of the partition.",
         _NO_ISLAND, _moving(rejoin),
     ),
-    Command(
+    WindowCommand(
         "move-server", "Move to an island…", "Cluster", (">",),
         "Choose the island of the partition that the selected server joins.",
         lambda c: c.get(ClusterController).ask_island(), _has_other_island,
@@ -265,7 +271,7 @@ COMMANDS: tuple[Command, ...] = (
         "End the partition and restore all cut links.",
         "The network has no partition and no cut links.", short="Heal",
     ),
-    Command(
+    WindowCommand(
         "requests", "Regular requests", "Cluster", ("Ctrl+R",),
         "Start or stop the regular requests of a client. The client sends one request every "
         "100 ms.",
@@ -279,13 +285,13 @@ COMMANDS: tuple[Command, ...] = (
         "First select a client that sends regular requests or waits for a response.", _wake,
         formerly=("Wake the client", "Continue the client now"),
     ),
-    Command(
+    WindowCommand(
         "variants", "Enable bugs…", "Cluster", ("Shift+V",),
         "Open a list of typical bugs in Raft implementations. Enable a bug to see its effect on "
         "the cluster.",
         lambda c: c.show_panel("variants"), formerly=("Break a rule",),
     ),
-    Command(
+    WindowCommand(
         "mend-rules", "Disable all bugs", "Cluster", ("Shift+H",),
         "Disable all bugs, so that all servers follow Raft again.",
         _disable_variants,
@@ -294,7 +300,7 @@ COMMANDS: tuple[Command, ...] = (
         ),
         acts=(acts.DisableVariant,), formerly=("Mend all rules",),
     ),
-    Command(
+    WindowCommand(
         "act", "Type an action…", "Cluster", (":", "Ctrl+K"),
         "Perform an action that you type, such as “crash S1” or “partition S1 S2 | S3 S4 S5”.",
         lambda c: c.get(ClusterController).ask_action(),
@@ -351,7 +357,7 @@ def _snapshot_text(context: AppContext) -> str:
     return "Take a snapshot" + (f" on {context.session.naming.name(server)}" if server else "")
 
 
-DISK_COMMANDS: tuple[Command, ...] = (
+DISK_COMMANDS: tuple[WindowCommand, ...] = (
     action_command(
         acts.Compact, ("compact", "Take a snapshot", "Disk"), "Z",
         "Replace the applied entries in the selected server's log with a snapshot. If no server is "
@@ -436,13 +442,13 @@ def _delay(context: AppContext) -> acts.Action | None:
     return None if flight is None else acts.Delay(selector_of(flight), DELAY_US)
 
 
-MESSAGE_COMMANDS: tuple[Command, ...] = (
-    Command(
+MESSAGE_COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "next-message", "Select the next message", "Message", ("M",),
         "Select the next message in flight, in the order in which the messages were sent.",
         lambda c: c.session.select_next_message(),
     ),
-    Command(
+    WindowCommand(
         "last-message", "Select the previous message", "Message", ("Shift+M",),
         "Select the previous message in flight, in the order in which the messages were sent.",
         lambda c: c.session.select_next_message(-1),

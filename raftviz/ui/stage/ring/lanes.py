@@ -10,9 +10,9 @@ from math import hypot
 from typing import NamedTuple
 
 from raftviz.raft.addresses import Address
-from raftviz.ui.base.theme.geometry import Box, Line
+from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.stage.ring.layout import ISLAND_GAP
-from raftviz.ui.stage.ring.layout_types import Layout
+from raftviz.ui.stage.ring.layout_types import RingLayout
 
 _CAPSULES = (6.2, 1.6), (4.0, 1.6)
 """Half the width and half the height of a wide and of a narrow capsule, in text sizes."""
@@ -46,11 +46,13 @@ class Lane(NamedTuple):
     def direction(self, part: float) -> tuple[float, float]:
         """Return the direction at a position, as a unit vector."""
         x1, y1, cx, cy, x2, y2 = self
-        return Line(*Line(x1, y1, cx, cy).at(part), *Line(cx, cy, x2, y2).at(part)).direction
+        return LineSegment(
+            *LineSegment(x1, y1, cx, cy).at(part), *LineSegment(cx, cy, x2, y2).at(part)
+        ).direction
 
     def until(self, part: float) -> "Lane":
         """Return the beginning of the lane, up to a position."""
-        return Lane(self.x1, self.y1, *Line(*self[:4]).at(part), *self.at(part))
+        return Lane(self.x1, self.y1, *LineSegment(*self[:4]).at(part), *self.at(part))
 
     def points(self, steps: int) -> list[tuple[float, float]]:
         """Return ``steps + 1`` points, from the start to the end."""
@@ -65,15 +67,15 @@ class Lane(NamedTuple):
     def box(self) -> Box:
         """A rectangle that contains the lane."""
         xs, ys = zip(*self.points(6), strict=True)
-        return Line(min(xs), min(ys), max(xs), max(ys)).box.grown(2, 2)
+        return LineSegment(min(xs), min(ys), max(xs), max(ys)).box.grown(2, 2)
 
     def distance(self, x: float, y: float) -> float:
         """Return the distance between a point and the nearest point of the lane."""
-        return min(Line(*p, *q).distance(x, y) for p, q in pairwise(self.points(10)))
+        return min(LineSegment(*p, *q).distance(x, y) for p, q in pairwise(self.points(10)))
 
 
 @lru_cache(maxsize=4096)
-def lane_of(plan: Layout, source: Address, target: Address, *, is_cut: bool = False) -> Lane:
+def lane_of(plan: RingLayout, source: Address, target: Address, *, is_cut: bool = False) -> Lane:
     """Return the lane from a sender to a receiver. A cut lane ends at its barrier, or behind its island."""
     island, other = plan.island_of(source), plan.island_of(target)
     if is_cut and island and other and island is not other:
@@ -84,13 +86,13 @@ def lane_of(plan: Layout, source: Address, target: Address, *, is_cut: bool = Fa
 
 
 def lane_with_room(
-    plan: Layout, source: int, target: int, half: tuple[float, float]
+    plan: RingLayout, source: int, target: int, half: tuple[float, float]
 ) -> Lane | None:
     """Return the straightest lane in whose middle a capsule leaves all servers and both ends free, or None.
 
     The lane can cross the whole ring, so it suits only a diagram with one message.
     """
-    line, ring = Line(*plan.center(source), *plan.center(target)), plan.ring
+    line, ring = LineSegment(*plan.center(source), *plan.center(target)), plan.ring
     (ux, uy), (x, y) = line.direction, line.at(0.5)
     inwards = 1 if ux * (ring.y - y) - uy * (ring.x - x) >= 0 else -1
     others = [plan.center(server) for server in plan.servers if server not in (source, target)]
@@ -108,7 +110,7 @@ def lane_with_room(
 
 
 @lru_cache(maxsize=256)
-def _to_shore(plan: Layout, source: int, own: Box, other: Box) -> Lane:
+def _to_shore(plan: RingLayout, source: int, own: Box, other: Box) -> Lane:
     """Return the one lane of all messages to another island. It passes the servers of its own island."""
     (x, y), shore = plan.center(source), own.grown(*[ISLAND_GAP * plan.font / 2] * 2)
     left, right, top, bottom = shore.x, shore.x + shore.w, shore.y, shore.y + shore.h
@@ -121,14 +123,14 @@ def _to_shore(plan: Layout, source: int, own: Box, other: Box) -> Lane:
         ends = [
             (min(max(x + by, left), right), bottom if other.y > own.y else top) for by in shifts
         ]
-    lines = [Line(x, y, *end) for end in ends]
+    lines = [LineSegment(x, y, *end) for end in ends]
     starts = [min(0.9, plan.reach / max(1.0, hypot(line.x2 - x, line.y2 - y))) for line in lines]
     pairs = zip(lines, starts, strict=True)
     lanes = [Lane(*line.at(start), *line.at((1 + start) / 2), *line[2:]) for line, start in pairs]
     return _roomiest(plan, source, lanes)
 
 
-def _roomiest(plan: Layout, source: int, lanes: list[Lane]) -> Lane:
+def _roomiest(plan: RingLayout, source: int, lanes: list[Lane]) -> Lane:
     """Return the first lane that passes the other servers, and has room for a capsule nearest to the cut."""
     island, reach = plan.island_of(source), plan.reach
     others = [
@@ -145,25 +147,25 @@ def _roomiest(plan: Layout, source: int, lanes: list[Lane]) -> Lane:
 
 
 @lru_cache(maxsize=256)
-def link_of(plan: Layout, low: Address, high: Address) -> Lane:
+def link_of(plan: RingLayout, low: Address, high: Address) -> Lane:
     """Return the curve between the two lanes of a link. ``low`` is the lower address."""
     return _arc(plan, low, high, _bend(plan, low, high))
 
 
-def _spread(plan: Layout) -> float:
+def _spread(plan: RingLayout) -> float:
     """Return the distance between the middle of a lane and the middle of its link."""
     return 1.8 * plan.token
 
 
-def _arc(plan: Layout, source: Address, target: Address, bend: float) -> Lane:
+def _arc(plan: RingLayout, source: Address, target: Address, bend: float) -> Lane:
     """Return an arc from rim to rim, whose middle is about ``bend`` pixels beside the straight line."""
-    line = Line(*plan.anchor(source), *plan.anchor(target))
+    line = LineSegment(*plan.anchor(source), *plan.anchor(target))
     (ux, uy), (x, y) = line.direction, line.at(0.5)
     cx, cy = x - 2 * uy * bend, y + 2 * ux * bend
 
     def end(address: Address) -> tuple[float, float]:
         x, y = plan.anchor(address)
-        ux, uy = Line(x, y, cx, cy).direction
+        ux, uy = LineSegment(x, y, cx, cy).direction
         away = min(plan.rim(address, ux, uy), 0.9 * hypot(cx - x, cy - y))
         return x + ux * away, y + uy * away
 
@@ -171,13 +173,15 @@ def _arc(plan: Layout, source: Address, target: Address, bend: float) -> Lane:
 
 
 @lru_cache(maxsize=2048)
-def _bend(plan: Layout, low: Address, high: Address) -> float:
+def _bend(plan: RingLayout, low: Address, high: Address) -> float:
     """Return how far a link bends. Prefer links that touch nothing, then those with room for a capsule."""
     if not plan.has_labels:
         return 0.0
-    line = Line(*plan.anchor(low), *plan.anchor(high))
+    line = LineSegment(*plan.anchor(low), *plan.anchor(high))
     island, length = plan.island_of(high), hypot(line.x2 - line.x1, line.y2 - line.y1)
-    inside = Line(*island.box[:2], *island.box.moved(*island.box[2:])[:2]) if island else None
+    inside = (
+        LineSegment(*island.box[:2], *island.box.moved(*island.box[2:])[:2]) if island else None
+    )
     turn = 1 if line.side(*(inside.at(0.5) if inside else (plan.ring.x, plan.ring.y))) >= 0 else -1
     others = [spot for server, spot in plan.servers.items() if server not in (low, high)]
 
@@ -210,7 +214,11 @@ _STEPS = 24
 
 
 def free_stretch(
-    plan: Layout, lane: Lane, half: tuple[int, int], notes: tuple[Box, ...], barred: tuple[Box, ...]
+    plan: RingLayout,
+    lane: Lane,
+    half: tuple[int, int],
+    notes: tuple[Box, ...],
+    barred: tuple[Box, ...],
 ) -> tuple[float, float] | None:
     """Return the positions between which a capsule covers no server, or None if it has no room on a lane.
 

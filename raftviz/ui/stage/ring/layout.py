@@ -17,9 +17,9 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.model.islands import Groups
 from raftviz.ui.stage.ring.layout_types import (
     IslandArea,
-    Layout,
     Position,
     Ring,
+    RingLayout,
     line_height,
     rim_room,
 )
@@ -59,7 +59,7 @@ def layout(
     partners: tuple[int, ...] = (),
     *,
     has_footer: bool = False,
-) -> Layout:
+) -> RingLayout:
     """Return the positions of these servers and clients in a diagram of this size.
 
     If large texts would leave too little room for the servers, they are smaller than ``text_scale``.
@@ -85,7 +85,7 @@ def layout(
     return attrs.evolve(plan, clients=boxes)
 
 
-def _above_islands(plan: Layout, box: Box, groups: list[tuple[int, ...]]) -> tuple[Box, ...]:
+def _above_islands(plan: RingLayout, box: Box, groups: list[tuple[int, ...]]) -> tuple[Box, ...]:
     """Return a copy of a box above the island of each group, near its middle."""
     middles = {area.servers: area.box.x + (area.box.w - box.w) / 2 for area in plan.islands}
     step = min(box.w + 6, (plan.width - 2 * _MARGIN - box.w) / max(1, len(groups) - 1))
@@ -107,7 +107,7 @@ def _ring_layout(
     free: int,
     *,
     has_footer: bool,
-) -> Layout:
+) -> RingLayout:
     """Return the layout with the largest ring that leaves the first ``free`` corners free."""
     width, height = size
     side = min(width / 1.15, height)
@@ -116,10 +116,12 @@ def _ring_layout(
     low = 1.9 * font * has_footer
     footer = Box(_MARGIN, height - low, width - 2 * _MARGIN, max(0.0, low - 2))
     room = Box(_MARGIN, _MARGIN, width - 2 * _MARGIN, footer.y - 2 * _MARGIN)
-    empty = Layout(width, height, Ring(0, 0, 0, 0), 0, 0, font, {}, {}, (), footer, has_labels=True)
+    empty = RingLayout(
+        width, height, Ring(0, 0, 0, 0), 0, 0, font, {}, {}, (), footer, has_labels=True
+    )
     corners = _corners(empty)[:free]
 
-    def attempt(shrunk: int, part: float) -> Layout:
+    def attempt(shrunk: int, part: float) -> RingLayout:
         lost_w, lost_h = (length * 0.02 * shrunk for length in (room.w, room.h))
         inner = Box(room.x + lost_w / 2, room.y + part * lost_h, room.w - lost_w, room.h - lost_h)
         radius = _largest_radius([(servers, inner)], _RADIUS * font, 0.2 + 0.004 * len(servers))
@@ -128,7 +130,7 @@ def _ring_layout(
             attrs.evolve(empty, ring=ring), dict(zip(servers, spots, strict=True)), radius
         )
 
-    def is_clear(plan: Layout) -> bool:
+    def is_clear(plan: RingLayout) -> bool:
         spots = plan.servers.values()
         return all(
             hypot(*box.distances(*spot[:2])) >= plan.reach for box in corners for spot in spots
@@ -139,7 +141,7 @@ def _ring_layout(
     return next(filter(is_clear, attempts), None) or attempt(20, 0.5)
 
 
-def _with_servers(plan: Layout, servers: dict[int, Position], radius: float) -> Layout:
+def _with_servers(plan: RingLayout, servers: dict[int, Position], radius: float) -> RingLayout:
     return attrs.evolve(
         plan,
         servers=servers,
@@ -149,7 +151,7 @@ def _with_servers(plan: Layout, servers: dict[int, Position], radius: float) -> 
     )
 
 
-def _corners(plan: Layout) -> tuple[Box, ...]:
+def _corners(plan: RingLayout) -> tuple[Box, ...]:
     """Return the places of clients: top right, top left, bottom right and bottom left."""
     wide = min(_CAPTION * plan.font, 0.31 * plan.width)
     high = min(2 * line_height(plan.font) + 5, 0.14 * plan.height)
@@ -224,7 +226,7 @@ def _ring_shape(count: int, wide: float) -> tuple[Position, ...]:
     return tuple(spots)
 
 
-def _with_islands(plan: Layout, groups: Groups, top: float) -> Layout:
+def _with_islands(plan: RingLayout, groups: Groups, top: float) -> RingLayout:
     """Return the layout in which each group has an island below ``top``."""
     font, areas, rings = plan.font, [], []
     room = Box(_MARGIN, top, plan.width - 2 * _MARGIN, plan.footer.y - _MARGIN - top)

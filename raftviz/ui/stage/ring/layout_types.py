@@ -50,7 +50,7 @@ class IslandArea:
 
 
 @value(eq=False)
-class Layout:
+class RingLayout:
     """The positions of all objects in a diagram.
 
     ``radius`` is the radius of a server, ``token`` that of a message without words, and ``font`` the size of

@@ -16,7 +16,7 @@ import attrs
 
 from raftviz.system.immutable import frequent_value
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.stage.ring.layout_types import Layout
+from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import Capsule, Way
 
 MOST_MOVING, MOST_STILL = 2, 4
@@ -105,7 +105,7 @@ def without_background(
     return shown
 
 
-def apart(plan: Layout, ways: Sequence[Way], time_us: float) -> list[Way]:
+def apart(plan: RingLayout, ways: Sequence[Way], time_us: float) -> list[Way]:
     """Stop the messages of a still picture near their positions, but off crossings, arrowheads and each other."""
     if len(ways) > MOST_LANES:
         return [*ways]
@@ -155,7 +155,7 @@ def moving_words(ways: Iterable[Way], interest: Interest) -> list[Worded]:
 
 
 def still_words(
-    plan: Layout,
+    plan: RingLayout,
     ways: Sequence[Way],
     interest: Interest,
     time_us: float,

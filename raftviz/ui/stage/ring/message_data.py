@@ -18,7 +18,7 @@ Outline = Literal["request", "yes", "no", "lost"]
 """The shape of a message: filled with corners, hollow and round, hollow and pointed, or a cross."""
 
 
-class Row(NamedTuple):
+class CapsuleRow(NamedTuple):
     """A line of a capsule: a text, and then a tile with the commands of the entries that it carries."""
 
     text: str
@@ -40,7 +40,7 @@ class MessageFace:
     half_h: float
     is_routine: bool = False
     is_held: bool = False
-    rows: tuple[Row, ...] = ()
+    rows: tuple[CapsuleRow, ...] = ()
     font: float = 0.0
     asks: bool = False
 

@@ -17,7 +17,7 @@ from raftviz.core.explain.message_words import (
 )
 from raftviz.core.explain.subject import blamed_event
 from raftviz.core.session.auto_speed import motion_us
-from raftviz.core.session.milestones import Topic, milestone_at
+from raftviz.core.session.milestones import MilestoneKind, milestone_at
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.links.network import Flight, HeldFlight
@@ -27,7 +27,7 @@ from raftviz.system.immutable import value
 from raftviz.ui.base.theme.message_symbols import shape_of
 from raftviz.ui.stage.model.state import StageState, is_shown
 from raftviz.ui.stage.ring.capsules import message_look
-from raftviz.ui.stage.ring.layout_types import Layout
+from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import Tokens, Way
 
 _MOST_RECORDS = 3_000
@@ -56,7 +56,7 @@ class Trajectories:
     losses: tuple[Way, ...]
 
 
-def trajectories(plan: Layout, state: StageState, before: Trajectories | None) -> Trajectories:
+def trajectories(plan: RingLayout, state: StageState, before: Trajectories | None) -> Trajectories:
     """Return the trajectories in a state. Those of ``before`` are used again if they are unchanged."""
     of = plan, state.setting
     old = before.known if before is not None and before.of == of else {}
@@ -89,24 +89,24 @@ def longest_wait_us(state: StageState) -> int:
     return -1 if is_hidden else moment.history.settings.latency_us[0] // 2
 
 
-def standing(plan: Layout, state: StageState) -> Iterator[Way]:
+def standing(plan: RingLayout, state: StageState) -> Iterator[Way]:
     """Yield the messages that the ring shows although they are not in flight."""
     yield from _leaving(plan, state)
     yield from _guilty_request(plan, state)
 
 
-def _guilty_request(plan: Layout, state: StageState) -> Iterator[Way]:
+def _guilty_request(plan: RingLayout, state: StageState) -> Iterator[Way]:
     """If a server has deleted entries or handled a snapshot by mistake, yield the request that it was handling."""
     moment, number = state.moment, blamed_event(state.moment)
     if number is not None and isinstance(event := moment.branch[number].event, Delivered):
         milestone = milestone_at(moment.history, moment.branch, number)
         is_snapshot = isinstance(event.flight.message, InstallSnapshotRequest)
-        if is_snapshot or (milestone and milestone.kind is Topic.OVERWRITE):
+        if is_snapshot or (milestone and milestone.kind is MilestoneKind.OVERWRITE):
             way = way_of(plan, state, event.flight)
             yield Way(-1, attrs.evolve(way.look, rank=0.0), number, way.since_us, _ARRIVED)
 
 
-def _leaving(plan: Layout, state: StageState) -> Iterator[Way]:
+def _leaving(plan: RingLayout, state: StageState) -> Iterator[Way]:
     """Yield the messages that leave their senders as soon as a short disk write has ended."""
     branch, count, network = state.moment.branch, state.moment.count, state.setting.network
     for server, host in state.cluster.hosts.items() if plan.has_labels else ():
@@ -126,7 +126,7 @@ def _leaving(plan: Layout, state: StageState) -> Iterator[Way]:
 
 
 def way_of(
-    plan: Layout,
+    plan: RingLayout,
     state: StageState,
     flight: Flight,
     *,
@@ -171,7 +171,7 @@ def is_loss(record: Record, state: StageState) -> bool:
     return event.why != "cut" or network.is_cut(event.flight.source, event.flight.target)
 
 
-def loss_of(plan: Layout, state: StageState, number: int, record: Record) -> Way:
+def loss_of(plan: RingLayout, state: StageState, number: int, record: Record) -> Way:
     """Return where the message stays that was lost in an event. A routine message soon disappears."""
     assert isinstance(record.event, Lost)
     way, time_us = way_of(plan, state, record.event.flight, is_lost=True), record.time_us

@@ -8,7 +8,7 @@ from math import cos, pi, sin
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.model.servers import BOLD_TONES, Words
 from raftviz.ui.stage.ring.lanes import lane_of
-from raftviz.ui.stage.ring.layout_types import Layout, line_height
+from raftviz.ui.stage.ring.layout_types import RingLayout, line_height
 from raftviz.ui.stage.ring.symbol_data import NoteSign
 
 _USUAL, _WIDEST = 9.0, 11.5
@@ -19,7 +19,7 @@ _DIRECTIONS = [(cos(pi * turn / 12), sin(pi * turn / 12)) for turn in range(24)]
 
 @lru_cache(maxsize=512)
 def note_of(
-    plan: Layout,
+    plan: RingLayout,
     server: int,
     lines: tuple[Words, ...],
     taken: tuple[Box, ...] = (),
@@ -41,7 +41,7 @@ def note_of(
 
 
 @lru_cache(maxsize=16)
-def note_places(plan: Layout) -> dict[int, Box]:
+def note_places(plan: RingLayout) -> dict[int, Box]:
     """Return the place of a usual note for each server that has room. Capsules avoid these places."""
     places: dict[int, Box] = {}
     for server in plan.servers if plan.has_labels else ():
@@ -66,7 +66,7 @@ def _wrapped(line: Words, widest: float) -> list[Words]:
 
 
 def _place(
-    plan: Layout, server: int, wide: float, high: float, avoided: Sequence[Box]
+    plan: RingLayout, server: int, wide: float, high: float, avoided: Sequence[Box]
 ) -> Box | None:
     """Return the free box that touches a server's rim, as far outside as possible."""
     x, y, nx, ny = plan.servers[server]
@@ -86,7 +86,7 @@ def _place(
 
 
 @lru_cache(maxsize=64)
-def _lane_boxes(plan: Layout, server: int) -> list[Box]:
+def _lane_boxes(plan: RingLayout, server: int) -> list[Box]:
     """Return small boxes along the lanes of a server."""
     island = plan.island_of(server)
     others = [other for other in (island.servers if island else plan.servers) if other != server]

@@ -9,7 +9,7 @@ from raftviz.system.immutable import Replaceable, frequent_value
 from raftviz.ui.base.theme.answer_mark import AnswerMark
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.ring.lanes import link_of
-from raftviz.ui.stage.ring.layout_types import Layout, Ring
+from raftviz.ui.stage.ring.layout_types import Ring, RingLayout
 from raftviz.ui.stage.ring.message_data import LaneSign, MessageSign, Tokens
 from raftviz.ui.stage.ring.symbol_data import (
     ClientSign,
@@ -53,7 +53,7 @@ class ClusterPicture(Replaceable):
     the ``opacity`` of islands, links, messages and notes grows.
     """
 
-    plan: Layout
+    plan: RingLayout
     servers: tuple[ServerSign, ...] = ()
     clients: tuple[ClientSign, ...] = ()
     islands: tuple[IslandSign, ...] = ()

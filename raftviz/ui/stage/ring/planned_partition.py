@@ -10,7 +10,7 @@ from raftviz.core.sim.actions.types import Partition
 from raftviz.core.sim.links.network import Network
 from raftviz.raft.addresses import name
 from raftviz.system.immutable import value
-from raftviz.ui.base.theme.geometry import Line
+from raftviz.ui.base.theme.geometry import LineSegment
 from raftviz.ui.stage.ring.picture import ClusterPicture
 
 _NAMED = 4
@@ -98,13 +98,13 @@ class PlannedPartition:
         return network.split(self.sides, one_way=self.direction is not Direction.BOTH)
 
 
-def groups_split_by(picture: ClusterPicture, line: Line) -> tuple[tuple[int, ...], ...]:
+def groups_split_by(picture: ClusterPicture, line: LineSegment) -> tuple[tuple[int, ...], ...]:
     """Return the servers on each side of a line that the user has drawn.
 
     If the line passes between no two servers, return an empty tuple.
     """
     left = [server for server in picture.servers if line.side(server.x, server.y) > 0]
     right = [server for server in picture.servers if server not in left]
-    if all(Line(p.x, p.y, q.x, q.y).crossing(line) is None for p, q in product(left, right)):
+    if all(LineSegment(p.x, p.y, q.x, q.y).crossing(line) is None for p, q in product(left, right)):
         return ()
     return tuple(sorted(tuple(sorted(server.id for server in side)) for side in (left, right)))

@@ -26,7 +26,7 @@ from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.ring import message_choice as choice
 from raftviz.ui.stage.ring import signs
 from raftviz.ui.stage.ring.lanes import link_of
-from raftviz.ui.stage.ring.layout_types import Layout
+from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import LaneSign, MessageSign, Way
 from raftviz.ui.stage.ring.message_layout import TokenPlacer, Trajectories, trajectories, way_of
 from raftviz.ui.stage.ring.notes import note_of
@@ -179,7 +179,7 @@ class RingScene:
             yield ServerSign(sign.id, sign.face, x, y, sign.words, sign.votes, timer, crown)
 
 
-def own_note(plan: Layout, state: StageState, server: ServerState) -> NoteSign | None:
+def own_note(plan: RingLayout, state: StageState, server: ServerState) -> NoteSign | None:
     """Return the note of the deciding server. Only one lane is in use, so the note avoids just this one."""
     taken = list[Box]()
     for flight in state.cluster.flights.values():
@@ -193,7 +193,7 @@ def own_note(plan: Layout, state: StageState, server: ServerState) -> NoteSign |
     return next(filter(None, notes), None)
 
 
-def still_parts(plan: Layout, frame: StageFrame, marks: Marks = NO_MARKS) -> ClusterPicture:
+def still_parts(plan: RingLayout, frame: StageFrame, marks: Marks = NO_MARKS) -> ClusterPicture:
     """Return the diagram without the parts that move between two events."""
     state, actors = frame.state, frame.subject.actors
     links = [*signs.link_signs(plan, state.setting.network)]

@@ -13,7 +13,7 @@ from raftviz.ui.stage.model.servers import ServerState, Words
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.ring.lanes import lane_of, link_of
 from raftviz.ui.stage.ring.layout import layout
-from raftviz.ui.stage.ring.layout_types import Layout
+from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.notes import note_of
 from raftviz.ui.stage.ring.symbol_data import (
     ClientSign,
@@ -35,7 +35,7 @@ Offset = tuple[float, float]
 
 def layout_of(
     state: StageState, size: tuple[float, float], text_scale: float, groups: Groups | None = None
-) -> Layout:
+) -> RingLayout:
     """Return the layout of a state. ``groups`` can replace its islands."""
     cluster, setting = state.cluster, state.setting
     groups = setting.groups if groups is None else groups
@@ -49,7 +49,7 @@ def layout_of(
     )
 
 
-def server_sign(plan: Layout, state: StageState, server: ServerState) -> ServerSign:
+def server_sign(plan: RingLayout, state: StageState, server: ServerState) -> ServerSign:
     """Return a server at its place, without its timer."""
     votes = sorted(
         server.votes, key=lambda vote: (_VOTE_ORDER.index(vote[1]), vote[0].voter != server.id)
@@ -72,7 +72,7 @@ def server_sign(plan: Layout, state: StageState, server: ServerState) -> ServerS
     return ServerSign(server.id, face, *plan.center(server.id), server.words, picked)
 
 
-def _lines(plan: Layout, server: ServerState) -> tuple[str, ...]:
+def _lines(plan: RingLayout, server: ServerState) -> tuple[str, ...]:
     """Return the texts below the name of a server. A word that has no room there stands in its note."""
     room, term, word = plan.radius / plan.font, short_terms(server.term_text), server.word
     if room < 1.25:
@@ -90,7 +90,7 @@ def _lines(plan: Layout, server: ServerState) -> tuple[str, ...]:
 
 
 def note_sign(
-    plan: Layout, server: ServerState, *, is_subject: bool, taken: tuple[Box, ...] = ()
+    plan: RingLayout, server: ServerState, *, is_subject: bool, taken: tuple[Box, ...] = ()
 ) -> NoteSign | None:
     """Return the note beside a server, or None. If it has too little room, its last lines are omitted."""
     lines = server.notes + server.remarks if is_subject else server.notes
@@ -107,7 +107,7 @@ def note_sign(
     return note
 
 
-def crown_offset(plan: Layout, server: ServerState, sign: ServerSign) -> Offset:
+def crown_offset(plan: RingLayout, server: ServerState, sign: ServerSign) -> Offset:
     """Return from where a crown arrives: from the lane of the deciding vote, or else from above."""
     voter = server.election.voter if server.election else 0
     if voter not in plan.servers or voter == server.id:
@@ -116,13 +116,13 @@ def crown_offset(plan: Layout, server: ServerState, sign: ServerSign) -> Offset:
     return x - sign.x, y - sign.y - sign.face.crown_y
 
 
-def glide_offsets(plan: Layout, before: Layout) -> list[Offset]:
+def glide_offsets(plan: RingLayout, before: RingLayout) -> list[Offset]:
     """Return from where each server glides to its place."""
     pairs = zip(before.servers.values(), plan.servers.values(), strict=True)
     return [(old.x - new.x, old.y - new.y) for old, new in pairs]
 
 
-def client_signs(plan: Layout, state: StageState) -> tuple[ClientSign, ...]:
+def client_signs(plan: RingLayout, state: StageState) -> tuple[ClientSign, ...]:
     """Return the clients at their places."""
     return tuple(
         [
@@ -132,13 +132,13 @@ def client_signs(plan: Layout, state: StageState) -> tuple[ClientSign, ...]:
     )
 
 
-def island_signs(plan: Layout, state: StageState) -> tuple[IslandSign, ...]:
+def island_signs(plan: RingLayout, state: StageState) -> tuple[IslandSign, ...]:
     """Return the islands at their places."""
     islands = {island.servers: island for island in state.islands}
     return tuple([IslandSign(area, islands[area.servers], plan.font) for area in plan.islands])
 
 
-def link_signs(plan: Layout, network: Network) -> Iterator[LinkSign]:
+def link_signs(plan: RingLayout, network: Network) -> Iterator[LinkSign]:
     """Yield the links that are cut or slow, except those between two islands."""
 
     def kind_of(source: int, target: int) -> str:
@@ -163,7 +163,7 @@ def link_signs(plan: Layout, network: Network) -> Iterator[LinkSign]:
             )
 
 
-def rules_mark(plan: Layout, texts: tuple[str, ...]) -> RulesMark | None:
+def rules_mark(plan: RingLayout, texts: tuple[str, ...]) -> RulesMark | None:
     """Return the badge for the enabled bugs, with the first text that fits. Without a text, return None."""
     for words in texts:
         wide = text_width(words, plan.font) + 2.9 * plan.font

@@ -16,7 +16,7 @@ from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import colored
-from raftviz.ui.base.theme.geometry import Line
+from raftviz.ui.base.theme.geometry import LineSegment
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import glyphs as signs
 from raftviz.ui.stage.ring.display import RingDisplay
@@ -244,7 +244,7 @@ _STEPS = dict.fromkeys((Qt.Key.Key_Right, Qt.Key.Key_Down), 1)
 _STEPS |= dict.fromkeys((Qt.Key.Key_Left, Qt.Key.Key_Up), -1)
 
 
-def paint_stroke(p: QtGui.QPainter, stroke: Line, theme: Theme) -> None:
+def paint_stroke(p: QtGui.QPainter, stroke: LineSegment, theme: Theme) -> None:
     """Paint the line with which the user separates two groups of servers."""
     p.setRenderHint(QtGui.QPainter.RenderHint.Antialiasing)
     p.setPen(signs.pen(theme.accent, 3.2, 3, 2.2))

@@ -33,7 +33,7 @@ class Other:
 
 
 @value
-class Beginning:
+class BranchBeginning:
     """The time at which the shown branch begins, or at which one of its parent branches begins."""
 
     branch: Branch
@@ -45,7 +45,7 @@ class TimelineContext:
     """The other branches, sorted by the number of shared events, and the bookmarks, sorted by time."""
 
     others: tuple[Other, ...] = ()
-    beginnings: tuple[Beginning, ...] = ()
+    beginnings: tuple[BranchBeginning, ...] = ()
     marked: tuple[Bookmark, ...] = ()
 
 
@@ -74,7 +74,7 @@ def context_of(
                 others.append(Other(other, *at))
     others.sort(key=lambda other: (-other.count, -other.time_us))
     beginnings = [
-        Beginning(ours.branch, before.end_us)
+        BranchBeginning(ours.branch, before.end_us)
         for before, ours in pairwise(line)
         if ours.branch.label is not before.branch.label and id(ours.branch.label) in named
     ]

@@ -18,7 +18,7 @@ _NEAR = 1e-3
 """If a scroll distance is this close to a whole number of pixels, it counts as a whole number."""
 
 
-class Chart:
+class PaintedChart:
     """The last painted chart of the timeline, and the time range that this chart shows."""
 
     def __init__(self) -> None:

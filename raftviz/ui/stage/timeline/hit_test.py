@@ -13,15 +13,15 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.system.immutable import value
-from raftviz.ui.base.theme.event_codes import DOWN, ROLE_WORDS, Fate, RoleCode, StatusCode
+from raftviz.ui.base.theme.event_codes import DOWN, ROLE_WORDS, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import LabelSizes, Pill
 from raftviz.ui.stage.timeline.scene import (
+    ActionMark,
     Arrows,
     Band,
-    Mark,
     Split,
     TimelinePicture,
     arrows,
@@ -29,7 +29,7 @@ from raftviz.ui.stage.timeline.scene import (
 )
 from raftviz.ui.stage.timeline.shown_messages import shown_rows
 
-Hit = Mark | Band | int
+Hit = ActionMark | Band | int
 """What is at the mouse position: an action, a change of a server's state, or a message.
 
 A ``Band`` is the part of a server's line that begins with the change of the state. An ``int`` is
@@ -116,7 +116,7 @@ def leg_words(index: TimelineIndex, row: int, head_us: int) -> str:
     """Describe a message: its content, sender, receiver, times, and what happened to it."""
     flight = flight_of(index, row)
     ended = index.legs.value(row, "ended")
-    fate = Fate(index.legs.value(row, "fate"))
+    fate = MessageFate(index.legs.value(row, "fate"))
     when = index.history.times.when
     lines = [message_title(flight, index.history.naming)]
     if "sent_us" not in flight.unknown:
@@ -124,17 +124,17 @@ def leg_words(index: TimelineIndex, row: int, head_us: int) -> str:
     end = when("at", index.legs.value(row, "end"))
     receiver = index.history.naming.name(flight.target)
     match fate:
-        case Fate.ARRIVED:
+        case MessageFate.ARRIVED:
             lines.append(f"Received{end}")
-        case Fate.WAITS:
+        case MessageFate.WAITS:
             lines.append(f"Arrived{end}. {receiver} is paused and has not read the message yet.")
-        case Fate.LOST:
+        case MessageFate.LOST:
             lines.append(f"Lost{end}: {_why_lost(index.branch[ended], receiver)}")
-        case Fate.UNTOLD:
+        case MessageFate.UNTOLD:
             lines.append("The recording does not show whether the message arrived.")
-        case Fate.SENT_ON:
+        case MessageFate.SENT_ON:
             lines.append(_sent_on(index, row))
-        case Fate.FLYING:
+        case MessageFate.FLYING:
             state = "Still held" if index.legs.value(row, "held") else "Not delivered yet"
             lines.append(f"{state}{when('at', head_us)}")
     return "\n".join(lines)
@@ -147,10 +147,10 @@ def _sent_on(index: TimelineIndex, row: int) -> str:
     following = np.flatnonzero(index.legs.column("id")[row + 1 :] == flight_id)
     after = row + 1 + int(following[0])
     time = index.history.times.text
-    fate, at = Fate(index.legs.value(after, "fate")), f"at {time(end)}"
-    if index.legs.value(after, "end") == end and fate is not Fate.SENT_ON:
+    fate, at = MessageFate(index.legs.value(after, "fate")), f"at {time(end)}"
+    if index.legs.value(after, "end") == end and fate is not MessageFate.SENT_ON:
         ended = index.branch[index.legs.value(after, "ended")]
-        if fate is Fate.LOST:
+        if fate is MessageFate.LOST:
             return f"Lost {at}: {_why_lost(ended, index.history.naming.name(flight_of(index, row).target))}"
         return f"Delivered early {at} by an action"
     if index.legs.value(after, "held"):
@@ -177,7 +177,7 @@ def _why_lost(record: Record, receiver: str) -> str:
     }.get(why, why or "unknown reason")
 
 
-def mark_words(index: TimelineIndex, mark: Mark) -> str:
+def mark_words(index: TimelineIndex, mark: ActionMark) -> str:
     """Describe an action and the message that it concerns."""
     record = index.branch[mark.event]
     event = record.event
@@ -192,7 +192,7 @@ def mark_words(index: TimelineIndex, mark: Mark) -> str:
     return event_words(event, record.part, naming=index.history.naming)
 
 
-def mark_tip(index: TimelineIndex, mark: Mark) -> str:
+def mark_tip(index: TimelineIndex, mark: ActionMark) -> str:
     """Return the tooltip of an action: what happened, when, and the effect on a server."""
     record = index.branch[mark.event]
     reasons = [because.sentence for because in record.because]
@@ -263,7 +263,7 @@ def earlier_action(
     if row < 0 or times[row] <= 0:
         return None
     event, time_us = index.marks.value(row, "event"), index.marks.value(row, "time")
-    words = mark_words(index, Mark(scale.x(time_us), index.marks.value(row, "lane"), event))
+    words = mark_words(index, ActionMark(scale.x(time_us), index.marks.value(row, "lane"), event))
     text = f"◀ {shorten(words, _MAX_CHARACTERS, placeholder=' …')}"
     high = min(sizes.height, lanes.strip)
     box = Box(2, lanes.y(0) - high / 2, sizes.measure(text) + 10 * sizes.unit, high)

@@ -21,7 +21,7 @@ from raftviz.core.sim.members import members_of, role_in_cluster
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import AppendEntriesRequest, Message
 from raftviz.raft.quorum import Configuration
-from raftviz.ui.base.theme.event_codes import ROLE_WORDS, Fate, Kind, RoleCode, StatusCode
+from raftviz.ui.base.theme.event_codes import ROLE_WORDS, Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.message_symbols import SHAPES, shape_of
 from raftviz.ui.stage.model.islands import Groups, groups_of
 
@@ -151,7 +151,7 @@ class TimelineIndex(BranchIndex):
         planned = self.legs.column("planned")[later]
         self.legs.column("end")[later] = planned
         self.legs.column("ended")[later] = NEVER
-        self.legs.column("fate")[later] = Fate.FLYING
+        self.legs.column("fate")[later] = MessageFate.FLYING
         ids = self.legs.column("id")[later]
         self._flying = dict(zip(ids.tolist(), later.tolist(), strict=True))
         self.spans = {
@@ -229,7 +229,7 @@ class TimelineIndex(BranchIndex):
         # the message and begin a new one.
         since = record.time_us
         if flight.id in self._flying:
-            self._close(flight.id, number, since, Fate.SENT_ON)
+            self._close(flight.id, number, since, MessageFate.SENT_ON)
         kind = kind_of(flight.message, record)
         self.has_clients = self.has_clients or kind is Kind.CLIENT_REQUEST
         due, held = flight.due_us, isinstance(flight, HeldFlight)
@@ -237,22 +237,22 @@ class TimelineIndex(BranchIndex):
         term = getattr(flight.message, "term", 0)
         part = round(_part(flight, since) * WHOLE_WAY) if flight.sent_us < since else 0
         leg = (flight.id, *ends, kind, term, since, due, flight.arrives_us, part, number)
-        row = self._flying[flight.id] = self.legs.append(*leg, NEVER, Fate.FLYING, due, held)
+        row = self._flying[flight.id] = self.legs.append(*leg, NEVER, MessageFate.FLYING, due, held)
         if held:
             self.held_rows.append(row)
         else:
             self.longest_us = max(self.longest_us, due - since)
 
     def _end(self, flight_id: int, number: int, record: Record) -> None:
-        event, fate = record.event, Fate.ARRIVED
+        event, fate = record.event, MessageFate.ARRIVED
         if isinstance(event, Lost) or (isinstance(event, Acted) and isinstance(event.act, Drop)):
             untold = isinstance(event, Lost) and event.why == "untold"
-            fate = Fate.UNTOLD if untold else Fate.LOST
+            fate = MessageFate.UNTOLD if untold else MessageFate.LOST
         elif isinstance(event, Delivered) and event.waits:
-            fate = Fate.WAITS
+            fate = MessageFate.WAITS
         self._close(flight_id, number, record.time_us, fate)
 
-    def _close(self, flight_id: int, number: int, time_us: int, fate: Fate) -> None:
+    def _close(self, flight_id: int, number: int, time_us: int, fate: MessageFate) -> None:
         row = self._flying.pop(flight_id, None)
         if row is not None:
             self.legs.change(row, "end", time_us)

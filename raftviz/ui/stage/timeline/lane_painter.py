@@ -8,7 +8,7 @@ from PySide6.QtGui import QBrush, QColor, QPainter
 
 from raftviz.system.immutable import value
 from raftviz.ui.base.theme.chart_style import Style, colored, pen
-from raftviz.ui.base.theme.event_codes import DOWN, Fate, Kind, RoleCode, StatusCode
+from raftviz.ui.base.theme.event_codes import DOWN, Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.theme import blend
 from raftviz.ui.stage.timeline.scene import Arrows, Band, Split, TimelinePicture
 from raftviz.ui.stage.timeline.shown_messages import Shown
@@ -122,10 +122,10 @@ class _Chart:
             self.painter.setPen(style.message_pen(kind, term))
             self.painter.drawLines([line for line, _ in some])
             for line, fate in some:
-                if kind.end and fate in (Fate.ARRIVED, Fate.WAITS):
+                if kind.end and fate in (MessageFate.ARRIVED, MessageFate.WAITS):
                     self.end(line, kind, style.line_color(term, kind.strength))
         for line, fate in (stroke for some in alike.values() for stroke in some):
-            if fate == Fate.LOST:
+            if fate == MessageFate.LOST:
                 self.cross(line.p2())
 
     def held(self, line: QLineF) -> None:

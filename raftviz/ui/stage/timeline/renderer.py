@@ -19,12 +19,12 @@ from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.stage.timeline import branches_and_bookmarks, hit_test, labels, marker_painter
 from raftviz.ui.stage.timeline.branch_drag import BRANCH_HINT, HINT, Control, Pull, Spot
-from raftviz.ui.stage.timeline.chart_cache import EDGE_PX, Chart
+from raftviz.ui.stage.timeline.chart_cache import EDGE_PX, PaintedChart
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.lane_painter import paint_chart, paint_subject
 from raftviz.ui.stage.timeline.scene import (
+    ActionMark,
     Band,
-    Mark,
     Split,
     TimelinePicture,
     arrows,
@@ -129,7 +129,7 @@ class TimelineRenderer:
     style: Style
     height: int
     ratio: float
-    _chart: Chart
+    _chart: PaintedChart
     _kept: PixmapCache
     _violations: Sequence[labels.Violation]
     context: branches_and_bookmarks.TimelineContext
@@ -309,7 +309,7 @@ class TimelineRenderer:
     def _is_hidden(self, found: Found | Split | None, moment: Moment) -> bool:
         """Return whether the description of an item would reveal a hidden event."""
         match found:
-            case Mark(event=number) | Band(event=number) | Split(event=number):
+            case ActionMark(event=number) | Band(event=number) | Split(event=number):
                 return number >= moment.known_count
             case int(row):
                 return self.index.legs.value(row, "ended") >= moment.known_count or (
@@ -350,7 +350,7 @@ class TimelineRenderer:
                 return Spot(time_us, marked=marked)
             case branches_and_bookmarks.SideTrack(branch=branch):
                 return Spot(time_us, branch=branch)
-            case Mark(event=number) | Band(event=number) if number >= 0:
+            case ActionMark(event=number) | Band(event=number) if number >= 0:
                 event = number
             case int(row):
                 event, flight = (self.index.legs.value(row, key) for key in ("event", "id"))
@@ -399,7 +399,7 @@ class TimelineRenderer:
                 words = bookmarks_text(marked, self.picture.times)
             case branches_and_bookmarks.SideTrack() as track:
                 words = branches_and_bookmarks.track_words(track.other)
-            case Mark() as mark:
+            case ActionMark() as mark:
                 words = _told(hit_test.mark_tip(self.index, mark), moment)
             case Band() as band:
                 words = _told(hit_test.band_words(self.index, band), moment)

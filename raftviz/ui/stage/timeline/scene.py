@@ -11,7 +11,7 @@ from raftviz.core.sim.history import History
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.core.sim.units import NEVER
 from raftviz.system.immutable import value
-from raftviz.ui.base.theme.event_codes import Fate
+from raftviz.ui.base.theme.event_codes import MessageFate
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale, ticks
 from raftviz.ui.stage.model.islands import Groups
@@ -77,7 +77,7 @@ class Band:
 
 
 @value
-class Mark:
+class ActionMark:
     """The symbol of an action, at the position ``x`` on a server's line."""
 
     x: float
@@ -86,7 +86,7 @@ class Mark:
 
 
 @value
-class Fork:
+class ForkMark:
     """The point where two branches begin to differ.
 
     If the shown branch begins at this point, ``own`` is True.
@@ -115,8 +115,8 @@ class TimelinePicture:
     arrows: Arrows
     splits: tuple[Split, ...]
     bands: tuple[Band, ...]
-    marks: tuple[Mark, ...]
-    forks: tuple[Fork, ...]
+    marks: tuple[ActionMark, ...]
+    forks: tuple[ForkMark, ...]
     tracks: branches_and_bookmarks.SideTracks
     flags: branches_and_bookmarks.FlagRow
     ticks: tuple[Tick, ...]
@@ -205,18 +205,18 @@ def arrows(
 ) -> Arrows:
     """Return the arrows of the messages in ``rows``. Arrows end at ``head_us`` at the latest."""
     take = {field: index.legs.column(field)[rows] for field in index.legs.fields}
-    take["fate"] = np.where(take["ended"] < known_count, take["fate"], Fate.FLYING)
+    take["fate"] = np.where(take["ended"] < known_count, take["fate"], MessageFate.FLYING)
     since, until = take["since"], np.minimum(take["end"], head_us)
     span = np.maximum(take["arrives"] - since, 1)
     begun: Floats = take["part"] / float(WHOLE_WAY)
     covered = np.clip(begun + (1.0 - begun) * (until - since) / span, 0.0, 1.0)
-    arrived = (take["fate"] == Fate.ARRIVED) | (take["fate"] == Fate.WAITS)
+    arrived = (take["fate"] == MessageFate.ARRIVED) | (take["fate"] == MessageFate.WAITS)
     covered = np.where(arrived, 1.0, covered)
     lane_y = np.array([lanes.y(lane) for lane in range(lanes.servers + 1)], dtype=np.float64)
     source, target = lane_y[take["source"]], lane_y[take["target"]]
     x0, x1 = _x(since, scale), _x(until, scale)
     y0, y1 = source + (target - source) * begun, source + (target - source) * covered
-    if (lost := take["fate"] == Fate.LOST).any():
+    if (lost := take["fate"] == MessageFate.LOST).any():
         y1[lost] = _between_lanes(y0[lost], source[lost], target[lost], lane_y)
         # With one length, the lost messages of a broadcast share their cross.
         x1[lost] = np.minimum(x1[lost], x0[lost] + _LOST_PX * lanes.unit)
@@ -274,31 +274,33 @@ def _bands(index: TimelineIndex, lane: int, scale: TimeScale, head_us: int) -> I
             yield Band(lane, x0, x1, term, role, status, event, start)
 
 
-def _marks(index: TimelineIndex, scale: TimeScale) -> tuple[Mark, ...]:
+def _marks(index: TimelineIndex, scale: TimeScale) -> tuple[ActionMark, ...]:
     times = index.marks.column("time")
     margin = 400 * scale.us_per_px  # Labels of earlier actions can extend into the visible range
     low = int(np.searchsorted(times, scale.start_us - margin))
     high = int(np.searchsorted(times, scale.end_us, side="right"))
     lanes, events = index.marks.column("lane"), index.marks.column("event")
-    seen: dict[tuple[int, int], Mark] = {}
+    seen: dict[tuple[int, int], ActionMark] = {}
     for row in range(low, high) if high - low <= _MAX_BANDS else range(low, high, 7):
         x = scale.x(float(times[row]))
         lane = int(lanes[row])
-        seen.setdefault((lane, round(x / _MIN_MARK_PX)), Mark(x, lane, int(events[row])))
+        seen.setdefault((lane, round(x / _MIN_MARK_PX)), ActionMark(x, lane, int(events[row])))
     return tuple(seen.values())
 
 
-def _forks(context: branches_and_bookmarks.TimelineContext, scale: TimeScale) -> tuple[Fork, ...]:
+def _forks(
+    context: branches_and_bookmarks.TimelineContext, scale: TimeScale
+) -> tuple[ForkMark, ...]:
     """Return the points where two branches begin to differ. Merge points that are too close together."""
-    places: list[tuple[branches_and_bookmarks.Beginning | branches_and_bookmarks.Other, bool]] = [
-        (beginning, True) for beginning in context.beginnings
-    ]
+    places: list[
+        tuple[branches_and_bookmarks.BranchBeginning | branches_and_bookmarks.Other, bool]
+    ] = [(beginning, True) for beginning in context.beginnings]
     places += [(other, False) for other in context.others if other.leaves]
     found = [
-        Fork(scale.x(fork.time_us), fork.branch.name, own, fork.branch.label.color)
+        ForkMark(scale.x(fork.time_us), fork.branch.name, own, fork.branch.label.color)
         for fork, own in places
     ]
-    seen: dict[int, Fork] = {}
+    seen: dict[int, ForkMark] = {}
     for fork in found:
         if 0 <= fork.x <= scale.width:
             seen.setdefault(round(fork.x / _MIN_MARK_PX), fork)

@@ -9,7 +9,7 @@ from enum import Enum, auto
 import numpy as np
 
 from raftviz.core.session.int_columns import Ints
-from raftviz.core.session.milestones import Topic, Weight, milestone_at
+from raftviz.core.session.milestones import MilestoneKind, Weight, milestone_at
 from raftviz.core.sim.actions.types import MessageAction
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.ui.base.theme.event_codes import Kind
@@ -25,8 +25,8 @@ _MOST_SEARCHED = 1_500
 """Among more messages than this, even those that matter are too short to read."""
 
 _DECISIVE = frozenset({
-    Topic.WIN, Topic.TIE, Topic.STEP_DOWN, Topic.COMMIT, Topic.CATCH_UP, Topic.OVERWRITE,
-    Topic.DETOUR, Topic.RESPONSE, Topic.OTHER,
+    MilestoneKind.WIN, MilestoneKind.TIE, MilestoneKind.STEP_DOWN, MilestoneKind.COMMIT, MilestoneKind.CATCH_UP, MilestoneKind.OVERWRITE,
+    MilestoneKind.DETOUR, MilestoneKind.RESPONSE, MilestoneKind.OTHER,
 })  # fmt: skip
 
 
@@ -77,7 +77,9 @@ def _is_milestone(index: TimelineIndex, number: int) -> bool:
     if milestone is None or milestone.weight is Weight.BACKGROUND:
         return False
     if type(event) is not Delivered:
-        return type(event) is Lost and milestone.kind is Topic.ACTION
-    if milestone.kind is Topic.REPAIR:
+        return type(event) is Lost and milestone.kind is MilestoneKind.ACTION
+    if milestone.kind is MilestoneKind.REPAIR:
         return SHAPES[shape_of(event.flight.message)] is Kind.ENTRIES_REFUSED
-    return milestone.kind in _DECISIVE or (milestone.kind is Topic.APPEND and milestone.is_own)
+    return milestone.kind in _DECISIVE or (
+        milestone.kind is MilestoneKind.APPEND and milestone.is_own
+    )

@@ -29,7 +29,7 @@ from raftviz.ui.stage.timeline.branches_and_bookmarks import (
     context_key,
     context_of,
 )
-from raftviz.ui.stage.timeline.chart_cache import Chart
+from raftviz.ui.stage.timeline.chart_cache import PaintedChart
 from raftviz.ui.stage.timeline.numpy_import import NumpyImport
 
 if TYPE_CHECKING:
@@ -89,7 +89,7 @@ class TimelineView(TimeChart):
 
     def __init__(self) -> None:
         super().__init__(_FIRST_US_PER_PX)
-        self._chart, self._kept = Chart(), PixmapCache()
+        self._chart, self._kept = PaintedChart(), PixmapCache()
         self._history: History | None = None
         self._indexes: Indexes[TimelineIndex] | None = None
         self._index: TimelineIndex | None = None

@@ -1,7 +1,7 @@
 """The commands with which a teacher prepares and shows a class."""
 
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.teaching.classes.plans import ClassPlans
 
 
@@ -26,23 +26,23 @@ def list_slides(context: AppContext) -> None:
     SlideList(context, plans, plans.show)
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "add-slide", "Add this moment as a slide…", "Lessons", ("S", "Insert"),
         "Add what the window shows to the class plan, with a title, a note and a question.",
         _add_moment,
     ),
-    Command(
+    WindowCommand(
         "class-plans", "Class plans", "Lessons", ("Ctrl+Alt+C",),
         "Open a class plan, which is a list of slides: lessons, and moments of your own.",
         lambda c: c.get(ClassPlans).show_menu(),
     ),
-    Command(
+    WindowCommand(
         "set-homework", "Set homework…", "Lessons", ("Ctrl+8",),
         "Choose lessons, exercises, a test and your own questions, give them points, and save them as one file.",
         _set_homework,
     ),
-    Command(
+    WindowCommand(
         "next-part", "Next slide", "Lessons", ("F12",),
         "Show the next slide of the class plan, such as the next lesson.",
         lambda c: c.get(ClassPlans).next_slide(),

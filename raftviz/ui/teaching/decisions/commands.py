@@ -2,7 +2,7 @@
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, has_server
+from raftviz.ui.base.session.command_type import WindowCommand, has_server
 
 
 def _take_over(context: AppContext) -> None:
@@ -16,8 +16,8 @@ def _take_over(context: AppContext) -> None:
         context.open_panel("decisions").takeover.begin(server)
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "take-over", "Take over this server", "Cluster", (),
         "Make the decisions of the selected server yourself, with only the knowledge of this server.",
         _take_over, has_server, acts=(acts.Decide,),

@@ -13,12 +13,12 @@ from raftviz.ui.base.widgets.buttons import WrappingButton, link_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
-from raftviz.ui.teaching.decisions.review import Review
+from raftviz.ui.teaching.decisions.review import DecisionReview
 
 _label = partial(text_label, scale=READING_SCALE)
 
 
-class SceneRow(QFrame):
+class SceneListItem(QFrame):
     """The number and the text of a scene. A click or Enter plays the scene."""
 
     chosen = Signal()
@@ -47,18 +47,18 @@ class SceneRow(QFrame):
 
 
 class ConsequenceView(QWidget):
-    """Shows the state of a ``Review``, which can outlive this widget.
+    """Shows the state of a ``DecisionReview``, which can outlive this widget.
 
     ``main`` is the button for what comes next: watch, play with Raft's answer, or close. While a run
     plays, its buttons are above the list, so that they do not move. The ``reasons`` follow the ending.
     """
 
-    def __init__(self, review: Review, *reasons: QWidget) -> None:
+    def __init__(self, review: DecisionReview, *reasons: QWidget) -> None:
         super().__init__()
         self._review, self._reasons = review, reasons
         self._listed: object = None
         self._focused_run: object = None
-        self.rows: list[SceneRow] = []
+        self.rows: list[SceneListItem] = []
         self._unseen = _label("What you could not see", tone="strong")
         self.background = _label()
         self.heading = _label(tone="strong")
@@ -132,7 +132,7 @@ class ConsequenceView(QWidget):
             for row in self.rows:
                 row.hide()
                 row.deleteLater()
-            self.rows = [SceneRow(at, text) for at, text in enumerate(told.texts, 1)]
+            self.rows = [SceneListItem(at, text) for at, text in enumerate(told.texts, 1)]
             for at, row in enumerate(self.rows):
                 row.chosen.connect(partial(review.play, by_raft=by_raft, scene=at))
                 self._list.addWidget(row)

@@ -12,7 +12,7 @@ from raftviz.tools.consequences.future import Scene
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
-from raftviz.ui.teaching.decisions.continuation_session import ContinuationSession
+from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
 
 _SLICE_S = 0.006
 
@@ -22,7 +22,7 @@ _MOST_PREPARED = 4
 """The number of wrong answers for which the search begins before the student answers."""
 
 
-class Review(QObject):
+class DecisionReview(QObject):
     """The effects of the wrong answers to one decision. Create it when the question opens.
 
     ``start`` is the position of the decision in the open session; by default, the displayed position.

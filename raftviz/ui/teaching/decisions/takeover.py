@@ -7,12 +7,12 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.decisions import Decide, answering
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import OpenDecision
-from raftviz.core.sim.decisions.finding import open_decisions
+from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.world import World
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_text
 from raftviz.ui.base.session.modes import Mode
-from raftviz.ui.teaching.decisions.review import Review
+from raftviz.ui.teaching.decisions.review import DecisionReview
 
 _MOST_TELLING = (d.STEP_DOWN, d.VOTE, d.LEAD, d.DELETE, d.COMMIT, d.ACCEPT, d.SAVE)
 """If a message leads to several decisions, the user makes the first of these."""
@@ -54,7 +54,7 @@ class Takeover(QObject):
         self.question: OpenDecision | None = None
         self.answered: tuple[OpenDecision, int] | None = None
         """The last decision and its answer, while they are in the displayed past."""
-        self.review: Review | None = None
+        self.review: DecisionReview | None = None
         """The effects of wrong answers to the open question, or else to the last one."""
         self._decided = self._session.cursor
         self._met: OpenDecision | None = None
@@ -145,7 +145,7 @@ class Takeover(QObject):
         if self.question is None:
             self._replace_review(None)
 
-    def _replace_review(self, review: Review | None) -> None:
+    def _replace_review(self, review: DecisionReview | None) -> None:
         old, self.review = self.review, review
         if old is not None:
             old.close()
@@ -153,6 +153,6 @@ class Takeover(QObject):
     def _ask(self, decision: OpenDecision | None) -> None:
         self.question = decision
         self._session.spoilers.viewpoint = decision.viewpoint if decision else None
-        self._replace_review(Review(self._context, decision) if decision else None)
+        self._replace_review(DecisionReview(self._context, decision) if decision else None)
         self.changed.emit()
         self._controller.refresh()

@@ -1,7 +1,7 @@
 """The command with which a teacher prepares an exam."""
 
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command
+from raftviz.ui.base.session.command_type import WindowCommand
 
 
 def _create_exam(context: AppContext) -> None:
@@ -10,8 +10,8 @@ def _create_exam(context: AppContext) -> None:
     context.open_dialog(ExamDialog(context))
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "exam", "Create an exam…", "Lessons", (),
         "Choose topics, and save sheets to print for several groups, with a separate key.",
         _create_exam,

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from PySide6.QtCore import QRectF
 
-from raftviz.teaching.exams.part import ExamPart, Given, Values
 from raftviz.teaching.exams.question import MOST_ENTRIES
+from raftviz.teaching.exams.question_part import ExamPart, Given, Values
 from raftviz.ui.teaching.exams.paper import CENTER, RIGHT, TOP, Paper
 
 _INDENT, _PICTURE, _GAP = 26, 366, 18

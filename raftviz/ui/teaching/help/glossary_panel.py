@@ -7,7 +7,7 @@ from urllib.parse import unquote
 from PySide6.QtCore import QUrl
 from PySide6.QtWidgets import QLineEdit
 
-from raftviz.core.reference.glossary import Entry, entry_of, search
+from raftviz.core.reference.glossary import GlossaryEntry, entry_of, search
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.session import Session
 from raftviz.ui.base.theme.theme import LIGHT, Theme
@@ -61,7 +61,7 @@ class GlossaryView(View):
         text = "".join(map(self._entry, found)) or (f"<p>{NOTHING_FOUND}</p>")
         self.page.setHtml(text)
 
-    def _entry(self, entry: Entry) -> str:
+    def _entry(self, entry: GlossaryEntry) -> str:
         theme = self._theme
 
         def link(found: re.Match[str]) -> str:
@@ -84,5 +84,5 @@ class GlossaryView(View):
             self.show_word(words.removeprefix(SCHEME))
 
 
-def _anchor(entry: Entry) -> str:
+def _anchor(entry: GlossaryEntry) -> str:
     return entry.word.replace(" ", "-")

@@ -156,7 +156,7 @@ fork:other | Another branch begins | Both branches share the events before this 
 
 
 @value(eq=False)
-class Row:
+class LegendRow:
     """A row of the legend: a symbol with its name and its meaning.
 
     ``kinds`` are the ids of the symbols that this row explains. The row shows the first one.
@@ -172,26 +172,30 @@ class Row:
         return SAMPLES[self.kinds[0]]
 
 
-def _row(text: str) -> str | Row:
+def _row(text: str) -> str | LegendRow:
     kinds, *texts = " ".join(text.split()).split(" | ")
-    return Row(tuple(kinds.split(", ")), *texts) if texts else kinds
+    return LegendRow(tuple(kinds.split(", ")), *texts) if texts else kinds
 
 
 LEGEND = tuple(map(_row, re.findall(r"^\S.*(?:\n .*)*", _TEXT, re.MULTILINE)))
 """The titles and the rows of the legend, from top to bottom."""
 
-TITLES = {kind: row.title for row in LEGEND if isinstance(row, Row) for kind in row.kinds}
+TITLES = {kind: row.title for row in LEGEND if isinstance(row, LegendRow) for kind in row.kinds}
 """The name of each symbol, by its id."""
 
 
-def rows_for(picture: ClusterPicture) -> tuple[str | Row, ...]:
+def rows_for(picture: ClusterPicture) -> tuple[str | LegendRow, ...]:
     """Return the rows of the legend, beginning with the symbols that the cluster diagram shows now."""
     kinds = set(kinds_in(picture))
-    shown = [row for row in LEGEND if isinstance(row, Row) and kinds.intersection(row.kinds)]
+    shown = [row for row in LEGEND if isinstance(row, LegendRow) and kinds.intersection(row.kinds)]
     others = [row for row in LEGEND if row not in shown]
     # Omit the titles of groups without other rows.
     following = zip(others, (*others[1:], ""), strict=True)
-    rest = [row for row, after in following if isinstance(row, Row) or isinstance(after, Row)]
+    rest = [
+        row
+        for row, after in following
+        if isinstance(row, LegendRow) or isinstance(after, LegendRow)
+    ]
     return "In the diagram now", *shown, *rest
 
 

@@ -25,7 +25,7 @@ from raftviz.ui.stage.ring.shapes import paint_diagram
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.marker_painter import paint_signs, paint_strips
 from raftviz.ui.stage.timeline.scene import TimelinePicture
-from raftviz.ui.teaching.help.legend_model import Row, rows_for
+from raftviz.ui.teaching.help.legend_model import LegendRow, rows_for
 from raftviz.ui.teaching.help.legend_samples import LogsSample, Sample
 from raftviz.ui.teaching.help.ring_samples import HEIGHT, WIDTH
 
@@ -81,7 +81,7 @@ def paint_chart_sample(
 class _Model(RowModel):
     """The rows of the legend, for the list that displays them."""
 
-    def row_data(self, row: str | Row, role: int) -> object:
+    def row_data(self, row: str | LegendRow, role: int) -> object:
         """Return the text of a row in the legend."""
         if role == Qt.ItemDataRole.DisplayRole:
             return row if isinstance(row, str) else row.title

@@ -13,17 +13,17 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import new_history
 from raftviz.raft.quorum import Configuration
 from raftviz.ui.base.theme.entry_tile import TileLook
-from raftviz.ui.base.theme.event_codes import Fate, Kind, RoleCode, StatusCode
+from raftviz.ui.base.theme.event_codes import Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.logs.pieces import BandLook, BlockLook, Look, Piece, SignLook
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.scene import (
+    ActionMark,
     Arrows,
     Band,
-    Fork,
-    Mark,
+    ForkMark,
     Split,
     TimelinePicture,
     timeline_picture,
@@ -74,10 +74,12 @@ def _band(
     return attrs.evolve(_quiet(), bands=(piece,), **changes)
 
 
-def _arrow(kind: Kind, fate: Fate = Fate.ARRIVED, *, held: bool = False) -> TimelinePicture:
+def _arrow(
+    kind: Kind, fate: MessageFate = MessageFate.ARRIVED, *, held: bool = False
+) -> TimelinePicture:
     """Return a picture of a message on the timeline."""
     top, bottom = _PAIR.y(1), _PAIR.y(2)
-    part = 0.5 if fate is Fate.LOST else 1.0
+    part = 0.5 if fate is MessageFate.LOST else 1.0
     y1 = top if held else top + part * (bottom - top)
     columns = ([0], [28.0], [top], [28.0 + part * 60.0], [y1], [kind], [2], [fate], [int(held)])
     arrows = Arrows(*(np.array(column) for column in columns))
@@ -109,16 +111,16 @@ SAMPLES: dict[str, Sample] = {
     **{f"band:{role.name.lower()}": _band(role) for role in RoleCode},
     **{f"band:{status.name.lower()}": _band(status=status) for status in StatusCode},
     **{f"arrow:{kind.name.lower()}": _arrow(kind) for kind in Kind},
-    "fate:lost": _arrow(Kind.ENTRIES, Fate.LOST),
-    "fate:held": _arrow(Kind.ENTRIES, Fate.FLYING, held=True),
-    "act": _band(marks=(Mark(WIDTH / 2, 1, 0),)),
+    "fate:lost": _arrow(Kind.ENTRIES, MessageFate.LOST),
+    "fate:held": _arrow(Kind.ENTRIES, MessageFate.FLYING, held=True),
+    "act": _band(marks=(ActionMark(WIDTH / 2, 1, 0),)),
     "split": attrs.evolve(
         _quiet(),
         lanes=_PAIR,
         bands=_FOLLOWERS,
         splits=(Split(24.0, WIDTH - 24.0, ((1,), (2,)), 0, 0),),
     ),
-    "fork:own": _band(forks=(Fork(WIDTH / 2, "what if", own=True, color=1),)),
-    "fork:other": _band(forks=(Fork(WIDTH / 2, "what if", own=False, color=1),)),
+    "fork:own": _band(forks=(ForkMark(WIDTH / 2, "what if", own=True, color=1),)),
+    "fork:other": _band(forks=(ForkMark(WIDTH / 2, "what if", own=False, color=1),)),
 }
 """The picture of each symbol, by its id in the legend."""

@@ -18,7 +18,7 @@ from raftviz.ui.stage.ring.capsules import capsule_face, token_face
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.layout import layout
 from raftviz.ui.stage.ring.layout_types import IslandArea
-from raftviz.ui.stage.ring.message_data import LaneSign, MessageLook, MessageSign, Row, Way
+from raftviz.ui.stage.ring.message_data import CapsuleRow, LaneSign, MessageLook, MessageSign, Way
 from raftviz.ui.stage.ring.notes import halves
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 
@@ -82,7 +82,10 @@ def _message(shape: Shape, fate: str = "", *, has_lane: bool = False) -> Cluster
     if has_lane or face.is_routine:
         sign, lanes = MessageSign(way, face, _X, _Y), (LaneSign(_LANE, face, _TOKEN),)
         return _cluster(capsules=(sign,), lanes=lanes, passed=(0.5,))
-    choices = [Row(_TEXTS[shape], "x=1" * (shape == "stack"), 2)], map(Row, halves(_TEXTS[shape]))
+    choices = (
+        [CapsuleRow(_TEXTS[shape], "x=1" * (shape == "stack"), 2)],
+        map(CapsuleRow, halves(_TEXTS[shape])),
+    )
     faces = (capsule_face(face, tuple(rows), _FONT) for rows in choices)
     fitting = next(face for face in faces if 2 * face.half_w <= WIDTH)
     return _cluster(capsules=(MessageSign(way, fitting, _X, _Y),))

@@ -22,7 +22,7 @@ _GAP = 14
 
 
 @value
-class Stop:
+class TourStop:
     """A step of the tour: a part of the window with its explanation."""
 
     title: str
@@ -32,39 +32,39 @@ class Stop:
 
 
 STOPS = (
-    Stop(
+    TourStop(
         "The cluster",
         "Each circle is a server, and messages travel between them. Click a server or a message to see "
         "its actions. Drag a server out of the ring to isolate it, and back to heal the network. Drag a "
         "message off its lane to drop it.",
         "cluster",
     ),
-    Stop(
+    TourStop(
         "Requests, crashes and partitions",
         "Click Request to send your own command, such as x=5, and watch it until it is committed. The "
         "other buttons crash the leader, divide the network into islands, and heal it.",
         "actions",
     ),
-    Stop(
+    TourStop(
         "Play and pause",
         "Press Space to play or pause. The arrow keys → and ← go to the next and the previous event.",
         "play",
     ),
-    Stop(
+    TourStop(
         "Go back in time",
         "Drag on the timeline to go to an earlier time. If you change something at this time, raftviz "
         "creates a new branch of the simulation and keeps the old branch. You can compare the two "
         "branches.",
         "timeline",
     ),
-    Stop(
+    TourStop(
         "Why did this happen?",
         "The highlighted sentence tells the last event that matters, with its section of the Raft "
         "paper. Click the sentence to see the causes and effects of the event. The line below "
         "it shows what the server checked. Click this line to see all steps and their code.",
         "reason",
     ),
-    Stop(
+    TourStop(
         "The logs",
         "Each row is the log of one server. Committed entries lie on the gray band. Uncommitted "
         "entries have a dashed border. To see more, such as indexes and disks, click Detail below the logs.",

@@ -1,7 +1,7 @@
 """The commands that lead to the home page."""
 
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command
+from raftviz.ui.base.session.command_type import WindowCommand
 from raftviz.ui.teaching.home.controller import HomeController
 
 
@@ -9,23 +9,23 @@ def _toggle_at_start(context: AppContext) -> None:
     context.preferences.welcome = not context.preferences.welcome
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "home-page", "Home", "File", (),
         "Show the home page with the course and all other jobs. What is open stays open.",
         lambda c: c.get(HomeController).show(),
     ),
-    Command(
+    WindowCommand(
         "welcome", "Course", "Help", ("Ctrl+Shift+H",),
         "Show the chapters of the course on the home page.",
         lambda c: c.get(HomeController).show(), formerly=("Welcome", "Welcome page"),
     ),
-    Command(
+    WindowCommand(
         "lessons", "Lessons", "Lessons", ("Ctrl+Shift+L",),
         "Show the open lesson. If no lesson is open, show the course.",
         lambda c: c.get(HomeController).show_course(),
     ),
-    Command(
+    WindowCommand(
         "welcome-at-start", "Show the home page at startup", "Help", ("Ctrl+Alt+W",),
         "Show the home page each time raftviz starts.",
         _toggle_at_start, checked=lambda c: c.preferences.welcome,

@@ -1,7 +1,7 @@
 """The commands with which students do homework and teachers grade it."""
 
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.teaching.homework.controller import HomeworkController
 
 
@@ -10,18 +10,18 @@ def _has_homework(context: AppContext) -> bool:
     return bool(context.preferences.homework)
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "homework", "Homework…", "Lessons", ("Alt+7",),
         "Show what is left to do in your homework, or open the file of an assignment.",
         lambda c: c.get(HomeworkController).show_list(),
     ),
-    Command(
+    WindowCommand(
         "hand-in", "Hand in…", "Lessons", ("Alt+9",),
         "Save your homework as a file that you can give to your teacher.",
         lambda c: c.get(HomeworkController).hand_in(), _has_homework,
     ),
-    Command(
+    WindowCommand(
         "grade-homework", "Grade homework…", "Lessons", ("Ctrl+Alt+U",),
         "Compute the points for the files that students have handed in, and save them as a table.",
         lambda c: c.get(HomeworkController).grade(),

@@ -15,7 +15,13 @@ from PySide6.QtWidgets import (
 )
 
 from raftviz.system.text_rules import alphabetical
-from raftviz.teaching.homework.gradebook import Cause, Effort, Gradebook, GradeRow, QuestionSummary
+from raftviz.teaching.homework.gradebook import (
+    Effort,
+    Gradebook,
+    GradeRow,
+    ProblemCause,
+    QuestionSummary,
+)
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.plain_text import as_sentence
 
@@ -187,7 +193,9 @@ class FactTable(_Table):
     def show_book(self, book: Gradebook) -> None:
         """Show the facts of these grades. Each begins with its student, or else with its file."""
         names, rows = {row.student_id: row.name for row in book.rows}, []
-        for problem in sorted(book.problems, key=lambda problem: problem.cause is Cause.MISSING):
+        for problem in sorted(
+            book.problems, key=lambda problem: problem.cause is ProblemCause.MISSING
+        ):
             subject = names.get(problem.student_id) or PurePosixPath(problem.file).name
             subject = subject or problem.cause.capitalize()
             sentence = ("" if problem.is_graded else "Not graded. ") + as_sentence(problem.sentence)

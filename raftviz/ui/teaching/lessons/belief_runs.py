@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 
-from raftviz.tools.search.results import Finding
+from raftviz.tools.search.results import SearchFinding
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
@@ -59,7 +59,7 @@ class BeliefRuns(QObject):
         self._waiting: list[str] = []
         """The bugs for which the search has not ended yet. The search for the first bug is running.
         """
-        self.findings: dict[str, Finding | None] = {}
+        self.findings: dict[str, SearchFinding | None] = {}
         """For each finished search, the run in which the bug violates a property, or None."""
 
     def implied_by(self, answer: "Answer") -> dict[str, str]:
@@ -126,8 +126,8 @@ class BeliefRuns(QObject):
             self._job.ended.connect(self._end)
         self._job.begin(request_for(self._waiting[0]))
 
-    def _end(self, news: "Finding | SearchFailed") -> None:
-        found = news if isinstance(news, Finding) and news.found else None
+    def _end(self, news: "SearchFinding | SearchFailed") -> None:
+        found = news if isinstance(news, SearchFinding) and news.found else None
         self.findings[self._waiting.pop(0)] = found
         if self._waiting:
             self._begin()

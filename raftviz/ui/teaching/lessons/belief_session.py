@@ -5,7 +5,7 @@ from raftviz.core.session.playback import nearest_speed
 from raftviz.core.session.session import Session
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.units import US_PER_S
-from raftviz.tools.search.results import Finding
+from raftviz.tools.search.results import SearchFinding
 
 _DURATION_S = 8
 """The real time that playback should take. The nearest available speed changes it a little."""
@@ -34,7 +34,7 @@ class BeliefSession(Session):
     end_us = 0.0
 
     @classmethod
-    def of_finding(cls, finding: Finding, home: Session) -> "BeliefSession":
+    def of_finding(cls, finding: SearchFinding, home: Session) -> "BeliefSession":
         """Return the run of a search, with the details that the session ``home`` shows."""
         run = cls.of_scenario(parse_scenario(finding.session))
         assert isinstance(run, BeliefSession)

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 
 from raftviz.teaching.lessons import weekly_bug
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.final_tests import FinalTestDialog
@@ -65,101 +65,101 @@ def _start_poll(context: AppContext) -> None:
     audience.ask_for_votes()
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "final-test", "Final test…", "Lessons", ("Ctrl+Shift+T", "Ctrl+Alt+T"),
         "Answer ten questions to test what you have learned.",
         lambda c: c.open_dialog(FinalTestDialog(c)),
     ),
-    Command(
+    WindowCommand(
         "weekly-bug", "Bug of the week", "Lessons", ("Alt+Shift+U",),
         "Find and repair a hidden bug. Each week has another bug, which is the same for all students.",
         lambda c: c.get(LessonController).ask_to_open(weekly_bug.NAME),
     ),
-    Command(
+    WindowCommand(
         "lesson-next", "Next step", "Lessons", ("Ctrl+PgDown",),
         "Go to the next step of the lesson.", lambda c: c.get(LessonController).steps.next(), _can_go_on,
     ),
-    Command(
+    WindowCommand(
         "lesson-back", "Previous step", "Lessons", ("Ctrl+PgUp",),
         "Go back to the previous step of the lesson.", lambda c: c.get(LessonController).steps.back(), _in_lesson,
         formerly=("Step before",),
     ),
-    Command(
+    WindowCommand(
         "lesson-hint", "Show hint", "Lessons", ("Ctrl+I",),
         "Show a hint for the current step of the lesson.",
         lambda c: c.get(LessonController).steps.hint(), _in_lesson, formerly=("Hint",),
     ),
-    Command(
+    WindowCommand(
         "lesson-show", "Show me", "Lessons", ("Ctrl+J",),
         "Play the solution of the current lesson step in a separate branch. The step then earns no points.",
         lambda c: c.get(LessonController).steps.show_me(), _has_solutions,
     ),
-    Command(
+    WindowCommand(
         "lesson-reset", "Restart the step", "Lessons", ("Ctrl+Shift+R",),
         "Start the current lesson step again. Your previous actions stay in a separate branch.",
         lambda c: c.get(LessonController).steps.reset(), _in_lesson, formerly=("Reset the step",),
     ),
-    Command(
+    WindowCommand(
         "lesson-start-again", "Start the lesson again", "Lessons", (),
         "Go back to the start of the lesson, with a new cluster. Your first answers and your points stay.",
         lambda c: c.get(LessonController).start_again(), _in_lesson,
     ),
-    Command(
+    WindowCommand(
         "lesson-close", "Close the lesson", "Lessons", ("Ctrl+Shift+W",),
         "Close the lesson, but keep its cluster open.",
         lambda c: c.get(LessonController).close(), _in_lesson, formerly=("Put the lesson away",),
     ),
-    Command(
+    WindowCommand(
         "students", "Choose student…", "Lessons", ("Ctrl+Alt+P",),
         "Switch to another student. raftviz stores the progress of each student separately.",
         lambda c: c.get(Students).show(), formerly=("Students",),
     ),
-    Command(
+    WindowCommand(
         "student-add", "Add a student…", "Lessons", ("Alt+Shift+N", "Ctrl+Alt+A"),
         "Add a student to the list of students.",
         lambda c: c.get(Students).show(add=True),
     ),
-    Command(
+    WindowCommand(
         "student-remove", "Remove this student…", "Lessons", ("Alt+Shift+K", "Ctrl+Alt+K"),
         "Delete the current student and all progress of this student.",
         lambda c: c.get(Students).ask_to_remove(c.get(Students).progress.student),
     ),
-    Command(
+    WindowCommand(
         "forget-lesson", "Reset progress in this lesson…", "Lessons", ("Ctrl+Alt+F",),
         "Delete the current student's progress in the open lesson.",
         lambda c: c.get(Students).ask_to_forget(_lesson(c)), _in_lesson,
         formerly=("Forget the progress in this lesson",),
     ),
-    Command(
+    WindowCommand(
         "forget-lessons", "Reset progress in all lessons…", "Lessons", ("Ctrl+Alt+Shift+F",),
         "Delete the current student's progress in all lessons.",
         lambda c: c.get(Students).ask_to_forget(),
         formerly=("Forget the progress in all lessons",),
     ),
-    Command(
+    WindowCommand(
         "class-report", "Class report…", "Lessons", ("Ctrl+Alt+I",),
         "Show how many answers of the students are correct, and which mistakes about Raft are the most "
         "frequent.",
         lambda c: c.get(Students).show_report(),
     ),
-    Command(
+    WindowCommand(
         "progress-table", "Export progress…", "Lessons", ("Ctrl+Alt+E",),
         "Save the progress of all students as a table for a spreadsheet.",
         lambda c: c.get(Students).ask_for_table(),
         formerly=("Progress as a table",),
     ),
-    Command(
+    WindowCommand(
         "poll", "Poll the class", "Lessons", ("Ctrl+Alt+V",),
         "Enter how many students chose each answer to a question. Press Esc to end the poll.",
         _start_poll, _in_lesson, formerly=("Ask a class",),
     ),
-    Command(
+    WindowCommand(
         "handout", "Save handout…", "Lessons", ("Ctrl+Alt+H",),
         "Save the open lesson as a document to print, with space for answers.",
         _ask_for_handout, _has_handout, formerly=("Handout",),
     ),
-    Command(
+    WindowCommand(
         "replay-best", "Replay my best solution", "Lessons", ("Ctrl+Alt+B",),
         "Play your best solution of the open challenge.",
         lambda c: c.get(LessonController).progress.replay(_lesson(c)), _has_solution,

@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.runner import LessonRun
     from raftviz.teaching.lessons.source import LessonSource, LessonText
     from raftviz.ui.teaching.lessons.homework_step import OpenedItem
-    from raftviz.ui.teaching.lessons.series import LessonSeries
+    from raftviz.ui.teaching.lessons.lesson_sequence import LessonSeries
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415

@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import with_full_stop
-from raftviz.ui.teaching.lessons.series import UNSTORED
+from raftviz.ui.teaching.lessons.lesson_sequence import UNSTORED
 from raftviz.ui.teaching.lessons.unsaved_progress import UnsavedProgress
 
 if TYPE_CHECKING:

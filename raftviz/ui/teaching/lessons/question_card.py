@@ -31,7 +31,7 @@ from raftviz.ui.teaching.lessons.cards import (
 )
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.homework_step import answer_note
-from raftviz.ui.teaching.lessons.point_form import PointForm
+from raftviz.ui.teaching.lessons.picture_answers_form import PointForm
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm, PollResult
 
 YOUR_ANSWER = "your answer"

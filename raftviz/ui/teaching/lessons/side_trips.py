@@ -9,11 +9,11 @@ from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.step_progress import Answer
-    from raftviz.ui.teaching.decisions.review import Review
+    from raftviz.ui.teaching.decisions.review import DecisionReview
 
 
 class SideTrips(QObject):
-    """Keeps the ``Review`` of one wrong decision, until the student goes on."""
+    """Keeps the ``DecisionReview`` of one wrong decision, until the student goes on."""
 
     changed = Signal()
     """Emitted when a review begins, changes or ends."""
@@ -21,11 +21,11 @@ class SideTrips(QObject):
     def __init__(self, context: AppContext, active: ActiveLesson) -> None:
         super().__init__(active)
         self._context, self._active = context, active
-        self.review: Review | None = None
+        self.review: DecisionReview | None = None
         active.view.step_left.connect(self.close)
         active.closed.connect(self.close)
 
-    def review_of(self, answer: "Answer") -> "Review | None":
+    def review_of(self, answer: "Answer") -> "DecisionReview | None":
         """Return the review if it belongs to this answer."""
         return self.review if self.review and self.review.decision is answer.decision else None
 
@@ -42,14 +42,14 @@ class SideTrips(QObject):
 
     def show(self, answer: "Answer") -> None:
         """Show what a wrong decision causes. Afterwards, the stage shows the arrival with Raft's answer."""
-        from raftviz.ui.teaching.decisions.review import Review  # noqa: PLC0415 - slow to import
+        from raftviz.ui.teaching.decisions.review import DecisionReview  # noqa: PLC0415 - slow to import
 
         run = self._active.run
         if run is None or answer.decision is None:
             return
         self.close()
         run.reveals.show_stop(answer)
-        self.review = Review(self._context, answer.decision, answer.asked_at)
+        self.review = DecisionReview(self._context, answer.decision, answer.asked_at)
         self.review.changed.connect(self.changed)
         self.review.show(int(answer.value))
 

@@ -16,7 +16,7 @@ from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.series import UNSTORED
+from raftviz.ui.teaching.lessons.lesson_sequence import UNSTORED
 
 _SLICE_S, _PAUSE_MS = 0.006, 4
 

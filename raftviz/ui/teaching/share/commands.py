@@ -4,7 +4,7 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.server import Leader
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, Run, requires
+from raftviz.ui.base.session.command_type import Run, WindowCommand, requires
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 # These commands are rarely needed, so import their modules when they run.
@@ -43,33 +43,33 @@ def _can_share(context: AppContext) -> bool:
     return _has_events(context) or context.get(LessonController).run is not None
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "export-dialog", "Export…", "File", (),
         "Copy or save a picture for a slide, an animation, a web page or a recording.",
         _export("picture"),
     ),
-    Command(
+    WindowCommand(
         "share", "Export web page…", "File", ("Ctrl+Shift+X",),
         "Save the run, the comparison or the step of the lesson as one file that plays in every browser.",
         _export("page"), _can_share, formerly=("Share",), short="Export…",
     ),
-    Command(
+    WindowCommand(
         "export-picture", "Export picture…", "File", ("Shift+Z",),
         "Save the picture of the cluster as a PDF, SVG or PNG file, for example for a slide.",
         _export("picture"),
     ),
-    Command(
+    WindowCommand(
         "export-animation", "Export animation…", "File", ("Ctrl+Shift+E",),
         "Save a part of the simulation as an animated GIF.",
         _export("animation"), _has_events,
     ),
-    Command(
+    WindowCommand(
         "copy-picture", "Copy as picture", "Edit", ("Alt+Shift+X",),
         "Copy the diagram and its sentence to the clipboard, for example for a slide.",
         _copy_picture,
     ),
-    Command(
+    WindowCommand(
         "copy-animation", "Copy as animation…", "Edit", ("Ctrl+Alt+G",),
         "Copy a part of the simulation to the clipboard as an animated GIF.",
         _export("animation"), _has_events,

@@ -15,7 +15,7 @@ from raftviz.ui.stage.model.motion import Start
 from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.ring import shapes, signs
-from raftviz.ui.stage.ring.layout_types import Layout
+from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.scene import has_timer, own_note, still_parts
 from raftviz.ui.teaching.help.legend_model import kinds_in
 from raftviz.ui.teaching.share.drawings import Table, Track
@@ -78,8 +78,8 @@ class DiagramTracks:
         self,
         layer: str,
         count: int,
-        shown: tuple[Layout, *tuple[Hashable, ...]],
-        rows: Callable[[Layout, StageState], Iterable[Hashable]],
+        shown: tuple[RingLayout, *tuple[Hashable, ...]],
+        rows: Callable[[RingLayout, StageState], Iterable[Hashable]],
         state: StageState,
     ) -> None:
         if shown != self._shown.get(layer):
@@ -88,30 +88,30 @@ class DiagramTracks:
                 number = self._known[key] = self._lists.number(tuple(rows(shown[0], state)))
             self._layers[layer].note(count, number)
 
-    def _ground(self, plan: Layout, state: StageState) -> Iterable[Hashable]:
+    def _ground(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
         picture = still_parts(plan, StageFrame(state, state.moment.time_us))
         self.kinds.update(kinds_in(picture))
         return map(self._symbols.spot, shapes.ground(picture))
 
-    def _glide(self, plan: Layout, state: StageState) -> Iterable[Hashable]:
+    def _glide(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
         """Return the start of the last glide, and then from where each server has come."""
         if (regrouping := state.setting.regrouping) is None:
             return ()
         before = signs.layout_of(state, self._size, self._text_scale, regrouping.before)
         return start_on_page(regrouping.start, self._start), *signs.glide_offsets(plan, before)
 
-    def _clients(self, plan: Layout, state: StageState) -> Iterable[Hashable]:
+    def _clients(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
         """Yield the address, the symbol and the halo of each client."""
         for sign in signs.client_signs(plan, state):
             self.kinds.add("client:waiting" if sign.client.command else "client")
             spot = self._symbols.spot
             yield sign.client.id, spot(shapes.client(sign)), spot(shapes.halo(sign))
 
-    def _servers(self, plan: Layout, state: StageState) -> Iterable[Hashable]:
+    def _servers(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
         self.kinds.update(kinds_in(still_parts(plan, StageFrame(state, state.moment.time_us))))
         return (self._server(plan, state, server) for server in state.servers)
 
-    def _server(self, plan: Layout, state: StageState, server: ServerState) -> Hashable:
+    def _server(self, plan: RingLayout, state: StageState, server: ServerState) -> Hashable:
         """Return a server's address, disc, halo, timer, crown, notes (usual and as the subject), and role."""
         sign, symbols, crown = signs.server_sign(plan, state, server), self._symbols, None
         (disc, x, y), (radius, ring, knob) = shapes.server(sign), shapes.timer(sign.face)

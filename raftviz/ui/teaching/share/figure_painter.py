@@ -20,7 +20,7 @@ from raftviz.ui.stage.logs.painter import paint_pieces
 from raftviz.ui.stage.logs.pieces import Piece, TextLook
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.teaching.share.stop_texts import TextColumn
+from raftviz.ui.teaching.share.slide_text_column import TextColumn
 
 _SIZE, _SMALL, _LINE = 18, 13, 22
 _NAMES, _PITCH, _TILE = 72, 40, 34

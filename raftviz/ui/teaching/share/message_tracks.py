@@ -10,7 +10,7 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.model.state import StageState, is_shown
 from raftviz.ui.stage.ring import message_layout, shapes
-from raftviz.ui.stage.ring.layout_types import Layout
+from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_choice import (
     ASKERS,
     CROSSED,
@@ -53,7 +53,9 @@ class MessageTracks:
             "most": (MOST_MOVING, MOST_LANES, WORDED_WIDTH, MOST_STILL, CROSSED),
         }
 
-    def note(self, count: int, plan: Layout, state: StageState, subject: SentenceSubject) -> None:
+    def note(
+        self, count: int, plan: RingLayout, state: StageState, subject: SentenceSubject
+    ) -> None:
         """Add the messages after the first ``count`` events of the page."""
         self._count, last = count, state.moment.last
         if not count:
@@ -69,7 +71,7 @@ class MessageTracks:
         if not self._is_long:
             self._note_standing(plan, [*message_layout.standing(plan, state)])
 
-    def _note_standing(self, plan: Layout, ways: list[Way]) -> None:
+    def _note_standing(self, plan: RingLayout, ways: list[Way]) -> None:
         """Replace the messages that are not in flight. They have no ids, so they get negative ones."""
         if ways != self._standing:
             for at in range(len(self._standing)):
@@ -78,7 +80,7 @@ class MessageTracks:
                 self._begin(attrs.evolve(way, flight_id=-1 - at), plan)
             self._standing = ways
 
-    def _note_event(self, plan: Layout, state: StageState, last: Record) -> None:
+    def _note_event(self, plan: RingLayout, state: StageState, last: Record) -> None:
         flights = (flight for flight in last.flights if is_shown(flight, state.details))
         ways = [
             message_layout.way_of(plan, state, flight, is_brief=self._is_long) for flight in flights
@@ -102,7 +104,7 @@ class MessageTracks:
             message[1] = count
         self._flying, self._lost, self._standing = {}, [], []
 
-    def _begin(self, way: Way, plan: Layout) -> None:
+    def _begin(self, way: Way, plan: RingLayout) -> None:
         """Store a message: its first and last event, its look, the event that it belongs to, and its motion."""
         self._end(way.flight_id)
         look, start = self._known.get(way.look) or self._look(way.look, plan), self._start
@@ -125,7 +127,7 @@ class MessageTracks:
             message += [round(way.progress, 3)] * bool(way.progress)
             self._flying[way.flight_id] = message
 
-    def _look(self, look: MessageLook, plan: Layout) -> int:
+    def _look(self, look: MessageLook, plan: RingLayout) -> int:
         """Store the route, the words, the rank and the capsules of a look. Return its number plus 1."""
         key = look.lane, look.token, look.shape, look.target
         if key not in self._known:
@@ -145,7 +147,7 @@ class MessageTracks:
             symbol = self._known[capsule.face] = self._symbols.number(shapes.message(capsule.face))
         return symbol, round(capsule.first, 4), round(capsule.last, 4)
 
-    def _route(self, look: MessageLook, plan: Layout) -> Hashable:
+    def _route(self, look: MessageLook, plan: RingLayout) -> Hashable:
         """Return the lane, the token, whether it is routine, the arrowhead, the pens for each theme, and facts."""
         token, sign, kind = (
             look.token,

@@ -49,7 +49,7 @@ from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.scene import TimelinePicture
 from raftviz.ui.teaching.help import legend_samples, ring_samples
-from raftviz.ui.teaching.help.legend_model import LEGEND, Row
+from raftviz.ui.teaching.help.legend_model import LEGEND, LegendRow
 from raftviz.ui.teaching.help.legend_panel import paint_chart_sample
 from raftviz.ui.teaching.share.chart_tracks import ChartSymbols, timelines
 from raftviz.ui.teaching.share.drawings import THEMES, Drawings, Table
@@ -230,7 +230,7 @@ class PageExport:
         box = Box(0, 0, ring_samples.WIDTH, ring_samples.HEIGHT)
         group = None
         for row in LEGEND:
-            if not isinstance(row, Row):
+            if not isinstance(row, LegendRow):
                 group = row
             elif self._kinds.intersection(row.kinds) or row.kinds[0].startswith(_IN_EACH_LEGEND):
                 yield from [group] if group else []

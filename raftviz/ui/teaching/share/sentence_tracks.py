@@ -10,7 +10,7 @@ from raftviz.core.explain.story import EARLIER, Story, StoryLine
 from raftviz.core.explain.termless_text import text_without_terms, without_terms
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.milestones import Topic
+from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.notability import Notability, notability
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment, Record
@@ -70,7 +70,7 @@ class SentenceTracks:
             (
                 count - start,
                 milestone.weight,
-                milestone.is_urgent and milestone.kind is not Topic.RESPONSE,
+                milestone.is_urgent and milestone.kind is not MilestoneKind.RESPONSE,
             )
             for count, milestone in self._told.items()
         ]

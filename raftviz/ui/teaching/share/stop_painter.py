@@ -31,7 +31,7 @@ from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.shapes import paint_diagram
 from raftviz.ui.teaching.share.figure_painter import paint_figure_and_texts
 from raftviz.ui.teaching.share.picture import pdf_writer
-from raftviz.ui.teaching.share.stop_texts import TextColumn, TextPart
+from raftviz.ui.teaching.share.slide_text_column import TextColumn, TextPart
 
 PAGE_SIZE = (1280, 720)
 """The width and the height of a page, in pixels of 1/96 inch. All other sizes are for this page."""

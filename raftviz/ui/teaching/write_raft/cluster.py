@@ -24,7 +24,7 @@ _LOOK_MS = 30
 """The interval in ms between checks whether new rules are ready."""
 
 
-class OwnCluster(QObject):
+class OwnRulesCluster(QObject):
     """Runs a cluster with the rules that the student has written, and with correct rules for the rest.
 
     The student's code runs in a separate process. If a rule fails there, the cluster uses the correct rule

@@ -1,7 +1,7 @@
 """The commands for writing rules."""
 
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.teaching.write_raft.controller import LabController
 
 
@@ -12,19 +12,19 @@ def _is_watching(context: AppContext) -> bool:
     return context.get(LabController).is_watching
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command.for_panel(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand.for_panel(
         "write-raft", "Lessons", ("Alt+Shift+W", "Ctrl+Alt+L"),
         "Write parts of the Raft algorithm yourself, in Python. raftviz tests your code, and can simulate "
         "a cluster that runs your code.",
     ),
-    Command(
+    WindowCommand(
         "check-implementation", "Check my implementation…", "Lessons", ("Alt+0",),
         "Find out which rules of Raft your own program breaks. The program can be a Go lab, or use "
         "Maelstrom's protocol.",
         lambda c: c.get(LabController).ask_for_check(),
     ),
-    Command(
+    WindowCommand(
         "leave-counterexample", "Return to your cluster", "Lessons", ("Ctrl+Alt+Y",),
         "Close the run that shows an error in your code, and show the cluster that runs your code.",
         lambda c: c.get(LabController).go_back(), _is_watching,

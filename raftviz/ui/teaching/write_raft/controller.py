@@ -21,7 +21,7 @@ from raftviz.ui.base.qt.file_watcher import FileWatcher, version_of
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
-from raftviz.ui.teaching.write_raft.cluster import OwnCluster
+from raftviz.ui.teaching.write_raft.cluster import OwnRulesCluster
 from raftviz.ui.teaching.write_raft.duel_controller import DuelController
 
 if TYPE_CHECKING:
@@ -65,7 +65,7 @@ class LabController(QObject):
         """The reason why the file cannot be read, or an empty text."""
         self.editor_note = ""
         """How to open the file without raftviz, from a click on *Edit* until the file is saved."""
-        self.cluster = OwnCluster(context.session, filing, self)
+        self.cluster = OwnRulesCluster(context.session, filing, self)
         self.duels = DuelController(context.session, filing, self.cluster, self)
         for cluster in (self.cluster, self.duels.cluster):
             cluster.changed.connect(self.changed)

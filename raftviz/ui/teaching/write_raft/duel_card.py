@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.plurals import counted
-from raftviz.teaching.write_raft.duel import SIZES, Record, attempt_on, code_to_read
+from raftviz.teaching.write_raft.duel import SIZES, DuelRecord, attempt_on, code_to_read
 from raftviz.teaching.write_raft.exercises import exercise_of
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import Theme
@@ -68,7 +68,9 @@ class DuelCard(QWidget):
             score = f"Not allowed in a duel: {attempt.forbidden}. Go back in time, or try again."
         elif attempt.violated:
             score = f"You have violated {attempt.violated} with {used}."
-            duels.note_violation(Record(self.player.text().strip() or "a guest", attempt.actions))
+            duels.note_violation(
+                DuelRecord(self.player.text().strip() or "a guest", attempt.actions)
+            )
         elif failure is not None:
             score = (
                 f"The cluster now uses the correct rule, because the code failed: {failure.message}"

@@ -7,10 +7,10 @@ from PySide6.QtCore import QObject
 
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.controller import SessionController
-from raftviz.ui.teaching.write_raft.cluster import OwnCluster
+from raftviz.ui.teaching.write_raft.cluster import OwnRulesCluster
 
 if TYPE_CHECKING:
-    from raftviz.teaching.write_raft.duel import Duel, Record
+    from raftviz.teaching.write_raft.duel import Duel, DuelRecord
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
@@ -26,12 +26,12 @@ class DuelController:
         self,
         controller: SessionController,
         filing: DocumentController,
-        own_cluster: OwnCluster,
+        own_cluster: OwnRulesCluster,
         parent: QObject,
     ) -> None:
         self._controller, self._own_cluster = controller, own_cluster
         self.duel: Duel | None = None
-        self.cluster = OwnCluster(controller, filing, parent)
+        self.cluster = OwnRulesCluster(controller, filing, parent)
         """The cluster with the rule of the duel. It waits for the player, so that no chance is missed."""
         self.cluster.starts_playing = False
 
@@ -70,7 +70,7 @@ class DuelController:
         if self.duel is not None:
             self.begin(attrs.evolve(self.duel, servers=servers))
 
-    def note_violation(self, record: "Record") -> None:
+    def note_violation(self, record: "DuelRecord") -> None:
         """Make an attempt that has violated a property the record, if no earlier attempt was better."""
         if self.duel is not None:
             self.duel = self.duel.after(record)

@@ -11,7 +11,7 @@ from raftviz.system.immutable import value
 from raftviz.teaching.write_raft.exercises import ERROR, NOT_WRITTEN, SURVIVED, VIOLATES
 from raftviz.teaching.write_raft.rule_file import WrittenRule
 from raftviz.teaching.write_raft.rule_search import RuleProcess, RuleRequest, RuleResult, result_of
-from raftviz.tools.search.results import Finding, Progress
+from raftviz.tools.search.results import SearchFinding, SearchProgress
 from raftviz.tools.search.search_process import SearchFailed
 from raftviz.ui.base.widgets.background_job import BackgroundJob, Begin
 
@@ -138,7 +138,7 @@ class RuleTrials(QObject):
                 self._trials[job] = _Trial(rule, text, self._clock())
                 job.begin(RuleRequest(text, file_name, rule.name, rule.line))
 
-    def _show_progress(self, job: BackgroundJob, progress: Progress) -> None:
+    def _show_progress(self, job: BackgroundJob, progress: SearchProgress) -> None:
         trial = self._trials[job]
         rule = trial.rule
         self.runs[rule.name] = max(progress.runs, self.runs[rule.name])
@@ -156,7 +156,7 @@ class RuleTrials(QObject):
             self._begin_next()
         self.changed.emit()
 
-    def _end(self, job: BackgroundJob, news: Finding | SearchFailed) -> None:
+    def _end(self, job: BackgroundJob, news: SearchFinding | SearchFailed) -> None:
         trial = self._trials.pop(job)
         rule = trial.rule
         if isinstance(news, SearchFailed) and trial.text != self._file[0]:

@@ -165,7 +165,7 @@ class CheckController(QObject):
         self.searched = ""
         self.changed.emit()
 
-    def _end_search(self, news: "results.Finding | SearchFailed") -> None:
+    def _end_search(self, news: "results.SearchFinding | SearchFailed") -> None:
         variant, self.searched = VARIANTS[self.searched], ""
         if isinstance(news, SearchFailed):
             self.effects[variant.name] += f" The search for a run failed: {news.sentence}."

@@ -11,7 +11,7 @@ from multiprocessing.connection import Connection
 from raftviz.system.platforms.terminal import split_command
 from raftviz.system.process_context import process_context
 from raftviz.tools.check.program import CheckCancelledError, ProgramError, Trouble
-from raftviz.tools.check.report import Problem, Progress, Report, Verdict
+from raftviz.tools.check.report import CheckProgress, Problem, Report, Verdict
 from raftviz.tools.check.stored_mapping import stored_mapping
 from raftviz.ui.tools.check.target import CheckTarget
 
@@ -38,7 +38,7 @@ def _report_check(news: Connection, orders: Connection, target: CheckTarget) -> 
             orders.recv()
         cancelled.set()
 
-    def send(report: Progress | Report) -> None:
+    def send(report: CheckProgress | Report) -> None:
         with suppress(OSError):  # The window has cancelled the check.
             news.send(report)
 
@@ -71,9 +71,9 @@ class CheckProcess:
         """Whether the process no longer exists."""
         return not self._process.is_alive()
 
-    def poll(self) -> list[Progress] | Report | None:
+    def poll(self) -> list[CheckProgress] | Report | None:
         """Return the report if it is ready. Otherwise, return the new steps of the progress, or None."""
-        steps: list[Progress] = []
+        steps: list[CheckProgress] = []
         has_ended = self.has_ended
         try:
             while self._news.poll():

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from PySide6.QtCore import QObject, Signal
 
-from raftviz.tools.check.report import Progress, Report
+from raftviz.tools.check.report import CheckProgress, Report
 from raftviz.ui.base.qt.file_watcher import FileWatcher, version_of
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.background_job import BackgroundJob
@@ -32,7 +32,7 @@ class CheckRuns(QObject):
         """The program, or None. The user has confirmed that raftviz can run it."""
         self.report: Report | None = None
         """The latest report about the target. It stays during the next check."""
-        self.progress: Progress | None = None
+        self.progress: CheckProgress | None = None
         """What the check does now, or None if no check runs."""
         self.is_cancelled = False
         self.is_outdated = False
@@ -90,9 +90,9 @@ class CheckRuns(QObject):
     def _run(self) -> None:
         self.is_cancelled = self.is_outdated = False
         self._job.begin(self.target)
-        self._show_progress([Progress("Starting the check")])
+        self._show_progress([CheckProgress("Starting the check")])
 
-    def _show_progress(self, steps: list[Progress]) -> None:
+    def _show_progress(self, steps: list[CheckProgress]) -> None:
         self.progress = steps[-1]
         self.changed.emit()
 

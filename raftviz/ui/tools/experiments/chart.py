@@ -6,7 +6,7 @@ import pyqtgraph as pg
 from PySide6.QtCore import QPointF, QSize
 
 from raftviz.tools.experiments.failover import GRAPHS, Elections, Graph
-from raftviz.tools.experiments.failover_trial import Trial
+from raftviz.tools.experiments.failover_trial import FailoverTrial
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.run_chart import RunChart
 from raftviz.ui.tools.experiments import model
@@ -112,7 +112,7 @@ class FailoverChart(RunChart):
 
     # Mouse input
 
-    def run_at(self, at: QPointF) -> Trial | None:
+    def run_at(self, at: QPointF) -> FailoverTrial | None:
         """Return the simulated election whose point is near this position, or None."""
         return model.trial_near(self._curves, *self._spot(at))
 

@@ -11,7 +11,12 @@ import numpy as np
 from raftviz.core.session.int_columns import Floats
 from raftviz.system.immutable import value
 from raftviz.tools.experiments.failover import PUBLISHED, Elections, Graph
-from raftviz.tools.experiments.failover_trial import LIMIT_US, TimeoutRange, Trial, downtime_text
+from raftviz.tools.experiments.failover_trial import (
+    LIMIT_US,
+    FailoverTrial,
+    TimeoutRange,
+    downtime_text,
+)
 
 _TICKS_MS = tuple(digit * 10**power for power in range(1, 5) for digit in (1, 3))
 
@@ -20,7 +25,7 @@ _HEIGHTS = {"median": 50.0, "longest": 100.0, "mean": 0.0, "shortest": 0.0}
 
 
 @value
-class Mark:
+class PaperResultMark:
     """A result in the Raft paper, and its position in the chart."""
 
     timeouts: TimeoutRange
@@ -40,7 +45,7 @@ class Curve:
     timeouts: TimeoutRange
     x: Floats
     y: Floats
-    trials: tuple[Trial, ...]
+    trials: tuple[FailoverTrial, ...]
 
 
 def axis_range(graph: Graph) -> tuple[float, float]:
@@ -55,10 +60,10 @@ def axis_ticks(graph: Graph) -> list[tuple[float, str]]:
     return [(log10(tick), f"{tick:,}") for tick in _TICKS_MS if first <= tick <= last]
 
 
-def marks_of(graph: Graph) -> list[Mark]:
+def marks_of(graph: Graph) -> list[PaperResultMark]:
     """Return the results in the Raft paper, with their positions in the chart."""
     return [
-        Mark(
+        PaperResultMark(
             timeouts,
             number.statistic,
             log10(number.time_ms),
@@ -85,7 +90,7 @@ def curve_of(elections: Elections, graph: Graph) -> Curve:
 
 def trial_near(
     curves: Iterable[Curve], x: float, y: float, reach: tuple[float, float]
-) -> Trial | None:
+) -> FailoverTrial | None:
     """Return the simulated election whose point is nearest to a position.
 
     ``reach`` is the maximum horizontal and vertical distance. If no point is near enough, return

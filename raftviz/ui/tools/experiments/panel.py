@@ -16,7 +16,7 @@ from PySide6.QtWidgets import (
 from raftviz.core.session.session import Session
 from raftviz.system.plurals import counted
 from raftviz.tools.experiments import failover
-from raftviz.tools.experiments.failover_trial import Trial
+from raftviz.tools.experiments.failover_trial import FailoverTrial
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
@@ -55,7 +55,7 @@ class ResultTable(QTableWidget):
     """
 
     trial_picked = Signal(object)
-    """Emitted with the ``Trial`` that the user clicked, or on which the user pressed Enter."""
+    """Emitted with the ``FailoverTrial`` that the user clicked, or on which the user pressed Enter."""
 
     def __init__(self) -> None:
         super().__init__(0, len(_COLUMNS))
@@ -151,7 +151,7 @@ class FailoverView(JobPanel):
     """The panel that measures simulated elections: settings, a chart and a table."""
 
     open_wanted = Signal(object)
-    """Emitted with a ``Trial``, a simulated election, when the user wants to watch this election.
+    """Emitted with a ``FailoverTrial``, a simulated election, when the user wants to watch this election.
     """
     measured = Signal(str)
     """Emitted with the title of a graph when all its elections have been simulated."""
@@ -269,7 +269,7 @@ class FailoverView(JobPanel):
         if not error:
             self.measured.emit(self.graph.title)
 
-    def _show_progress(self, trials: list[Trial]) -> None:
+    def _show_progress(self, trials: list[FailoverTrial]) -> None:
         for timeouts in {trial.timeouts for trial in trials}:
             self.results[timeouts].add(trial for trial in trials if trial.timeouts == timeouts)
         self.bar.setValue(self.bar.value() + len(trials))

@@ -13,7 +13,7 @@ from raftviz.ui.base.theme.theme import LIGHT, Theme, blend
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
-from raftviz.ui.tools.futures.groups import Bar, Section, TypicalRun
+from raftviz.ui.tools.futures.groups import GroupBar, Section, TypicalRun
 
 _TRACK_PX, _PADDING_PX, _SHORTEST_PX = 10, 4, 70
 """The height of a bar, the space around it, and its minimum length beside its number."""
@@ -31,11 +31,11 @@ class ShareBar(OptionButton):
         super().__init__("")
         self._side, self._is_stacked = side, is_stacked
         self.theme = LIGHT
-        self.bar: Bar | None = None
+        self.bar: GroupBar | None = None
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self.setAttribute(Qt.WidgetAttribute.WA_Hover)
 
-    def show_bar(self, title: str, bar: Bar) -> None:
+    def show_bar(self, title: str, bar: GroupBar) -> None:
         """Show a bar. ``title`` names its group."""
         self.bar = bar
         words = f"{title}: {bar.share.words} runs (uncertainty: {bar.share.interval_words})."
@@ -81,7 +81,7 @@ class ShareBar(OptionButton):
             color = theme.text if share.count else theme.muted
             write(painter, area, words, self.font(), color, LEFT if self._is_stacked else RIGHT)
 
-    def _paint_track(self, painter: QPainter, track: QRectF, bar: Bar) -> None:
+    def _paint_track(self, painter: QPainter, track: QRectF, bar: GroupBar) -> None:
         theme, share, y = self.theme, bar.share, track.center().y()
         colored(painter, None, theme.ring).drawRoundedRect(track, 3, 3)
         if share.count:

@@ -2,7 +2,7 @@
 
 from raftviz.core.explain.election_start import leader_at, win_of
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.base.session.command_type import WindowCommand, requires
 
 
 def _leader(context: AppContext) -> int | None:
@@ -25,17 +25,17 @@ def _comparing(context: AppContext) -> bool:
     return context.session.comparing.beside is not None
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command.for_panel(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand.for_panel(
         "futures", "Branch", ("Shift+F8",),
         "Simulate many continuations from the displayed time, and see how likely each outcome is.",
     ),
-    Command(
+    WindowCommand(
         "how-likely", "How likely was this leader?", "Branch", ("Shift+F9",),
         "Simulate the leader's election many times. This shows whether the result was luck.",
         _ask_how_likely, _has_leader, short="How likely was this?",
     ),
-    Command(
+    WindowCommand(
         "compare-futures", "Compare futures", "Branch", ("Shift+F12",),
         "Simulate many continuations of both compared branches, and show the results side by side.",
         lambda c: c.open_panel("futures").compare_sides(), _comparing,

@@ -24,7 +24,7 @@ _UNTIL_LEADER, _UNTIL_LEADER_US = 0, ms(10_000)
 """The entry for futures that end at their first election, and the longest duration of such a future."""
 
 
-class QuestionForm(QWidget):
+class FuturesForm(QWidget):
     """The fields of a question. The panel places ``runs``, ``duration`` and ``luck`` beside its button."""
 
     changed = Signal()

@@ -27,7 +27,7 @@ _BINS = 24
 _FATES = {Fate.COMMITTED: "Committed", Fate.UNDECIDED: "Undecided", Fate.LOST: "Lost"}
 
 
-class Topic(Enum):
+class SectionKind(Enum):
     """What a section is about. The panel shows the sections in this order."""
 
     CONDITION = auto()
@@ -49,12 +49,12 @@ class TypicalRun:
     side: int
     outcome: Outcome
     name: str
-    topic: Topic
+    topic: SectionKind
     sought: str = ""
 
 
 @value
-class Bar:
+class GroupBar:
     """A group of the futures of one branch. If the group is empty, it has no ``run``."""
 
     share: Share
@@ -67,7 +67,7 @@ class Group:
     """A row of a section, with one bar for each branch."""
 
     title: str
-    bars: tuple[Bar, ...]
+    bars: tuple[GroupBar, ...]
     is_marked: bool = False
 
 
@@ -93,19 +93,19 @@ def followed_words(followed: FollowedEntry | FollowedCommand, moment: Moment) ->
 
 def sections_of(
     summaries: Sequence[Summary], moment: Moment, winner: int | None = None
-) -> dict[Topic, Section]:
+) -> dict[SectionKind, Section]:
     """Return the sections that have something to show, except the histogram."""
     question = summaries[0].question
     titles = {
-        Topic.CONDITION: f"Is “{question.condition.strip()}” true?",
-        Topic.FATE: question.followed
+        SectionKind.CONDITION: f"Is “{question.condition.strip()}” true?",
+        SectionKind.FATE: question.followed
         and f"Does {followed_words(question.followed, moment)} survive?",
-        Topic.VIOLATIONS: "Which property is violated?",
-        Topic.OLD_LEADER: "Is the present leader lost?",
-        Topic.LEADERS: "Which server is elected next?",
-        Topic.TERMS: "How many terms does it take?",
+        SectionKind.VIOLATIONS: "Which property is violated?",
+        SectionKind.OLD_LEADER: "Is the present leader lost?",
+        SectionKind.LEADERS: "Which server is elected next?",
+        SectionKind.TERMS: "How many terms does it take?",
     }
-    groups: dict[Topic, list[Group]] = {}
+    groups: dict[SectionKind, list[Group]] = {}
     for row in (*_asked_rows(summaries, moment), *_leader_rows(summaries, moment, winner)):
         bars = tuple(
             _bar(side, group or FutureGroup(Share(0, summary.runs), None), row)
@@ -121,13 +121,13 @@ def histograms_of(summaries: Sequence[Summary]) -> list[tuple[HistogramBin, ...]
     return [summary.histogram_over(0, longest_us, _BINS) for summary in summaries]
 
 
-def histogram_bars(side: int, bins: Sequence[HistogramBin]) -> tuple[Bar, ...]:
+def histogram_bars(side: int, bins: Sequence[HistogramBin]) -> tuple[GroupBar, ...]:
     """Return the bars of one branch in the histogram."""
     names = (
         f"no leader for {histogram_bin.from_us // US_PER_MS:,}–{ms_words(histogram_bin.to_us)}"
         for histogram_bin in bins
     )
-    rows = (_Row(Topic.TIME, "", name, ()) for name in names)
+    rows = (_Row(SectionKind.TIME, "", name, ()) for name in names)
     return tuple(
         _bar(side, histogram_bin.group, row) for histogram_bin, row in zip(bins, rows, strict=True)
     )
@@ -137,7 +137,7 @@ def histogram_bars(side: int, bins: Sequence[HistogramBin]) -> tuple[Bar, ...]:
 class _Row:
     """A group of futures in each branch. ``name`` is for the branch that shows its typical run."""
 
-    topic: Topic
+    topic: SectionKind
     title: str
     name: str
     groups: Sequence[FutureGroup | None]
@@ -145,10 +145,10 @@ class _Row:
     is_marked: bool = False
 
 
-def _bar(side: int, group: FutureGroup, row: _Row) -> Bar:
+def _bar(side: int, group: FutureGroup, row: _Row) -> GroupBar:
     typical = group.typical
     run = TypicalRun(side, typical, row.name, row.topic, row.sought) if typical else None
-    return Bar(group.share, run, row.topic is Topic.VIOLATIONS)
+    return GroupBar(group.share, run, row.topic is SectionKind.VIOLATIONS)
 
 
 def _asked_rows(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Row]:
@@ -156,18 +156,20 @@ def _asked_rows(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Row]:
     if text := question.condition.strip():
         if not all(summary.is_condition_true for summary in summaries):
             ever = [summary.condition_ever for summary in summaries]
-            yield _Row(Topic.CONDITION, "At some time", text, ever, text)
+            yield _Row(SectionKind.CONDITION, "At some time", text, ever, text)
         at_end = [summary.condition_at_end for summary in summaries]
-        yield _Row(Topic.CONDITION, "At the end", f"{text} at the end", at_end)
+        yield _Row(SectionKind.CONDITION, "At the end", f"{text} at the end", at_end)
     if question.followed:
         for fate, title in _FATES.items():
             name = f"{followed_words(question.followed, moment)} is {fate.value}"
-            yield _Row(Topic.FATE, title, name, [summary.fates[fate] for summary in summaries])
+            yield _Row(
+                SectionKind.FATE, title, name, [summary.fates[fate] for summary in summaries]
+            )
     for checked in () if hides_violations(moment) else PROPERTIES:
         found = [summary.violations.get(checked.name) for summary in summaries]
         if any(found):
             title = moment.secrecy.property_name(checked.title)
-            yield _Row(Topic.VIOLATIONS, title, f"{title} is violated", found, checked.name)
+            yield _Row(SectionKind.VIOLATIONS, title, f"{title} is violated", found, checked.name)
 
 
 def _leader_rows(
@@ -175,21 +177,21 @@ def _leader_rows(
 ) -> Iterator[_Row]:
     losses = [summary.loses_leader for summary in summaries]
     if winner is None and all(losses):
-        yield _Row(Topic.OLD_LEADER, "Lost", "the leader is lost", losses)
+        yield _Row(SectionKind.OLD_LEADER, "Lost", "the leader is lost", losses)
     for server in sorted({n for summary in summaries for n in (*summary.leaders, winner) if n}):
         name, has_won = moment.naming.name(server), server == winner
         title = f"{name} ({WON})" if has_won else name
         wins = [summary.leaders.get(server) for summary in summaries]
-        yield _Row(Topic.LEADERS, title, f"{name} wins", wins, is_marked=has_won)
+        yield _Row(SectionKind.LEADERS, title, f"{name} wins", wins, is_marked=has_won)
     without = [summary.leaders[None] for summary in summaries]
     if any(group.share.count for group in without):
-        yield _Row(Topic.LEADERS, NO_NEW_LEADER, "no new leader", without)
+        yield _Row(SectionKind.LEADERS, NO_NEW_LEADER, "no new leader", without)
     if moment.secrecy.hides_terms:
         return
     for terms in sorted({min(terms, _TERMS) for summary in summaries for terms in summary.terms}):
         title = counted(terms, "term") if terms < _TERMS else f"{terms}+ terms"
         groups = [_with_terms(summary, terms) for summary in summaries]
-        yield _Row(Topic.TERMS, title, f"an election of {title}", groups)
+        yield _Row(SectionKind.TERMS, title, f"an election of {title}", groups)
 
 
 def _with_terms(summary: Summary, terms: int) -> FutureGroup | None:

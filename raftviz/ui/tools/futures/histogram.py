@@ -11,7 +11,7 @@ from raftviz.tools.futures.summary import HistogramBin
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.run_chart import RunChart
 from raftviz.ui.tools.futures.bars import bar_color
-from raftviz.ui.tools.futures.groups import Bar, TypicalRun, histogram_bars
+from raftviz.ui.tools.futures.groups import GroupBar, TypicalRun, histogram_bars
 
 _LINES = 7
 """The height of the chart, in lines of text."""
@@ -25,7 +25,7 @@ class HistogramChart(RunChart):
 
     def __init__(self) -> None:
         super().__init__("Histogram of the time without a leader")
-        self.sides: list[tuple[Bar, ...]] = []
+        self.sides: list[tuple[GroupBar, ...]] = []
         self._bin_ms = 1.0
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self._bars = [pg.BarGraphItem(x0=[0], width=0, height=[0], pen=None) for _ in range(2)]
@@ -69,7 +69,7 @@ class HistogramChart(RunChart):
         times = [at * width for at in range(0, bins + 1, every)]
         self._times.setTicks([[(time, f"{time:,g} ms" if time else "0") for time in times]])
 
-    def _bar_at(self, at: QPointF) -> Bar | None:
+    def _bar_at(self, at: QPointF) -> GroupBar | None:
         sides, place = self.sides, self._point(at).x() / self._bin_ms
         if not sides or not 0 <= place < len(sides[0]):
             return None

@@ -22,7 +22,7 @@ from raftviz.ui.base.widgets.background_job import BackgroundJob, JobPanel
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout
 from raftviz.ui.base.widgets.plain_text import as_sentence
-from raftviz.ui.tools.futures.form import QuestionForm
+from raftviz.ui.tools.futures.form import FuturesForm
 from raftviz.ui.tools.futures.groups import TypicalRun
 from raftviz.ui.tools.futures.inquiry import (
     Inquiry,
@@ -62,7 +62,7 @@ class FuturesView(JobPanel):
         self._opened: dict[TypicalRun, Branch] = {}
         self._message = ""
         self._seen: tuple[object, ...] = ()
-        self.form, self.results = QuestionForm(), ResultsView()
+        self.form, self.results = FuturesForm(), ResultsView()
         self.form.changed.connect(self._follow_form)
         self.form.submitted.connect(self._ask_again)
         self.results.run_picked.connect(self.open_run)

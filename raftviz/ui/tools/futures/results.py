@@ -14,7 +14,7 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.tools.futures import sentences
 from raftviz.ui.tools.futures.bars import SectionView
-from raftviz.ui.tools.futures.groups import Topic, histograms_of, sections_of
+from raftviz.ui.tools.futures.groups import SectionKind, histograms_of, sections_of
 from raftviz.ui.tools.futures.inquiry import Inquiry
 
 if TYPE_CHECKING:
@@ -50,8 +50,10 @@ class ResultsView(QWidget):
         parts = self.answer, self.uncertainty, self.origin, self._elsewhere
         back = self.back, 0, Qt.AlignmentFlag.AlignLeft
         column_layout(self.card, *parts, back, margins=(10, 6, 8, 6), spacing=1)
-        self.sections: dict[Topic, SectionView] = {
-            topic: SectionView(self.run_picked.emit) for topic in Topic if topic is not Topic.TIME
+        self.sections: dict[SectionKind, SectionView] = {
+            topic: SectionView(self.run_picked.emit)
+            for topic in SectionKind
+            if topic is not SectionKind.TIME
         }
         self.time = text_label(tone="muted")
         self.chart: HistogramChart | None = None

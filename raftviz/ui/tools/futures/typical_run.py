@@ -6,7 +6,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.tools.futures.opening import open_future
-from raftviz.ui.tools.futures.groups import Topic, TypicalRun
+from raftviz.ui.tools.futures.groups import SectionKind, TypicalRun
 from raftviz.ui.tools.futures.inquiry import Inquiry
 
 
@@ -29,7 +29,7 @@ def open_run(inquiry: Inquiry, run: TypicalRun, branch: Branch | None = None) ->
 def _decisive_event(session: Session, run: TypicalRun, first: int) -> int | None:
     """Return the event in which the outcome of a run appears, or None if only its end shows it."""
     branch = session.branch
-    if run.topic is Topic.VIOLATIONS:
+    if run.topic is SectionKind.VIOLATIONS:
         found = session.checker.violations_at(branch, len(branch))
         numbers = (violation.event for violation in found if violation.property.name == run.sought)
         return next((number for number in numbers if number >= first), None)
@@ -39,6 +39,6 @@ def _decisive_event(session: Session, run: TypicalRun, first: int) -> int | None
         return next(
             (n for n in range(first, len(branch)) if condition.holds(states.at(n + 1))), None
         )
-    if run.topic in (Topic.CONDITION, Topic.FATE):
+    if run.topic in (SectionKind.CONDITION, SectionKind.FATE):
         return None
     return next((n for n in range(first, len(branch)) if is_win(branch[n])), None)

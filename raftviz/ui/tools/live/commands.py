@@ -1,7 +1,7 @@
 """The commands that start a real cluster, and that replace servers without data."""
 
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.tools.live.controller import LiveController
 
 
@@ -10,13 +10,13 @@ def _has_lost_servers(context: AppContext) -> bool:
     return context.get(LiveController).has_lost_servers
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "new-live", "New live cluster…", "File", ("Ctrl+Shift+N",),
         "Start real servers on this computer, and watch them while they work.",
         lambda c: c.get(LiveController).new_cluster(),
     ),
-    Command(
+    WindowCommand(
         "replace-lost", "Replace servers without data", "Cluster", ("Ctrl+Alt+N",),
         "If servers of a real cluster have lost their data, remove them from the members, and let new servers with "
         "the same names join.",

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from raftviz.core.sim.history import History
     from raftviz.core.sim.settings import Settings
     from raftviz.live.background_cluster import BackgroundCluster
-    from raftviz.live.event_file import EventReader
+    from raftviz.live.event_file import EventFileReader
     from raftviz.live.session import LiveSession
     from raftviz.ui.stage.timeline.index import TimelineIndex
 
@@ -52,7 +52,7 @@ class LiveController(QObject):
         self._controller = context.session
         self._filing = filing
         self._cluster: BackgroundCluster | None = None
-        self._reader: EventReader | None = None
+        self._reader: EventFileReader | None = None
         self._session: LiveSession | None = None
         self._prepared: tuple[History, Indexes[TimelineIndex]] | None = None
         self._timer = QTimer(self, interval=FRAME_MS)
@@ -89,12 +89,12 @@ class LiveController(QObject):
         If ``folder`` is None, use a temporary folder.
         """
         from raftviz.live.background_cluster import BackgroundCluster
-        from raftviz.live.event_file import EventReader
+        from raftviz.live.event_file import EventFileReader
 
         self.stop()
         self._cluster = BackgroundCluster(settings, folder)
         self._controller.show_status("The servers are starting…")
-        self._reader = EventReader(self._cluster.recording, deletes=True)
+        self._reader = EventFileReader(self._cluster.recording, deletes=True)
         self._timer.start()
         self._slow_timer.start()
 

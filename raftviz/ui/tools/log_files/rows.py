@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.core.sim.history import Branch
 from raftviz.files.log_files import MAX_SHOWN
-from raftviz.tools.log_files.conclusions.evidence import Evidence, Statement
+from raftviz.tools.log_files.conclusions.evidence import CitedLine, Statement
 from raftviz.tools.log_files.log_recording import quote_start
 from raftviz.tools.log_files.log_report import SUSPICIONS, LogReport, marked
 from raftviz.tools.log_files.sentences.quotations import MOST_SHOWN, UNEXPLAINED, omission_notes
@@ -100,5 +100,5 @@ class ReportRows:
                 quote = self._branch[event].because[0].sentence.removeprefix(start)
                 yield ReportRow(quote, start.removesuffix(": "), event=event, is_quote=True)
 
-    def _event(self, line: Evidence) -> int | None:
+    def _event(self, line: CitedLine) -> int | None:
         return self._events.get(quote_start(line.file, line.line))

@@ -2,7 +2,7 @@
 
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.base.session.command_type import WindowCommand, requires
 
 _PANEL = "counterexample-search"
 
@@ -22,14 +22,14 @@ def _has_found(context: AppContext) -> bool:
     return view is not None and view.has_found
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "find", "Find a counterexample…", "Cluster", ("Shift+F",),
         "Search for a short run in which a bug makes the servers violate a property of Raft.",
         lambda c: c.show_panel(_PANEL),
         formerly=("Find where it matters",),
     ),
-    Command(
+    WindowCommand(
         "search", "Start or stop the search", "Cluster", ("Shift+S",),
         "Start or stop the search for a run that violates a property of Raft. The settings of the "
         "search are in the Counterexamples panel.",
@@ -37,7 +37,7 @@ COMMANDS: tuple[Command, ...] = (
         says=lambda c: "Stop the search" if _searches(c) else "Start the search",
         formerly=("Begin the search",),
     ),
-    Command(
+    WindowCommand(
         "open-found", "Open the counterexample", "Cluster", ("Shift+E",),
         "Open the run in which a bug makes the servers violate a property of Raft. A second branch "
         "shows the same actions without this bug.",

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QWidget
 from raftviz.core.session.session import Session
 from raftviz.system.plurals import counted
 from raftviz.tools.search.exhaustive.bounds import MOST_STATES, estimate
-from raftviz.tools.search.results import SHRINKING, Finding, Progress, stopped
+from raftviz.tools.search.results import SHRINKING, SearchFinding, SearchProgress, stopped
 from raftviz.tools.search.run_plan import NO_VARIANT
 from raftviz.tools.search.search_process import SearchFailed, SearchRequest
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -50,9 +50,9 @@ class FindView(JobPanel):
         self._began_s = 0.0
         self._on: tuple[str, ...] | None = None
         self._quest = SearchRequest(NO_VARIANT)
-        self.finding: Finding | None = None
+        self.finding: SearchFinding | None = None
         """The result of the last search. If there is no result, this is None."""
-        self._progress = Progress()
+        self._progress = SearchProgress()
         self.form = FindForm()
         set_style_property(self.told, "tone", "")
         self.told.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
@@ -109,7 +109,7 @@ class FindView(JobPanel):
     def begin(self) -> None:
         """Start the search that the user has chosen in the form."""
         self._quest = self.form.quest
-        self.finding, self._progress = None, Progress()
+        self.finding, self._progress = None, SearchProgress()
         self._began_s = self._clock()
         self.told.setText("Starting the search…")
         about = estimate(self._quest.bounds, self._quest.options)
@@ -131,7 +131,7 @@ class FindView(JobPanel):
 
     # Show the progress and the result of the search
 
-    def _show_progress(self, progress: Progress) -> None:
+    def _show_progress(self, progress: SearchProgress) -> None:
         took = self._clock() - self._began_s
         self._progress = progress
         if progress.phase == SHRINKING:
@@ -148,7 +148,7 @@ class FindView(JobPanel):
             words = f"Tried {counted(progress.runs, 'run')} in {took:.0f} s."
         self.told.setText(words)
 
-    def _end(self, news: Finding | SearchFailed) -> None:
+    def _end(self, news: SearchFinding | SearchFailed) -> None:
         if isinstance(news, SearchFailed):
             self.told.setText(with_full_stop(f"The search failed: {news.sentence}"))
         else:

@@ -19,7 +19,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.decisions import answering
 from raftviz.core.sim.actions.targets import selector_of
-from raftviz.core.sim.decisions.finding import open_decisions
+from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history

@@ -6,7 +6,7 @@ from raftviz.core.explain.decision_text import answer_text, question_text
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import NO, YES, OpenDecision
-from raftviz.core.sim.decisions.finding import open_decisions
+from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.decisions.safe_commits import safe_for_follower
 from raftviz.core.sim.world import World
 from raftviz.files.session_writer import SessionWriter, outline_of

@@ -16,7 +16,7 @@ from raftviz.teaching.lessons.model import Lesson, Question
 from raftviz.teaching.lessons.parsing.outline import lesson_summary, name_of
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.class_report import class_report
-from raftviz.teaching.lessons.progress.evidence import Move
+from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
@@ -86,7 +86,9 @@ def test_finished_lessons_stay_finished(*, has_mark: bool) -> None:
 def test_a_half_done_lesson_continues_at_its_first_unfinished_step() -> None:
     store = store_with(0.5)
     for name, steps in STEPS.items():
-        place = LessonPlace(steps[len(steps) // 2], 0, (), Move("observe", 0), 0, (), (), (), ())
+        place = LessonPlace(
+            steps[len(steps) // 2], 0, (), LessonMove("observe", 0), 0, (), (), (), ()
+        )
         store.set_place(name, "another edition", place)
     for item in items(store):
         assert item.done, item.name

@@ -16,7 +16,7 @@ from raftviz.teaching.lessons.progress.evidence import (
     Attempt,
     Evidence,
     Forfeit,
-    Move,
+    LessonMove,
     TimedAction,
     step_ids,
 )
@@ -246,16 +246,16 @@ class TestReplay:
     @pytest.mark.parametrize(
         "move",
         [
-            Move("next", 7),
-            Move("answer", 1),
-            Move("observe", kept=10**6, events=10**6),
-            Move("observe", events=10**9, time_us=10**15),
-            Move("observe", events=3, time_us=10**9),
-            Move("observe", last=5),
-            Move("observe", actions=(TimedAction(0, 0, "crash S9"),), events=1),
+            LessonMove("next", 7),
+            LessonMove("answer", 1),
+            LessonMove("observe", kept=10**6, events=10**6),
+            LessonMove("observe", events=10**9, time_us=10**15),
+            LessonMove("observe", events=3, time_us=10**9),
+            LessonMove("observe", last=5),
+            LessonMove("observe", actions=(TimedAction(0, 0, "crash S9"),), events=1),
         ],
     )
-    def test_an_impossible_move_is_reported(self, move: Move) -> None:
+    def test_an_impossible_move_is_reported(self, move: LessonMove) -> None:
         found = replay(Evidence((Attempt((CRASH_TASK,), (move,)),)), lambda _: TWO_STEPS)
         assert found.problem
         assert found.tasks == set()

@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.tools.log_files.conclusions.evidence import Evidence, Interval, Statement
+from raftviz.tools.log_files.conclusions.evidence import CitedLine, Interval, Statement
 from raftviz.tools.log_files.log_report import GUESS, LogReport
 from raftviz.tools.log_files.sentences.advice import LEVEL_HIDES
 from raftviz.tools.log_files.sentences.cause_sentences import NO_LEADER_YET
 from raftviz.tools.log_files.sentences.event_sentences import HOW
 from raftviz.tools.log_files.sentences.wording import interval_text
-from raftviz.tools.log_files.story import Story
+from raftviz.tools.log_files.story import ClusterStory
 from tests.tools.log_files.sample_logs import START, cluster_logs
 
 A, B, C = "a1a1a1a1a1a1a1a1", "b2b2b2b2b2b2b2b2", "c3c3c3c3c3c3c3c3"
@@ -28,7 +28,7 @@ def etcd(folder: Path, *lines: tuple[float, str, str], level: str = "info") -> L
         time = f"2026-05-06T07:{8 + int(seconds // 60):02}:{seconds % 60:06.3f}Z"
         line = f'{{"level":"{level}","ts":"{time}","msg":"{message}"}}\n'
         texts[IDS[server]] = texts.get(IDS[server], "") + line
-    story = Story(cluster_logs(folder, **texts)[-1])
+    story = ClusterStory(cluster_logs(folder, **texts)[-1])
     list(story.reading())
     return LogReport(story)
 
@@ -115,7 +115,7 @@ class TestTypes:
             Statement("n1 crashed.", "seen", [])
 
     def test_an_uncertain_line_makes_a_guess(self):
-        line = Evidence("n1.log", 1, 1, 0, is_certain=False)
+        line = CitedLine("n1.log", 1, 1, 0, is_certain=False)
         assert Statement("n1 won.", "seen", [line]).basis == "guess"
 
     @pytest.mark.parametrize("limits", [(-1, None), (810, 7)])

@@ -31,7 +31,7 @@ from raftviz.system.platforms import IS_WINDOWS
 from raftviz.tools.log_files.patterns.log_pattern import shipped_patterns
 from raftviz.tools.log_files.reading import log_source, source_search
 from raftviz.tools.log_files.reading.log_source import LogSource
-from raftviz.tools.log_files.reading.source_names import Place, set_stems
+from raftviz.tools.log_files.reading.source_names import LogOrigin, set_stems
 from raftviz.tools.log_files.reading.source_search import SourceSearch
 from tests.tools.log_files.sample_logs import IDS, etcd_lines, opened
 
@@ -194,7 +194,7 @@ def test_logs_with_equal_names_get_different_names(tmp_path):
 )
 def test_the_names_of_files_and_folders_name_the_servers(names, stems):
     places = {
-        LogSource(name, Path(name), "", 0): Place(name, name, ("logs", *name.split("/")))
+        LogSource(name, Path(name), "", 0): LogOrigin(name, name, ("logs", *name.split("/")))
         for name in names.split()
     }
     set_stems(places)

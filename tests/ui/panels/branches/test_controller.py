@@ -15,7 +15,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.base.widgets.inline_editor import InlineEditor
-from raftviz.ui.panels.branches.controller import NO_NEXT_BOOKMARK, ONLY_BRANCH, Naming
+from raftviz.ui.panels.branches.controller import NO_NEXT_BOOKMARK, ONLY_BRANCH, NameAndNoteDialog
 from raftviz.ui.panels.branches.layout import TreeRow
 from raftviz.ui.panels.branches.panel import BranchPanel
 from raftviz.ui.shell.mode_hint import HOW_TO_COMPARE
@@ -80,8 +80,8 @@ def editor(person: Person) -> InlineEditor:
     return found
 
 
-def dialog(person: Person) -> Naming:
-    found = [d for d in person.window.findChildren(Naming) if d.isVisible()]
+def dialog(person: Person) -> NameAndNoteDialog:
+    found = [d for d in person.window.findChildren(NameAndNoteDialog) if d.isVisible()]
     assert len(found) == 1
     return found[0]
 

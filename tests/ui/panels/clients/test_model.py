@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.properties.linearizability import Verdict
+from raftviz.core.properties.linearizability import ResponseVerdict
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
@@ -113,7 +113,7 @@ class TestVerdicts:
         world.run_until(ms(3_000))
         operations = read(world)
 
-        assert operations.verdict_at(len(world.branch)) == (Verdict.FINE, None)
+        assert operations.verdict_at(len(world.branch)) == (ResponseVerdict.FINE, None)
         assert "(linearizable)" in verdict_words(operations, len(world.branch))
 
     @pytest.mark.slow
@@ -124,7 +124,7 @@ class TestVerdicts:
         operations.extend()
 
         verdict, _ = operations.verdict_at(len(run.history.root))
-        assert verdict is not Verdict.BROKEN or expects_stale_reads(run.history)
+        assert verdict is not ResponseVerdict.BROKEN or expects_stale_reads(run.history)
 
     @pytest.mark.slow
     @pytest.mark.parametrize("mistake", ["no_sessions", "ack_before_commit"])
@@ -135,11 +135,11 @@ class TestVerdicts:
         operations.extend()
         verdict, wrong = operations.verdict_at(len(root))
 
-        assert verdict is Verdict.BROKEN
+        assert verdict is ResponseVerdict.BROKEN
         assert wrong is not None
         assert wrong.answer is not None
         assert wrong.unexplained
-        assert operations.verdict_at(wrong.answer) == (Verdict.FINE, None)
+        assert operations.verdict_at(wrong.answer) == (ResponseVerdict.FINE, None)
         assert f"“{wrong.result}”" in verdict_words(operations, len(root))
 
     def test_servers_that_start_with_entries_have_no_verdict(self) -> None:

@@ -12,7 +12,7 @@ from raftviz.raft.variants import variant_rules
 from raftviz.tools.search.random.campaign import CampaignRun, run_seed
 from raftviz.ui.base.layout_names import LESSON
 from raftviz.ui.base.theme.theme import DARK
-from raftviz.ui.panels.clients.model import Operation
+from raftviz.ui.panels.clients.model import ChartOperation
 from raftviz.ui.panels.clients.panel import ClientsChart, ClientsView
 from tests.ui.user import Person, SharedWindow
 
@@ -39,14 +39,14 @@ def answered(person: Person) -> None:
     person.window.controller.refresh()
 
 
-def place(person: Person, operation: Operation) -> QPoint:
+def place(person: Person, operation: ChartOperation) -> QPoint:
     chart = view(person).chart
     bar = next(bar for bar in chart._seen().bars if bar.operation is operation)
     x = (bar.x0 + bar.x1) / 2 + chart._style.gutter
     return QPoint(round(x), round(chart._rows().y(bar.row)))
 
 
-def only(person: Person) -> Operation:
+def only(person: Person) -> ChartOperation:
     operations = view(person).chart._operations
     assert operations is not None
     return operations.all[0]

@@ -1,7 +1,7 @@
 """The chart of the clients shows the value that was read, even if the bar is short."""
 
-from raftviz.ui.panels.clients.layout import Bar, Chart
-from raftviz.ui.panels.clients.model import Operation
+from raftviz.ui.panels.clients.layout import OperationBar, OperationsLayout
+from raftviz.ui.panels.clients.model import ChartOperation
 from raftviz.ui.panels.clients.words import placed_words
 
 WIDTH, TEXT = 300.0, 60.0
@@ -9,9 +9,9 @@ WIDTH, TEXT = 300.0, 60.0
 
 def lefts(*spans: tuple[float, float]) -> list[float]:
     """Return where the texts of reads begin, if their bars have these ends in one row."""
-    read = Operation(0, -1, 1, "get x", [], answer=5, result="42")
-    bars = tuple(Bar(read, 0, x0, x1, waits=False, tries=()) for x0, x1 in spans)
-    placed = [*placed_words(Chart((-1,), bars, ()), WIDTH, lambda _: TEXT)]
+    read = ChartOperation(0, -1, 1, "get x", [], answer=5, result="42")
+    bars = tuple(OperationBar(read, 0, x0, x1, waits=False, tries=()) for x0, x1 in spans)
+    placed = [*placed_words(OperationsLayout((-1,), bars, ()), WIDTH, lambda _: TEXT)]
     assert all(read.result in text for _, text, _ in placed)
     return [left for _, _, left in placed]
 

@@ -30,7 +30,7 @@ from raftviz.ui.base.theme.theme import DARK
 from raftviz.ui.panels.compare.cause_cards import MOST_CARDS, ChainView
 from raftviz.ui.panels.compare.controller import FIRST_CAUSE
 from raftviz.ui.panels.compare.difference_summary import COMMITS, IDENTICAL, LEADERS
-from raftviz.ui.panels.compare.difference_text import SETTINGS_DIFFER, Step
+from raftviz.ui.panels.compare.difference_text import SETTINGS_DIFFER, CauseStep
 from raftviz.ui.panels.compare.page import CompareView
 from raftviz.ui.panels.compare.pane import Pane
 from tests.ui.screenshots.misfits import misfits
@@ -521,16 +521,16 @@ class TestDisplay:
 
 class TestLongChains:
     @pytest.fixture
-    def read(self) -> list[Step]:
+    def read(self) -> list[CauseStep]:
         return []
 
     @pytest.fixture
-    def chain(self, qtbot: QtBot, read: list[Step]) -> ChainView:
+    def chain(self, qtbot: QtBot, read: list[CauseStep]) -> ChainView:
         """Create a view of a chain with 300 steps, and record which steps are read."""
 
-        def steps() -> Iterator[Step]:
+        def steps() -> Iterator[CauseStep]:
             for index in range(299, -1, -1):
-                read.append(Step(index, 0, "", f"Event {index}", "", (), ""))
+                read.append(CauseStep(index, 0, "", f"Event {index}", "", (), ""))
                 yield read[-1]
 
         view = ChainView()
@@ -542,7 +542,7 @@ class TestLongChains:
         return [card.index for card in chain.cards if card.isVisibleTo(chain)]
 
     def test_only_the_first_page_of_a_chain_is_read(
-        self, chain: ChainView, read: list[Step]
+        self, chain: ChainView, read: list[CauseStep]
     ) -> None:
         assert len(chain.cards) == MOST_CARDS
         assert len(read) == MOST_CARDS + 1

@@ -16,7 +16,7 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
-from raftviz.ui.base.theme.geometry import Line, text_width
+from raftviz.ui.base.theme.geometry import LineSegment, text_width
 from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.servers import (
     AWAITS_APPLY,
@@ -367,12 +367,12 @@ def test_a_message_to_another_island_is_lost_between_the_islands(size) -> None:
 def test_a_drawn_line_divides_the_servers_into_two_groups() -> None:
     shown = picture(quiet_world())
     sign = shown.server(1)
-    line = Line(sign.x - 300, sign.y + 90, sign.x + 300, sign.y + 90)
+    line = LineSegment(sign.x - 300, sign.y + 90, sign.x + 300, sign.y + 90)
     assert groups_split_by(shown, line) == ((1,), (2, 3, 4, 5))
 
 
 def test_a_line_that_separates_no_servers_creates_no_partition() -> None:
-    assert groups_split_by(picture(quiet_world()), Line(5, 5, 12, 9)) == ()
+    assert groups_split_by(picture(quiet_world()), LineSegment(5, 5, 12, 9)) == ()
 
 
 def test_each_side_of_a_partition_shows_the_members_in_its_own_logs() -> None:

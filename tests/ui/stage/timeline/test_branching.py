@@ -16,7 +16,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
-from raftviz.ui.panels.branches.controller import Naming
+from raftviz.ui.panels.branches.controller import NameAndNoteDialog
 from raftviz.ui.panels.why.panel import WhyView
 from raftviz.ui.shell.context_menu import context_actions
 from raftviz.ui.stage.timeline.branch_drag import GRIP_WORDS, HINT, Spot
@@ -204,7 +204,7 @@ class TestContextMenu:
 
     def test_the_menu_adds_a_bookmark_at_its_position(self, person: Person) -> None:
         choose(person, open_context_menu(person, crash_spot(person)), "bookmark-here")
-        form = next(d for d in person.window.findChildren(Naming) if d.isVisible())
+        form = next(d for d in person.window.findChildren(NameAndNoteDialog) if d.isVisible())
         QTest.keyClick(form.name, Qt.Key.Key_Return)
         (bookmark,) = person.session.bookmarks
         assert bookmark.count == crash(person) + 1
@@ -273,7 +273,7 @@ class TestOtherPanels:
             popup.close()
             QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete.value)
         person.press("Ctrl+D")
-        assert [d for d in person.window.findChildren(Naming) if d.isVisible()]
+        assert [d for d in person.window.findChildren(NameAndNoteDialog) if d.isVisible()]
 
     def test_screen_readers_can_read_and_activate_items(self, person: Person) -> None:
         controller = person.window.controller

@@ -15,12 +15,12 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms, ms_text
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.addresses import STANDARD_NAMING
-from raftviz.ui.base.theme.event_codes import Fate, Kind, RoleCode, StatusCode
+from raftviz.ui.base.theme.event_codes import Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale, tick_step_us, ticks
 from raftviz.ui.stage.timeline.hit_test import Pointer, hit, leg_words, mark_words
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import merged_violations
-from raftviz.ui.stage.timeline.scene import Mark, TimelinePicture, legs_in, timeline_picture
+from raftviz.ui.stage.timeline.scene import ActionMark, TimelinePicture, legs_in, timeline_picture
 from raftviz.ui.stage.timeline.shown_messages import Shown, shown_at
 from raftviz.ui.teaching.share.chart_tracks import rows_without_hints
 from tests.ui.worlds import timeline_index
@@ -203,14 +203,14 @@ def test_messages_not_yet_received_are_in_flight() -> None:
     world = played(ms(600), requests_us=ms(10))
     fates = index_for(world).legs.column("fate")
 
-    assert int((fates == Fate.FLYING).sum()) == len(world.flights)
+    assert int((fates == MessageFate.FLYING).sum()) == len(world.flights)
 
 
 def test_messages_lost_by_the_network_are_marked_as_lost() -> None:
     world = played(ms(900), loss=0.3)
     lost = sum(type(record.event).__name__ == "Lost" for record in world.branch.records())
 
-    assert int((index_for(world).legs.column("fate") == Fate.LOST).sum()) == lost > 0
+    assert int((index_for(world).legs.column("fate") == MessageFate.LOST).sum()) == lost > 0
 
 
 def test_the_index_distinguishes_heartbeats_from_messages_with_entries() -> None:
@@ -241,7 +241,7 @@ def test_a_held_message_has_two_legs() -> None:
     index = index_for(world)
     rows = np.flatnonzero(index.legs.column("id") == flight.id)
 
-    assert index.legs.column("fate")[rows].tolist() == [Fate.SENT_ON, Fate.FLYING]
+    assert index.legs.column("fate")[rows].tolist() == [MessageFate.SENT_ON, MessageFate.FLYING]
 
 
 def test_a_new_branch_starts_with_its_parents_data_at_the_fork() -> None:
@@ -281,7 +281,7 @@ def test_the_arrow_of_a_received_message_connects_both_lanes() -> None:
     world = played(ms(500))
     index = index_for(world)
     arrows = picture_of(world, index, CLOSE).arrows
-    arrived = np.flatnonzero(arrows.fate == Fate.ARRIVED)
+    arrived = np.flatnonzero(arrows.fate == MessageFate.ARRIVED)
     source, target = index.legs.column("source"), index.legs.column("target")
 
     assert arrows.y0[arrived].tolist() == [LANES.y(s) for s in source[arrived].tolist()]
@@ -291,7 +291,7 @@ def test_the_arrow_of_a_received_message_connects_both_lanes() -> None:
 def test_the_arrow_of_a_lost_message_ends_before_it_reaches_another_lane() -> None:
     world = played(ms(900), loss=0.3)
     arrows = picture_of(world, index_for(world), CLOSE).arrows
-    heights = np.abs(arrows.y1 - arrows.y0)[arrows.fate == Fate.LOST]
+    heights = np.abs(arrows.y1 - arrows.y0)[arrows.fate == MessageFate.LOST]
 
     assert len(heights) > 5
     assert heights == pytest.approx(LANES.pitch / 2)
@@ -301,7 +301,7 @@ def test_the_arrow_of_a_message_in_flight_ends_at_its_current_position() -> None
     world = played(ms(600), requests_us=ms(10))
     index = index_for(world)
     picture = picture_of(world, index, CLOSE)
-    flying = picture.arrows.fate == Fate.FLYING
+    flying = picture.arrows.fate == MessageFate.FLYING
 
     assert bool((picture.arrows.x1[flying] <= picture.head_x + 1e-6).all())
 
@@ -445,7 +445,7 @@ def test_an_action_is_found_and_described() -> None:
         index, picture, world.time_us, Pointer(picture.head_x, LANES.y(picture.marks[0].lane), 4)
     )
 
-    assert isinstance(found, Mark)
+    assert isinstance(found, ActionMark)
     assert mark_words(index, found) == f"crash S{found.lane}"
 
 

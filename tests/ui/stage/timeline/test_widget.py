@@ -22,7 +22,7 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.stage.timeline.branch_drag import HINT
-from raftviz.ui.stage.timeline.chart_cache import Chart
+from raftviz.ui.stage.timeline.chart_cache import PaintedChart
 from raftviz.ui.stage.timeline.scene import arrows, legs_in
 from raftviz.ui.stage.timeline.widget import TimelineView
 from tests.ui.worlds import timeline_index
@@ -487,13 +487,13 @@ def test_during_playback_only_the_end_of_the_chart_is_painted(
 ) -> None:
     grabbed(view)
     begins: list[float] = []
-    carry_on = Chart.carry_on
+    carry_on = PaintedChart.carry_on
 
     def noted(*args: object) -> float:
         begins.append(carry_on(*args))
         return begins[-1]
 
-    monkeypatch.setattr(Chart, "carry_on", noted)
+    monkeypatch.setattr(PaintedChart, "carry_on", noted)
     for _ in range(5):
         world.run_until(world.time_us + 800)
         view.show_moment(now(world))

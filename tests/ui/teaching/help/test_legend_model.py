@@ -8,17 +8,17 @@ from raftviz.core.explain.vote_states import VoteState
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
 from raftviz.ui.base.theme.entry_tile import TileLook
-from raftviz.ui.base.theme.event_codes import Fate, Kind, RoleCode, StatusCode
+from raftviz.ui.base.theme.event_codes import Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.message_symbols import SHAPES
 from raftviz.ui.stage.logs.model import Pointer
 from raftviz.ui.stage.ring.message_data import MessageFace
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.symbol_data import ClientSign, ServerFace, ServerSign
 from raftviz.ui.stage.timeline.scene import TimelinePicture
-from raftviz.ui.teaching.help.legend_model import LEGEND, Row, rows_for
+from raftviz.ui.teaching.help.legend_model import LEGEND, LegendRow, rows_for
 from tests.ui.worlds import election_world, picture
 
-ROWS = [row for row in LEGEND if isinstance(row, Row)]
+ROWS = [row for row in LEGEND if isinstance(row, LegendRow)]
 KINDS = {kind for row in ROWS for kind in row.kinds}
 
 # Fields that are not symbols: ids, positions and texts.
@@ -100,7 +100,7 @@ def test_bands_and_arrows_of_the_timeline_are_explained() -> None:
     assert {f"band:{s.name.lower()}" for s in StatusCode if s.value in (1, 2)} <= KINDS
     assert {f"arrow:{kind.name.lower()}" for kind in Kind} <= KINDS
     assert {"fate:lost", "fate:held"} <= KINDS
-    assert Fate.LOST in Fate
+    assert MessageFate.LOST in MessageFate
 
 
 def test_each_kind_of_symbol_has_only_one_row() -> None:
@@ -112,13 +112,13 @@ def test_each_kind_of_symbol_has_only_one_row() -> None:
 def test_the_legend_begins_with_the_symbols_in_the_diagram() -> None:
     rows = rows_for(picture(election_world()))
     first = rows[1 : rows.index("Servers")]
-    kinds = {kind for row in first if isinstance(row, Row) for kind in row.kinds}
+    kinds = {kind for row in first if isinstance(row, LegendRow) for kind in row.kinds}
     assert {"term", "status:crashed", "role:candidate", "vote:coming", "timer:election"} <= kinds
     assert not {"role:leader", "island", "cell:committed"} & kinds
 
 
 def test_the_legend_always_has_each_row_once() -> None:
-    rows = [row for row in rows_for(picture(election_world())) if isinstance(row, Row)]
+    rows = [row for row in rows_for(picture(election_world())) if isinstance(row, LegendRow)]
     assert sorted(map(id, rows)) == sorted(map(id, ROWS))
 
 

@@ -12,11 +12,11 @@ from raftviz.core.sim.settings import Settings
 from raftviz.ui.base.theme.theme import THEMES, Theme
 from raftviz.ui.base.widgets.row_list import ROW
 from raftviz.ui.teaching.help import legend_samples
-from raftviz.ui.teaching.help.legend_model import LEGEND, Row
+from raftviz.ui.teaching.help.legend_model import LEGEND, LegendRow
 from raftviz.ui.teaching.help.legend_panel import LegendView, SamplePainter
 from tests.ui.user import Person, SharedWindow
 
-ROWS = [row for row in LEGEND if isinstance(row, Row)]
+ROWS = [row for row in LEGEND if isinstance(row, LegendRow)]
 
 
 @pytest.fixture
@@ -45,7 +45,7 @@ def test_arrow_keys_select_symbols(person: Person) -> None:
     QTest.keyClick(view(person).list, Qt.Key.Key_Down)
     QTest.keyClick(view(person).list, Qt.Key.Key_Down)
 
-    assert isinstance(view(person).list.currentIndex().data(ROW), Row)
+    assert isinstance(view(person).list.currentIndex().data(ROW), LegendRow)
 
 
 def test_each_symbol_has_an_accessible_description(person: Person) -> None:

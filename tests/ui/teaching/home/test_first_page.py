@@ -7,7 +7,7 @@ import pytest
 from PySide6.QtWidgets import QAbstractButton, QApplication
 from pytestqt.qtbot import QtBot
 
-from raftviz.files.backups import Backup
+from raftviz.files.backups import SessionBackup
 from raftviz.ui import startup
 from tests.ui.user import Person, open_window, quiet_session
 
@@ -23,7 +23,7 @@ def person(qtbot: QtBot) -> Iterator[Person]:
 def test_the_first_page_offers_the_unsaved_cluster_of_the_last_start(
     person: Person, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    backup = Backup(tmp_path / "copies")
+    backup = SessionBackup(tmp_path / "copies")
     backup.keep("raft 1\ncluster 7\n", None)
     backup.close()
     monkeypatch.setattr(startup, "data_folder", lambda: tmp_path)

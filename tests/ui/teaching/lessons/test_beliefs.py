@@ -13,7 +13,7 @@ from raftviz.core.properties.properties import LEADER_COMPLETENESS
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.running.step_progress import Poll
-from raftviz.tools.search.results import Finding
+from raftviz.tools.search.results import SearchFinding
 from raftviz.tools.search.search_process import SearchRequest, search_of
 from raftviz.ui.base.widgets.background_job import BackgroundJob
 from raftviz.ui.teaching.lessons.belief_runs import request_for
@@ -53,14 +53,14 @@ variant-on no_log_check
 
 
 @cache
-def found(request: SearchRequest) -> Finding:
+def found(request: SearchRequest) -> SearchFinding:
     """Search in this process, and return the result."""
     search = search_of(request)
     while True:
         try:
             next(search)
         except StopIteration as end:
-            result: Finding = end.value
+            result: SearchFinding = end.value
             return result
 
 

@@ -19,7 +19,7 @@ from raftviz.ui.panels.compare.pane import Pane
 from raftviz.ui.panels.next_events.model import sentence, what_is_next
 from raftviz.ui.stage.ring.request_text import target_note
 from raftviz.ui.stage.ring.screen_reader_text import summary
-from raftviz.ui.tools.futures.groups import Topic, sections_of
+from raftviz.ui.tools.futures.groups import SectionKind, sections_of
 from tests.tools.futures.moments import summary_of
 
 RUN = "raft 1\ncluster 3\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nrun 100ms\ncrash S3\nuntil messages > 0\n"
@@ -90,7 +90,7 @@ def test_the_futures_of_an_entry_name_no_term(session):
         *(section.title for section in sections.values()),
         *(bar.run.name for bar in bars if bar.run),
     ]
-    assert Topic.FATE in sections
+    assert SectionKind.FATE in sections
     assert not [text for text in texts if "term" in text]
 
 

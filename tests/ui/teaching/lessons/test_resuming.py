@@ -8,7 +8,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.editions import edition_of
-from raftviz.teaching.lessons.progress.evidence import Move
+from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.controller import LessonController
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
@@ -116,7 +116,9 @@ def test_another_edition_opens_at_the_first_unfinished_step(in_step_2, path) -> 
 def test_moves_that_do_not_fit_lead_to_the_first_unfinished_step(in_step_2, path) -> None:
     store, edition = in_step_2.progress.store, edition_of(path.read_bytes())
     in_step_2.close()
-    store.set_place("own", edition, store.place("own", edition)._replace(moves=(Move("next", 9),)))
+    store.set_place(
+        "own", edition, store.place("own", edition)._replace(moves=(LessonMove("next", 9),))
+    )
     in_step_2.resume(str(path))
     assert in_step_2.run.number == 1
 

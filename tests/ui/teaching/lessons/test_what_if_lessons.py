@@ -9,7 +9,7 @@ from raftviz.core.session.selection import PickedEntry
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.parsing.futures_tasks import DRAW_TIMERS
-from raftviz.ui.tools.futures.groups import Topic, sections_of
+from raftviz.ui.tools.futures.groups import SectionKind, sections_of
 from tests.ui.panels.network_timers.test_popover import type_value
 from tests.ui.teaching.lessons.test_shipped_lessons import Student
 from tests.ui.tools.futures.test_panel import finish
@@ -60,7 +60,7 @@ def test_the_fates_of_entries_are_measured_and_a_typical_run_is_opened(person):
     person.window.controller.select(PickedEntry(2, 3, 1))
     simulate(view)
     assert not student.is_done
-    fates = sections_of(view.inquiry.summaries, person.session.moment)[Topic.FATE]
+    fates = sections_of(view.inquiry.summaries, person.session.moment)[SectionKind.FATE]
     view.results.run_picked.emit(fates.groups[-1].bars[0].run)
     student.go_on()
 

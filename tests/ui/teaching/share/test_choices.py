@@ -10,7 +10,7 @@ from raftviz.core.sim.units import ms
 from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.teaching.lessons.sharing import run_choices, shared_run
 from raftviz.teaching.lessons.sharing.run_choices import UNCHANGED, position_at, with_choices
-from raftviz.teaching.lessons.sharing.shared_run import Choice, ShareError
+from raftviz.teaching.lessons.sharing.shared_run import ReaderChoice, ShareError
 from raftviz.ui.teaching.share.saving import save_page
 from tests.ui.teaching.share.pages import (
     BRANCHES,
@@ -26,7 +26,7 @@ pytestmark = pytest.mark.usefixtures("qapp")
 QUIET = "cluster 3 seed=1\ntimeout S1\nat 100ms\n"
 
 
-def offers(choice: Choice) -> dict[float, list[str]]:
+def offers(choice: ReaderChoice) -> dict[float, list[str]]:
     """Return the buttons of each fork, by its time in ms."""
     return {
         fork.position.time_us / ms(1): [

@@ -15,10 +15,10 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import EnableVariant, Timeout
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.write_raft import rule_server
-from raftviz.teaching.write_raft.duel import Duel, Record, code_of_rule, code_to_read, read_duel
+from raftviz.teaching.write_raft.duel import Duel, DuelRecord, code_of_rule, code_to_read, read_duel
 from raftviz.teaching.write_raft.exercises import ERROR, EXERCISES, SURVIVED, UNTRIED, VIOLATES
 from raftviz.teaching.write_raft.rule_search import RuleResult
-from raftviz.tools.search.results import SHRINKING, Finding, Progress
+from raftviz.tools.search.results import SHRINKING, SearchFinding, SearchProgress
 from raftviz.tools.search.search_process import News, SearchFailed
 from raftviz.ui.base.files import editor
 from raftviz.ui.teaching.write_raft.controller import LabController
@@ -172,15 +172,19 @@ def test_the_rows_show_the_state_of_each_trial(
     person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
 ) -> None:
     open_rules(person, tmp_path, MAY_VOTE + "def quorum(voters, configuration): return True\n")
-    trials["may_vote"].reports.append(Progress(runs=1234))
+    trials["may_vote"].reports.append(SearchProgress(runs=1234))
     qtbot.waitUntil(lambda: "1,234" in row(person, "may_vote").text)
-    best = Finding(found=True, variant="none", property="election_safety", acts=6, session="{}")
-    trials["quorum"].reports.append(Progress(SHRINKING, best=best))
+    best = SearchFinding(
+        found=True, variant="none", property="election_safety", acts=6, session="{}"
+    )
+    trials["quorum"].reports.append(SearchProgress(SHRINKING, best=best))
     qtbot.waitUntil(lambda: row(person, "quorum").state == VIOLATES)
     assert "Election Safety" in row(person, "quorum").text
     assert "6 actions" in row(person, "quorum").text
     trials["quorum"].reports.append(SearchFailed("it failed", 5))
-    trials["may_vote"].reports.append(Finding(found=False, variant="none", runs=5000, says="No."))
+    trials["may_vote"].reports.append(
+        SearchFinding(found=False, variant="none", runs=5000, says="No.")
+    )
     qtbot.waitUntil(lambda: not lab(person).runs)
     assert row(person, "quorum").state == ERROR
     assert "5" in row(person, "quorum").text
@@ -338,7 +342,7 @@ def test_a_new_result_of_the_watched_rule_is_shown_during_the_comparison(
     trials.clear()
     path.write_text(MAY_VOTE.replace("(0, candidate_id)", "(candidate_id, 0)"))
     qtbot.waitUntil(lambda: "may_vote" in trials)
-    finding = Finding(found=False, variant="none", runs=5000, says="It survived 5,000 runs.")
+    finding = SearchFinding(found=False, variant="none", runs=5000, says="It survived 5,000 runs.")
     trials["may_vote"].reports.append(finding)
     qtbot.waitUntil(lambda: finding.says in person.status)
 
@@ -472,7 +476,7 @@ class TestDuel:
     def test_a_passed_file_runs_only_after_the_question_each_time(
         self, person: Person, tmp_path: Path
     ) -> None:
-        duel = Duel("may_vote", self.ALWAYS.strip(), 4, Record("Ana", ("at 0ms timeout S1",)))
+        duel = Duel("may_vote", self.ALWAYS.strip(), 4, DuelRecord("Ana", ("at 0ms timeout S1",)))
         (tmp_path / "duel.py").write_text(duel.text)
         for _ in range(2):
             lab(person).duels.duel = None
@@ -508,7 +512,7 @@ class TestDuel:
         assert "header" not in panel(person).duel.page.toPlainText()
 
     def test_the_line_ends_of_windows_do_not_change_a_duel(self) -> None:
-        duel = Duel("may_vote", self.ALWAYS.strip(), 4, Record("Ana", ("at 0ms timeout S1",)))
+        duel = Duel("may_vote", self.ALWAYS.strip(), 4, DuelRecord("Ana", ("at 0ms timeout S1",)))
         assert read_duel(duel.text.replace("\n", "\r\n")) == duel
 
     def test_code_in_the_line_of_a_docstring_is_shown(self) -> None:

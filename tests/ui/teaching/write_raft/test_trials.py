@@ -9,7 +9,7 @@ from pytestqt.qtbot import QtBot
 from raftviz.teaching.write_raft.exercises import ERROR, SURVIVED, VIOLATES
 from raftviz.teaching.write_raft.rule_file import WrittenRule
 from raftviz.teaching.write_raft.rule_search import RuleRequest
-from raftviz.tools.search.results import SHRINKING, Finding, Progress
+from raftviz.tools.search.results import SHRINKING, SearchFinding, SearchProgress
 from raftviz.tools.search.search_process import News, SearchFailed
 from raftviz.ui.teaching.write_raft.trials import AT_A_TIME, FIRST_S, RuleTrials
 
@@ -62,7 +62,7 @@ def test_two_rules_are_tried_at_a_time(trials: Trials) -> None:
     trials.all.begin("", "raft.py", RULES)
     assert trials.begun == ["may_vote", "quorum"]
     assert len(trials.running) == AT_A_TIME
-    trials.report("quorum", Finding(found=False, variant="none", runs=5000))
+    trials.report("quorum", SearchFinding(found=False, variant="none", runs=5000))
     assert trials.begun == ["may_vote", "quorum", "back_off"]
     assert trials.all.results["quorum"].verdict == SURVIVED
 
@@ -70,36 +70,36 @@ def test_two_rules_are_tried_at_a_time(trials: Trials) -> None:
 def test_a_rule_waits_while_another_rule_has_no_result(trials: Trials) -> None:
     trials.all.begin("", "raft.py", RULES)
     trials.now_s = FIRST_S + 1
-    trials.report("may_vote", Progress(runs=300))
+    trials.report("may_vote", SearchProgress(runs=300))
     assert set(trials.running) == {"quorum", "back_off"}
     assert trials.all.runs["may_vote"] == 300
-    trials.report("quorum", Finding(found=False, variant="none", runs=5000))
+    trials.report("quorum", SearchFinding(found=False, variant="none", runs=5000))
     assert set(trials.running) == {"may_vote", "back_off"}
 
 
 def test_a_changed_rule_does_not_wait_for_rules_with_a_result(trials: Trials) -> None:
     trials.all.begin("", "raft.py", RULES[2:])
-    best = Finding(found=True, variant="none", acts=20, session="{}")
-    trials.report("back_off", Progress(SHRINKING, best=best))
+    best = SearchFinding(found=True, variant="none", acts=20, session="{}")
+    trials.report("back_off", SearchProgress(SHRINKING, best=best))
     trials.all.stop()
     trials.all.begin("", "raft.py", RULES, {"back_off"})
     trials.now_s = FIRST_S + 1
-    trials.report("may_vote", Progress(runs=300))
+    trials.report("may_vote", SearchProgress(runs=300))
     assert set(trials.running) == {"may_vote", "quorum"}
 
 
 def test_a_violation_is_a_result_before_the_run_is_short(trials: Trials) -> None:
     trials.all.begin("", "raft.py", RULES)
     for actions in (20, 8, 12):
-        best = Finding(found=True, variant="none", acts=actions, session="{}")
-        trials.report("quorum", Progress(SHRINKING, best=best))
+        best = SearchFinding(found=True, variant="none", acts=actions, session="{}")
+        trials.report("quorum", SearchProgress(SHRINKING, best=best))
     assert trials.all.results["quorum"].verdict == VIOLATES
     assert trials.all.results["quorum"].actions == 8
 
 
 def test_unchanged_rules_are_not_tested_again(trials: Trials) -> None:
     trials.all.begin("old", "raft.py", RULES)
-    trials.report("quorum", Finding(found=False, variant="none", runs=5000))
+    trials.report("quorum", SearchFinding(found=False, variant="none", runs=5000))
     trials.begun.clear()
     moved = [WrittenRule(rule.name, 9, is_written=True) for rule in RULES]
     trials.all.begin("new", "raft.py", moved, {"may_vote", "quorum"})
@@ -109,11 +109,11 @@ def test_unchanged_rules_are_not_tested_again(trials: Trials) -> None:
 
 def test_the_test_of_an_unchanged_rule_continues(trials: Trials) -> None:
     trials.all.begin("old", "raft.py", RULES)
-    trials.report("may_vote", Progress(runs=300))
+    trials.report("may_vote", SearchProgress(runs=300))
     trials.all.begin("new", "raft.py", RULES, {"may_vote"})
     assert trials.begun.count("may_vote") == 1
     assert trials.all.runs["may_vote"] == 300
-    trials.report("may_vote", Finding(found=False, variant="none", runs=5000))
+    trials.report("may_vote", SearchFinding(found=False, variant="none", runs=5000))
     assert trials.all.results["may_vote"].verdict == SURVIVED
 
 
@@ -132,6 +132,6 @@ def test_the_selected_rule_is_tested_first_and_without_interruption(trials: Tria
     trials.all.begin("", "raft.py", RULES)
     assert trials.begun == ["back_off", "may_vote"]
     trials.now_s = FIRST_S + 1
-    trials.report("back_off", Progress(runs=300))
-    trials.report("may_vote", Progress(runs=300))
+    trials.report("back_off", SearchProgress(runs=300))
+    trials.report("may_vote", SearchProgress(runs=300))
     assert set(trials.running) == {"back_off", "quorum"}

@@ -19,7 +19,7 @@ from raftviz.raft.variants import variant_rules
 from raftviz.system.platforms.processes import memory_of
 from raftviz.tools.check.check import check_program
 from raftviz.tools.check.program import Trouble
-from raftviz.tools.check.report import Problem, Progress, Report, Verdict
+from raftviz.tools.check.report import CheckProgress, Problem, Report, Verdict
 from raftviz.tools.check.report_text import rule_section, rule_text
 from raftviz.tools.check.transcript import Transcript
 from raftviz.tools.search import results
@@ -163,7 +163,7 @@ def test_another_program_needs_a_confirmation_and_cancels_the_check(student: Stu
 
 @pytest.mark.slow
 def test_the_panel_shows_the_progress_until_the_user_cancels(student: Student) -> None:
-    student.check([Progress("Trying", 3, 40)])
+    student.check([CheckProgress("Trying", 3, 40)])
     bar = panel(student.person).check_page.bar
     assert (bar.isVisible(), bar.value(), bar.maximum()) == (True, 3, 40)
     click(student.person, "run-check")
@@ -216,7 +216,7 @@ def test_watch_does_not_discard_unsaved_work(student: Student) -> None:
     assert student.person.session is before
 
 
-def ask_for_effect(student: Student, variant: str, result: results.Finding) -> None:
+def ask_for_effect(student: Student, variant: str, result: results.SearchFinding) -> None:
     finding = attrs.evolve(faults().findings[0], variant=variant)
     student.check(attrs.evolve(faults(), findings=(finding,)))
     search = Trial(None)
@@ -237,7 +237,7 @@ def test_the_counterexample_of_the_same_mistake_plays(student: Student) -> None:
 @pytest.mark.slow
 def test_a_mistake_without_a_counterexample_is_explained(student: Student) -> None:
     before, name = student.person.session, "timer_reset_by_anyone"
-    ask_for_effect(student, name, results.Finding(found=False, variant=name))
+    ask_for_effect(student, name, results.SearchFinding(found=False, variant=name))
     assert student.person.session is before
     assert student.checks.effects[name] in student.shown
 

@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.tools.experiments.failover import GRAPHS, Elections
-from raftviz.tools.experiments.failover_trial import TimeoutRange, Trial
+from raftviz.tools.experiments.failover_trial import FailoverTrial, TimeoutRange
 from raftviz.ui.tools.experiments.model import (
     cell_text,
     curve_of,
@@ -18,7 +18,7 @@ def results(timeouts: TimeoutRange, *times_ms: int | None) -> Elections:
     return Elections(
         timeouts,
         [
-            Trial(timeouts, seed, 0, None if time is None else time * 1000)
+            FailoverTrial(timeouts, seed, 0, None if time is None else time * 1000)
             for seed, time in enumerate(times_ms)
         ],
     )

@@ -12,7 +12,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.system.worker_pools import InlinePool
 from raftviz.tools.experiments.failover import GRAPHS, Measurement, measure
-from raftviz.tools.experiments.failover_trial import Trial
+from raftviz.tools.experiments.failover_trial import FailoverTrial
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.background_job import BackgroundJob
 from raftviz.ui.tools.experiments.panel import FailoverView
@@ -36,9 +36,9 @@ def view(qtbot: QtBot) -> Iterator[FailoverView]:
     panel.let_go()
 
 
-def measured(view: FailoverView) -> list[Trial]:
+def measured(view: FailoverView) -> list[FailoverTrial]:
     """Run the experiment to its end. Return the list to which picked trials are added."""
-    picked: list[Trial] = []
+    picked: list[FailoverTrial] = []
     view.open_wanted.connect(picked.append)
     QTest.mouseClick(view.button, Qt.MouseButton.LeftButton)
     while view.job.runs:
@@ -117,7 +117,7 @@ def test_a_run_opens_in_the_window_at_the_crash(qtbot: QtBot, shared_window: Sha
     QApplication.processEvents()
     panel = person.window.panels["election-timeouts"].view
     assert isinstance(panel, FailoverView)
-    trial = Trial(GRAPHS[0].ranges[2], 10_000, 101_479, 299_206)
+    trial = FailoverTrial(GRAPHS[0].ranges[2], 10_000, 101_479, 299_206)
     panel.open_wanted.emit(trial)
     qtbot.waitUntil(lambda: person.session.time_us == trial.crash_us)
 
@@ -133,7 +133,7 @@ def test_a_lesson_closes_only_if_the_student_confirms_it(
     window = person.window
     assert window.lessons.open("split-votes")
     lesson = window.lessons.run
-    trial = Trial(GRAPHS[0].ranges[2], 10_000, 101_479, 299_206)
+    trial = FailoverTrial(GRAPHS[0].ranges[2], 10_000, 101_479, 299_206)
     window.opener.open_trial(trial)
     person.answer("cancel")
     assert window.lessons.run is lesson

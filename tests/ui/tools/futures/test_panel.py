@@ -18,7 +18,7 @@ from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.tools.futures.question import FollowedEntry
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.tools.futures import inquiry, sentences
-from raftviz.ui.tools.futures.groups import WON, Topic
+from raftviz.ui.tools.futures.groups import WON, SectionKind
 from raftviz.ui.tools.futures.panel import EMPTY, FuturesView
 from tests.ui.user import Person, SharedWindow
 
@@ -83,7 +83,7 @@ def simulate(view: FuturesView) -> None:
     finish(view)
 
 
-def bars(view: FuturesView, topic: Topic) -> dict:
+def bars(view: FuturesView, topic: SectionKind) -> dict:
     return {title: row[1] for title, row in view.results.sections[topic].rows.items()}
 
 
@@ -92,7 +92,9 @@ def test_a_click_on_a_server_opens_a_run_that_this_server_wins(shared_window) ->
     person, view = opened(shared_window, session_of(CRASH))
     view.form.luck.setChecked(True)
     simulate(view)
-    servers = {title: row for title, row in bars(view, Topic.LEADERS).items() if title[0] == "S"}
+    servers = {
+        title: row for title, row in bars(view, SectionKind.LEADERS).items() if title[0] == "S"
+    }
     assert len(servers) > 1
     for title, (bar,) in servers.items():
         QTest.mouseClick(bar, Qt.MouseButton.LeftButton)
@@ -104,7 +106,7 @@ def test_a_click_on_a_server_opens_a_run_that_this_server_wins(shared_window) ->
 def test_an_opened_run_is_saved_and_undone_like_any_branch(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH))
     simulate(view)
-    (bar,) = next(iter(bars(view, Topic.LEADERS).values()))
+    (bar,) = next(iter(bars(view, SectionKind.LEADERS).values()))
     bar.click()
     bar.click()
     session = person.session
@@ -137,7 +139,7 @@ def test_the_switch_repeats_the_question_for_the_same_moment(shared_window) -> N
     _, view = opened(shared_window, session_of(CRASH))
     simulate(view)
     kept = view.results.origin.text()
-    next(iter(bars(view, Topic.LEADERS).values()))[0].click()
+    next(iter(bars(view, SectionKind.LEADERS).values()))[0].click()
     view.form.luck.click()
     finish(view)
     assert view.inquiry.question.fresh_timers
@@ -178,7 +180,7 @@ def test_why_on_a_leader_repeats_its_election(shared_window) -> None:
     finish(view)
     assert view.inquiry.origins[0].moment.time_us == ms(600)
     assert view.inquiry.question.fresh_timers
-    (bar,) = bars(view, Topic.LEADERS)[f"S{leader} ({WON})"]
+    (bar,) = bars(view, SectionKind.LEADERS)[f"S{leader} ({WON})"]
     assert f"S{leader}" in view.results.answer.text()
     assert bar.bar.share.words in view.results.answer.text()
 
@@ -205,7 +207,7 @@ def test_the_comparison_of_branches_compares_their_futures(shared_window) -> Non
     person.window.command_actions["compare"].trigger()
     person.window.command_actions["compare-futures"].trigger()
     finish(view)
-    (row,) = bars(view, Topic.OLD_LEADER).values()
+    (row,) = bars(view, SectionKind.OLD_LEADER).values()
     assert [bar.bar.share.count for bar in row] == [RUNS, 0]
     assert "PreVote" in view.results.answer.text()
     assert view.results.uncertainty.text() == sentences.BEYOND_UNCERTAINTY
@@ -229,7 +231,7 @@ def test_the_selected_entry_is_followed(shared_window) -> None:
     person.window.controller.select(PickedEntry(leader.id, 1, entry.term))
     simulate(view)
     assert view.inquiry.question.followed == FollowedEntry(1, entry.term)
-    assert [row[0].bar.share.count for row in bars(view, Topic.FATE).values()] == [RUNS, 0, 0]
+    assert [row[0].bar.share.count for row in bars(view, SectionKind.FATE).values()] == [RUNS, 0, 0]
 
 
 @pytest.mark.slow
@@ -238,7 +240,7 @@ def test_a_run_for_a_condition_opens_where_the_condition_is_true(shared_window) 
     view.form.condition.setText("candidates >= 1")
     QTest.keyClick(view.form.condition, Qt.Key.Key_Return)
     finish(view)
-    next(iter(bars(view, Topic.CONDITION).values()))[0].click()
+    next(iter(bars(view, SectionKind.CONDITION).values()))[0].click()
     roles = [type(host.server.role).__name__ for host in person.state.hosts.values()]
     assert "Candidate" in roles
 
@@ -255,14 +257,14 @@ def test_a_wrong_condition_gets_the_error_of_the_language(shared_window) -> None
 def test_a_click_on_a_violated_property_shows_the_violation(shared_window) -> None:
     person, view = opened(shared_window, session_of(FORGOTTEN_VOTE))
     simulate(view)
-    for title, (bar,) in bars(view, Topic.VIOLATIONS).items():
+    for title, (bar,) in bars(view, SectionKind.VIOLATIONS).items():
         bar.click()
         session = person.session
         shown = (
             violation for violation in session.violations if violation.event == session.count - 1
         )
         assert title in {violation.property.title for violation in shown}
-    assert bars(view, Topic.VIOLATIONS)
+    assert bars(view, SectionKind.VIOLATIONS)
 
 
 def test_the_violations_of_a_hidden_bug_are_not_shown(shared_window) -> None:
@@ -271,7 +273,7 @@ def test_the_violations_of_a_hidden_bug_are_not_shown(shared_window) -> None:
     _, view = opened(shared_window, session)
     simulate(view)
     assert view.inquiry.summaries[0].violations
-    assert not view.results.sections[Topic.VIOLATIONS].isVisible()
+    assert not view.results.sections[SectionKind.VIOLATIONS].isVisible()
     assert "Safety" not in view.results.answer.text()
 
 

@@ -14,7 +14,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.settings import Settings
 from raftviz.tools.search.counterexample_session import BROKEN, WHOLE
 from raftviz.tools.search.exhaustive.bounds import Bounds, default_bounds
-from raftviz.tools.search.results import SHRINKING, Finding, Progress
+from raftviz.tools.search.results import SHRINKING, SearchFinding, SearchProgress
 from raftviz.tools.search.search_process import News, SearchFailed, SearchRequest, search_of
 from raftviz.ui.base.theme.theme import DARK
 from raftviz.ui.panels.bugs.panel import VariantsView
@@ -88,7 +88,7 @@ def discard(person: Person) -> None:
 
 
 @cache
-def found() -> Finding:
+def found() -> SearchFinding:
     """Return the result of the real search."""
     name = "vote_not_persisted"
     search = search_of(SearchRequest(name, exhaustive=True, bounds=default_bounds((name,))[0]))
@@ -96,7 +96,7 @@ def found() -> Finding:
         while True:
             next(search)
     except StopIteration as end:
-        finding: Finding = end.value
+        finding: SearchFinding = end.value
         return finding
 
 
@@ -162,7 +162,7 @@ def test_the_button_starts_and_stops_a_search_that_shows_its_progress(
     click(shown.button)
     assert view(person).job.runs
     person.clock.now_s += 3
-    report(person, fake_search, Progress(runs=1_234))
+    report(person, fake_search, SearchProgress(runs=1_234))
     told = shown.told.text()
     assert "1,234 runs" in told
     assert "3 s" in told
@@ -203,11 +203,11 @@ def test_the_panel_shows_the_progress_of_the_exhaustive_search_and_of_minimizati
     shown = view(person)
     shown.form.of_all.click()
     click(shown.button)
-    report(person, fake_search, Progress(states=5_000, depth=7))
+    report(person, fake_search, SearchProgress(states=5_000, depth=7))
     assert "5,000 states" in shown.told.text()
     assert "7 steps" in shown.told.text()
     assert 0 < shown.bar.value() < shown.bar.maximum()
-    report(person, fake_search, Progress(SHRINKING, acts=14))
+    report(person, fake_search, SearchProgress(SHRINKING, acts=14))
     assert "14 actions" in shown.told.text()
 
 
@@ -216,7 +216,7 @@ def test_a_cancelled_minimization_keeps_the_counterexample(
     person: Person, fake_search: FakeSearch
 ) -> None:
     click(view(person).button)
-    report(person, fake_search, Progress(SHRINKING, acts=8, best=found()))
+    report(person, fake_search, SearchProgress(SHRINKING, acts=8, best=found()))
     click(view(person).button)
     assert view(person).has_found
     assert view(person).told.text().startswith(found().says)
@@ -228,7 +228,7 @@ def test_the_panel_reports_a_search_without_a_violation(
     person: Person, fake_search: FakeSearch
 ) -> None:
     click(view(person).button)
-    nothing = Finding(found=False, variant="none", says="No violation within these bounds.")
+    nothing = SearchFinding(found=False, variant="none", says="No violation within these bounds.")
     report(person, fake_search, nothing)
     assert view(person).told.text() == "No violation within these bounds."
     assert not view(person).open_button.isVisible()

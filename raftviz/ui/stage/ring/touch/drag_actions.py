@@ -8,7 +8,7 @@ from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.actions.types import Action, Drop, Heal
 from raftviz.core.sim.history import Moment
 from raftviz.system.immutable import value
-from raftviz.ui.base.theme.geometry import Line
+from raftviz.ui.base.theme.geometry import LineSegment
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
 from raftviz.ui.stage.ring.touch.island_moves import isolate, move_to
@@ -45,7 +45,7 @@ def target_at(picture: ClusterPicture, x: float, y: float) -> Picked | None:
 
 
 def drag_effect(
-    moment: Moment, picture: ClusterPicture, dragged: Draggable, path: Line
+    moment: Moment, picture: ClusterPicture, dragged: Draggable, path: LineSegment
 ) -> DragEffect:
     """Return the effect of dragging an object from the start of ``path`` to its end."""
     if isinstance(dragged, PickedServer):
@@ -56,11 +56,13 @@ def drag_effect(
     return DragEffect("Drag it off its lane to drop it")
 
 
-def _is_far(path: Line) -> bool:
+def _is_far(path: LineSegment) -> bool:
     return hypot(path.x2 - path.x1, path.y2 - path.y1) > _NEAR_START
 
 
-def _of_server(moment: Moment, picture: ClusterPicture, server: int, path: Line) -> DragEffect:
+def _of_server(
+    moment: Moment, picture: ClusterPicture, server: int, path: LineSegment
+) -> DragEffect:
     """Return the effect of dragging a server.
 
     The ring fills the diagram. So without islands, a server leaves the ring in any direction.
@@ -83,7 +85,7 @@ def _of_server(moment: Moment, picture: ClusterPicture, server: int, path: Line)
 
 
 def _island_at(
-    picture: ClusterPicture, path: Line, *, is_nearest_enough: bool = False
+    picture: ClusterPicture, path: LineSegment, *, is_nearest_enough: bool = False
 ) -> tuple[int, ...]:
     """Return the servers of the island at the end of ``path``, or an empty tuple."""
     away = [
@@ -93,12 +95,12 @@ def _island_at(
     return servers if is_nearest_enough or not distance else ()
 
 
-def leaves_island(picture: ClusterPicture, server: int, path: Line) -> bool:
+def leaves_island(picture: ClusterPicture, server: int, path: LineSegment) -> bool:
     """Return whether a dragged server has left its island, or its place on the ring."""
     return _is_far(path) and server not in _island_at(picture, path)
 
 
-def line_hint(moment: Moment, picture: ClusterPicture, line: Line) -> str:
+def line_hint(moment: Moment, picture: ClusterPicture, line: LineSegment) -> str:
     """Return what releasing does while the user draws a line between the sides of a partition."""
     sides = groups_split_by(picture, line)
     if not sides:

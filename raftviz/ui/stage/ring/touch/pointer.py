@@ -17,7 +17,7 @@ from raftviz.core.session.selection import (
 from raftviz.core.sim.actions.types import Drop, Partition
 from raftviz.system.immutable import value
 from raftviz.ui.base.qt.hover import show_clickable
-from raftviz.ui.base.theme.geometry import Box, Line
+from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.stage.ring.display import RingDisplay
@@ -52,7 +52,7 @@ class PointerInput(QObject):
         self._press: _Press | None = None
         self.is_dragging = False
         """Whether the user is dragging an object or drawing a line."""
-        self.stroke: Line | None = None
+        self.stroke: LineSegment | None = None
         """The line that the user is drawing."""
         self.hint = text_label(wraps=False)
         self.hint.setParent(canvas)
@@ -139,7 +139,7 @@ class PointerInput(QObject):
         return self.is_dragging
 
     def _effect(
-        self, dragged: effects.Draggable, path: Line
+        self, dragged: effects.Draggable, path: LineSegment
     ) -> tuple[str, Callable[[], None] | None]:
         """Return the hint for a dragged object, and the function that releasing it calls."""
         canvas = self._canvas
@@ -191,5 +191,5 @@ class PointerInput(QObject):
         self.held.emit(False)  # noqa: FBT003 - a signal has no keywords
 
 
-def _path(press: _Press, at: QPointF) -> Line:
-    return Line(press.at.x(), press.at.y(), at.x(), at.y())
+def _path(press: _Press, at: QPointF) -> LineSegment:
+    return LineSegment(press.at.x(), press.at.y(), at.x(), at.y())

@@ -5,7 +5,7 @@ from pathlib import Path
 from PySide6.QtWidgets import QFileDialog
 
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import Command, requires
+from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.writing.action_recorder import ActionRecorder
 
@@ -30,29 +30,29 @@ def _show_own_lessons(context: AppContext) -> None:
     context.open_dialog(MyLessonsDialog(context))
 
 
-COMMANDS: tuple[Command, ...] = (
-    Command(
+COMMANDS: tuple[WindowCommand, ...] = (
+    WindowCommand(
         "write-lesson", "Write a lesson…", "Lessons", ("Alt+Shift+E",),
         "Write a lesson that begins with the shown cluster, or edit the open lesson.",
         _write_lesson,
     ),
-    Command(
+    WindowCommand(
         "my-lessons", "Edit my lessons…", "Lessons", (),
         "Show the lessons that you have written, and edit them.", _show_own_lessons,
     ),
-    Command(
+    WindowCommand(
         "record-acts", "Record actions", "Lessons", ("Alt+Shift+M", "Ctrl+Alt+R"),
         "Record what you do to the cluster, such as crashing a server, so that your lesson can "
         "repeat it.",
         lambda c: c.get(ActionRecorder).toggle(), says=lambda c: c.get(ActionRecorder).title,
         formerly=("Record acts",),
     ),
-    Command(
+    WindowCommand(
         "own-lessons", "Choose lessons folder…", "Lessons", ("Ctrl+Alt+O",),
         "Choose a folder with your own lessons, and show them on the home page.",
         _ask_for_folder, formerly=("Folder of my lessons",),
     ),
-    Command(
+    WindowCommand(
         "no-own-lessons", "Remove my lessons folder", "Lessons", ("Ctrl+Alt+Shift+O",),
         "Remove the lessons in your folder from the home page. The files are not deleted.",
         lambda c: c.get(LessonController).choose_folder(""),

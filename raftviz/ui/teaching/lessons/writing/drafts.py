@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Protocol
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
-from raftviz.files.backups import Backup, UnsavedSession, unsaved_sessions
+from raftviz.files.backups import SessionBackup, UnsavedSession, unsaved_sessions
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 
@@ -54,7 +54,7 @@ class LessonDrafts(QObject):
     ) -> None:
         super().__init__(context.window)
         self._open_editor = open_editor
-        self._context, self._folder, self._backup = context, folder, Backup(folder)
+        self._context, self._folder, self._backup = context, folder, SessionBackup(folder)
         self._draft: Callable[[], tuple[Path, bytes, str]] | None = None
         self.timer = QTimer(self, singleShot=True, interval=DELAY_MS)
         self.timer.timeout.connect(self._write)
@@ -75,7 +75,7 @@ class LessonDrafts(QObject):
         assert self._draft is not None
         path, data, text = self._draft()
 
-        def write(backup: Backup) -> None:
+        def write(backup: SessionBackup) -> None:
             try:
                 backup.keep(f"{checksum(data)}\n{text}", path.absolute())
             except (OSError, UnicodeError):

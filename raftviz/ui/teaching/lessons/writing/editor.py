@@ -36,7 +36,7 @@ from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.writing.copy_question import confirm_copies, copied_text
 from raftviz.ui.teaching.lessons.writing.drafts import NO_COPIES, LessonDrafts, checksum
 from raftviz.ui.teaching.lessons.writing.editor_place import EditorPlace
-from raftviz.ui.teaching.lessons.writing.lesson_text import ERROR, WARNING, LessonText
+from raftviz.ui.teaching.lessons.writing.lesson_text import ERROR, WARNING, LessonTextEdit
 
 CHANGED_ELSEWHERE = "Another program has changed the file. Your text here is not saved yet."
 RESTORED = "Your text was restored. It is not saved yet."
@@ -53,7 +53,7 @@ class LessonEditor(Dialog):
         self._data = b""
         """The contents of the file when the editor last read or wrote it."""
         self._is_placed, self._place = False, EditorPlace(self, context.window)
-        self.text = LessonText()
+        self.text = LessonTextEdit()
         self.text.modificationChanged.connect(self.setWindowModified)
         self.note = text_label(tone="accent")
         self.summary = text_label()

@@ -13,7 +13,7 @@ ERROR, WARNING = "✕", "!"
 """The symbols of the checker's remarks."""
 
 
-class LessonText(QPlainTextEdit):
+class LessonTextEdit(QPlainTextEdit):
     """Edits the text of a lesson."""
 
     def __init__(self) -> None:

@@ -9,13 +9,13 @@ import attrs
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
 from raftviz.tools.check.cluster.apply_watcher import ServerMistakeError
 from raftviz.tools.check.cluster.cluster_transcript import is_install, message_in
-from raftviz.tools.check.cluster.lab_cluster import WAIT_LIMIT_S, Fate, LabCluster
+from raftviz.tools.check.cluster.lab_cluster import WAIT_LIMIT_S, LabCluster, MessageTreatment
 from raftviz.tools.check.go_lab.service import Service, SnapshotApplied, SnapshotTaken, Started
 from raftviz.tools.check.program import Envelope, ProgramError, Trouble
 from raftviz.tools.check.report import Severity
 from raftviz.tools.check.situations.outcome import NotReachedError
-from raftviz.tools.check.situations.trial import Pace
-from raftviz.tools.check.snapshots.positions import PositionWatcher
+from raftviz.tools.check.situations.situation_network import Pace
+from raftviz.tools.check.snapshots.request_index_checks import PositionWatcher
 from raftviz.tools.check.snapshots.stall_diagnosis import diagnose
 
 _NOT_BEGUN = "The program takes no snapshots yet."
@@ -38,7 +38,7 @@ class SnapshotTrial:
         self.severity: Severity | None = None
         self.cut: set[int] = set()
         """These servers send and receive only what ``fate`` allows."""
-        self.fate: Callable[[Envelope], Fate | None] = lambda _: None
+        self.fate: Callable[[Envelope], MessageTreatment | None] = lambda _: None
         self.has_positions = not cluster.dialect.is_guess
         """Whether the requests have the indexes of ``Start``. Some labs do not count their no-ops."""
         self.positions = PositionWatcher(cluster.applied)
@@ -69,7 +69,7 @@ class SnapshotTrial:
         """Return the message of Figure 2 in an envelope, or None."""
         return message_in(self.cluster.dialect, envelope)
 
-    def _route(self, envelope: Envelope) -> Fate:
+    def _route(self, envelope: Envelope) -> MessageTreatment:
         message = self.read(envelope)
         self._check_start()
         self._check_position(envelope.sender, message)
@@ -79,10 +79,12 @@ class SnapshotTrial:
                 self._waiting_s[server] = now_s
                 self.cluster.deliver(attrs.evolve(self._requests[server], id=next(self._ids)))
         is_cut = not self.cut.isdisjoint((envelope.sender, envelope.receiver))
-        fate = self.fate(envelope) or (Fate.DROP if is_cut else Fate.DELIVER)
-        if fate is Fate.DELIVER and isinstance(message, AppendEntriesRequest):
+        fate = self.fate(envelope) or (
+            MessageTreatment.DROP if is_cut else MessageTreatment.DELIVER
+        )
+        if fate is MessageTreatment.DELIVER and isinstance(message, AppendEntriesRequest):
             self._requests[envelope.receiver] = envelope
-        if fate is Fate.DELIVER:
+        if fate is MessageTreatment.DELIVER:
             self._count_repetition(envelope, message)
         return fate
 
@@ -140,7 +142,7 @@ class SnapshotTrial:
         """Let a server receive AppendEntries, but lose its responses."""
         self.isolate(server)
         self.fate = lambda envelope: (
-            Fate.DELIVER
+            MessageTreatment.DELIVER
             if envelope.receiver == server and isinstance(self.read(envelope), AppendEntriesRequest)
             else None
         )
@@ -189,12 +191,12 @@ class SnapshotTrial:
         held: list[Envelope] = []
         pair = {self.leader, self.follower}
 
-        def fate(envelope: Envelope) -> Fate | None:
+        def fate(envelope: Envelope) -> MessageTreatment | None:
             if not held and is_install(envelope) and envelope.receiver == self.follower:
                 held.append(envelope)
-                return Fate.HOLD
+                return MessageTreatment.HOLD
             is_pair = {envelope.sender, envelope.receiver} == pair
-            return Fate.DELIVER if is_pair and needs_rejection and not held else None
+            return MessageTreatment.DELIVER if is_pair and needs_rejection and not held else None
 
         self.fate = fate
         for needs_rejection in (False, True):

@@ -2,9 +2,9 @@
 
 from collections.abc import Mapping, Sequence
 
-from raftviz.tools.check.case import Case
+from raftviz.tools.check.case import CheckCase
 from raftviz.tools.check.report import LabPart, Severity
-from raftviz.tools.check.situations.outcome import Outcome, Result, Trait
+from raftviz.tools.check.situations.outcome import Result, SituationOutcome, Trait
 
 _RULES_THAT_KEEP_ENTRIES = frozenset(
     {"entries-match", "replace-entries", "store-entries", "persist-first"}
@@ -13,7 +13,9 @@ _RULES_THAT_KEEP_ENTRIES = frozenset(
 _SHORT_REQUESTS = frozenset({Trait.COMMITS_PAST_REQUEST, Trait.HOLDS_BACK_ENTRIES})
 
 
-def relevant(outcomes: Mapping[Case, Sequence[Outcome]]) -> dict[Case, Sequence[Outcome]]:
+def relevant(
+    outcomes: Mapping[CheckCase, Sequence[SituationOutcome]],
+) -> dict[CheckCase, Sequence[SituationOutcome]]:
     """Let a case pass if its failure is explained elsewhere, or cannot matter to this program.
 
     A mistake that deletes entries shows in the probes of many situations, which are about other rules.
@@ -29,12 +31,16 @@ def relevant(outcomes: Mapping[Case, Sequence[Outcome]]) -> dict[Case, Sequence[
         for case, runs in outcomes.items()
     )
 
-    def judged(case: Case, run: Outcome) -> Outcome:
+    def judged(case: CheckCase, run: SituationOutcome) -> SituationOutcome:
         if run.rule and run.transcript.lost and run.transcript.probe is not None:
             is_irrelevant = is_explained
         else:
             is_harmless = traits.isdisjoint(_SHORT_REQUESTS) and run.result is Result.FAILED
             is_irrelevant = is_harmless and case.harmless_without is Trait.COMMITS_PAST_REQUEST
-        return Outcome(Result.PASSED, run.transcript, traits=run.traits) if is_irrelevant else run
+        return (
+            SituationOutcome(Result.PASSED, run.transcript, traits=run.traits)
+            if is_irrelevant
+            else run
+        )
 
     return {case: [judged(case, run) for run in runs] for case, runs in outcomes.items()}

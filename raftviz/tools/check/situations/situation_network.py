@@ -8,7 +8,7 @@ import attrs
 from raftviz.raft.log import Command
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.tools.check.dialect.translator import Translator
-from raftviz.tools.check.program import Applied, Envelope, Output, ServerGroup, ValueRead
+from raftviz.tools.check.program import CommandApplied, Envelope, Output, ServerGroup, ValueRead
 from raftviz.tools.check.situations.observer import Observer
 from raftviz.tools.check.situations.other_servers import OtherServers
 from raftviz.tools.check.situations.outcome import NotReachedError
@@ -64,7 +64,7 @@ class Link(Enum):
 
 
 @attrs.define
-class Question:
+class AskedRequest:
     """A request to the tested server, with the server's state before it and its response."""
 
     sent: SentMessage
@@ -87,7 +87,7 @@ class _Answer:
     sent: SentMessage
 
 
-class Trial:
+class SituationNetwork:
     """Passes messages between the tested server and the others, and records the events."""
 
     def __init__(self, group: ServerGroup, translator: Translator, size: int, pace: Pace) -> None:
@@ -96,7 +96,7 @@ class Trial:
         self.others = OtherServers(size, TESTED, self.events, lambda: group.time_s)
         self.seen = Observer(TESTED, self.others, self.events)
         self.links = dict.fromkeys(self.others.servers, Link.CUT)
-        self.questions: list[Question] = []
+        self.questions: list[AskedRequest] = []
         self.delayed_request: SentMessage | None = None
         self.values_read: list[Command | None] = []
         self.has_timed_out = True
@@ -145,13 +145,13 @@ class Trial:
         )
         return len(campaigns) > count
 
-    def ask(self, sent: SentMessage) -> Question:
+    def ask(self, sent: SentMessage) -> AskedRequest:
         """Deliver a request to the tested server, without waiting for its response."""
         request, seen = sent.message, self.seen
         assert isinstance(request, RaftRequest)
         values = _values_of(sent.sender, request, seen)
         id_ = self.group.send(self.translator.request(sent.sender, TESTED, request))
-        question = Question(sent, request, id_, self.group.time_s, len(self.events), values)
+        question = AskedRequest(sent, request, id_, self.group.time_s, len(self.events), values)
         self.questions.append(question)
         self.events.append(Event(EventKind.DELIVER, TESTED, question.time_s, sent))
         seen.received_request(request)
@@ -185,7 +185,7 @@ class Trial:
 
     def _read(self, output: Output) -> tuple[Envelope, SentMessage | None] | None:
         """Record an output. If it is a request, return it."""
-        if isinstance(output, Applied):
+        if isinstance(output, CommandApplied):
             self.record(EventKind.APPLY, output.command)
             self.seen.has_applied(output.command)
         elif isinstance(output, ValueRead):
@@ -218,7 +218,7 @@ class Trial:
                     self._note_response(question, response)
                 return
 
-    def _note_response(self, question: Question, response: RaftResponse) -> None:
+    def _note_response(self, question: AskedRequest, response: RaftResponse) -> None:
         request, sender = question.request, question.sent.sender
         if is_positive(response):
             # Some programs send no term, or the term that they had before the request.

@@ -6,7 +6,7 @@ from functools import partial
 import attrs
 
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
-from raftviz.tools.check.case import Case
+from raftviz.tools.check.case import CheckCase
 from raftviz.tools.check.cluster.apply_watcher import (
     ApplyError,
     DivergenceError,
@@ -14,13 +14,18 @@ from raftviz.tools.check.cluster.apply_watcher import (
     value_text,
 )
 from raftviz.tools.check.cluster.cluster_transcript import message_in
-from raftviz.tools.check.cluster.lab_cluster import WAIT_LIMIT_S, Fate, LabCluster, run_script
+from raftviz.tools.check.cluster.lab_cluster import (
+    WAIT_LIMIT_S,
+    LabCluster,
+    MessageTreatment,
+    run_script,
+)
 from raftviz.tools.check.go_lab.service import Service, Started, StateReturned
 from raftviz.tools.check.program import Ability, Program
 from raftviz.tools.check.report import LabPart, Severity
 from raftviz.tools.check.situations.catalog import all_situations
 from raftviz.tools.check.situations.outcome import NotReachedError
-from raftviz.tools.check.situations.steps import Part
+from raftviz.tools.check.situations.steps import RaftPart
 from raftviz.tools.check.transcript import Event, EventKind
 
 _CALM_S = 0.4
@@ -245,11 +250,11 @@ def _calls_during_step_down(cluster: LabCluster) -> None:
     cluster.begin()
     cluster.isolated = set()
     cluster.route = lambda envelope: (
-        Fate.DELIVER
+        MessageTreatment.DELIVER
         if old.leader not in (envelope.sender, envelope.receiver)
-        else Fate.HOLD
+        else MessageTreatment.HOLD
         if (envelope.sender, envelope.reply_to) == (new.leader, None)
-        else Fate.DROP
+        else MessageTreatment.DROP
     )
     if not cluster.run(WAIT_LIMIT_S, lambda: cluster.held):
         raise NotReachedError("kept no leader among its copies")
@@ -301,19 +306,19 @@ def _run_as_service(script: Callable[[LabCluster], None], cluster: LabCluster) -
 
 def _case(
     id_: str, title: str, rule: str, script: Callable[[LabCluster], None], *explanations: str
-) -> Case:
+) -> CheckCase:
     """Return a case. A fault in one of the rules ``explanations`` can be the cause of its failure."""
     faults = (
         situation for situation in all_situations() if situation.severity is not Severity.NOTE
     )
-    return Case(
+    return CheckCase(
         id_,
         title,
         rule,
         Severity.SAFETY,
         LabPart.LOG,
         partial(run_script, partial(_run_as_service, script)),
-        frozenset({*Part, Ability.EXACT_TIME}),
+        frozenset({*RaftPart, Ability.EXACT_TIME}),
         waits=4,
         relies_on=[
             situation.id
@@ -323,12 +328,12 @@ def _case(
     )
 
 
-def service_cases(program: Program) -> list[Case]:
+def service_cases(program: Program) -> list[CheckCase]:
     """Return the cases, or none if raftviz cannot play the program's service."""
     return [*_call_cases(), *_reader_cases()] if Ability.SERVICE in program.abilities else []
 
 
-def _call_cases() -> list[Case]:
+def _call_cases() -> list[CheckCase]:
     get_state = _case(
         "get-state",
         "GetState is called in each role",
@@ -352,7 +357,7 @@ def _call_cases() -> list[Case]:
         _start_without_majority,
     )
     return [
-        attrs.evolve(get_state, part=LabPart.ELECTIONS, needs=get_state.needs - {Part.ENTRIES}),
+        attrs.evolve(get_state, part=LabPart.ELECTIONS, needs=get_state.needs - {RaftPart.ENTRIES}),
         start,
         attrs.evolve(alone, severity=Severity.LIVENESS),
         _case(
@@ -374,7 +379,7 @@ def _call_cases() -> list[Case]:
     ]
 
 
-def _reader_cases() -> list[Case]:
+def _reader_cases() -> list[CheckCase]:
     restart = _case(
         "apply-after-restart",
         "The service restarts with its server",

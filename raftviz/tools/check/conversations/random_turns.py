@@ -9,7 +9,7 @@ from random import Random
 
 import attrs
 
-from raftviz.tools.check.situations.trial import TESTED
+from raftviz.tools.check.situations.situation_network import TESTED
 
 SIZE = 5
 OTHERS = tuple(id_ for id_ in range(1, SIZE + 1) if id_ != TESTED)
@@ -34,7 +34,7 @@ _WEIGHTS = (3, 1, 6, 5, 2, 3, 2, 1)
 
 
 @attrs.frozen
-class Move:
+class ConversationTurn:
     """A move with the state of the network. The messages of all servers that it does not name are lost."""
 
     kind: MoveKind
@@ -44,7 +44,7 @@ class Move:
     """Selects the server, the number of commands or the delayed request."""
 
 
-def moves_of(seed: int) -> list[Move]:
+def moves_of(seed: int) -> list[ConversationTurn]:
     """Return the moves of a conversation. Each has its own mix of moves, and its own rate of faults."""
     random = Random(seed)
     weights = [weight * random.choice((0.3, 1, 1, 2)) for weight in _WEIGHTS]
@@ -58,5 +58,7 @@ def moves_of(seed: int) -> list[Move]:
         reached = [id_ for id_ in servers if id_ not in cut_off or is_election]
         faulty = [id_ for id_ in reached if random.random() < rate]
         delayed = frozenset(id_ for id_ in faulty if random.random() < 0.6)
-        moves.append(Move(kind, frozenset(reached) - {*faulty}, delayed, random.randrange(3600)))
+        moves.append(
+            ConversationTurn(kind, frozenset(reached) - {*faulty}, delayed, random.randrange(3600))
+        )
     return moves

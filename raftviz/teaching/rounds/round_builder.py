@@ -15,7 +15,7 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.targets import is_of_kind, selector_of
 from raftviz.core.sim.decisions.decision import OpenDecision
-from raftviz.core.sim.decisions.finding import open_decisions
+from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.units import duration_text, ms
@@ -42,7 +42,7 @@ class UnfitError(Exception):
     """The drawn numbers did not lead to the situation that a recipe wants."""
 
 
-class Situation:
+class RoundBuilder:
     """A simulated cluster, and the ``statements`` that have led to its state."""
 
     def __init__(self, chance: Random, servers: int, seed: int) -> None:
