@@ -7,6 +7,7 @@ describes. The functions ``name`` and ``names`` are for simulations, whose serve
 
 from collections.abc import Iterable, Mapping
 
+from raftviz.raft.sentences import Idea, Mention, Phrase, enumerated
 from raftviz.system.immutable import value
 
 Address = int
@@ -50,6 +51,15 @@ class Naming:
         if len(ordered) < 2:
             return ordered[0] if ordered else "none"
         return f"{', '.join(ordered[:-1])} and {ordered[-1]}"
+
+    def mention(self, address: Address) -> Phrase:
+        """Return ``name`` for a sentence. A lesson that shows only S1 omits the sentences about other servers."""
+        idea: Idea | None = "other_servers" if address > 1 else None
+        return Phrase((self.name(address),), mention=Mention("address", (address,)), idea=idea)
+
+    def mentions(self, addresses: Iterable[Address]) -> Phrase:
+        """Return ``names`` for a sentence."""
+        return enumerated(map(self.mention, sorted(addresses) or [0]))
 
 
 STANDARD_NAMING = Naming()

@@ -1,0 +1,278 @@
+"""Generated sentences as values, which know what they name and become text last.
+
+``say`` turns a template into a ``Phrase``. So no code has to search a finished text: the stage asks a phrase for
+its ``servers``, and a lesson that has not introduced terms shows it ``without("terms")``.
+
+| in a template | meaning |
+|---|---|
+| ``{me}``, ``{count:,}`` | a value as in ``str.format``, or another phrase, such as ``naming.mention(3)`` |
+| ``{index:entry}``, ``{index:Entry}`` | “entry 4”, which names this entry |
+| ``<term>`` | a word of ``WORDS``, which stands for an idea. One mark for each idea is enough |
+| ``[ in <term> {term}]`` | an optional part. ``without`` omits it instead of the whole sentence |
+| a full stop before a space or at the end | the end of a sentence |
+| a backslash | makes the next character plain |
+"""
+
+import re
+from collections.abc import Callable, Iterable, Iterator
+from functools import lru_cache
+from typing import Literal, NamedTuple
+
+import attrs
+
+from raftviz.system.word_lists import with_joints
+
+Idea = Literal[
+    "terms", "roles", "commits", "heartbeats", "other_servers", "subclause", "past perfect"
+]
+"""What a lesson can hide, and the two points of grammar that matter when sentences are combined."""
+
+_WORDS_OF_IDEAS: dict[Idea, str] = {
+    "terms": "term terms current_term",
+    "roles": "leader leaders leadership follower followers candidate election elected majority "
+    "vote votes voted commit committed",
+    "commits": "can_commit",
+    "heartbeats": "heartbeat heartbeats",
+    "other_servers": "servers",
+    "subclause": "because that",
+    "past perfect": "had",
+}
+
+WORDS = {word: idea for idea, words in _WORDS_OF_IDEAS.items() for word in words.split()}
+
+
+class Mention(NamedTuple):
+    """What a phrase names: the addresses of servers or clients, the indexes of entries, or the ids of messages."""
+
+    kind: Literal["address", "entry", "message"]
+    numbers: range | tuple[int, ...]
+
+
+@attrs.define(unsafe_hash=True)  # Phrases never change, but a frozen class takes longer to create.
+class Phrase:
+    """Words, a sentence, or several sentences. ``str`` returns the text.
+
+    ``kind`` is the id of a reason or a milestone, or else the template. A phrase with an ``end`` is a sentence.
+    A phrase with a ``joint`` is a list of independent parts, such as the lines of a tooltip.
+    """
+
+    parts: "tuple[Text, ...]"
+    kind: str = ""
+    end: str = ""
+    joint: str = ""
+    mention: Mention | None = None
+    idea: Idea | None = None
+    is_optional: bool = False
+
+    def __str__(self) -> str:
+        return self.joint.join(map(str, self.parts)) + self.end
+
+    def __bool__(self) -> bool:
+        return any(self.parts)
+
+    def walk(self) -> "Iterator[Phrase]":
+        """Yield this phrase and all phrases inside it, in the order of the text."""
+        yield self
+        for part in self.parts:
+            if isinstance(part, Phrase):
+                yield from part.walk()
+
+    def _named(self, kind: str) -> set[int]:
+        mentions = (phrase.mention for phrase in self.walk() if phrase.mention)
+        return {number for found in mentions if found.kind == kind for number in found.numbers}
+
+    @property
+    def servers(self) -> set[int]:
+        """The servers that the phrase names."""
+        return {address for address in self._named("address") if address > 0}
+
+    @property
+    def clients(self) -> set[int]:
+        """The addresses of the clients that the phrase names."""
+        return {address for address in self._named("address") if address < 0}
+
+    @property
+    def entries(self) -> set[int]:
+        """The indexes of the entries that the phrase names."""
+        return self._named("entry")
+
+    @property
+    def messages(self) -> set[int]:
+        """The ids of the messages that the phrase names."""
+        return self._named("message")
+
+    @property
+    def ideas(self) -> set[Idea]:
+        """The ideas that a reader of the phrase must know."""
+        return {phrase.idea for phrase in self.walk() if phrase.idea}
+
+    @property
+    def items(self) -> "tuple[Phrase, ...]":
+        """The sentences of a paragraph, or the parts of another list. Otherwise, only this phrase."""
+        return tuple(map(as_phrase, self.parts)) if self.joint else (self,)
+
+    @property
+    def clause(self) -> "Phrase":
+        """This phrase without its last full stop, as a part of another sentence."""
+        last = self.parts[-1] if self.parts else ""
+        if self.end or isinstance(last, str):
+            return attrs.evolve(self, end="")
+        return attrs.evolve(self, parts=(*self.parts[:-1], last.clause))
+
+    def of_kind(self, kind: str) -> "Phrase":
+        """Return the same words with this ``kind``."""
+        return attrs.evolve(self, kind=kind)
+
+    def without(self, idea: Idea) -> "Phrase":
+        """Omit an idea: each optional part that needs it, or else the sentence or the item of a list."""
+        return self._without(idea) or NOTHING_SAID
+
+    def _without(self, idea: Idea) -> "Phrase | None":
+        """Return None if the phrase around this one must be omitted, too."""
+        parts = [part if isinstance(part, str) else part._without(idea) for part in self.parts]
+        if self.idea == idea or (not self.joint and any(part is None for part in parts)):
+            return NOTHING_SAID if self.is_optional else None
+        return attrs.evolve(self, parts=tuple(filter(None, parts)))
+
+    def replaced(self, old: "Phrase", new: "Text") -> "Phrase":
+        """Return this phrase with ``new`` in place of ``old``, which is a result of ``walk``."""
+        if self is old:
+            return as_phrase(new)
+        parts = (part if isinstance(part, str) else part.replaced(old, new) for part in self.parts)
+        return attrs.evolve(self, parts=tuple(parts))
+
+
+Text = str | Phrase
+"""A phrase, or plain words that name nothing and need no idea."""
+
+NOTHING_SAID = Phrase(())
+
+
+def as_phrase(text: Text) -> Phrase:
+    """Return a phrase with this text."""
+    return text if isinstance(text, Phrase) else Phrase((text,))
+
+
+def joined(joint: str, items: Iterable[Text]) -> Phrase:
+    """Return a list of independent parts, such as sentences or lines. Omit the empty ones."""
+    parts: list[Text] = []
+    for item in filter(None, items):
+        parts += item.parts if isinstance(item, Phrase) and item.joint == joint else (item,)
+    return Phrase(tuple(parts), joint=joint)
+
+
+def paragraph(*sentences: Text) -> Phrase:
+    """Return these sentences, one after the other."""
+    return joined(" ", sentences)
+
+
+def enumerated(items: Iterable[Text], conjunction: str = "and") -> Phrase:
+    """Return “a, b and c”."""
+    return Phrase(tuple(with_joints(items, conjunction)))
+
+
+def about_entries(words: Text, first: int, last: int) -> Phrase:
+    """Return words that name the entries with the indexes from ``first`` to ``last``."""
+    return Phrase((words,), mention=Mention("entry", range(first, last + 1)))
+
+
+def about_message(words: Text, flight_id: int) -> Phrase:
+    """Return words that name a message."""
+    return Phrase((words,), mention=Mention("message", (flight_id,)))
+
+
+def capitalized(text: Text) -> Text:
+    """Return a text with a capital letter at the beginning, unless it begins with the name of a server."""
+    if isinstance(text, str):
+        return text[:1].upper() + text[1:]
+    if not text or (text.mention and text.mention.kind == "address"):
+        return text
+    first, *rest = filter(None, text.parts)
+    return attrs.evolve(text, parts=(capitalized(first), *rest))
+
+
+# Templates
+
+ENTRY_NUMBER = "entry"
+"""The kind of the phrase for a field such as ``{index:entry}``."""
+
+_TOKEN = re.compile(r"\\.|\{[^{}]*\}|<[\w ]+>|[\[\]]|\.(?: |\Z)|[^\\{<\[\].]+|.", re.DOTALL)
+
+
+class _Field(NamedTuple):
+    name: str
+    form: str
+
+
+_Pieces = list["Text | _Field | _Pieces"]
+"""A parsed sentence. A list inside it is an optional part."""
+
+
+def say(template: str, /, **values: object) -> Phrase:
+    """Return the phrase for a template and the values of its fields."""
+    return filled(template, values.__getitem__)
+
+
+def filled(template: str, value_of: Callable[[str], object], most: int | None = None) -> Phrase:
+    """Return ``say`` for at ``most`` this number of sentences. ``value_of`` returns the value of a field."""
+    sentences = [
+        Phrase(_parts(pieces, value_of), template, end) for pieces, end in _parsed(template)[:most]
+    ]
+    return sentences[0] if len(sentences) == 1 else paragraph(*sentences).of_kind(template)
+
+
+def as_template(text: str) -> str:
+    """Return a template for a text from a file, in which no character is a mark."""
+    return re.sub(r"[\\{}<\[\]]", r"\\\g<0>", text)
+
+
+def _parts(pieces: _Pieces, value_of: Callable[[str], object]) -> tuple[Text, ...]:
+    parts: list[Text] = []
+    for piece in pieces:
+        if isinstance(piece, _Field):
+            parts.append(_field_text(value_of(piece.name), piece.form))
+        elif isinstance(piece, list):
+            parts.append(Phrase(_parts(piece, value_of), is_optional=True))
+        else:
+            parts.append(piece)
+    return tuple(parts)
+
+
+def _field_text(value: object, form: str) -> Text:
+    if isinstance(value, Phrase):
+        return value
+    if form not in ("entry", "Entry"):
+        return format(value, form)
+    if not isinstance(value, int):  # A recording can contain any value.
+        return f"{form} {value}"
+    return Phrase((f"{form} {value}",), form, mention=Mention("entry", (value,)))
+
+
+@lru_cache(maxsize=2048)
+def _parsed(template: str) -> list[tuple[_Pieces, str]]:
+    """Return the sentences of a template, each with its full stop, if it has one."""
+    sentences: list[tuple[_Pieces, str]] = []
+    open_lists: list[_Pieces] = [[]]
+    for found in _TOKEN.finditer(template):
+        token = found[0]
+        if token == "[":
+            open_lists.append([])
+        elif token == "]":
+            optional = open_lists.pop()
+            open_lists[-1].append(optional)
+        elif token == ". " or (token == "." and found.end() == len(template)):
+            sentences.append((open_lists.pop(), "."))
+            open_lists.append([])
+        else:
+            open_lists[-1].append(_piece(token))
+    return [*sentences, (open_lists[0], "")] if open_lists[0] else sentences
+
+
+def _piece(token: str) -> Text | _Field:
+    inner = token[1:-1]
+    if inner and token[0] == "{":
+        name, _, form = inner.partition(":")
+        return _Field(name, form)
+    if inner and token[0] == "<":
+        return Phrase((inner,), idea=WORDS[inner.lower().replace(" ", "_")])
+    return token.removeprefix("\\")
