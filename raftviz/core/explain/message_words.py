@@ -5,6 +5,7 @@ A response does not contain its reason. So the words come from the event in whic
 
 from bisect import bisect_left
 from enum import IntEnum
+from typing import NamedTuple
 
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
@@ -43,6 +44,13 @@ class Importance(IntEnum):
     ROUTINE_RESPONSE = 8
 
 
+class ValueLine(NamedTuple):
+    """A line with values of a message, and its ``brief`` form for a diagram with little room."""
+
+    text: str
+    brief: str
+
+
 @frequent_value
 class MessageWords:
     """The words of a message, the log entries that it carries, and the values by which the receiver decides.
@@ -54,26 +62,30 @@ class MessageWords:
     text: str
     importance: Importance
     entries: tuple[Entry, ...] = ()
-    values: str = ""
+    values: tuple[ValueLine, ...] = ()
     term: int = 0
     is_asked: bool = False
+    is_refusal_by_term: bool = False
 
 
 _HEARTBEAT = MessageWords("heartbeat", Importance.ROUTINE)
 _HEARD = MessageWords("got the heartbeat", Importance.ROUTINE_RESPONSE)
+_NO = MessageWords("no", Importance.REFUSAL)
 
-
-_REFUSALS = {
-    why.REFUSE_VOTE_ALREADY_VOTED: "no: voted for {voted_for}",
-    why.REFUSE_VOTE_LOG_BEHIND: "no: my log is newer",
+_REFUSALS_BY_TERM = {
     why.REFUSE_VOTE_STALE_TERM: "no: I am in term {term}",
     why.REJECT_STALE_LEADER: "no: your term is old\nI am in term {term}",
+    extensions.REFUSE_PRE_VOTE_TERM: "no: I am in term {my_term}",
+}
+
+_REFUSALS = _REFUSALS_BY_TERM | {
+    why.REFUSE_VOTE_ALREADY_VOTED: "no: voted for {voted_for}",
+    why.REFUSE_VOTE_LOG_BEHIND: "no: my log is newer",
     why.REJECT_SECOND_LEADER: "no: I am the leader",
     why.REJECT_MISSING: "no: I lack #{index}",
     why.REJECT_MISMATCH: "no: my #{index} differs",
     why.REJECT_COMMITTED: "no: #{index} is committed",
     extensions.REFUSE_PRE_VOTE_LEADER: "no: we have a leader",
-    extensions.REFUSE_PRE_VOTE_TERM: "no: I am in term {my_term}",
     extensions.REFUSE_PRE_VOTE_LOG: "no: my log is newer",
 }
 
@@ -85,7 +97,7 @@ def stage_words(moment: Moment, flight: Flight, *, has_terms: bool) -> MessageWo
     message, words = flight.message, message_words(moment, flight)
     words = words or (_HEARTBEAT if type(message) is raft.AppendEntriesRequest else _HEARD)
     if not has_terms:
-        text = "no" if " term " in words.text else words.text
+        text = _NO.text if words.is_refusal_by_term else words.text
         return MessageWords(text, words.importance, words.entries)
     if flight.unknown or not isinstance(message, _DECIDED_BY_LOGS):
         return words
@@ -96,31 +108,44 @@ def stage_words(moment: Moment, flight: Flight, *, has_terms: bool) -> MessageWo
     )
 
 
-def _values(message: raft.Message, receiver: Server) -> str:
+def _values(message: raft.Message, receiver: Server) -> tuple[ValueLine, ...]:
     """Return the values of a request that its receiver compares with its log."""
     match message:
         case raft.AppendEntriesRequest(prev_log_index=index, prev_log_term=term):
-            first = "as the first entry" * bool(message.entries)
-            return f"after #{index} of term {term}" if index else first
+            if index:
+                return (_entry_line("after", index, term),)
+            if message.entries:
+                return _lines("as the first entry")
         case raft.InstallSnapshotRequest():
-            return f"ends with term {message.last_included_term}"
+            return _lines(f"ends with term {message.last_included_term}")
         case raft.RequestVoteRequest() | raft.PreVoteRequest():
-            index, term = message.last_log_index, message.last_log_term
-            empty = "my log is empty" * bool(receiver.log.last_index)
-            return f"my last: #{index} of term {term}" if index else empty
-    return ""
+            if message.last_log_index:
+                return (_entry_line("my last:", message.last_log_index, message.last_log_term),)
+            if receiver.log.last_index:
+                return _lines("my log is empty")
+    return ()
+
+
+def _entry_line(start: str, index: int, term: int) -> ValueLine:
+    return ValueLine(f"{start} #{index} of term {term}", f"{start} #{index}, t{term}")
+
+
+def _lines(*texts: str) -> tuple[ValueLine, ...]:
+    """Return lines that have no briefer form."""
+    return tuple(ValueLine(text, text) for text in texts)
 
 
 def _asked_words(moment: Moment, flight: Flight, decision: str) -> MessageWords:
     """Return the words of a message about which a student decides. They come only from its fields."""
     message, words = flight.message, message_words(moment, flight) or _HEARTBEAT
-    text, values = words.text, [_values(message, moment.state.hosts[flight.target].server)]
+    text, values = words.text, _values(message, moment.state.hosts[flight.target].server)
     if isinstance(message, raft.AppendEntriesResponse) and message.success:
         text = f"stored #{message.match_index}" if message.match_index else _HEARD.text
     if isinstance(message, raft.AppendEntriesRequest) and decision in ("commit", ""):
-        values.append(f"my commit index: {message.leader_commit}")
-    lines, term = "\n".join(filter(None, values)), getattr(message, "term", 0)
-    return MessageWords(text, Importance.REQUEST, words.entries, lines, term, is_asked=True)
+        brief = f"commit index: {message.leader_commit}"
+        values += (ValueLine(f"my {brief}", brief),)
+    term = getattr(message, "term", 0)
+    return MessageWords(text, Importance.REQUEST, words.entries, values, term, is_asked=True)
 
 
 _DECIDED_BY_LOGS = (
@@ -148,8 +173,7 @@ def message_words(moment: Moment, flight: Flight) -> MessageWords | None:
             | raft.RequestVoteResponse(vote_granted=False)
             | raft.PreVoteResponse(vote_granted=False)
         ):
-            text, _, values = _refusal(moment, flight).partition("\n")
-            return MessageWords(text, Importance.REFUSAL, (), values)
+            return _refusal(moment, flight)
         case raft.ClientRequest() | raft.ClientResponse() | raft.NotLeader():
             return MessageWords(_client_text(moment, flight), Importance.CLIENT)
     return MessageWords(_other_text(flight), Importance.VOTE)
@@ -217,18 +241,24 @@ def _confirmation(
     return None
 
 
-def _refusal(moment: Moment, flight: Flight) -> str:
+def _refusal(moment: Moment, flight: Flight) -> MessageWords:
     decision = None if moment.secrecy.shows_only_facts else _decision(moment, flight)
     for because in decision.because if decision else ():
-        if text := _REFUSALS.get(because.reason):
+        if templates := _REFUSALS.get(because.reason):
             values = {**because.values}
             if isinstance(vote := values.get("voted_for"), int):
                 values["voted_for"] = _short(moment.naming.name(vote))
             try:
-                return text.format_map(values)
+                text, *more = (line.format_map(values) for line in templates.splitlines())
             except KeyError:  # A recording can name a reason without its values.
                 break
-    return "no"
+            return MessageWords(
+                text,
+                Importance.REFUSAL,
+                values=_lines(*more),
+                is_refusal_by_term=because.reason in _REFUSALS_BY_TERM,
+            )
+    return _NO
 
 
 def _decision(moment: Moment, flight: Flight) -> Record | None:

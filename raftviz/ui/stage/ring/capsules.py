@@ -101,8 +101,16 @@ def _wordings(words: MessageWords, fate: str) -> tuple[_Choices, _Choices]:
     short = single_row, two, *[(CapsuleRow(fate),)] * bool(fate)
     if not words.values or fate == "lost":
         return short, ()
-    brief = CapsuleRow(words.values.replace(" of term ", ", t"))
-    return short, ((*single_row, CapsuleRow(words.values)), (*single_row, brief), (*two, brief))
+    values, brief = _value_rows(words)
+    return short, ((*single_row, *values), (*single_row, *brief), (*two, *brief))
+
+
+def _value_rows(words: MessageWords) -> tuple[list[CapsuleRow], list[CapsuleRow]]:
+    """Return the lines with the values of a message, in full and in brief."""
+    return (
+        [CapsuleRow(line.text) for line in words.values],
+        [CapsuleRow(line.brief) for line in words.values],
+    )
 
 
 def _asked_capsule(
@@ -110,12 +118,8 @@ def _asked_capsule(
 ) -> tuple[Lane, Capsule] | None:
     """Return a capsule with all values, and a lane that has room for it. A tiny diagram has none."""
     term, text, tile = CapsuleRow(f"term {words.term}"), words.text, _tile(words)[1:]
-    values = words.values.splitlines()
-    brief = [
-        CapsuleRow(value.replace(" of term ", ", t").replace("my commit", "commit"))
-        for value in values
-    ]
-    whole = CapsuleRow(f"{term.text}: {text}", *tile), *map(CapsuleRow, values)
+    values, brief = _value_rows(words)
+    whole = CapsuleRow(f"{term.text}: {text}", *tile), *values
     choices = whole, (CapsuleRow(f"{term.text}: {text}"), *brief), (term, CapsuleRow(text), *brief)
     for scale, rows in product((1.0, 0.8), choices):
         face = capsule_face(token, rows, scale * plan.font)

@@ -141,7 +141,7 @@ def way_of(
         event = decision_of(moment, flight)
         words = stage_words(moment, flight, has_terms="terms" in state.details)
         if words.values and (is_lost or (is_brief and words.importance >= Importance.ROUTINE)):
-            words = MessageWords(words.text, words.importance, words.entries, "", words.term)
+            words = MessageWords(words.text, words.importance, words.entries, (), words.term)
     sent = flight.caught if isinstance(flight, HeldFlight) else flight
     link, scale = (flight.source, flight.target), 1.0
     is_cut = sent.lost_why == "cut" and state.setting.network.is_cut(*link)
