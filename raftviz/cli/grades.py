@@ -104,11 +104,8 @@ def grades(
     results = _grade(homework, files, runs_code=run_code)
     book = results.gradebook(students, FileChoice(choice), changes)
     for problem in book.problems:
-        start = (
-            f"{problem.file}: {'graded' if problem.is_graded else 'not graded'}: "
-            if problem.file
-            else ""
-        )
+        state = "graded" if problem.is_graded else "not graded"
+        start = f"{problem.file}: {state}: " if problem.file else ""
         output.print_warning(start + problem.sentence)
     if not any(row.file for row in book.rows):
         output.exit_with_error("none of the files is homework that can be graded")

@@ -204,8 +204,10 @@ def _cause_of_copy(
     """
     for earlier in range(index - 1, begin - 1, -1):
         for record in comparison.records(earlier):
+            if record is None:
+                continue
             ended = _flight_of(record)
-            flights = (*record.flights, *([ended] if ended else [])) if record is not None else ()
+            flights = (*record.flights, ended) if ended else record.flights
             if any(are_counterpart_flights(copy, flight) for copy in flights):
                 return CauseLink(CauseKind.FATE, earlier)
     return None

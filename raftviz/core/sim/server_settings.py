@@ -106,7 +106,9 @@ def setting_words(setting: str, new: Any) -> str:
     if wording := _WORDINGS.get(setting):
         return f"{wording.title} {wording.words(new)}"
     title = _OPTION_TITLES.get(setting, setting.replace("_", " "))
-    return title if new is True else f"{title} {new}" if new else f"no {title}"
+    if new is True:
+        return title
+    return f"{title} {new}" if new else f"no {title}"
 
 
 @value

@@ -10,7 +10,12 @@ from collections.abc import Iterable
 
 from raftviz.system.platforms import IS_MACOS, IS_WINDOWS
 
-SYSTEM = "macos" if IS_MACOS else "windows" if IS_WINDOWS else "linux"
+if IS_MACOS:
+    SYSTEM = "macos"
+elif IS_WINDOWS:
+    SYSTEM = "windows"
+else:
+    SYSTEM = "linux"
 
 _DESKTOP_KEYS = frozenset(
     [f"{modifier}+F{number}" for modifier in ("Ctrl", "Alt") for number in range(1, 13)]

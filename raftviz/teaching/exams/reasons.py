@@ -87,7 +87,9 @@ def _votes(me: Server, voter: int, servers: int) -> str:
 
 
 def _sign(left: int, right: int) -> str:
-    return "<" if left < right else ">" if left > right else "="
+    if left == right:
+        return "="
+    return "<" if left < right else ">"
 
 
 def _compared(first: str, left: int, second: str, right: int) -> str:

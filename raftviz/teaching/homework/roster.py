@@ -232,7 +232,11 @@ def _name(cells: Mapping[str, str]) -> str:
 def _student(cells: Mapping[str, str], line: int, *, is_canvas: bool) -> RosterStudent:
     number, login, other = (_id(cells.get(field, ""), line) for field in ("number", "login", "id"))
     participant = _PARTICIPANT.fullmatch(other)
-    upload_id = participant[1] if participant else other if is_canvas else ""
+    upload_id = ""
+    if participant:
+        upload_id = participant[1]
+    elif is_canvas:
+        upload_id = other
     if not upload_id and "number" not in cells:
         number = other
     return RosterStudent(

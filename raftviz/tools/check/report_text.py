@@ -172,8 +172,9 @@ def last_messages(finding: Finding) -> list[str]:
     transcript = finding.transcript
     lost = {event.message for event in transcript.events if event.kind is EventKind.LOSE}
     for event in excerpt_of(transcript):
-        is_own = event.server == transcript.tested and event.kind is not EventKind.LOSE
-        for row in _rows(event, lost if transcript.has_copies else ()) if is_own else ():
+        if event.server != transcript.tested or event.kind is EventKind.LOSE:
+            continue
+        for row in _rows(event, lost if transcript.has_copies else ()):
             if not (rows and rows[-1].join(row)):
                 rows.append(row)
     return [*map(str, rows[-_MOST_MESSAGES:])]

@@ -83,14 +83,24 @@ class JsonWriter:
     def _state(self) -> Json:
         state = self._story.state
         leader, outage = state.leader, state.outage
-        lines = [leader.last, leader.first] if leader else outage.lines if outage else []
+        lines: Sequence[CitedLine] = ()
+        scope = "cluster" if state.is_known else None
+        since = last = None
+        if outage:
+            lines, since, last = outage.lines, outage.first, outage.last
+            if outage.view:
+                scope = "server"
+        if leader:
+            lines, last = [leader.last, leader.first], leader.last
+            if not outage:
+                since = leader.first
         return {
             "leader": self._names[leader.leader] if leader else None,
             "term": (leader.term or None) if leader else None,
             "known": state.is_known,
-            "scope": "server" if outage and outage.view else "cluster" if state.is_known else None,
-            "time": self.time(leader.last if leader else outage.last if outage else None),
-            "since": self.time(outage.first if outage else leader.first if leader else None),
+            "scope": scope,
+            "time": self.time(last),
+            "since": self.time(since),
             "without_leader": [self._names[view.server] for view in state.views],
             "basis": basis_of([*lines, *(view.last for view in state.views)], "concluded"),
             "lines": lines_json(lines),

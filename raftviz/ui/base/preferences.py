@@ -151,7 +151,7 @@ class Preferences:
 
     def _items(self, key: str) -> list[str]:
         kept = self.value(key)
-        items = [kept] if isinstance(kept, str) else kept if isinstance(kept, list) else []
+        items = kept if isinstance(kept, list) else [kept]
         return [item for item in items if isinstance(item, str) and item][:MOST_RECENT]
 
     def reset(self) -> None:

@@ -77,7 +77,9 @@ def deciding_event(history: History, answer: Answer) -> int | None:
         return settled
     if effects:
         return _rejection_before(future, effects[-1])
-    return end if is_due else max(found, default=settled if settled > future.fork else None)
+    if is_due:
+        return end
+    return max(found, default=settled if settled > future.fork else None)
 
 
 def late_stop(history: History, answer: Answer) -> str:

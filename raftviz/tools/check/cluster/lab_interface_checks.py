@@ -21,7 +21,7 @@ from raftviz.tools.check.cluster.lab_cluster import (
     run_script,
 )
 from raftviz.tools.check.go_lab.service import Service, Started, StateReturned
-from raftviz.tools.check.program import Ability, Program
+from raftviz.tools.check.program import Ability, Envelope, Program
 from raftviz.tools.check.report import LabPart, Severity
 from raftviz.tools.check.situations.catalog import all_situations
 from raftviz.tools.check.situations.outcome import NotReachedError
@@ -249,13 +249,15 @@ def _calls_during_step_down(cluster: LabCluster) -> None:
     new = _stable_leadership(cluster)
     cluster.begin()
     cluster.isolated = set()
-    cluster.route = lambda envelope: (
-        MessageTreatment.DELIVER
-        if old.leader not in (envelope.sender, envelope.receiver)
-        else MessageTreatment.HOLD
-        if (envelope.sender, envelope.reply_to) == (new.leader, None)
-        else MessageTreatment.DROP
-    )
+
+    def route(envelope: Envelope) -> MessageTreatment:
+        if old.leader not in (envelope.sender, envelope.receiver):
+            return MessageTreatment.DELIVER
+        if (envelope.sender, envelope.reply_to) == (new.leader, None):
+            return MessageTreatment.HOLD
+        return MessageTreatment.DROP
+
+    cluster.route = route
     if not cluster.run(WAIT_LIMIT_S, lambda: cluster.held):
         raise NotReachedError("kept no leader among its copies")
     count = len(cluster.seen)

@@ -60,11 +60,8 @@ def elect_with_snapshots(trial: SnapshotTrial) -> None:
         if is_vote and envelope.receiver == candidate and not trial.cluster.dialect.is_guess:
             text = f"voted for S{candidate}, whose log lacks entries of this snapshot"
             trial.fail(envelope.sender, text, severity=Severity.SAFETY)
-        return (
-            MessageTreatment.DELIVER
-            if candidate == (envelope.sender if is_request else envelope.receiver)
-            else None
-        )
+        requester = envelope.sender if is_request else envelope.receiver
+        return MessageTreatment.DELIVER if requester == candidate else None
 
     trial.step("With a log that ends in its snapshot")
     trial.isolate(candidate)

@@ -48,7 +48,9 @@ def _plain(name: str) -> str:
 @lru_cache(maxsize=4096)
 def form_of(name: str) -> str:
     """Return “address”, “id” for a long id that people do not remember, or “word”."""
-    return "address" if _ADDRESS.fullmatch(name) else "id" if _ID.fullmatch(name) else "word"
+    if _ADDRESS.fullmatch(name):
+        return "address"
+    return "id" if _ID.fullmatch(name) else "word"
 
 
 def is_server_file(stem: str) -> bool:

@@ -112,12 +112,12 @@ class ServerList:
             and names.named(log.hint) in ("", key)
             and (log.stream.writer.name or len(hinted) > 1 or is_server_file(log.hint))
         ]
-        unnamed = [
-            f"{log.hint}, part {log.stream.section + 1}"
-            if len(hinted[log.hint]) > 1 and not log.stream.writer.pid
-            else f"{log.hint}[{log.stream.writer.pid}]"
-            if len(hinted[log.hint]) > 1
-            else log.hint
-            for log in logs
-        ]
+        unnamed = []
+        for log in logs:
+            if len(hinted[log.hint]) <= 1:
+                unnamed.append(log.hint)
+            elif log.stream.writer.pid:
+                unnamed.append(f"{log.hint}[{log.stream.writer.pid}]")
+            else:
+                unnamed.append(f"{log.hint}, part {log.stream.section + 1}")
         return [*words, *hints, *opaque, *unnamed]

@@ -77,7 +77,9 @@ class Continuity:
             limit_us = DAY_US if term > FIRST_TERM else _ONE_TERM_US
         else:
             return self.doubt(first, second)
-        return PASTED if is_cut else FAR_APART if _span_us(first, second) > limit_us else ""
+        if is_cut:
+            return PASTED
+        return FAR_APART if _span_us(first, second) > limit_us else ""
 
     def doubt(self, first: Sight, second: Sight) -> str:
         """Return why two lines can be from different runs, or ""."""

@@ -87,7 +87,9 @@ class Election:
     @property
     def outcome(self) -> Literal["won", "failed", "unknown"]:
         """How the election ended."""
-        return "won" if self.victory else "failed" if self.failure else "unknown"
+        if self.victory:
+            return "won"
+        return "failed" if self.failure else "unknown"
 
     @property
     def voters(self) -> Sequence[int]:
@@ -330,7 +332,8 @@ class ElectionFinder:
                 return "transfer", old.hand_over
         if first and first.kind == "unknown" and old and self._is_requested(first, old):
             return "transfer", first.line
-        removal = self._removals.get(old.leader if old else first.last_leader if first else 0)
+        last_followed = first.last_leader if first else 0
+        removal = self._removals.get(old.leader if old else last_followed)
         is_own = not old and first is not None and first.last_leader == first.line.server
         # A removed leader can transfer its role. Only the log of the candidate shows this.
         may_be_transfer = first.kind == "transfer" if first else bool(old and old.is_own)

@@ -95,7 +95,8 @@ class LeaderFinder:
         elif facts.get("why") == "leader" and self._roles.get(server) not in _CANDIDATES:
             self.note_omission(server)  # it has found a leader, and the line about this is missing
         self._note_former_role(line, facts)
-        leader = server if role == "leader" else 0 if is_without else _leader_in(facts)
+        followed = 0 if is_without else _leader_in(facts)
+        leader = server if role == "leader" else followed
         if leader == server or self._shows_leader(server, event):
             self._note_own(line, facts, term)
         elif leader:

@@ -132,7 +132,8 @@ class OutageFinder:
         """Yield the outages before a leader. The last one ends with this leader."""
         win, election = following.first, self._elections.get(following.term)
         own = [view for view in views if view.server == following.leader][-1:]
-        trouble = own[0].first if own else election.first if election else win
+        election_start = election.first if election else win
+        trouble = own[0].first if own else election_start
         last = [view for view in views if _reaches(view, min(trouble, win, key=time_of))]
         is_direct = previous is not None and self._is_direct(previous, following, own)
         if not is_direct:

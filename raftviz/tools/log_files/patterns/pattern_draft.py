@@ -87,7 +87,11 @@ def draft_pattern(lines: Sequence[str]) -> str:
             (match[0][: match.start("server") - match.start()], match["server"]) for match in found
         )
         before, number = map(_general, usual.most_common(1)[0][0])
-        edge = start if server.startswith("^") else r"\b" if (before or number)[0].isalnum() else ""
+        edge = ""
+        if server.startswith("^"):
+            edge = start
+        elif (before or number)[0].isalnum():
+            edge = r"\b"
         head = f"{edge}{before}(?P<server>{number})"
     if words := Counter(match["word"] for match in _found(_TERM, lines)):
         term = rf"\b{words.most_common(1)[0][0]}\W{{0,2}}(?P<term>\d+)"

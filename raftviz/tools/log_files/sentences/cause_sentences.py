@@ -92,7 +92,12 @@ class CauseSentences:
     def _with_problem(self, cause: Cause, problem: ServerProblem, *, is_likely: bool) -> Cause:
         """Add a problem. If its line is uncertain, only this sentence is a guess, and not the whole statement."""
         text, lines = cause
-        mark = GUESSED if not problem.line.is_certain else LIKELY if is_likely else POSSIBLE
+        if not problem.line.is_certain:
+            mark = GUESSED
+        elif is_likely:
+            mark = LIKELY
+        else:
+            mark = POSSIBLE
         line = problem.line._replace(is_certain=True)
         return f"{text} {mark}{self._problem(problem)}.".strip(), [line, *lines]
 
@@ -168,7 +173,8 @@ class CauseSentences:
         server = election.first.server
         view = self._asking.get((server, election.term))
         lost = view.last_leader if view else 0
-        leader = lost or (old.leader if old and old.term else view.followed if view else 0)
+        followed = view.followed if view else 0
+        leader = lost or (old.leader if old and old.term else followed)
         loss = view.first if view else election.first
         cause: Cause = f"The election timer of {self._name(server)} had expired.", [election.reason]
         if election.kind != "timeout":

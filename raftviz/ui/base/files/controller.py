@@ -393,7 +393,9 @@ class DocumentController(QObject):
         """The folder in which file dialogs start."""
         path = self.filed.path
         recent = self._preferences.recent
-        return str(path.parent if path else Path(recent[0]).parent if recent else Path.cwd())
+        if path:
+            return str(path.parent)
+        return str(Path(recent[0]).parent if recent else Path.cwd())
 
     def ask(self, question: str, details: str, *answers: Answer) -> None:
         """Ask the user a question. While it is open, the window does not ask about unsaved changes."""

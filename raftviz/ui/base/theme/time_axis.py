@@ -172,7 +172,7 @@ def ticks(scale: TimeScale, apart_px: float, times: TimeDisplay = SINCE_START) -
     step = tick_step_us(scale.us_per_px, apart_px)
     first = ceil((max(0, scale.start_us) + times.start_us) / step)
     last = floor((scale.end_us + times.start_us) / step)
-    decimals = 0 if step >= 1000 else 1 if step >= 100 else 2 if step >= 10 else 3
+    decimals = sum(step < unit_us for unit_us in (1000, 100, 10))
     return tuple(
         Tick(n * step - times.start_us, ms_text(n * step, decimals)) for n in range(first, last + 1)
     )
@@ -187,7 +187,12 @@ def _ticks_of_day(scale: TimeScale, apart_px: float, day_us: int) -> tuple[Tick,
         least = scale.us_per_px * apart_px
         steps = (seconds * US_PER_S for seconds in _NICE_S)
         step = next((step for step in steps if step >= least), ceil(least / DAY_US) * DAY_US)
-    decimals = 0 if step >= US_PER_S else 3 if step >= US_PER_MS else 6
+    if step >= US_PER_S:
+        decimals = 0
+    elif step >= US_PER_MS:
+        decimals = 3
+    else:
+        decimals = 6
     first = ceil((max(0, scale.start_us) + day_us) / step)
     last = floor((scale.end_us + day_us) / step)
     return tuple(

@@ -178,7 +178,8 @@ class VariantsView(View):
     def _say(self) -> None:
         count = len(self._on)
         bugs = "1 bug is" if count == 1 else f"{count} bugs are"
-        words = _BUGS.format(bugs, "" if self._where else " on all servers") if count else _NO_BUG
+        scope = "" if self._where else " on all servers"
+        words = _BUGS.format(bugs, scope) if count else _NO_BUG
         self.note.setText(_HIDDEN if self._is_hidden else words)
 
     def _show_page(self) -> None:

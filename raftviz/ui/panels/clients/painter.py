@@ -111,13 +111,12 @@ def _paint_bar(painter: QPainter, bar: OperationBar, rows: Rows, *, selected: bo
     If the client has no response yet, the bar is dashed and open on the right.
     """
     theme, unit, box = rows.style.theme, rows.style.unit, rows.bar(bar.row, bar.x0, bar.x1, 3.0)
-    line, ground = (
-        (theme.broken, theme.broken_soft)
-        if bar.operation.unexplained
-        else (theme.muted, theme.surface)
-        if bar.waits
-        else (theme.muted, theme.ring)
-    )
+    if bar.operation.unexplained:
+        line, ground = theme.broken, theme.broken_soft
+    elif bar.waits:
+        line, ground = theme.muted, theme.surface
+    else:
+        line, ground = theme.muted, theme.ring
     colored(painter, None, ground).drawRoundedRect(box, 4, 4)
     if bar.waits:
         painter.setPen(pen(line, 1.3 * unit, 3.0, 2.0))

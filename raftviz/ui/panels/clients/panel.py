@@ -207,7 +207,9 @@ class ClientsChart(TimeChart):
 
     def _go(self, *, to_answer: bool) -> None:
         chosen = self.chosen
-        event = None if chosen is None else chosen.answer if to_answer else chosen.call
+        if chosen is None:
+            return
+        event = chosen.answer if to_answer else chosen.call
         if event is not None:
             self.event_wanted.emit(event)
 

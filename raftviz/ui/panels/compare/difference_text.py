@@ -309,9 +309,9 @@ def _change_difference(left: Record, right: Record, sides: Sides, naming: Naming
 
 def _sent_words(record: Record) -> str:
     sent = [message_words(flight.message) for flight in record.flights]
-    return (
-        f"{sent[0]}{f' and {len(sent) - 1} more' if len(sent) > 1 else ''}" if sent else "nothing"
-    )
+    if not sent:
+        return "nothing"
+    return f"{sent[0]} and {len(sent) - 1} more" if len(sent) > 1 else sent[0]
 
 
 def _short(value: object, naming: Naming) -> str:

@@ -113,7 +113,8 @@ class NextView(View):
                 self._shown, self._every = (playing, is_live, is_secret), None
                 self._show_rows()
                 if not playing:
-                    self._say(SECRET if is_secret else _LIVE if is_live else _RECORDING, None)
+                    source_note = _LIVE if is_live else _RECORDING
+                    self._say(SECRET if is_secret else source_note, None)
             return
         moment = session.moment
         shown = (moment.branch, moment.count, moment.time_us, moment.secrecy)

@@ -216,7 +216,9 @@ class CellDelegate(QtWidgets.QStyledItemDelegate):
         font.setBold("changed" in look or "wrong" in look)
         font.setItalic("stale" in look)
         quiet = look & {"stale", "down", "said"}
-        color = theme.broken if "wrong" in look else theme.muted if quiet else theme.text
+        color = theme.muted if quiet else theme.text
+        if "wrong" in look:
+            color = theme.broken
         text, room = for_display(str(index.data())), box.adjusted(6, -2, -6, 2)
         text = f"≠ {text}" if "wrong" in look else text
         text = QFontMetrics(font).elidedText(text, Qt.TextElideMode.ElideRight, room.width())

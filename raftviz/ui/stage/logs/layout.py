@@ -170,7 +170,9 @@ def grid_for(
             last = max(last, expected[-1].index)
         for name, _ in row.body.pointers:
             signs.add(name)
-    fold = (9.5 if "snapshots" in details else 6.4) if extent.has_snapshot else 3.3
+    fold = 3.3
+    if extent.has_snapshot:
+        fold = 9.5 if "snapshots" in details else 6.4
     fold, tight = min(fold * size, room.width / 3), tight_width(logs[0], size)
     across = ColumnRoom(names, room.width - names - size, size, fold, tight)
     if scroll[0] is None:

@@ -24,7 +24,11 @@ def fitting(texts: tuple[str, ...], size: int, width: float) -> str:
 
 def head_pieces(head: RowHead, x: float, wide: float, high: float, size: int) -> Iterator[Piece]:
     """Yield the name of a server, and the sign before it."""
-    ink: Ink = "broken" if head.is_broken else "muted" if head.sign == "crashed" else "text"
+    ink: Ink = "text"
+    if head.is_broken:
+        ink = "broken"
+    elif head.sign == "crashed":
+        ink = "muted"
     name = Box(x + 1.4 * size + 2, 0, wide - 1.4 * size - 2, high)
     yield Piece(TextLook(head.name, size, ink, -1, head.sign != "crashed"), name)
     if head.sign:

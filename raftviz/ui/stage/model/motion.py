@@ -36,7 +36,9 @@ class MotionClock:
         if start is None or start.number < self.settled:
             return 0.0
         part = (self.time_us - start.time_us) / self.duration_us + self.rest
-        return 0.0 if part >= 1 else 1 - part * part * (3 - 2 * part) if part > 0 else 1.0
+        if part >= 1:
+            return 0.0
+        return 1 - part * part * (3 - 2 * part) if part > 0 else 1.0
 
 
 AT_REST = MotionClock()

@@ -204,7 +204,10 @@ def _notes(
         notes.append(Words(DAMAGED_DISK, "broken"))
     if members.outgoing and members.has_vote(server.id):
         is_old, is_new = server.id in members.outgoing, server.id in members.voters
-        notes.append(Words("old and new" if is_old and is_new else "old" if is_old else "new"))
+        if is_old and is_new:
+            notes.append(Words("old and new"))
+        else:
+            notes.append(Words("old" if is_old else "new"))
     if type(server.role) is Leader:
         if has_lease(host, around.options[server.id]):
             notes.append(Words("has a lease"))

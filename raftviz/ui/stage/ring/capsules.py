@@ -41,7 +41,11 @@ def token_face(
     shape: Shape, term: int, size: float, *, is_routine: bool = False, fate: str = ""
 ) -> MessageFace:
     """Return the appearance of a message without words. ``fate`` is "held", "lost" or empty."""
-    outline: Outline = "request" if shape in REQUESTS else "no" if shape in REFUSALS else "yes"
+    outline: Outline = "yes"
+    if shape in REQUESTS:
+        outline = "request"
+    elif shape in REFUSALS:
+        outline = "no"
     is_held = fate == "held"
     half = size * (0.55 if is_routine and not is_held else 1.0)
     outline = "lost" if fate == "lost" else outline

@@ -182,7 +182,8 @@ def _bend(plan: RingLayout, low: Address, high: Address) -> float:
     inside = (
         LineSegment(*island.box[:2], *island.box.moved(*island.box[2:])[:2]) if island else None
     )
-    turn = 1 if line.side(*(inside.at(0.5) if inside else (plan.ring.x, plan.ring.y))) >= 0 else -1
+    inner_point = inside.at(0.5) if inside else (plan.ring.x, plan.ring.y)
+    turn = 1 if line.side(*inner_point) >= 0 else -1
     others = [spot for server, spot in plan.servers.items() if server not in (low, high)]
 
     ring = [*(island.servers if island else plan.servers)]

@@ -102,7 +102,10 @@ class Way:
     def part(self, time_us: float, steps: int = 0) -> float:
         """Return the position on the lane. If ``steps`` is not 0, only this number of positions occur."""
         part = self.progress + self.rate * (time_us - self.since_us)
-        part = 0.0 if part < 0 else 1.0 if part > 1 else part
+        if part < 0:
+            part = 0.0
+        elif part > 1:
+            part = 1.0
         return (min(int(part * steps), steps - 1) + 0.5) / steps if steps and self.rate else part
 
 

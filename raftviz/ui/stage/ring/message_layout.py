@@ -147,7 +147,11 @@ def way_of(
     is_cut = sent.lost_why == "cut" and state.setting.network.is_cut(*link)
     if is_cut and sent.lost_us is not None:
         scale = 1 / max(0.01, sent.position(sent.lost_us))
-    term, fate = getattr(message, "term", 0), "lost" if is_lost else "held" if is_held else ""
+    term, fate = getattr(message, "term", 0), ""
+    if is_lost:
+        fate = "lost"
+    elif is_held:
+        fate = "held"
     look = message_look(plan, link, shape, term, words, fate, is_cut=is_cut)
     since = flight.since_us if flight.since_us >= 0 else flight.sent_us
     span = flight.arrives_us - since
@@ -215,7 +219,10 @@ class TokenPlacer:
             xs, ys = [], []
             for x1, y1, cx, cy, x2, y2, since, start, gain in self._rows:
                 at = start + gain * (time_us - since)
-                at = 0.0 if at < 0 else 1.0 if at > 1 else at
+                if at < 0:
+                    at = 0.0
+                elif at > 1:
+                    at = 1.0
                 xs.append(x1 + at * (2 * (cx - x1) + at * (x1 - 2 * cx + x2)))
                 ys.append(y1 + at * (2 * (cy - y1) + at * (y1 - 2 * cy + y2)))
             return Tokens(self.ways, xs, ys)

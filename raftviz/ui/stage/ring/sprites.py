@@ -212,7 +212,7 @@ class _Dial:
 
     def arc(self, left: float) -> list[float]:
         """Return the arc and its round end. The arc changes only when it loses a whole pixel."""
-        left = 0.0 if left < 0 else 1.0 if left > 1 else left
+        left = min(max(left, 0.0), 1.0)
         turn, quarters = 2 * pi * left, 4 * left
         across, up, whole = self.radius * sin(turn), self.radius * cos(turn), int(quarters)
         is_early = quarters - whole < 0.5

@@ -192,7 +192,8 @@ class ClusterCanvas(RingDisplay):
             return False
         numbers = [sign.id for sign in picture.servers]
         server = self._selected_server()
-        place = numbers.index(server.id) + step if server else (0 if step > 0 else -1)
+        first_place = 0 if step > 0 else -1
+        place = numbers.index(server.id) + step if server else first_place
         if server and not wrap and not 0 <= place < len(numbers):
             return False
         self._by_keys = True

@@ -183,7 +183,9 @@ class Console(QWidget):
         shown = self._show.shown if self._show.is_visible else None
         step = shown.run.current if shown and shown.run else None
         waiting = step.hidden_answer if step else None
-        question = waiting.question if waiting else step.question if step else None
+        question = step.question if step else None
+        if waiting:
+            question = waiting.question
         self._answer_card.setVisible(question is not None)
         if shown is None or question is None or self._answered == (shown, question, bool(waiting)):
             return

@@ -248,7 +248,12 @@ def _ends(session: Session) -> dict[str, str]:
     }
     rest = {} if session.at_end else rest
     is_replicating = server is not None and server.commit_index < server.log.last_index
-    first = elected if server is None else committed if is_replicating else rest
+    if server is None:
+        first = elected
+    elif is_replicating:
+        first = committed
+    else:
+        first = rest
     if first is not rest and not _is_reached(session, *first.values()):
         first = rest
     return (

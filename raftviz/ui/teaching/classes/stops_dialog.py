@@ -98,7 +98,11 @@ class StopsDialog(ScrollingDialog):
 
     def _row_text(self, at: int) -> str:
         page = self._page(at)
-        kind = "Answer: " if page.answer else "Question: " if page.choices else ""
+        kind = ""
+        if page.answer:
+            kind = "Answer: "
+        elif page.choices:
+            kind = "Question: "
         return f"{at + 1}. {kind}{' '.join(page.paragraphs) or page.answer or page.question}"
 
     def _take_marks(self) -> None:

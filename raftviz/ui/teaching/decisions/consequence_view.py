@@ -145,7 +145,12 @@ class ConsequenceView(QWidget):
         self.heading.setText("With Raft's answer" if by_raft else "With your answer")
         self.ending.setText(told.ending)
         self.ending.setVisible(review.is_explained and seen >= len(self.rows))
-        tone = "good" if by_raft else "broken" if found.kind == "harm" else "strong"
+        if by_raft:
+            tone = "good"
+        elif found.kind == "harm":
+            tone = "broken"
+        else:
+            tone = "strong"
         set_style_property(self.ending, "tone", tone)
 
     def _show_buttons(self, found: Consequence) -> None:

@@ -123,7 +123,8 @@ def _invitation(rules: Sequence[RuleStanding]) -> tuple[str, str]:
         about = "You have not finished a lesson about these rules yet. You can still try all rules."
     else:
         about = f"You practice {counted(len(topics_to_practice(rules)), 'rule')}."
-        about += f" {due} {'is' if due == 1 else 'are'} due." if due else " No rule is due."
+        verb = "is" if due == 1 else "are"
+        about += f" {due} {verb} due." if due else " No rule is due."
     return "Five minutes of rounds", about
 
 

@@ -38,7 +38,11 @@ class QuestionChooser(QWidget):
             ("My own question and answers…", _ANSWERS),
             *([("My own question with a condition…", _OWN)] if moment else []),
         ]
-        chosen = _ANSWERS if marked else f"?{current.question}" if current else ""
+        chosen = ""
+        if marked:
+            chosen = _ANSWERS
+        elif current:
+            chosen = f"?{current.question}"
         self.list = ComboBox("Question", items, chosen)
         self.form = AnswersForm(marked)
         self.list.setSizeAdjustPolicy(

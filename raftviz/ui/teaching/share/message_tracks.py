@@ -109,7 +109,8 @@ class MessageTracks:
         self._end(way.flight_id)
         look, start = self._known.get(way.look) or self._look(way.look, plan), self._start
         event = way.event + 1 - start.count
-        event = event if event > 0 else 0 if way.event == self._first_subject else -1
+        if event <= 0:
+            event = 0 if way.event == self._first_subject else -1
         duration = min(NEVER, round(1 / way.rate)) if way.rate else 0
         message: list[float] = [
             self._count,

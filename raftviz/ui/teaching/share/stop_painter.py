@@ -102,7 +102,12 @@ def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: Tex
         _paint_logs(painter, left.adjusted(0, 0, 0, -64), table, theme)
         key.paint(painter, left.adjusted(0, left.height() - 64, 0, 0), 21)
     else:
-        zoom = 2.4 if rows == 1 else 1.55 if rows <= 3 else 1.4
+        if rows == 1:
+            zoom = 2.4
+        elif rows <= 3:
+            zoom = 1.55
+        else:
+            zoom = 1.4
         wide = _RING_WIDTH if has_logs or not table.groups else _ISLANDS_WIDTH
         zoom *= wide / _ISLANDS_WIDTH if table.groups else 1
         left = QRectF(area.x() - 20, area.y(), wide, area.height())

@@ -311,11 +311,12 @@ class LessonEditor(Dialog):
         self.remarks.setVisible(bool(found))
         self.text.show_marks([(self.text.cursor_at(fault.line), symbol) for fault in found])
         total = counted(len(found), noun)
-        self.summary.setText(
-            f"The lesson has {total}."
-            if errors
-            else f"The lesson works{f', with {total}' if found else ''}."
-        )
+        if errors:
+            self.summary.setText(f"The lesson has {total}.")
+        elif found:
+            self.summary.setText(f"The lesson works, with {total}.")
+        else:
+            self.summary.setText("The lesson works.")
 
     def _go_to_remark(self, item: QListWidgetItem) -> None:
         self.text.go_to(self.text.marks[self.remarks.row(item)][0])
