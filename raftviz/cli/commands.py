@@ -37,6 +37,7 @@ from raftviz.system.platforms.terminal import expand_file_name
 from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.terminal_command import terminal_command
+from raftviz.system.word_lists import listed
 from raftviz.teaching.lessons.source import GeneratedLesson
 from raftviz.version import version
 
@@ -208,7 +209,7 @@ def campaign(
     "--only",
     type=option_types.typed_name,
     metavar="NAMES",
-    help=f"Run only these benchmarks: {', '.join(BENCHMARKS[:-1])} or {BENCHMARKS[-1]}. Separate several "
+    help=f"Run only these benchmarks: {listed(BENCHMARKS, 'or')}. Separate several "
     "names with commas.",
 )
 def bench(only: str | None, *, json_wanted: bool) -> None:

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping
 
 from raftviz.raft.sentences import Idea, Mention, Phrase, enumerated
 from raftviz.system.immutable import value
+from raftviz.system.word_lists import listed
 
 Address = int
 """The address of a server or a client, as a number.
@@ -47,10 +48,7 @@ class Naming:
 
     def names(self, addresses: Iterable[Address]) -> str:
         """Return the names of several servers as text, such as ``S1, S2 and S4``, or ``none``."""
-        ordered = [self.name(address) for address in sorted(addresses)]
-        if len(ordered) < 2:
-            return ordered[0] if ordered else "none"
-        return f"{', '.join(ordered[:-1])} and {ordered[-1]}"
+        return listed(map(self.name, sorted(addresses))) or "none"
 
     def mention(self, address: Address) -> Phrase:
         """Return ``name`` for a sentence. A lesson that shows only S1 omits the sentences about other servers."""

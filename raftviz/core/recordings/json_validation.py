@@ -14,6 +14,7 @@ from raftviz.core.scenario.typed_text import known_word
 from raftviz.core.sim.units import NEVER
 from raftviz.system.input_errors import did_you_mean
 from raftviz.system.text_rules import name_fault, without_control_characters
+from raftviz.system.word_lists import listed
 
 Json = Any
 """A value from JSON data, such as a number, a text, a list or a dictionary."""
@@ -221,9 +222,8 @@ def one_of(*options: str, any_case: bool = True) -> Callable[[Json], str]:
             found = value if value in options else any_case and known_word(value, options)
             if found:
                 return found
-        expected = ", ".join(f"“{option}”" for option in options[:-1])
+        expected = listed((f"“{option}”" for option in options), "or")
         hint = did_you_mean(value, options) if isinstance(value, str) else ""
-        expected = f"{expected} or “{options[-1]}”"
         raise InvalidValue(f"expected {expected}, but found {shown(value)}{hint}")
 
     return read

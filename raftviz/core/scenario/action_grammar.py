@@ -44,6 +44,7 @@ from raftviz.raft.addresses import Naming, standard_name
 from raftviz.raft.state_machine import command_words
 from raftviz.system.immutable import value
 from raftviz.system.plurals import ordinal
+from raftviz.system.word_lists import listed
 
 
 @value
@@ -116,8 +117,7 @@ def server_words(target: Target, naming: Naming) -> str:
 
 def _servers_words(targets: Iterable[Target], naming: Naming) -> str:
     """Return several servers as text: “S1, S2 and S4”."""
-    *first, last = (server_words(target, naming) for target in targets)
-    return f"{', '.join(first)} and {last}" if first else last
+    return listed(server_words(target, naming) for target in targets)
 
 
 def _link_words(source: Target, target: Target, both: bool, naming: Naming) -> str:  # noqa: FBT001 - a field of actions

@@ -5,6 +5,7 @@ The parser uses the types to find comparisons that can never be true, such as ``
 """
 
 from raftviz.system.immutable import value
+from raftviz.system.word_lists import listed
 
 
 @value
@@ -46,6 +47,4 @@ SWITCH = ValueType("True or False", values=(True, False))
 def one_of(*values: bool | int | float | str) -> ValueType:
     """Return the type of a value that can only be one of these values."""
     texts = [f'"{allowed}"' if isinstance(allowed, str) else str(allowed) for allowed in values]
-    *first, last = texts
-    description = f"{', '.join(first)} or {last}" if first else last
-    return ValueType(description, isinstance(values[0], str), values)
+    return ValueType(listed(texts, "or"), isinstance(values[0], str), values)

@@ -1,18 +1,13 @@
 """The words for servers and entries in the sentences about a consequence."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 
 from raftviz.raft.addresses import name
 from raftviz.raft.log import Entry
 from raftviz.raft.state_machine import command_words
+from raftviz.system.word_lists import listed
 
 _MOST_ENTRIES = 3
-
-
-def listed(words: Iterable[str]) -> str:
-    """Join words: “a, b and c”."""
-    *first, last = words
-    return f"{', '.join(first)} and {last}" if first else last
 
 
 def server_words(me: int, *servers: int) -> str:

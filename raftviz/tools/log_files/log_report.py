@@ -8,6 +8,7 @@ from typing import Any
 
 from raftviz.core.sim.units import US_PER_S
 from raftviz.system.plurals import counted
+from raftviz.system.word_lists import listed
 from raftviz.tools.log_files.conclusions.evidence import Statement
 from raftviz.tools.log_files.conclusions.outages import Outage
 from raftviz.tools.log_files.conclusions.proofs import Contradiction
@@ -30,7 +31,6 @@ from raftviz.tools.log_files.sentences.wording import (
     Wording,
     lines_text,
     moment,
-    names_text,
     span_text,
 )
 from raftviz.tools.log_files.story import ClusterStory, spoken_name
@@ -171,7 +171,7 @@ class LogReport:
             return ["raftviz cannot tell the servers apart, so it lists only problems."]
         if not len(log):
             return ["The logs contain no line about Raft."]
-        servers = names_text([*map(spoken_name, log.distinct_servers)])
+        servers = listed([*map(spoken_name, log.distinct_servers)])
         won = sum(election.outcome == "won" for election in story.elections)
         elections = sum(not election.is_doubtful for election in story.elections)
         found = [

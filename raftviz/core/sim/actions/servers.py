@@ -18,6 +18,7 @@ from raftviz.raft.inputs import BatchDue, TimerFired
 from raftviz.raft.reasons import EXCEPTION, Explanation, Reason
 from raftviz.raft.server import Leader, Persistent, server_after_restart
 from raftviz.system.immutable import value
+from raftviz.system.word_lists import listed
 
 NO_BATCH = "{} has no new entries to send"
 
@@ -228,8 +229,7 @@ def unsaved_state_text(known: Persistent, durable: Persistent) -> str:
         "its vote in this term": has_new_vote,
         "the latest changes of its log": known.log != durable.log,
     }
-    lost = [words for words, is_changed in changed.items() if is_changed]
-    return " and ".join(filter(None, (", ".join(lost[:-1]), *lost[-1:])))
+    return listed(words for words, is_changed in changed.items() if is_changed)
 
 
 def _read_disk(world: World, host: Host) -> tuple[Persistent | None, tuple[Explanation, ...]]:

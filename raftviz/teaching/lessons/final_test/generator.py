@@ -15,6 +15,7 @@ import attrs
 from raftviz.core.sim.keyed_random import KeyedRandom
 from raftviz.raft.addresses import name, names
 from raftviz.raft.server import Leader
+from raftviz.system.word_lists import listed
 from raftviz.teaching.lessons.final_test.numbers import (
     MOST_QUESTIONS,
     WITH_ROUNDS,
@@ -165,7 +166,7 @@ def partition(build: ScenarioBuilder) -> GeneratedQuestion:
         else "No part of the network has three running servers."
     )
     choices = {
-        f"Yes, {names(part).replace(' and ', ' or ')}": " or ".join(
+        f"Yes, {listed(map(name, part), 'or')}": " or ".join(
             f"leader == {name(server)}" for server in part
         )
         for part in alive
@@ -326,15 +327,9 @@ def _endings(entries: list[str], has: str, kept: int) -> dict[str, str]:
     """Return up to four possible answers: no entry, the last entry, the last two entries, and so on."""
     first = max(0, min(kept, len(entries) - 3))
     return {
-        _listed(entries[at:]): exactly(at, [f'{has}"{entry}")' for entry in entries])
+        listed(entries[at:] or ["None"]): exactly(at, [f'{has}"{entry}")' for entry in entries])
         for at in range(len(entries), first - 1, -1)
     }
-
-
-def _listed(entries: Sequence[str]) -> str:
-    """Join several commands into one text, such as ``b=2, c=3 and d=4``."""
-    *first, last = entries or ["None"]
-    return f"{', '.join(first)} and {last}" if first else last
 
 
 # Crashes of servers

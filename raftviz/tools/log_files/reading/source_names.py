@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from raftviz.system.input_copy import InputName
 from raftviz.system.text_rules import without_control_characters
+from raftviz.system.word_lists import listed
 from raftviz.tools.log_files.reading.log_source import LogSource
 
 _ENDINGS = re.compile(
@@ -36,8 +37,7 @@ class LogOrigin(NamedTuple):
 
 def some_names(names: Sequence[str]) -> str:
     """Return names as a short text: “a, b and c”, or “a, b, c and 7 other files”."""
-    *first, last = names if len(names) < 6 else [*names[:3], f"{len(names) - 3:,} other files"]
-    return f"{', '.join(first)} and {last}" if first else last
+    return listed(names if len(names) < 6 else [*names[:3], f"{len(names) - 3:,} other files"])
 
 
 def inputs_title(names: Sequence[InputName]) -> str:

@@ -3,8 +3,9 @@
 from collections.abc import Iterator
 
 from raftviz.core.sim.units import US_PER_S
+from raftviz.system.word_lists import listed
 from raftviz.tools.log_files.conclusions.evidence import CitedLine, time_of
-from raftviz.tools.log_files.sentences.wording import Wording, limit_text, moment, names_text
+from raftviz.tools.log_files.sentences.wording import Wording, limit_text, moment
 from raftviz.tools.log_files.times.log_times import DAY_US
 
 _BEFORE_US = 5 * US_PER_S
@@ -86,7 +87,7 @@ def _since(words: Wording, question: CitedLine | None, servers: list[int]) -> st
 
 
 def _logs(words: Wording, servers: list[int]) -> str:
-    names = names_text([words.name(server) for server in sorted(servers)])
+    names = listed([words.name(server) for server in sorted(servers)])
     return f"logs of {names}" if len(servers) > 1 else f"log of {names}"
 
 

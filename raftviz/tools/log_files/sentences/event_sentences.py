@@ -7,10 +7,11 @@ import attrs
 
 from raftviz.core.sim.units import US_PER_S
 from raftviz.system.plurals import counted
+from raftviz.system.word_lists import listed
 from raftviz.tools.log_files.conclusions.evidence import CitedLine, Statement, time_between
 from raftviz.tools.log_files.conclusions.periods import LeaderlessView
 from raftviz.tools.log_files.conclusions.server_events import EPISODE_US, EventKind, ServerEvent
-from raftviz.tools.log_files.sentences.wording import Wording, limit_text, names_text, span_text
+from raftviz.tools.log_files.sentences.wording import Wording, limit_text, span_text
 
 HOW = {
     "refused": "connection refused",
@@ -304,7 +305,7 @@ def _joins(words: Wording, starts: Sequence[ServerEvent], event: ServerEvent) ->
 
 
 def _starts(words: Wording, starts: Sequence[ServerEvent]) -> Statement:
-    names = names_text([words.name(event.server) for event in starts])
+    names = listed([words.name(event.server) for event in starts])
     text = f"{names} started{' within a few seconds' * (len(starts) > 1)}."
     return Statement(text, "seen", [event.first for event in starts], starts[0].server)
 

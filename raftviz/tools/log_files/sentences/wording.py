@@ -6,6 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 from raftviz.core.sim.time_display import clock_text, decimals_of
 from raftviz.core.sim.units import US_PER_MS, US_PER_S, ms_words
+from raftviz.system.word_lists import listed
 from raftviz.tools.log_files.conclusions.evidence import CitedLine, Interval
 from raftviz.tools.log_files.reading.log_file import LogFile
 from raftviz.tools.log_files.story import ClusterStory
@@ -17,12 +18,6 @@ _DAYS_FROM_H = 100
 
 _MOST_LINES = 4
 """The maximum number of lines that are named after a statement."""
-
-
-def names_text(names: Sequence[str]) -> str:
-    """Return several names as text: “n1, n2 and n3”."""
-    *first, last = names
-    return f"{', '.join(first)} and {last}" if first else last
 
 
 def span_text(duration_us: int) -> str:
@@ -115,7 +110,7 @@ class Wording:
 
     def names(self, servers: Iterable[int]) -> str:
         """Return the names of some servers."""
-        return names_text([self.name(server) for server in sorted(set(servers))])
+        return listed([self.name(server) for server in sorted(set(servers))])
 
     def precision_us(self, line: CitedLine) -> int:
         """Return the precision of the time in a line."""
