@@ -64,8 +64,9 @@ class _ClusterCommand(click.Command):
             option = word.partition("=")[0]
             if option.startswith("--") and option not in options:
                 # Without the hyphens, only similar names are suggested.
-                near = did_you_mean(option[2:], [known.removeprefix("--") for known in options])
-                raise click.UsageError(f"No such option: {option}{near.replace('“', '“--')}", ctx)
+                names = [known.removeprefix("--") for known in options]
+                near = did_you_mean(option[2:], names, prefix="--")
+                raise click.UsageError(f"No such option: {option}{near}", ctx)
         return super().parse_args(ctx, args)
 
 

@@ -11,7 +11,7 @@ from raftviz.files.scenario_files import UnreadableError
 from raftviz.system.input_copy import InputName
 from raftviz.system.input_errors import ScriptError
 from raftviz.tools.log_files.cluster_log import clusters_in
-from raftviz.tools.log_files.log_recording import recording_of
+from raftviz.tools.log_files.log_recording import QuotingEvents, recording_of
 from raftviz.tools.log_files.log_report import LogReport
 from raftviz.tools.log_files.patterns.log_pattern import LogPattern
 from raftviz.tools.log_files.reading.log_file import LogFile, align_days, note_zones
@@ -64,8 +64,8 @@ class LogOpening:
                 yield from story.reading()
             earlier = [LogReport(story) for story in stories[:-1]]
             is_shown = self._has_events or len(story.log) <= MAX_SHOWN
-            yield from self._create_session(story, is_shown=is_shown)
-            self.report = LogReport(story, self.notes, earlier)
+            events = yield from self._create_session(story, is_shown=is_shown)
+            self.report = LogReport(story, self.notes, earlier, events)
         except ScriptError as error:
             self.unknown = error if isinstance(error, UnknownLogsError) else None
             raise UnreadableError(str(error)) from error
@@ -93,17 +93,20 @@ class LogOpening:
 
     def _create_session(
         self, story: ClusterStory, *, is_shown: bool
-    ) -> Generator[None, None, None]:
+    ) -> Generator[None, None, QuotingEvents]:
         checkers: list[Checker] = []
 
         def watch(history: History) -> Checker:
             checkers.append(Checker(history))
             return checkers[0]
 
-        lines = [line.encode() for line in recording_of(story, self.title, has_events=is_shown)]
+        events: QuotingEvents = {}
+        recording = recording_of(story, self.title, events, has_events=is_shown)
+        lines = [line.encode() for line in recording]
         size = sum(map(len, lines))
         reader = RecordingReader(lambda: lines, watch)
         for read in reader.read():
             self.progress = _READING + (1 - _READING) * min(0.99, read / (reader.looks * size))
             yield
         self.session = Session(reader.history, checkers[0], self.title)
+        return events

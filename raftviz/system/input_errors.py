@@ -30,13 +30,13 @@ def check_name(what: str, name: str, known: Collection[str]) -> None:
         raise ValueError(f"unknown {what} “{name}”" + did_you_mean(name, known))
 
 
-def did_you_mean(word: str, known: Iterable[str]) -> str:
+def did_you_mean(word: str, known: Iterable[str], prefix: str = "") -> str:
     """Return ``". Did you mean “crash”?"`` if ``known`` contains a word that is similar to ``word``.
 
-    If no word is similar, return an empty text.
+    If no word is similar, return an empty text. A ``prefix`` is shown, but not compared.
     """
     import difflib  # noqa: PLC0415 - only needed after an error
 
     words = {other.lower(): other for other in known if other != word}
     near = difflib.get_close_matches(word.lower(), words, n=1)
-    return f". Did you mean “{words[near[0]]}”?" if near else ""
+    return f". Did you mean “{prefix}{words[near[0]]}”?" if near else ""

@@ -48,15 +48,15 @@ def for_display(text: str) -> str:
     return without_control_characters(text)
 
 
-def name_fault(name: str) -> str:
+def name_fault(name: str, what: str = "the name") -> str:
     """Return why a name is not allowed. If the name is allowed, return an empty text."""
     if all(unicodedata.category(character) in _INVISIBLE for character in name):
-        return "the name is empty"
+        return f"{what} is empty"
     if len(name) > LONGEST_NAME:
-        return f"the name has {len(name):,} characters, but at most {LONGEST_NAME} are allowed"
+        return f"{what} has {len(name):,} characters, but at most {LONGEST_NAME} are allowed"
     if found := _CONTROL.search(name):
         kind = unicodedata.name(found[0], "control character").lower()
-        return f"the name contains the character U+{ord(found[0]):04X} ({kind}); delete it"
+        return f"{what} contains the character U+{ord(found[0]):04X} ({kind}); delete it"
     return ""
 
 
@@ -67,7 +67,7 @@ def normal_id(student_id: str) -> str:
 
 def id_fault(student_id: str) -> str:
     """Return why a student id is not allowed. If the id is allowed, return an empty text."""
-    return name_fault(student_id).replace("the name", "the student id", 1)
+    return name_fault(student_id, "the student id")
 
 
 def words_in(text: str) -> list[str]:

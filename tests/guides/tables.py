@@ -113,10 +113,7 @@ def table(name: str) -> str:
             "Panels": ("id, title", [(code(title), panel_title(title)) for title in PANEL_TITLES]),
             "Rules": (
                 "id, rule",
-                [
-                    (code(rule_id), re.sub(r"^\d\. ", "", rule.text))
-                    for rule_id, rule in RULES.items()
-                ],
+                [(code(rule_id), rule.text) for rule_id, rule in RULES.items()],
             ),
         }[name]
     heads = headings.split(", ")

@@ -44,11 +44,15 @@ def ms_text(time_us: float, decimals: int = 2) -> str:
 
 def ms_words(duration_us: int) -> str:
     """Return a duration for a sentence, such as ``15 ms``, ``92.5 ms`` or ``0.25 ms``."""
+    return f"{_ms_number(duration_us)} ms"
+
+
+def _ms_number(duration_us: int, separator: str = ",") -> str:
     decimals = 1 if duration_us >= US_PER_MS else 3
-    return f"{duration_us / US_PER_MS:,.{decimals}f}".rstrip("0").rstrip(".") + " ms"
+    return f"{duration_us / US_PER_MS:{separator}.{decimals}f}".rstrip("0").rstrip(".")
 
 
-def span_words(span_us: tuple[int, int]) -> str:
+def span_words(span_us: tuple[int, int], *, thousands_separator: str = ",") -> str:
     """Return a range of durations for a sentence, such as ``10–15 ms``, or ``10 ms`` for equal ends."""
-    low, high = map(ms_words, span_us)
-    return low if low == high else f"{low.removesuffix(' ms')}–{high}"
+    low, high = (_ms_number(end_us, thousands_separator) for end_us in span_us)
+    return f"{low} ms" if low == high else f"{low}–{high} ms"

@@ -26,6 +26,8 @@ from raftviz.teaching.lessons.editions import (
 )
 from raftviz.teaching.lessons.final_test.links import numbers_of_link, read_selection
 from raftviz.teaching.lessons.final_test.numbers import (
+    MAX_NUMBER,
+    PERSONAL_TEST,
     ids_of_test,
     name_of_test,
     number_of_test,
@@ -107,10 +109,9 @@ class AssignmentItem:
         if self.source is not None:
             return self.source
         number = self.test_number(student_id)
-        test = final_test_source(number, self.unclear_places)
         # With the number from the title, a student could open the same test outside of the homework.
-        old, new = f"title: Final test {number}", "title: Personal test"
-        return attrs.evolve(test, generate=lambda: test.generate().replace(old, new, 1))
+        title = PERSONAL_TEST if number <= MAX_NUMBER else ""
+        return final_test_source(number, self.unclear_places, title)
 
     def work_keys(self, student_id: str) -> WorkKeys:
         """Return the names under which the student's work is stored. This generates no test."""
@@ -283,10 +284,10 @@ def _lesson_item(slide: Slide, item: AssignmentItem, prefix: str) -> AssignmentI
     if source is None:
         known = [summary.name for summary in shipped_summaries() if first_edition(summary.name)]
         message = (
-            f"lesson “{name}” not found{did_you_mean(name, known)}. To put a lesson into this file, "
+            f"lesson “{name}” not found{did_you_mean(name, known) or '.'} To put a lesson into this file, "
             "save it with “Set homework…”"
         )
-        raise ScriptError(message.replace("?.", "?"), slide.line, 1)
+        raise ScriptError(message, slide.line, 1)
     item = attrs.evolve(item, id=f"lesson:{slide.lesson}", source=source)
     if number_of_test(str(source)) and not step:
         return item

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from raftviz.teaching.write_raft.exercises import ERROR, NOT_WRITTEN
 from raftviz.teaching.write_raft.rule_file import RuleFileError, find_rules
-from raftviz.teaching.write_raft.rule_search import RuleRequest, RuleResult, trying_rules
+from raftviz.teaching.write_raft.rule_search import RuleRequest, RuleResult, result_of, trying_rules
 
 _FILE_NAME = "homework.py"
 
@@ -36,7 +36,12 @@ def checking_code(
                 yield code, RuleResult(code.rule, ERROR, message=NOT_WRITTEN)
         with closing(trying_rules(requests, jobs)) as trying:
             for ended in trying:
-                yield ended and (RuleCode(ended[0].rule, ended[0].text), ended[1])
+                if ended is None:
+                    yield None
+                    continue
+                request, news = ended
+                result = result_of(request.rule, request.line, news)
+                yield RuleCode(request.rule, request.text), result
 
 
 def _line_of(code: RuleCode) -> int:

@@ -19,6 +19,7 @@ from raftviz.teaching.lessons.source import (
     LessonNotFoundError,
     LessonSource,
     LessonText,
+    UnreadableLessonError,
     generated_lesson,
     read_bytes,
 )
@@ -188,6 +189,6 @@ def check_file(source: LessonSource, names: set[str], runs: int = 0) -> list[Les
                 read_bytes(source, class_plan.MAX_SIZE), names | beside, source.parent
             )
         text = LessonText.read(source)
-    except LessonNotFoundError as error:
-        return [LessonFault(0, str(error).removeprefix(f"{source} "))]
+    except UnreadableLessonError as error:
+        return [LessonFault(0, error.problem)]
     return check_lesson(text.decode, names, runs)

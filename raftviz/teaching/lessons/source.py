@@ -24,6 +24,17 @@ class LessonNotFoundError(ValueError):
     """A lesson that does not exist or cannot be read. The message names the file and the problem."""
 
 
+class UnreadableLessonError(LessonNotFoundError):
+    """A file of a lesson that cannot be read. ``problem`` is the message without the name of the file."""
+
+    def __init__(self, path: Path, reason: object) -> None:
+        super().__init__(path, reason)
+        self.path, self.problem = path, f"cannot be read: {reason}"
+
+    def __str__(self) -> str:
+        return f"{self.path} {self.problem}"
+
+
 @attrs.frozen
 class GeneratedLesson:
     """A lesson without a file, such as a final test. Its name determines its text."""
@@ -45,16 +56,20 @@ LessonSource = Path | GeneratedLesson
 """Where the text of a lesson comes from. ``catalog.find_lesson`` finds ``str(source)`` again."""
 
 
-def final_test_source(number: int, unclear: tuple[int, ...] | None = None) -> GeneratedLesson:
+def final_test_source(
+    number: int, unclear: tuple[int, ...] | None = None, title: str = ""
+) -> GeneratedLesson:
     """Return the final test with this number. With its ``unclear_places``, it is generated faster."""
-    return GeneratedLesson(name_of_test(number), partial(_generate_test, number, unclear))
+    return GeneratedLesson(name_of_test(number), partial(_generate_test, number, unclear, title))
 
 
 @lru_cache(maxsize=4)
-def _generate_test(number: int, unclear: tuple[int, ...] | None) -> str:
+def _generate_test(number: int, unclear: tuple[int, ...] | None, title: str) -> str:
     from raftviz.teaching.lessons.final_test.generator import final_test  # noqa: PLC0415 - rarely needed
 
-    return final_test(number) if unclear is None else final_test(number, unclear)
+    return (
+        final_test(number, title=title) if unclear is None else final_test(number, unclear, title)
+    )
 
 
 def weekly_bug_source(day: date) -> GeneratedLesson:
@@ -84,8 +99,8 @@ def read_bytes(source: LessonSource, max_size: int = MAX_SIZE) -> bytes:
                 return file.read(max_size + 1)
     except (OSError, ValueError) as error:
         reason = error.strerror if isinstance(error, OSError) and error.strerror else error
-        raise LessonNotFoundError(f"{source} cannot be read: {reason}") from error
-    raise LessonNotFoundError(f"{source} cannot be read: this is not a regular file")
+        raise UnreadableLessonError(source, reason) from error
+    raise UnreadableLessonError(source, "this is not a regular file")
 
 
 @contextmanager

@@ -26,7 +26,7 @@ from raftviz.tools.search.random.search import search_randomly
 from raftviz.tools.search.results import SearchFinding, SearchProgress
 from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
 from raftviz.tools.search.search_process import (
-    LOST,
+    PROCESS_LOST,
     News,
     SearchFailed,
     SearchProcess,
@@ -101,7 +101,7 @@ class RuleProcess(SearchProcess):
     def poll(self) -> News | None:
         """Return the latest report, or None if nothing is new."""
         news = super().poll()
-        self.has_died = news == SearchFailed(LOST)
+        self.has_died = news == PROCESS_LOST
         return self._reason_of_end() if self.has_died else news
 
     def stop(self) -> None:
@@ -114,7 +114,7 @@ class RuleProcess(SearchProcess):
         """Return why the process ended without a report. Blame the student's code only with evidence."""
         _, has_started, text = read_crash_pipe(self._crash).partition(_STARTED)
         if not has_started:
-            return SearchFailed(f"{INTERNAL}the process ended before it ran the rule")
+            return _internal_error("the process ended before it ran the rule")
         own_line = own_rule.line_of_crash(text, self.request.file_name)
         line = own_line or self.request.line
         if self._watchdog.exceeded_memory:
@@ -122,10 +122,10 @@ class RuleProcess(SearchProcess):
         if text.startswith(_EXITED):
             return SearchFailed(VANISHED, line)
         if not own_line and text.startswith(("Fatal", "Windows fatal")):
-            return SearchFailed(f"{INTERNAL}{text.splitlines()[0]}")
+            return _internal_error(text.splitlines()[0])
         # These words begin the report of a process that another program has terminated.
         if not own_line or text.startswith(("Current thread", "Thread", "Stack")):
-            return SearchFailed(INTERRUPTED)
+            return SearchFailed(INTERRUPTED, cause="computer")
         return SearchFailed(ENDLESS if text.startswith("Timeout") else CRASHED, line)
 
 
@@ -192,7 +192,11 @@ def _work(news: Connection, order: tuple[RuleRequest, Connection]) -> None:
         os.write(pipe, _STARTED.encode())  # From now on, the student's code can end the process.
         report_search(news, request, partial(search_with_rule, clock=clock))
     except Exception as error:  # noqa: BLE001 - ``search_with_rule`` reports all errors of the student's code
-        news.send(SearchFailed(f"{INTERNAL}{error!r}"))
+        news.send(_internal_error(repr(error)))
+
+
+def _internal_error(reason: str) -> SearchFailed:
+    return SearchFailed(f"{INTERNAL}{reason}", cause="raftviz")
 
 
 def _report_exits(pipe: int) -> None:
@@ -235,7 +239,7 @@ class RuleResult:
 def result_of(name: str, line: int, news: SearchFinding | SearchFailed) -> RuleResult:
     """Convert the result of a search with a student's rule to a ``RuleResult``."""
     if isinstance(news, SearchFailed):
-        verdict = NOT_CHECKED if news.sentence.startswith((INTERRUPTED, INTERNAL, LOST)) else ERROR
+        verdict = ERROR if news.cause == "input" else NOT_CHECKED
         return RuleResult(name, verdict, line=news.line or line, message=news.sentence)
     verdict = VIOLATES if news.found else SURVIVED
     return RuleResult(
@@ -253,7 +257,7 @@ def result_of(name: str, line: int, news: SearchFinding | SearchFailed) -> RuleR
 
 def trying_rules(
     requests: Iterable[RuleRequest], jobs: int = 1
-) -> Generator[tuple[RuleRequest, RuleResult] | None, None, None]:
+) -> Generator[tuple[RuleRequest, SearchFinding | SearchFailed] | None, None, None]:
     """Yield each request with its result. While no test ends, regularly yield None.
 
     ``jobs`` processes run at the same time, and closing the generator ends them. If a process dies, its
@@ -275,7 +279,7 @@ def trying_rules(
                 if not running.pop(process) and process.has_died:
                     running[RuleProcess(request)] = True
                 else:
-                    yield request, result_of(request.rule, request.line, news)
+                    yield request, news
             time.sleep(_LOOK_S)
             yield None
     finally:
@@ -297,7 +301,7 @@ def check_rules(
     requests = (
         RuleRequest(text, file_name, rule.name, rule.line, runs, limit_s) for rule in written
     )
-    results: dict[tuple[str, int], RuleResult] = {}
+    results: dict[tuple[str, int], SearchFinding | SearchFailed] = {}
     with closing(trying_rules(requests, jobs)) as trying:
         for rule in rules:
             if not rule.is_written:
@@ -306,6 +310,6 @@ def check_rules(
             while (result := results.get((rule.name, rule.line))) is None:
                 if ended := next(trying):
                     results[ended[0].rule, ended[0].line] = ended[1]
-            if result.message.startswith(INTERNAL):
-                raise RuntimeError(result.message)
-            yield result
+            if isinstance(result, SearchFailed) and result.cause == "raftviz":
+                raise RuntimeError(result.sentence)
+            yield result_of(rule.name, rule.line, result)

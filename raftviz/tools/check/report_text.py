@@ -1,6 +1,5 @@
 """The report of a check as plain text and as JSON. It names the broken rules, but never the fix."""
 
-import re
 from collections.abc import Callable, Container, Iterable, Iterator
 from typing import Any
 
@@ -132,7 +131,7 @@ def needs_mapping(report: Report) -> bool:
 
 def rule_text(finding: Finding) -> str:
     """Return the broken rule as the rule book states it, without its number in Figure 2."""
-    return re.sub(r"^\d+\. ", "", RULES[finding.rule].text)
+    return RULES[finding.rule].text
 
 
 def rule_section(finding: Finding) -> str:

@@ -7,7 +7,7 @@ events name the violations that the lines prove, and say from when the state of 
 import json
 from collections import defaultdict
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, NamedTuple
 
 from raftviz.core.recordings.schema import MAX_EVENTS, MAX_TIME_US, SCHEMA, VERSION
 from raftviz.core.recordings.settings import encode_log_times
@@ -32,13 +32,26 @@ _UNKNOWN_SERVER = "unknown"
 """A recording needs a server, also if no line names one."""
 
 
-def quote_start(file: str, line: int) -> str:
-    """Return how the first explanation of an event begins if it quotes this line."""
-    return f"{file}, line {line}: "
+class QuotingEvent(NamedTuple):
+    """The number of the event that shows a line of a log file, and this line in quotation marks."""
+
+    number: int
+    quotation: str
 
 
-def recording_of(story: ClusterStory, title: str, *, has_events: bool = True) -> Iterator[str]:
-    """Yield the lines of a recording. Raises ScriptError if there are too many events."""
+QuotingEvents = dict[tuple[str, int], QuotingEvent]
+"""The events of a recording, by the name of a file and the number of a line."""
+
+
+def line_place(file: str, line: int) -> str:
+    """Return where a line is, such as “n1.log, line 12”."""
+    return f"{file}, line {line}"
+
+
+def recording_of(
+    story: ClusterStory, title: str, quoting: QuotingEvents, *, has_events: bool = True
+) -> Iterator[str]:
+    """Yield the lines of a recording, and fill ``quoting``. Raises ScriptError if there are too many events."""
     times = _times_of(story)
     header = {
         "schema": SCHEMA,
@@ -55,7 +68,7 @@ def recording_of(story: ClusterStory, title: str, *, has_events: bool = True) ->
             f"these logs contain {counted(len(story.log), 'line')} about Raft, but a recording contains at "
             f"most {MAX_EVENTS:,}. Use only the part of the logs that matters, or read the report"
         )
-    for number, event in enumerate(_EventWriter(story).events()):
+    for number, event in enumerate(_EventWriter(story).events(quoting)):
         if not times.is_known:
             event["time_us"] = number * _UNTIMED_US
         yield json.dumps(event, ensure_ascii=False)
@@ -79,8 +92,8 @@ class _EventWriter:
     def _name(self, server: int) -> str:
         return self._story.log.servers[server - 1]
 
-    def events(self) -> Iterator[Told]:
-        """Yield the events in the order of time."""
+    def events(self, quoting: QuotingEvents) -> Iterator[Told]:
+        """Yield the events in the order of time, and add those that quote a line to ``quoting``."""
         log, states = self._story.log, LogStates(self._story)
         texts = [quoted_lines(file) for file in log.files]
         proved: dict[tuple[int, int], list[Contradiction]] = defaultdict(list)
@@ -94,7 +107,11 @@ class _EventWriter:
             place = sight.file, sight.line
             if place in numbers:
                 numbers[place] = count
-            events = [self._event(sight, texts[sight.file][sight.line], states.state_in(sight))]
+            name, text = log.files[sight.file].source.name, texts[sight.file][sight.line]
+            quotation = f"“{for_display(text)}”"
+            quoting[name, sight.line] = QuotingEvent(count, quotation)
+            reason = _reason(f"{line_place(name, sight.line)}: {quotation}")
+            events = [self._event(sight, text, states.state_in(sight)) | {"reasons": [reason]}]
             events += [
                 self._violation(finding, numbers[finding.first.file, finding.first.line])
                 for finding in proved.pop(place, ())
@@ -130,8 +147,7 @@ class _EventWriter:
             told["state"] = state
         if sends := [self._message(message, sight) for message in self._messages.sent(sight)]:
             told["sends"] = sends
-        start = quote_start(self._story.log.files[sight.file].source.name, sight.line)
-        return told | {"reasons": [_reason(f"{start}“{for_display(text)}”")]}
+        return told
 
     def _message(self, message: LogMessage, sight: Sight) -> Told:
         kind, sender, receiver, term = message.route

@@ -12,6 +12,7 @@ from raftviz.system.word_lists import listed
 from raftviz.tools.log_files.conclusions.evidence import Statement
 from raftviz.tools.log_files.conclusions.outages import Outage
 from raftviz.tools.log_files.conclusions.proofs import Contradiction
+from raftviz.tools.log_files.log_recording import QuotingEvents
 from raftviz.tools.log_files.reading.source_names import some_names
 from raftviz.tools.log_files.report_json import JsonWriter, lines_json
 from raftviz.tools.log_files.sentences.advice import advice
@@ -75,9 +76,10 @@ class LogReport:
         story: ClusterStory,
         notes: Sequence[str] = (),
         earlier: "Sequence[LogReport]" = (),
+        events: QuotingEvents | None = None,
     ) -> None:
         """``notes`` are about the files. ``earlier`` are the reports about the other clusters in them."""
-        self.story, self.earlier = story, earlier
+        self.story, self.earlier, self.events = story, earlier, events or {}
         files = (note for file in story.log.files for note in file.notes)
         names = [file.source.name for file in story.log.files]
         self.notes = _once([*notes, *files, *story.log.notes], names)

@@ -9,7 +9,7 @@ from raftviz.tools.log_files.conclusions.elections import Election
 from raftviz.tools.log_files.conclusions.evidence import CitedLine, Statement, basis_of
 from raftviz.tools.log_files.conclusions.outages import Outage
 from raftviz.tools.log_files.conclusions.server_events import ServerEvent
-from raftviz.tools.log_files.sentences.cause_sentences import CauseSentences
+from raftviz.tools.log_files.sentences.cause_sentences import UNKNOWN_CAUSE, CauseSentences
 from raftviz.tools.log_files.sentences.wording import Wording, moment
 from raftviz.tools.log_files.story import ClusterStory
 
@@ -133,6 +133,8 @@ class JsonWriter:
 
     def _election(self, election: Election, outage: Outage | None) -> Json:
         cause, reasons = self._causes.election(election)
+        if self._causes.is_unexplained(election):
+            cause = f"{cause} {UNKNOWN_CAUSE}".lstrip()
         if election.basis != "guess" and basis_of([*filter(None, reasons)], "concluded") == "guess":
             cause += " This cause is a guess."
         return {

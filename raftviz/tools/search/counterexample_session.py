@@ -6,6 +6,7 @@ correct algorithm, so that users can compare the two runs.
 
 from raftviz.core.properties.properties import Violation
 from raftviz.core.recordings.writer import recording_lines
+from raftviz.core.reference.variant_pages import story_of
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.scenario.cluster_grammar import cluster_lines
 from raftviz.core.scenario.parser import VERSION
@@ -101,9 +102,7 @@ def _violation_of(runner: PlanRunner) -> Violation:
 
 def _correct_rule(variant: str) -> str:
     """Return the part of a bug's description that says how the correct algorithm behaves."""
-    told = " ".join(VARIANTS[variant].explanation.partition("\n\n")[0].split())
-    right = told.removeprefix("Correct: ")
-    return right[:1].upper() + right[1:]
+    return story_of(VARIANTS[variant])[0]
 
 
 def finding_of(

@@ -8,7 +8,7 @@ import signal
 import time
 from collections.abc import Callable, Generator
 from multiprocessing.connection import Connection
-from typing import Any
+from typing import Any, Literal
 
 import attrs
 
@@ -54,11 +54,15 @@ class SearchFailed:
     """The error message of a search that ended without a result.
 
     ``line`` is the line of the mistake in the user's file, or 0 if the search needs no such file.
+    ``cause`` says whether the failure is due to this input, to the computer, or to a bug in raftviz.
     """
 
     sentence: str
     line: int = 0
+    cause: Literal["input", "computer", "raftviz"] = "input"
 
+
+PROCESS_LOST = SearchFailed(LOST, cause="computer")
 
 News = SearchProgress | SearchFinding | SearchFailed
 Make = Callable[[Any], Generator[SearchProgress, None, "SearchFinding | SearchFailed"]]
@@ -93,7 +97,7 @@ def report_search(news: Connection, request: Any, make: Make = search_of) -> Non
     except (ValueError, WorkerPoolError) as error:
         news.send(SearchFailed(str(error)))
     except MemoryError:
-        news.send(SearchFailed(LOST))
+        news.send(PROCESS_LOST)
     except BrokenPipeError:
         return  # the parent process has stopped this search
 
@@ -125,8 +129,8 @@ class SearchProcess:
                 if not isinstance(newest, SearchProgress):
                     break
         except (EOFError, OSError):
-            return SearchFailed(LOST)
-        return SearchFailed(LOST) if has_ended and newest is None else newest
+            return PROCESS_LOST
+        return PROCESS_LOST if has_ended and newest is None else newest
 
     def stop(self) -> None:
         """End the search if it is still running, and free its resources."""

@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QMainWindow
 
 from raftviz.system.platforms.keyboard import key_text
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import WindowCommand, always, obstacle_text
+from raftviz.ui.base.session.command_type import WindowCommand, always, obstacle_of, obstacle_text
 from raftviz.ui.base.widgets import plain_text as plain
 from raftviz.ui.shell.command_table import COMMANDS
 
@@ -56,8 +56,6 @@ class CommandActions:
 
     def __init__(self, context: AppContext) -> None:
         self._context = context
-        self._obstacles: dict[str, str] = {}
-        """Why some commands cannot run now, by command id."""
         for command in COMMANDS:
             context.actions[command.id].triggered.connect(
                 lambda _=False, command=command: self._run(command)
@@ -80,8 +78,8 @@ class CommandActions:
             if is_renamed:
                 action.setText(plain.literal(words))
                 action.setIconText(command.short or words.removesuffix("…"))
-            if is_renamed or obstacle != self._obstacles.get(command.id, ""):
-                self._obstacles[command.id] = obstacle
+            if is_renamed or obstacle != obstacle_of(action):
+                action.setData(obstacle)
                 action.setToolTip("\n".join(filter(None, (_tooltip(command, words), obstacle))))
 
     def _obstacle(self, command: WindowCommand) -> str:
@@ -101,12 +99,12 @@ class CommandActions:
         if action.isEnabled():
             action.trigger()
         else:
-            self._context.session.show_status(self._obstacles.get(command, ""))
+            self._context.session.show_status(obstacle_of(action))
 
     def explain_key(self, key: QKeySequence) -> None:
         """If the user pressed the shortcut of a disabled command, say why the command cannot run now."""
         for command in _CONDITIONAL:
             action = self._context.actions[command.id]
             if not action.isEnabled() and key in action.shortcuts():
-                self._context.session.show_status(self._obstacles.get(command.id, ""))
+                self._context.session.show_status(obstacle_of(action))
                 return

@@ -33,6 +33,7 @@ class ModeHint(QLabel):
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         self._timer = QTimer(self, singleShot=True)
         self._timer.timeout.connect(self.hide)
+        self._paragraphs: tuple[str, ...] = ()
         self._has_shown_paused = False
         self._pause_text = ""
         """The text that explains why playback has paused by itself."""
@@ -69,7 +70,8 @@ class ModeHint(QLabel):
         is_lesson = self._window.context.get(LessonController).active.view.is_focused
         if not (self._has_shown_paused or is_lesson):
             self._has_shown_paused = True
-            self._show_text(f"{self.text()}\n\n{PAUSED}" if self.isVisible() else PAUSED)
+            shown = self._paragraphs if self.isVisible() else ()
+            self._show_text(*shown, PAUSED)
             self._timer.start(2 * _SHOWN_MS)
 
     def show_reason_of_pause(self, reason: str) -> None:
@@ -86,13 +88,17 @@ class ModeHint(QLabel):
         self._remove(PAUSED)
         self.show_reason_of_pause("")
 
-    def _remove(self, part: str) -> None:
-        text = self.text().replace(part, "").strip()
-        if self.isVisible() and text != self.text():
-            self._show_text(text) if text else self.hide()
+    def _remove(self, paragraph: str) -> None:
+        if not self.isVisible() or paragraph not in self._paragraphs:
+            return
+        if others := [other for other in self._paragraphs if other != paragraph]:
+            self._show_text(*others)
+        else:
+            self.hide()
 
-    def _show_text(self, text: str) -> None:
-        self.setText(text)
+    def _show_text(self, *paragraphs: str) -> None:
+        self._paragraphs = paragraphs
+        self.setText("\n\n".join(paragraphs))
         self.adjustSize()
         self._place()
         self.show()

@@ -17,9 +17,10 @@ APPEND_ENTRIES = Chapter(
     (
         Rule(
             "refuse-old-leader",
-            "1. If the term of the request is lower than current_term, reject the request. The response contains the "
+            "If the term of the request is lower than current_term, reject the request. The response contains the "
             "current term.",
             (rules.accepts_leader, handle_append_entries),
+            number=1,
         ),
         Rule(
             "one-leader",
@@ -30,16 +31,18 @@ APPEND_ENTRIES = Chapter(
         ),
         Rule(
             "entries-match",
-            "2. The request contains the index and the term of the entry before the new entries. If the "
+            "The request contains the index and the term of the entry before the new entries. If the "
             "receiver's log does not contain this entry, reject the request. The response contains the index of the "
             "entry with which the leader should try again.",
             (rules.entries_match, rules.conflict_at, handle_append_entries),
+            number=2,
         ),
         Rule(
             "replace-entries",
-            "3. If an existing entry conflicts with a new entry (same index, different term), delete "
+            "If an existing entry conflicts with a new entry (same index, different term), delete "
             "the existing entry and all entries after it.",
             (rules.first_conflict, rules.merge_entries),
+            number=3,
         ),
         Rule(
             "keep-committed",
@@ -49,15 +52,17 @@ APPEND_ENTRIES = Chapter(
         ),
         Rule(
             "store-entries",
-            "4. Append the new entries that are not in the log yet. If the log already contains all "
+            "Append the new entries that are not in the log yet. If the log already contains all "
             "entries of the request, do not delete the entries after them.",
             (rules.merge_entries,),
+            number=4,
         ),
         Rule(
             "follower-commits",
-            "5. Commit the entries that the leader has committed, but only as far as this request shows that "
+            "Commit the entries that the leader has committed, but only as far as this request shows that "
             "the logs match. Later entries may differ from the leader's log.",
             (rules.commit_index_from, handle_append_entries),
+            number=5,
         ),
     ),
 )
@@ -67,27 +72,31 @@ REQUEST_VOTE = Chapter(
     (
         Rule(
             "refuse-old-candidate",
-            "1. If the candidate's term is lower than current_term, reject the request.",
+            "If the candidate's term is lower than current_term, reject the request.",
             (rules.accepts_term, handle_request_vote),
+            number=1,
         ),
         Rule(
             "vote-once",
-            "2. If this server has already voted for another candidate in this term, reject the "
+            "If this server has already voted for another candidate in this term, reject the "
             "request. If it has already voted for this candidate, grant the vote again.",
             (rules.may_vote, handle_request_vote),
+            number=2,
         ),
         Rule(
             "up-to-date",
-            "3. If the candidate's log is less up-to-date than this server's log, reject the request. "
+            "If the candidate's log is less up-to-date than this server's log, reject the request. "
             "The log whose last entry has the higher term is more up-to-date. If the terms are equal, "
             "the longer log is more up-to-date.",
             (rules.log_is_up_to_date, rules.last_log, handle_request_vote),
+            number=3,
         ),
         Rule(
             "grant-vote",
-            "4. If no other rule rejects the request, write the vote to disk, grant the vote and reset the "
+            "If no other rule rejects the request, write the vote to disk, grant the vote and reset the "
             "election timer. A rejected request does not reset the timer.",
             (handle_request_vote, rules.timer_after_vote_request),
+            number=4,
         ),
     ),
 )

@@ -250,7 +250,7 @@ def decision_for(session: Session) -> str:
     return _DECISION.format(candidate=others[0].id, voter=others[:2][-1].id)
 
 
-def lesson_from(start: str, actions: str = "") -> str:
+def lesson_from(start: str, actions: str = "", title: str = "My lesson") -> str:
     """Return a lesson that begins with ``start``, or an empty text if this lesson would not run.
 
     ``start`` is a result of ``start_of``. The first step contains the directive ``actions``. The
@@ -258,7 +258,7 @@ def lesson_from(start: str, actions: str = "") -> str:
     """
     if not start:
         return ""
-    head = f"---\ntitle: My lesson\nminutes: 5\n{start}\n---\n"
+    head = f"---\ntitle: {title}\nminutes: 5\n{start}\n---\n"
     text = "\n".join(filter(None, (head, _FIRST_STEP, actions)))
     try:
         run = LessonRun(decode_lesson(text.encode(), ""))

@@ -531,7 +531,9 @@ _LESSONS = {
 """The lesson that explains each topic of a round."""
 
 
-def final_test(number: int, checked: Container[int] = range(MOST_QUESTIONS)) -> str:
+def final_test(
+    number: int, checked: Container[int] = range(MOST_QUESTIONS), title: str = ""
+) -> str:
     """Return the test with this number, in the format of a lesson file.
 
     Most of the time goes into checking that the questions are clear. Only the places in ``checked`` are
@@ -541,7 +543,7 @@ def final_test(number: int, checked: Container[int] = range(MOST_QUESTIONS)) -> 
         (_question if place in checked else _first_draft)(number, place)
         for place in _places(number)
     ]
-    return lesson_text(title_of_test(number), questions)
+    return lesson_text(title or title_of_test(number), questions)
 
 
 def unclear_places(number: int) -> tuple[int, ...]:

@@ -12,6 +12,8 @@ import re
 from raftviz.system.immutable import value
 from raftviz.teaching.lessons.parsing.outline import LessonIds
 
+PERSONAL_TEST = "Personal test"
+
 MAX_NUMBER = 19_999
 """The highest number of a final test. The number determines the questions of the test."""
 
@@ -95,7 +97,7 @@ def title_of_test(number: int) -> str:
     """Return the title of the test with this number."""
     if number <= MAX_NUMBER:
         return f"Final test {number}"
-    return "Practice" if selection_of(number).is_practice else "Personal test"
+    return "Practice" if selection_of(number).is_practice else PERSONAL_TEST
 
 
 def number_of_test(name: str) -> int:

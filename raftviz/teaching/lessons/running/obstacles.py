@@ -26,16 +26,19 @@ _UNMET = (
     (r"leader == (S\d+)", "{} will not become the leader"),
     (r"leader != (S\d+)", "{} will stay the leader"),
     (r"leader\.term >.*", "no new leader will be elected"),
-    (r"(\w+)\.role == '(.+)'", "{} will not become a {}"),
+    (r"(?P<server>\w+)\.role == '(.+)'", "{} will not become a {}"),
     (r"following (?:==|>=) (\d+)", "the leader will not have {} followers"),
     (r"committed\('(.+)'\)", "{} will not be committed"),
-    (r"(\w+)\.commit_index >.*", "{} will not commit the entry"),
-    (r"has\((\w+), '(.+)'\)", "{} will not store {}"),
-    (r"not has\((\w+), '(.+)'\)", "{} will still have {}"),
+    (r"(?P<server>\w+)\.commit_index >.*", "{} will not commit the entry"),
+    (r"has\((?P<server>\w+), '(.+)'\)", "{} will not store {}"),
+    (r"not has\((?P<server>\w+), '(.+)'\)", "{} will still have {}"),
     (r"copies\('(.+)'\) >.*", "too few servers will store {}"),
-    (r"(\w+)\.last_log_index (?:==|>).*", "{} will not have the entries that the task needs"),
+    (
+        r"(?P<server>\w+)\.last_log_index (?:==|>).*",
+        "{} will not have the entries that the task needs",
+    ),
     (r"logs_agree", "the servers will not commit the same log"),
-    (r"value\((\w+), '(.+)'\) == '(.+)'", "{} will not set {} to {}"),
+    (r"value\((?P<server>\w+), '(.+)'\) == '(.+)'", "{} will not set {} to {}"),
     (r"waiting == 0|answered >.*", "a client will receive no response"),
     (r"waiting (?:==|>=) 1", "no client will wait for a response"),
     (r"S\d+\.is_voter|voters == .*", "the members will not change"),
@@ -72,7 +75,10 @@ def _false_parts(condition: Condition, scene: StateView) -> Iterator[str]:
 def _clause(part: str) -> str:
     for pattern, words in _UNMET:
         if " or " not in part and (found := re.fullmatch(pattern, part)):
-            return re.sub("^leader", "the leader", words.format(*found.groups()))
+            values = list(found.groups())
+            if found.groupdict().get("server") == "leader":
+                values[0] = "the leader"
+            return words.format(*values)
     return ""
 
 

@@ -83,11 +83,11 @@ class CauseSentences:
             return self._with_problem(cause, panic, is_likely=True) if panic else cause
         return self._explained(cause, old.end, old.leader) if old.end and not old.stop else cause
 
-    def _explained(self, cause: Cause, loss: CitedLine, leader: int, otherwise: str = "") -> Cause:
-        """Add the problem that explains the loss of a leader. If there is none, add ``otherwise``."""
+    def _explained(self, cause: Cause, loss: CitedLine, leader: int) -> Cause:
+        """Add the problem that explains the loss of a leader, if there is one."""
         if found := self._story.causes.of(loss, leader):
             return self._with_problem(cause, found[0], is_likely=found[1])
-        return f"{cause[0]} {otherwise}".strip(), cause[1]
+        return cause
 
     def _with_problem(self, cause: Cause, problem: ServerProblem, *, is_likely: bool) -> Cause:
         """Add a problem. If its line is uncertain, only this sentence is a guess, and not the whole statement."""
@@ -129,6 +129,16 @@ class CauseSentences:
 
     def election(self, election: Election) -> Cause:
         """Return why an election began, as far as the logs say."""
+        return self._event_before(election) or self._timeout(election)
+
+    def is_unexplained(self, election: Election) -> bool:
+        """Return whether no line says why an election began."""
+        if election.kind == "timeout" or self._event_before(election):
+            return False
+        return not self._story.causes.of(*self._lost_leader(election))
+
+    def _event_before(self, election: Election) -> Cause | None:
+        """Return the event that made an election necessary, such as the end of a leader."""
         old, earlier = self._leaders.get(election.term - 1), self._elections.get(election.term - 1)
         leader = f"The leader {self._name(old.leader)}" if old and old.term else "The leader"
         server = election.first.server
@@ -149,7 +159,7 @@ class CauseSentences:
             and (old.why != "follower" or old.leader == server)
         ):
             return self.ending(old)
-        return self._timeout(election, old)
+        return None
 
     def _is_new_cluster(self, election: Election) -> bool:
         """Return whether an election is the first in the logs of all servers. A wiped server also begins term 1."""
@@ -169,18 +179,23 @@ class CauseSentences:
         servers = range(1, len(log.servers) + 1)
         return is_first and len(servers) > 1 and all(map(log.has_own_log, servers))
 
-    def _timeout(self, election: Election, old: Leadership | None) -> Cause:
+    def _lost_leader(self, election: Election) -> tuple[CitedLine, int]:
+        """Return the line in which the first candidate has lost its leader, and this leader or 0."""
+        old = self._leaders.get(election.term - 1)
+        previous = old.leader if old and old.term else 0
+        if view := self._asking.get((election.first.server, election.term)):
+            return view.first, view.last_leader or previous or view.followed
+        return election.first, previous
+
+    def _timeout(self, election: Election) -> Cause:
         server = election.first.server
         view = self._asking.get((server, election.term))
         lost = view.last_leader if view else 0
-        followed = view.followed if view else 0
-        leader = lost or (old.leader if old and old.term else followed)
-        loss = view.first if view else election.first
+        loss, leader = self._lost_leader(election)
         cause: Cause = f"The election timer of {self._name(server)} had expired.", [election.reason]
         if election.kind != "timeout":
             cause = (f"The leader before was {self._name(lost)}.", [loss]) if lost else ("", [])
-            return self._explained(cause, loss, leader, UNKNOWN_CAUSE)
-        if view and lost not in (0, server):
+        elif view and lost not in (0, server):
             cause = self._silence(view)
         return self._explained(cause, loss, leader)
 

@@ -20,7 +20,7 @@ from raftviz.tools.log_files.conclusions.server_events import (
     ServerEvent,
     is_long_before,
 )
-from raftviz.tools.log_files.sentences.cause_sentences import UNKNOWN_CAUSE, Cause, CauseSentences
+from raftviz.tools.log_files.sentences.cause_sentences import Cause, CauseSentences
 from raftviz.tools.log_files.sentences.wording import Wording, interval_text
 
 UNKNOWN_STATE = "raftviz found no line that shows whether there is a leader at the end."
@@ -274,9 +274,7 @@ class LeaderSentences:
             for election in self._story.elections
             if election.candidates and not election.is_doubtful
         )
-        if count := sum(
-            self._causes.election(election)[0].endswith(UNKNOWN_CAUSE) for election in started
-        ):
+        if count := sum(map(self._causes.is_unexplained, started)):
             yield UNKNOWN_CAUSES.format(counted(count, "election"))
         if not all(leadership.term for leadership in self._story.leaderships):
             yield UNKNOWN_TERMS
@@ -320,8 +318,7 @@ class LeaderSentences:
         firsts = [line for line in firsts if line not in late]
         why, lines = self._causes.election(election)
         names = self._words.names(line.server for line in firsts)
-        text = f"{names} started the election of term {election.term}. {why}"
-        text = text.removesuffix(f" {UNKNOWN_CAUSE}")  # see ``unknowns``
+        text = f"{names} started the election of term {election.term}. {why}".rstrip()
         yield Statement(text, "concluded", [election.first, *lines, *firsts], election.first.server)
         for line in late:
             text = f"{self._name(line.server)} asked for votes in term {election.term}, too."

@@ -3,6 +3,8 @@
 from collections.abc import Callable
 from typing import Any
 
+from PySide6.QtGui import QAction
+
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.sim.units import ms
 from raftviz.system.immutable import value
@@ -87,6 +89,8 @@ class WindowCommand:
     """
     formerly: tuple[str, ...] = ()
     """Titles that the command had before. You can still find the command by these titles."""
+    on_paper: str = ""
+    """The title in a handout, if the usual title refers to the selection."""
 
     @classmethod
     def for_panel(
@@ -124,3 +128,8 @@ def obstacle_text(obstacle: str) -> str:
 def has_server(context: AppContext) -> bool:
     """Return whether a server is selected."""
     return context.session.selected_server is not None
+
+
+def obstacle_of(action: QAction) -> str:
+    """Return why the command of a menu entry cannot run now, or an empty text."""
+    return action.data() or ""

@@ -64,7 +64,7 @@ class SettingRow:
     def text(self, span: Span) -> str:
         """Return a value as text, such as “150–300 ms”. ``parse`` reads such texts."""
         if self.unit == "ms":
-            return span_words((round(span[0]), round(span[1]))).replace(",", "")
+            return span_words((round(span[0]), round(span[1])), thousands_separator="")
         if self.unit == "%":
             return speed_words(span[0])
         return f"{span[0]:.0f} /s" if span[0] else "off"

@@ -47,10 +47,14 @@ class NextModel(RowModel):
         """
         return next((at for at, row in enumerate(self.rows) if row.key == key), -1)
 
+    def is_first(self, row: PendingEvent) -> bool:
+        """Return whether this event happens next if the user does not choose another event."""
+        return row is self._first
+
     def due_text(self, row: PendingEvent) -> str:
         """Return when an event happens, such as “in 3.2 ms”. The first event also has the text “next”."""
         due = due_words(row, self._time_us)
-        return f"next, {due}" if row is self._first else due
+        return f"next, {due}" if self.is_first(row) else due
 
     def about_text(self, row: PendingEvent) -> str:
         """Return the technical description of an event."""
@@ -141,7 +145,7 @@ class NextDelegate(RowDelegate):
         model = index.model()
         assert isinstance(model, NextModel)
         due = model.due_text(row)
-        is_first = due.startswith("next")
+        is_first = model.is_first(row)
         bold = QFont(small)
         bold.setBold(is_first)
         right = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop

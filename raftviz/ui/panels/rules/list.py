@@ -117,14 +117,14 @@ class RulesModel(RowModel):
         if role == STANDING:
             return COLD if isinstance(row, str) else self._standings.get(row.id, COLD)
         if role == Qt.ItemDataRole.DisplayRole:
-            return row if isinstance(row, str) else row.text
+            return row if isinstance(row, str) else row.numbered_text
         if role == Qt.ItemDataRole.AccessibleTextRole:
             return row if isinstance(row, str) else self._said(row)
         return None
 
     def _said(self, rule: Rule) -> str:
         standing = self._standings.get(rule.id, COLD)
-        return f"{rule.text} {rule.section}. Used {counted(standing.times, 'time')}{_SAID[standing.heat]}."
+        return f"{rule.numbered_text} {rule.section}. Used {counted(standing.times, 'time')}{_SAID[standing.heat]}."
 
 
 Places = dict[str, QRect]
@@ -175,7 +175,9 @@ class RuleDelegate(RowDelegate):
         if key not in self._heights:
             room = self.places(QRect(0, 0, width, 10), font)["words"]
             flags = Qt.TextFlag.TextWordWrap
-            box = QFontMetrics(font).boundingRect(0, 0, room.width(), 10_000, flags, row.text)
+            box = QFontMetrics(font).boundingRect(
+                0, 0, room.width(), 10_000, flags, row.numbered_text
+            )
             self._heights[key] = max(box.height(), 2 * line + 8) + 14
         return QSize(width, self._heights[key])
 
@@ -222,7 +224,7 @@ class RuleDelegate(RowDelegate):
         painter.setFont(font)
         painter.setPen(QColor(theme.text))
         top_left = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignTop
-        painter.drawText(places["words"], top_left | Qt.TextFlag.TextWordWrap, rule.text)
+        painter.drawText(places["words"], top_left | Qt.TextFlag.TextWordWrap, rule.numbered_text)
         small = QFont(font)
         small.setPointSizeF(font.pointSizeF() * 0.85)
         painter.setFont(small)

@@ -111,12 +111,8 @@ class WhyView(IndexedView[CausalityIndex]):
         self.present.word_wanted.connect(self.word_wanted)
 
     def _fill(self) -> None:
-        self._back = _button(
-            "◀", native_keys("Back to the previous explanation   Alt+Left"), self.back
-        )
-        self._forward = _button(
-            "▶", native_keys("Forward to the next explanation   Alt+Right"), self.forward
-        )
+        self._back = _button("◀", "Back to the previous explanation", "Alt+Left", self.back)
+        self._forward = _button("▶", "Forward to the next explanation", "Alt+Right", self.forward)
         self.crumbs = linked_text()
         self.crumbs.setAccessibleName("Previous explanations")
         self.crumbs.linkActivated.connect(lambda place: self._go_to_place(int(place)))
@@ -442,7 +438,7 @@ def _flight(branch: Branch, subject: Subject) -> Flight | None:
     return flight_of(branch, subject.flight_id) if isinstance(subject, PickedMessage) else None
 
 
-def _button(text: str, tip: str, run: Callable[[], None]) -> QToolButton:
-    button = tool_button(text, tip=tip, name=tip.split("   ", maxsplit=1)[0])
+def _button(text: str, name: str, key: str, run: Callable[[], None]) -> QToolButton:
+    button = tool_button(text, tip=f"{name}   {native_keys(key)}", name=name)
     button.clicked.connect(run)
     return button

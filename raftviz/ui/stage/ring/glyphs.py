@@ -111,7 +111,7 @@ def server(p: QPainter, face: symbol_data.ServerFace, theme: Theme, family: str)
     if face.votes:
         _votes(p, face, theme)
     corner, size = QPointF(0.72, 0.72) * radius, 0.24 * radius
-    if face.status is Status.PAUSED and "paused" not in face.lines:
+    if face.status is Status.PAUSED and not face.shows_word:
         colored(p, pen(theme.text, 1.2), theme.surface).drawEllipse(corner, size, size)
         pause(p, corner, 0.45 * size, theme.text)
     if face.is_writing:

@@ -54,6 +54,7 @@ def server_sign(plan: RingLayout, state: StageState, server: ServerState) -> Ser
     votes = sorted(
         server.votes, key=lambda vote: (_VOTE_ORDER.index(vote[1]), vote[0].voter != server.id)
     )
+    lines = _lines(plan, server)
     face = ServerFace(
         server.name,
         first_with_color(server.term),
@@ -61,12 +62,13 @@ def server_sign(plan: RingLayout, state: StageState, server: ServerState) -> Ser
         server.status,
         plan.radius,
         plan.font,
-        _lines(plan, server),
+        lines,
         tuple([vote for _, vote in votes]),
         server.needed,
         dict(state.stripes).get(server.term, 0),
         server.is_broken,
         server.is_writing,
+        server.word in lines,
     )
     picked = tuple([vote for vote, _ in votes])
     return ServerSign(server.id, face, *plan.center(server.id), server.words, picked)

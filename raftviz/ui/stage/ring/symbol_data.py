@@ -69,6 +69,8 @@ class ServerFace:
     stripes: int = 0
     is_broken: bool = False
     is_writing: bool = False
+    shows_word: bool = False
+    """Whether one of the ``lines`` is the word for the role or status, such as “paused”."""
 
     @property
     def has_crown(self) -> bool:

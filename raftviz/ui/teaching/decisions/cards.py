@@ -1,6 +1,5 @@
 """The card that asks for a decision, and the card that judges the answer."""
 
-import re
 from collections.abc import Callable
 from functools import partial
 
@@ -152,4 +151,4 @@ class VerdictCard(QWidget):
             rule = RULES[decision.case.rule]
             column.addSpacing(6)
             column.addWidget(text_label(f"The rule ({rule.section})", tone="strong"))
-            column.addWidget(text_label(re.sub(r"^\d+\. ", "", rule.text), scale=READING_SCALE))
+            column.addWidget(text_label(rule.text, scale=READING_SCALE))

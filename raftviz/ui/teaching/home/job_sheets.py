@@ -9,6 +9,7 @@ from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons import catalog
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import obstacle_of
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.home.entrances import ENTRANCES, EXPLORE, TEACH
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet
@@ -41,7 +42,7 @@ PLANS = {
 def command_tile(action: QAction, wanted: HomeRequests) -> Tile:
     """Return the tile of a command. If the command cannot run now, the tile says what to do first."""
     id_, title = action.objectName(), action.text().replace("&&", "&")
-    obstacle = "" if action.isEnabled() else action.toolTip().partition("\n")[2]
+    obstacle = "" if action.isEnabled() else obstacle_of(action)
     tile = Tile(id_, title, obstacle or action.statusTip(), partial(wanted.command.emit, id_))
     tile.setEnabled(action.isEnabled())
     tile.title.setProperty("tone", None if action.isEnabled() else "muted")

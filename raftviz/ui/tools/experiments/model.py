@@ -110,10 +110,10 @@ def trial_near(
     return found
 
 
-def cell_text(series: Elections, statistic: str) -> str:
+def cell_text(series: Elections, statistic: str, separator: str = " ") -> str:
     """Return the text of a cell in the table in ms, such as “300 (287)”.
 
-    The number in parentheses is the result in the paper, if there is one.
+    The number in parentheses is the result in the paper, if there is one. It follows the ``separator``.
     """
     if not series.trials:
         measured = "–"
@@ -122,7 +122,7 @@ def cell_text(series: Elections, statistic: str) -> str:
     else:
         measured = f"{time_us / 1000:,.0f}"
     published = (n for n in PUBLISHED.get(series.timeouts, ()) if n.statistic == statistic)
-    return measured + "".join(f" ({number.time_ms})" for number in published)
+    return measured + "".join(f"{separator}({number.time_ms})" for number in published)
 
 
 def _time_of(series: Elections, statistic: str) -> float | None:

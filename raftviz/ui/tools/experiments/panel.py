@@ -59,6 +59,7 @@ class ResultTable(QTableWidget):
 
     def __init__(self) -> None:
         super().__init__(0, len(_COLUMNS))
+        self._results: list[failover.Elections] = []
         self.setHorizontalHeaderLabels(_COLUMNS)
         self.setAccessibleName("Results")
         self.setAccessibleDescription(
@@ -87,34 +88,31 @@ class ResultTable(QTableWidget):
 
     def show_results(self, results: list[failover.Elections], colors: Iterable[str]) -> None:
         """Show the times that have been measured so far."""
+        self._results = list(results)
         self.setRowCount(len(results))
         for row, (series, color) in enumerate(zip(results, colors, strict=True)):
             self._cell(row, 0).setData(Qt.ItemDataRole.DecorationRole, QColor(color))
-            texts = (series.timeouts.numbers, *(cell_text(series, name) for name in _STATISTICS))
-            for column, text in enumerate(texts):
-                is_longest = column == len(texts) - 1
-                cell = self._cell(row, column)
-                cell.setText(text)
-                cell.setData(
-                    Qt.ItemDataRole.UserRole, series.longest if is_longest else series.median
-                )
+            self._cell(row, 0).setText(series.timeouts.numbers)
+            for column in range(len(_COLUMNS)):
+                trial = series.longest if column == len(_COLUMNS) - 1 else series.median
+                self._cell(row, column).setData(Qt.ItemDataRole.UserRole, trial)
         self._fit()
+
+    def _write_times(self, separator: str) -> None:
+        for row, series in enumerate(self._results):
+            for column, statistic in enumerate(_STATISTICS, 1):
+                self._cell(row, column).setText(cell_text(series, statistic, separator))
 
     def _fit(self) -> None:
         """Make the table as high as its rows. In a narrow table, the paper's results get their own line."""
-        cells = [
-            self._cell(row, at) for row in range(self.rowCount()) for at in range(len(_COLUMNS))
-        ]
-        for cell in cells:
-            cell.setText(cell.text().replace("\n(", " ("))
+        self._write_times(" ")
         header = self.horizontalHeader()
         widths = (
             max(self.sizeHintForColumn(at), header.sectionSizeHint(at))
             for at in range(len(_COLUMNS))
         )
         if sum(widths) > self.viewport().width():
-            for cell in cells:
-                cell.setText(cell.text().replace(" (", "\n("))
+            self._write_times("\n")
         self.resizeColumnsToContents()
         self.resizeRowsToContents()
         self.setFixedHeight(header.sizeHint().height() + self.verticalHeader().length() + 6)

@@ -7,7 +7,7 @@ import attrs
 from raftviz.core.sim.history import Branch
 from raftviz.files.log_files import MAX_SHOWN
 from raftviz.tools.log_files.conclusions.evidence import CitedLine, Statement
-from raftviz.tools.log_files.log_recording import quote_start
+from raftviz.tools.log_files.log_recording import QuotingEvent, line_place
 from raftviz.tools.log_files.log_report import SUSPICIONS, LogReport, marked
 from raftviz.tools.log_files.sentences.quotations import MOST_SHOWN, UNEXPLAINED, omission_notes
 
@@ -41,12 +41,6 @@ class ReportRows:
 
     def __init__(self, report: LogReport, branch: Branch) -> None:
         self._report, self._branch = report, branch
-        self._events = {
-            f"{record.because[0].sentence.partition(': “')[0]}: ": number
-            for number, record in enumerate(branch.records(0, len(branch)))
-            if record.because
-        }
-        """The numbers of the events, by the beginning of their quotations."""
 
     def statements(self) -> Iterator[ReportRow | str]:
         """Yield the state at the end, and then the other parts of the report with their titles."""
@@ -85,20 +79,17 @@ class ReportRows:
     ) -> ReportRow:
         time = self._report.time_of(statement) if is_history else ""
         # A line that is not about Raft has no event.
-        event = next(
-            (found for found in map(self._event, statement.lines) if found is not None), None
-        )
+        event = next((found.number for found in map(self._event, statement.lines) if found), None)
         return ReportRow(marked(statement), time, statement, event, is_strong, is_history)
 
     def lines(self, statement: Statement) -> Iterator[ReportRow]:
         """Yield the lines that support a statement."""
         for line in sorted(statement.lines, key=lambda line: (line.time_us, line.line)):
-            start, event = quote_start(line.file, line.line), self._event(line)
-            if event is None:
-                yield ReportRow(start.removesuffix(": "))
+            place = line_place(line.file, line.line)
+            if event := self._event(line):
+                yield ReportRow(event.quotation, place, event=event.number, is_quote=True)
             else:
-                quote = self._branch[event].because[0].sentence.removeprefix(start)
-                yield ReportRow(quote, start.removesuffix(": "), event=event, is_quote=True)
+                yield ReportRow(place)
 
-    def _event(self, line: CitedLine) -> int | None:
-        return self._events.get(quote_start(line.file, line.line))
+    def _event(self, line: CitedLine) -> QuotingEvent | None:
+        return self._report.events.get((line.file, line.line))

@@ -49,14 +49,11 @@ def messages_html(moment: Moment) -> str:
 def without_keys(text: str) -> str:
     """Return a text without instructions that need the window, such as keys to press."""
     titles = {
-        key: command.title
+        key: command.on_paper or command.title.removesuffix("…")
         for command in (*COMMANDS, *DISK_COMMANDS, *MESSAGE_COMMANDS)
         for key in command.keys
     }
-    return on_paper(
-        text,
-        {key: re.sub(r" (to )?the selected \w+|…", "", title) for key, title in titles.items()},
-    )
+    return on_paper(text, titles)
 
 
 def text_html(markdown: str, pictures: Mapping[str, str] | None = None) -> str:

@@ -1,7 +1,6 @@
 """Creates a teacher's lessons and opens them in the editor, and the dialog *My lessons*."""
 
 from collections.abc import Callable
-from functools import partial
 from pathlib import Path
 
 from PySide6.QtWidgets import QPushButton
@@ -42,7 +41,9 @@ def write_lesson(context: AppContext) -> None:
             (
                 "copy",
                 "Edit a copy",
-                lambda: _create(context, partial(templates.copy_lesson, source)),
+                lambda: _create(
+                    context, lambda folder: (templates.copy_lesson(source, folder), "")
+                ),
             ),
             ("new", "New lesson", lambda: new_lesson(context)),
             ("cancel", "Cancel", lambda: None),
@@ -55,22 +56,22 @@ def new_lesson(context: AppContext, start: str | None = None, actions: str = "")
     ``templates.lesson_from`` describes ``start`` and ``actions``.
     """
     start = templates.start_of(context.session.session) if start is None else start
-    text = templates.lesson_from(start, actions)
 
-    def write(folder: Path) -> Path:
+    def write(folder: Path) -> tuple[Path, str]:
         path = templates.free_path(folder, "my-lesson")
         title = path.stem.replace("-", " ").capitalize()
-        written = text or "\n".join(filter(None, (templates.example_lesson("My lesson"), actions)))
-        write_atomically(path, written.replace("My lesson", title, 1).encode())
-        return path
+        text = templates.lesson_from(start, actions, title)
+        written = text or "\n".join(filter(None, (templates.example_lesson(title), actions)))
+        write_atomically(path, written.encode())
+        return path, FROM_THE_RUN if text else STANDARD_CLUSTER
 
-    _create(context, write, FROM_THE_RUN if text else STANDARD_CLUSTER)
+    _create(context, write)
 
 
-def _create(context: AppContext, write: Callable[[Path], Path], note: str = "") -> None:
-    """Call ``write`` with the folder of the user's lessons, and edit the file that it returns."""
+def _create(context: AppContext, write: Callable[[Path], tuple[Path, str]]) -> None:
+    """Call ``write`` with the folder of the user's lessons. It returns the file to edit, and a note about it."""
     try:
-        path = write(context.preferences.folder_for_own_files())
+        path, note = write(context.preferences.folder_for_own_files())
     except OSError as error:
         context.session.show_status(
             f"The lesson was not created ({error.strerror or error}), so choose another folder "
