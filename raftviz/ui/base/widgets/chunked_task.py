@@ -20,19 +20,24 @@ _STEPS = 1_000
 class BackgroundSteps(QTimer):
     """Runs a task in short steps without a dialog, while the user continues to work.
 
-    After some milliseconds, it calls ``paused`` and lets the window respond. At the end, it calls ``ended``
-    with the exception in ``failures`` that a step has raised, or with None.
+    After ``slice_s`` seconds (by default ``SLICE_S``), it calls ``paused`` and lets the window respond for
+    ``pause_ms``. At the end, it calls ``ended`` with the exception in ``failures`` that a step has raised, or
+    with None.
     """
 
     def __init__(
         self,
         parent: QObject,
         clock: Callable[[], float],
-        ended: Callable[[Exception | None], object],
-        failures: tuple[type[Exception], ...],
+        ended: Callable[[Exception | None], object] = lambda _: None,
+        failures: tuple[type[Exception], ...] = (),
         paused: Callable[[], object] = lambda: None,
+        *,
+        slice_s: float | None = None,
+        pause_ms: int = 0,
     ) -> None:
-        super().__init__(parent, singleShot=True)
+        super().__init__(parent, singleShot=True, interval=pause_ms)
+        self._slice_s = slice_s
         self._clock, self._ended, self._failures, self._paused = clock, ended, failures, paused
         self._steps: Generator[None, None, None] | None = None
         self.timeout.connect(self._slice)
@@ -40,7 +45,7 @@ class BackgroundSteps(QTimer):
     def begin(self, steps: Generator[None, None, None]) -> None:
         """Start a task. If another task is running, stop it."""
         self._steps = steps
-        self.start(0)
+        self.start()
 
     def begin_now(self, steps: Generator[None, None, None]) -> None:
         """Start a task, and run its first steps at once. A short task ends during this call."""
@@ -50,11 +55,12 @@ class BackgroundSteps(QTimer):
 
     def _slice(self) -> None:
         assert self._steps is not None
-        until, fault = self._clock() + SLICE_S, None
+        slice_s = SLICE_S if self._slice_s is None else self._slice_s
+        until, fault = self._clock() + slice_s, None
         try:
             for _ in self._steps:
                 if self._clock() >= until:
-                    self.start(0)
+                    self.start()
                     self._paused()
                     return
         except self._failures as error:

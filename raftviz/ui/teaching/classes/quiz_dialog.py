@@ -60,7 +60,7 @@ class QuizDialog(Dialog):
         # As the parent of the document, the browser would replace its pictures by empty ones.
         self.preview.setDocument(PageDocument(self))
         self.preview.document().setDocumentMargin(10)
-        self._background = BackgroundSteps(self, monotonic, lambda _: None, ())
+        self._background = BackgroundSteps(self, monotonic)
         self.finished.connect(self._background.stop)
         self.accepted.connect(lambda: save(self._result()))
         self.ok = push_button("OK", self.accept)

@@ -69,7 +69,7 @@ class SlideShow(QObject):
         self._started_s = self._session.clock()
         self.has_begun = False
         """Whether the teacher has begun the class, and no longer only prepares it."""
-        self._background = BackgroundSteps(self, self._session.clock, lambda _: None, ())
+        self._background = BackgroundSteps(self, self._session.clock)
         self._seconds = QTimer(self, interval=1000)
         self._seconds.timeout.connect(self.ticked)
         self._seconds.start()

@@ -3,15 +3,15 @@
 from collections.abc import Generator
 from time import perf_counter
 
-from PySide6.QtCore import QObject, QTimer, Signal
+from PySide6.QtCore import QObject, Signal
 
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.tools.consequences.consequence import Consequence, Continuation, find_consequence
 from raftviz.tools.consequences.future import Scene
-from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
 
 _SLICE_S = 0.006
@@ -58,8 +58,7 @@ class DecisionReview(QObject):
         self._waiting: ContinuationSession | None = None
         """The cluster at the decision, which the stage shows until the search has ended."""
         self._told: tuple[object, ...] = ()
-        self._timer = QTimer(self, interval=0)
-        self._timer.timeout.connect(self.search)
+        self._background = BackgroundSteps(self, perf_counter, slice_s=_SLICE_S)
         wrong = [answer for answer in decision.answers if not decision.is_right(answer)]
         for answer in sorted(wrong, key=lambda answer: abs(answer - decision.right))[
             :_MOST_PREPARED
@@ -95,28 +94,30 @@ class DecisionReview(QObject):
         if answer not in self._found and answer not in self._searches:
             checker = self._home.checker
             self._searches[answer] = find_consequence(checker, self._start, self.decision, answer)
-        self._timer.start()
+        self._background.begin(self._searching())
 
     def _stop_searches(self) -> None:
         self._searches.clear()
 
-    @guarded
     def search(self) -> None:
-        """Continue the searches for a few milliseconds. After an answer, only its search continues."""
-        answer = next(iter(self._searches), None) if self.answer is None else self.answer
-        if answer is None or answer not in self._searches:
-            self._timer.stop()
-            return
-        work, until_s = self._searches[answer], perf_counter() + _SLICE_S
-        try:
-            while perf_counter() < until_s:
-                next(work)
-        except StopIteration as end:
-            del self._searches[answer]
-            self._found[answer] = end.value
-            if self._waiting is self._controller.session:
-                self.show(answer)
-            self.changed.emit()
+        """Continue the searches at once, for a few milliseconds."""
+        self._background.begin_now(self._searching())
+
+    def _searching(self) -> Generator[None, None, None]:
+        """Perform the searches step by step. After an answer, only its search continues."""
+        while self._searches:
+            answer = next(iter(self._searches)) if self.answer is None else self.answer
+            if answer not in self._searches:
+                return
+            try:
+                next(self._searches[answer])
+            except StopIteration as end:
+                del self._searches[answer]
+                self._found[answer] = end.value
+                if self._waiting is self._controller.session:
+                    self.show(answer)
+                self.changed.emit()
+            yield
 
     def prepare(self, answer: int) -> None:
         """Find what a wrong answer causes, so that a ``ConsequenceView`` can offer to play it."""

@@ -1,16 +1,16 @@
 """Prepares the suggested lesson and calculates the pictures, in short slices while the home page is shown."""
 
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from contextlib import suppress
 from functools import partial
 from importlib import import_module
 from time import perf_counter
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, QRectF, QTimer
+from PySide6.QtCore import QObject, QRectF
 from PySide6.QtGui import QPainter
 
-from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.teaching.home.overview import Overview
 from raftviz.ui.teaching.home.page import HomePage
 from raftviz.ui.teaching.home.tiles import Miniature
@@ -40,27 +40,22 @@ class IdleWork(QObject):
         self._page = page
         self._pictures: dict[str | int, ClusterPicture] = {}
         self._steps: Iterator[None] = iter(())
-        self._timer = QTimer(self, interval=_PAUSE_MS)
-        self._timer.timeout.connect(self._work)
+        self._background = BackgroundSteps(self, perf_counter, slice_s=_SLICE_S, pause_ms=_PAUSE_MS)
 
     def start(self) -> None:
         """Show the known pictures on the current sheet, and begin to calculate the others."""
         self._steps = self._working(self._show_known())
-        self._timer.start()
+        self._background.begin(self._while_visible())
 
     def finish(self) -> None:
         """Do the remaining work at once, for example for a screenshot."""
         for _ in self._steps:
             pass
 
-    @guarded
-    def _work(self) -> None:
-        end = perf_counter() + _SLICE_S
-        if self._page.isVisible():
-            for _ in self._steps:
-                if perf_counter() > end:
-                    return
-        self._timer.stop()
+    def _while_visible(self) -> Generator[None, None, None]:
+        with suppress(StopIteration):
+            while self._page.isVisible():
+                yield next(self._steps)
 
     def _working(self, missing: list[str | int]) -> Iterator[None]:
         for module in _LESSON_MODULES:

@@ -1,12 +1,13 @@
 """Plays the effects of each action in a task, and notices actions that spoil a task."""
 
 from collections.abc import Generator
+from time import perf_counter
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, QTimer, Signal
+from PySide6.QtCore import QObject, Signal
 
-from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 
 if TYPE_CHECKING:
@@ -32,8 +33,7 @@ class TaskWatcher(QObject):
         self._plays_on = False
         """Whether the student has acted, and playback waits to learn how far the effects reach."""
         self._pause: object = None
-        self._timer = QTimer(self, interval=0)
-        self._timer.timeout.connect(self._look)
+        self._background = BackgroundSteps(self, perf_counter, slice_s=0)
         controller.state_changed.connect(self._follow)
         controller.acted.connect(self._acted)
         controller.playback_changed.connect(self.changed)
@@ -123,16 +123,17 @@ class TaskWatcher(QObject):
         self._attempt, self._progress, self._outlook, self._looking = attempt, progress, None, None
         if run is not None and attempt:
             self._looking = run.look_ahead.looking(run.current.copy(), run.reveals.present)
-            self._timer.start()
+            self._background.begin(self._looking_ahead())
         self.changed.emit()
 
-    @guarded
-    def _look(self) -> None:
-        looking, self._looking = self._looking, None
+    def _looking_ahead(self) -> Generator[None, None, None]:
+        while self._looking is not None:
+            self._look(self._looking)
+            yield
+
+    def _look(self, looking: "Generator[int | None, None, Outlook]") -> None:
+        self._looking = None
         try:
-            if looking is None:
-                self._timer.stop()
-                return
             stop_count, self._looking = next(looking), looking
             if self._plays_on and stop_count is not None:
                 self._plays_on = False

@@ -1,10 +1,10 @@
 """Runs a sitting: draws its rounds in idle time, opens each as a lesson, and stores the answers."""
 
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator
 from functools import partial
 
-from PySide6.QtCore import QObject, QTimer, Signal
+from PySide6.QtCore import QObject, Signal
 
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.lessons.rounds import round_lesson
@@ -13,8 +13,8 @@ from raftviz.teaching.practice.schedule import RuleStanding, standings, topics_t
 from raftviz.teaching.practice.sitting import Sitting
 from raftviz.teaching.rounds.round import Round, drawing
 from raftviz.ui.base.files.controller import DocumentController
-from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.lesson_sequence import UNSTORED
 
@@ -38,9 +38,13 @@ class PracticeController(QObject):
         self._next: Round | None = None
         self._is_waiting = False
         """Whether the next round must open as soon as it is drawn."""
-        self._work: Iterator[None] = iter(())
-        self._timer = QTimer(self, interval=_PAUSE_MS)
-        self._timer.timeout.connect(self._work_a_slice)
+        self._background = BackgroundSteps(
+            self,
+            time.perf_counter,
+            lambda _: self._end_drawing(),
+            slice_s=_SLICE_S,
+            pause_ms=_PAUSE_MS,
+        )
         self._lessons.active.changed.connect(self._store_answer)
         self._lessons.changed.connect(self._leave_to_next_student)
         context.session.session_changed.connect(self._stop_waiting)
@@ -108,23 +112,16 @@ class PracticeController(QObject):
 
     def _draw_next(self) -> None:
         assert self.sitting is not None
-        self._next, self._work = None, self._drawing(*self.sitting.plan_round())
-        self._timer.start()
+        self._next = None
+        self._background.begin(self._drawing(*self.sitting.plan_round()))
 
-    def _drawing(self, topic: str, number: int) -> Iterator[None]:
+    def _drawing(self, topic: str, number: int) -> Generator[None, None, None]:
         self._next = yield from drawing(topic, number)
 
     def _stop_waiting(self) -> None:
         self._is_waiting = False
 
-    @guarded
-    def _work_a_slice(self) -> None:
-        self._timer.stop()
-        end = time.perf_counter() + _SLICE_S
-        for _ in self._work:
-            if time.perf_counter() > end:
-                self._timer.start()
-                return
+    def _end_drawing(self) -> None:
         if self._is_waiting:
             self._is_waiting = False
             self.go_on()
