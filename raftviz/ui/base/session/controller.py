@@ -1,4 +1,4 @@
-"""Controls the open session: playback, actions, undo and selection.
+"""Controls the open session: moving in time, actions and undo.
 
 Panels connect to the signals of ``SessionController`` and call its methods. Therefore, panels do
 not depend on each other.
@@ -7,19 +7,12 @@ not depend on each other.
 import time
 from collections.abc import Callable
 
-from PySide6.QtCore import QSignalBlocker, QTimer, Signal
+from PySide6.QtCore import QSignalBlocker, Signal
 from PySide6.QtGui import QUndoStack
 
 from raftviz.core.explain.termless_text import text_without_terms
-from raftviz.core.session.held_event import HeldEvent
 from raftviz.core.session.selection import (
     Picked,
-    PickedClient,
-    PickedEvent,
-    PickedMessage,
-    PickedServer,
-    has_servers_of,
-    server_of,
 )
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor, Edit, EditError
@@ -27,17 +20,15 @@ from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.events import Acted
-from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, Moment, Record
-from raftviz.core.sim.host import Host
-from raftviz.core.sim.links.network import Flight
-from raftviz.core.sim.secrecy import Viewpoint
+from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.raft.addresses import Naming
 from raftviz.system.garbage_collection import scan_everything
-from raftviz.ui.base.session.player import SessionPlayer
+from raftviz.ui.base.session.explained_event import ExplainedEventFollower
 from raftviz.ui.base.session.second_branch import SecondBranch, Undoable
+from raftviz.ui.base.session.selector import SessionSelector
 
 
-class SessionController(SessionPlayer):
+class SessionController(SessionSelector):
     """Controls the open session and tells the panels when they must update.
 
     ``clock`` is a function that returns the real time in seconds.
@@ -83,19 +74,15 @@ class SessionController(SessionPlayer):
         """During ``show_aside``: the open session, its position and its selection."""
         self._shown_state = self._state
         session.on_edit = self._push
-        self._held_event = HeldEvent()
-        self._viewpoint: Viewpoint | None = None
-        self._reader = QTimer(self, interval=0)
-        """Runs while the milestones up to the displayed time are read, after a long jump."""
-        self._reader.timeout.connect(self._read_milestones)
-        self._held_event.follow(session, 0.0)  # a saved session does not begin at its start
+        self._explained = ExplainedEventFollower(self, self.refresh)
+        self._explained.changed.connect(self.explained_moment_changed)
         for signal in (
             self.session_changed,
             self.state_changed,
             self.time_advanced,
             self.playback_changed,
         ):
-            signal.connect(self._follow_events)
+            signal.connect(self._explained.follow)
 
     # Update the panels
 
@@ -134,13 +121,7 @@ class SessionController(SessionPlayer):
 
         If the selected object is not on the current branch, clear the selection.
         """
-        branch = self.session.branch
-        if self.selected is not None and self.session.spoilers.secrecy.viewpoint:
-            self.select(None)
-        if branch is not self._selected_on:
-            if self.selected is not None and not self._is_part_of(branch, self.selected):
-                self.select(None)
-            self._selected_on = branch
+        self._drop_hidden_selection()
         self._shown_state = self._state
         self.state_changed.emit()
 
@@ -155,32 +136,12 @@ class SessionController(SessionPlayer):
 
         This is a milestone, such as a commit or a crash, unless the user has stepped onto another event.
         """
-        if self._reader.isActive() or self.session.spoilers.secrecy.viewpoint:
-            return self.session.moment
-        return self._held_event.moment(self.session)
-
-    def _follow_events(self) -> None:
-        session, was_reading = self.session, self._reader.isActive()
-        if not session.milestones.is_near(session.branch, session.count):
-            self._reader.start()
-            self.explained_moment_changed.emit()
-            return
-        self._reader.stop()
-        viewpoint = session.spoilers.secrecy.viewpoint
-        is_deciding, self._viewpoint = viewpoint or self._viewpoint, viewpoint
-        if self._held_event.follow(session, self.clock()) or was_reading or is_deciding:
-            self.explained_moment_changed.emit()
-
-    def _read_milestones(self) -> None:
-        session = self.session
-        session.milestones.read_on(session.branch)
-        if session.milestones.is_near(session.branch, session.count):
-            self.refresh()
+        return self._explained.moment
 
     def rest(self) -> None:
         """Pause the playback, and stop all work in the background."""
         super().rest()
-        self._reader.stop()
+        self._explained.stop()
 
     # Control playback and move in time
 
@@ -288,19 +249,6 @@ class SessionController(SessionPlayer):
         """The number of violations found so far, on all branches."""
         beside = self.comparing.beside
         return len(self.session.checker.violations) if beside is None else beside.violation_count
-
-    def _is_part_of(self, branch: Branch, picked: Picked) -> bool:
-        """Return whether ``branch`` also contains the selected object.
-
-        Different messages on two branches can have the same id. A message is on both branches only
-        if both branches contain the event that sent the message.
-        """
-        if isinstance(picked, PickedMessage):
-            sent = picked.flight_id // FLIGHTS_PER_EVENT
-            return sent < branch.shared_with(self._selected_on)
-        if isinstance(picked, PickedClient):
-            return self.session.history.part_at(branch, picked.id, len(branch)) is not None
-        return has_servers_of(picked, self.session.history.start.hosts)
 
     def step(self) -> None:
         """Go to the next event. In a comparison, this event can be on either of the two branches."""
@@ -450,68 +398,6 @@ class SessionController(SessionPlayer):
 
     def _push(self, edit: Edit) -> None:
         self._undo_stack.push(Undoable(self.comparing.bound(edit)))
-
-    # Selection
-
-    @property
-    def selected_or_important(self) -> Picked | PickedEvent | None:
-        """The selected object. After a pause, this can be an event instead.
-
-        If nothing is selected, this is the last important event. If a server is selected, it is the last
-        important event of this server, because its very last event is often only a heartbeat.
-        """
-        session, selected = self.session, self.selected
-        if self._paused_at == (session.branch, session.count) and (
-            selected is None or isinstance(selected, PickedServer)
-        ):
-            server = 0 if selected is None else selected.id
-            number = session.milestones.last_stop(session.branch, session.count, server)
-            return selected if number is None else PickedEvent(number, server)
-        return selected
-
-    def select_next_message(self, step: int = 1) -> None:
-        """Select the message in flight that was sent after the selected message.
-
-        If ``step`` is -1, select the message that was sent before the selected message.
-        """
-        flights = sorted(self.session.moment.state.flights)
-        if not flights:
-            self.show_status("No message is in flight.")
-            return
-        at = -1 if step > 0 else 0
-        if isinstance(self.selected, PickedMessage) and self.selected.flight_id in flights:
-            at = flights.index(self.selected.flight_id)
-        self.select(PickedMessage(flights[(at + step) % len(flights)]))
-
-    @property
-    def selected_server(self) -> int | None:
-        """The id of the selected server, or None."""
-        return server_of(self.selected)
-
-    @property
-    def selected_address(self) -> int:
-        """The number of the selected server or client, or 0.
-
-        The numbers of clients are negative.
-        """
-        picked = self.selected
-        return picked.id if isinstance(picked, PickedClient) else server_of(picked) or 0
-
-    @property
-    def selected_host(self) -> Host | None:
-        """The state of the selected server at the displayed time, or None."""
-        server, moment = self.selected_server, self.session.moment
-        if server is None or server not in moment.history.start.hosts:
-            return None
-        return moment.history.host_at(moment.branch, server, moment.count)
-
-    @property
-    def selected_flight(self) -> Flight | None:
-        """The selected message. If the message is no longer in flight, this is None."""
-        picked, session = self.selected, self.session
-        if not isinstance(picked, PickedMessage):
-            return None
-        return session.branch.flights(session.count).get(picked.flight_id)
 
     def _say_violation(self) -> None:
         beside = self.comparing.beside

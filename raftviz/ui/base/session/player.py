@@ -1,4 +1,4 @@
-"""Plays the session that the window shows, and stores which object is selected."""
+"""Plays the session that the window shows."""
 
 import time
 from collections.abc import Callable
@@ -8,17 +8,15 @@ from pathlib import Path
 from PySide6.QtCore import QObject, Qt, QTimer, Signal
 
 from raftviz.core.session.playback import Playback, nearest_speed
-from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch
-from raftviz.ui.base.session.picture_question import PictureQuestion
 
 FRAME_MS = 16
 """The interval between two frames in ms: about 60 frames per second."""
 
 
 class SessionPlayer(QObject):
-    """Plays a session and stores which object is selected.
+    """Plays a session.
 
     ``clock`` is a function that returns the real time in seconds.
     """
@@ -30,10 +28,6 @@ class SessionPlayer(QObject):
 
     This happens only if the speed is set to *Auto*.
     """
-    selection_changed = Signal()
-    """Emitted when another object was selected, or when the selection was cleared."""
-    picture_question_changed = Signal()
-    """Emitted when a question on the stage was asked, changed or removed."""
     said = Signal(str)
     """Emitted with a sentence for the status bar."""
     open_failed = Signal(str)
@@ -47,9 +41,6 @@ class SessionPlayer(QObject):
     def __init__(self, session: Session, clock: Callable[[], float] = time.monotonic) -> None:
         super().__init__()
         self.session = session
-        self.selected: Picked | None = None
-        self.picture_question: PictureQuestion | None = None
-        self._selected_on = session.branch
         self._paused_at: tuple[Branch, int] | None = None
         """The branch and the number of events when the user paused the playback.
 
@@ -141,24 +132,3 @@ class SessionPlayer(QObject):
         """
         self.session.playback.change_speed(steps)
         self.set_speed(self.session.playback.speed)
-
-    def ask_on_picture(self, question: PictureQuestion | None) -> None:
-        """Let clicks on the stage answer a question. After None, they select objects again."""
-        if question != self.picture_question:
-            self.picture_question = question
-            if question is not None:
-                self.select(None)
-            self.picture_question_changed.emit()
-
-    def select(self, picked: Picked | None) -> None:
-        """Select an object, such as a server or a message.
-
-        If ``picked`` is None, clear the selection. While a student decides for a server, nothing is selected,
-        because the commands for an object would reveal its state.
-        """
-        if self.session.spoilers.secrecy.viewpoint:
-            picked = None
-        self._selected_on = self.session.branch
-        if picked != self.selected:
-            self.selected = picked
-            self.selection_changed.emit()

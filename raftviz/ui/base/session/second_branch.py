@@ -16,7 +16,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Edit
 from raftviz.core.sim.history import Branch
 from raftviz.ui.base.qt.qt_guard import guarded
-from raftviz.ui.base.session.player import SessionPlayer
+from raftviz.ui.base.session.selector import SessionSelector
 
 if TYPE_CHECKING:
     from raftviz.core.compare.event_differences import Side
@@ -67,7 +67,7 @@ class SecondBranch(QObject):
     read_on = Signal()
     """Emitted when more events of the two branches were compared. There can be new differences."""
 
-    def __init__(self, controller: SessionPlayer, refresh: Callable[[], None]) -> None:
+    def __init__(self, controller: SessionSelector, refresh: Callable[[], None]) -> None:
         """Create the object. ``refresh`` is a function that updates all panels."""
         super().__init__(controller)
         self._controller = controller

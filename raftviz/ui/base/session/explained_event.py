@@ -1,0 +1,60 @@
+"""Chooses the event that the text below the stage explains."""
+
+from collections.abc import Callable
+
+from PySide6.QtCore import QObject, QTimer, Signal
+
+from raftviz.core.session.held_event import HeldEvent
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import Viewpoint
+from raftviz.ui.base.session.player import SessionPlayer
+
+
+class ExplainedEventFollower(QObject):
+    """Follows the milestones of a player's session.
+
+    After a long jump, it reads the milestones in the background, and then calls ``refresh``.
+    """
+
+    changed = Signal()
+    """Emitted when another event must be explained."""
+
+    def __init__(self, player: SessionPlayer, refresh: Callable[[], None]) -> None:
+        super().__init__(player)
+        self._player, self._refresh = player, refresh
+        self._held_event = HeldEvent()
+        self._viewpoint: Viewpoint | None = None
+        self._reader = QTimer(self, interval=0)
+        """Runs while the milestones up to the displayed time are read, after a long jump."""
+        self._reader.timeout.connect(self._read_milestones)
+        self._held_event.follow(player.session, 0.0)  # a saved session does not begin at its start
+
+    @property
+    def moment(self) -> Moment:
+        """The state of the simulation after the explained event."""
+        if self._reader.isActive() or self._player.session.spoilers.secrecy.viewpoint:
+            return self._player.session.moment
+        return self._held_event.moment(self._player.session)
+
+    def follow(self) -> None:
+        """Choose the event for the displayed time."""
+        session, was_reading = self._player.session, self._reader.isActive()
+        if not session.milestones.is_near(session.branch, session.count):
+            self._reader.start()
+            self.changed.emit()
+            return
+        self._reader.stop()
+        viewpoint = session.spoilers.secrecy.viewpoint
+        is_deciding, self._viewpoint = viewpoint or self._viewpoint, viewpoint
+        if self._held_event.follow(session, self._player.clock()) or was_reading or is_deciding:
+            self.changed.emit()
+
+    def _read_milestones(self) -> None:
+        session = self._player.session
+        session.milestones.read_on(session.branch)
+        if session.milestones.is_near(session.branch, session.count):
+            self._refresh()
+
+    def stop(self) -> None:
+        """Stop reading in the background."""
+        self._reader.stop()
