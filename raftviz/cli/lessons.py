@@ -23,8 +23,10 @@ from raftviz.system.plurals import counted
 from raftviz.system.terminal_command import terminal_command
 from raftviz.teaching.homework.assignment_check import check_with_homework
 from raftviz.teaching.lessons import catalog
-from raftviz.teaching.lessons.authoring.checker import SEEDS, LessonFault, find_warnings
+from raftviz.teaching.lessons.authoring.checker import SEEDS
 from raftviz.teaching.lessons.authoring.extra_faults import find_fragile_answers
+from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
+from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
 from raftviz.teaching.lessons.authoring.templates import example_lesson
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.progress.class_report import class_report, report_text

@@ -34,12 +34,8 @@ from raftviz.teaching.lessons.sharing.shared_run import SharedRun, shared_step
 from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
 from raftviz.teaching.lessons.slides.example_tests import with_example_test
 from raftviz.teaching.lessons.slides.moments import picture_of
-from raftviz.teaching.lessons.slides.slides import (
-    PreparedSlide,
-    SharedSlides,
-    SlideError,
-    preparing,
-)
+from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError
+from raftviz.teaching.lessons.slides.slides import SharedSlides, preparing
 from raftviz.teaching.lessons.source import GeneratedLesson, LessonNotFoundError, LessonSource
 
 if TYPE_CHECKING:

@@ -3,7 +3,7 @@
 from selenium.webdriver import Keys
 
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
-from raftviz.teaching.lessons.model import DecisionQuestion
+from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from tests.browsers.test_pages import browser, started  # noqa: F401 - fixtures
 from tests.ui.teaching.share.pages import write_page

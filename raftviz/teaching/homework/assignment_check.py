@@ -9,7 +9,8 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.own_question import question_lesson, question_of
 from raftviz.teaching.lessons import catalog
-from raftviz.teaching.lessons.authoring.checker import LessonFault, check_lesson
+from raftviz.teaching.lessons.authoring.checker import check_lesson
+from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.slides.class_plan import read_plan, read_plan_bytes
 from raftviz.teaching.lessons.slides.embedded_files import embedded_lesson, lesson_directive
 from raftviz.teaching.lessons.source import LessonSource, LessonText

@@ -9,11 +9,11 @@ from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.recorded_actions import RecordedActions, RecordError
 from raftviz.teaching.lessons.authoring.templates import start_of
-from raftviz.teaching.lessons.model import Option, Question
 from raftviz.teaching.lessons.parsing.directive import Directive, directive_text
 from raftviz.teaching.lessons.parsing.outline import id_from
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS
+from raftviz.teaching.lessons.questions import Option, Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.moments import (

@@ -14,10 +14,10 @@ from raftviz.teaching.homework.gradebook import AnswerResult, Effort, ItemScore,
 from raftviz.teaching.homework.submission import Submission
 from raftviz.teaching.homework.work_matching import FormerWork, former_work
 from raftviz.teaching.lessons.answers import answer_words, belief_text
-from raftviz.teaching.lessons.model import Question
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.evidence import Evidence, Forfeit, task_id
 from raftviz.teaching.lessons.progress.evidence_replay import FirstAnswer, replay
+from raftviz.teaching.lessons.questions import Question
 
 _CACHED_ITEMS = 32
 

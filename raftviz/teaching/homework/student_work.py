@@ -12,9 +12,11 @@ from raftviz.teaching.homework.graded_file import GradedFile
 from raftviz.teaching.homework.item_versions import ItemChange
 from raftviz.teaching.homework.work_matching import FormerWork, former_work
 from raftviz.teaching.lessons.answers import SolvedLesson, answer_words, solving_lesson
-from raftviz.teaching.lessons.model import Lesson, Question, Task
+from raftviz.teaching.lessons.blocks import Task
+from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.progress.evidence import Evidence, task_id
 from raftviz.teaching.lessons.progress.evidence_replay import FirstAnswer, replay
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 
 _ADDED = "This item was not in the student's version of the assignment."

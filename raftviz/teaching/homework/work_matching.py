@@ -21,12 +21,12 @@ from raftviz.teaching.homework.item_versions import (
 from raftviz.teaching.homework.submission import Submission
 from raftviz.teaching.homework.undone_typos import before_typo
 from raftviz.teaching.lessons.editions import edition_of, work_keys
-from raftviz.teaching.lessons.model import Question
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS
 from raftviz.teaching.lessons.pointing import PointQuestion
 from raftviz.teaching.lessons.progress.evidence import Evidence, is_task_id, step_ids
 from raftviz.teaching.lessons.progress.evidence_store import EvidenceStore, FirstTry
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.source import LessonNotFoundError
 
 UNKNOWN_VERSION = (

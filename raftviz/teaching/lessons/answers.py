@@ -15,8 +15,9 @@ from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import name
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.model import DecisionQuestion, Lesson, Question
+from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
 

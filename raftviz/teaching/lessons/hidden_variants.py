@@ -14,8 +14,10 @@ from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
 from raftviz.core.sim.actions.types import EnableVariant, VariantAction
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.input_errors import did_you_mean
-from raftviz.teaching.lessons.model import Bugfix, Lesson, LessonHead, Question, StatementBlock
+from raftviz.teaching.lessons.blocks import Bugfix, StatementBlock
+from raftviz.teaching.lessons.model import Lesson, LessonHead
 from raftviz.teaching.lessons.parsing.outline import FrontMatter
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 
 _PLACEHOLDER = re.compile(r"(\bvariant(?:-on |-off |:)|\{write\} )hidden\b")

@@ -22,7 +22,7 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.state_view import StateView, StoredEntry
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
-from raftviz.teaching.lessons.model import Option, Question
+from raftviz.teaching.lessons.questions import Option, Question
 
 MOST_TARGETS = 30
 """The scripts of shared pages calculate with 31 bits."""

@@ -6,6 +6,8 @@ from collections.abc import Iterable
 from raftviz.core.scenario.syntax_tree import ActionStatement, RunEvents
 from raftviz.core.sim.actions import types as acts
 from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.blocks import Block, Prose, Solution, Task, ViewDirective, WritingTask
+from raftviz.teaching.lessons.questions import Question
 
 STEPPING = ("step-back-by", "step-by")
 """The ids of the commands that go to the previous event and to the next event."""
@@ -47,7 +49,7 @@ def tools_of(lesson: model.Lesson, step: model.LessonStep) -> tuple[str, ...]:
     if _student_chooses(lesson):
         return (*STEPPING, *(id_ for id_ in _TOOLS if id_ in named or id_ in _USUAL_TOOLS))
     solution = [
-        statement.statement for block in step.all(model.Solution) for statement in block.statements
+        statement.statement for block in step.all(Solution) for statement in block.statements
     ]
     done = [statement.act for statement in solution if isinstance(statement, ActionStatement)]
     used = {id_ for act in done for id_ in _tools_for(act)}
@@ -65,7 +67,7 @@ def _tools_for(act: object) -> list[str]:
 
 def panels_of(step: model.LessonStep) -> set[str]:
     """Return the ids of the panels that the directives of a step name."""
-    return {panel for watch in step.all(model.ViewDirective) for panel in watch.panels}
+    return {panel for watch in step.all(ViewDirective) for panel in watch.panels}
 
 
 def mentions_timeline(step: model.LessonStep) -> bool:
@@ -76,7 +78,7 @@ def mentions_timeline(step: model.LessonStep) -> bool:
 def uses_rules(lesson: model.Lesson, step: model.LessonStep) -> bool:
     """Return whether the student needs the steps of the servers' decisions."""
     is_about_rules = "rules" in panels_of(step) or "(rule:" in _text_of(step.blocks)
-    return is_about_rules or bool(lesson.candidates or step.all(model.WritingTask))
+    return is_about_rules or bool(lesson.candidates or step.all(WritingTask))
 
 
 def has_mentioned_bugs(lesson: model.Lesson, number: int) -> bool:
@@ -89,15 +91,15 @@ def _student_chooses(lesson: model.Lesson) -> bool:
     return lesson.is_challenge or bool(lesson.candidates)
 
 
-def _text_of(blocks: Iterable[model.Block]) -> str:
+def _text_of(blocks: Iterable[Block]) -> str:
     """Return the prose, the tasks and the questions among these blocks, as one line."""
     texts = []
     for block in blocks:
         match block:
-            case model.Prose():
+            case Prose():
                 texts.append(block.text)
-            case model.Task():
+            case Task():
                 texts.append(block.sentence)
-            case model.Question():
+            case Question():
                 texts.append(block.question)
     return " ".join(" ".join(texts).split())

@@ -3,7 +3,7 @@
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QColor, QPainter, QPaintEvent
 
-from raftviz.teaching.lessons.slides.slides import PreparedSlide
+from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide
 from raftviz.teaching.lessons.slides.stop_pages import longest_log
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.overlay import Overlay

@@ -12,7 +12,8 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.picture_pages import shown_page
 from raftviz.teaching.lessons.sharing.shared_run import shared_session, shared_step
 from raftviz.teaching.lessons.slides.class_plan import read_plan
-from raftviz.teaching.lessons.slides.slides import SlideError, preparing
+from raftviz.teaching.lessons.slides.prepared_slide import SlideError
+from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.teaching.lessons.slides.stop_pages import stop_pages
 
 BASIC, NORMAL, FULL = LEVELS

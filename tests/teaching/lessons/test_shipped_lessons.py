@@ -8,7 +8,8 @@ from itertools import chain
 
 import pytest
 
-from raftviz.teaching.lessons.authoring.checker import find_warnings
+from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
+from raftviz.teaching.lessons.blocks import MeasurementTask, Task
 from raftviz.teaching.lessons.catalog import (
     LessonFile,
     check_file,
@@ -16,9 +17,9 @@ from raftviz.teaching.lessons.catalog import (
     names_of,
     read_file,
 )
-from raftviz.teaching.lessons.model import DecisionQuestion, MeasurementTask, Task
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.pointing import PointQuestion
+from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
 

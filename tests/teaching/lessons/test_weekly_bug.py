@@ -9,9 +9,10 @@ from click.testing import CliRunner
 from raftviz.cli.lessons import lessons
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons import catalog, weekly_bug
-from raftviz.teaching.lessons.authoring.checker import find_warnings
+from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
+from raftviz.teaching.lessons.blocks import ViewDirective
 from raftviz.teaching.lessons.hidden_variants import hidden_variants
-from raftviz.teaching.lessons.model import Lesson, ViewDirective
+from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.source import LessonNotFoundError, weekly_bug_source
 

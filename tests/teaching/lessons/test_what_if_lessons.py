@@ -6,8 +6,9 @@ import pytest
 from raftviz.core.properties.leases import CLOCKS
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.model import FuturesTask, Prose, Question
+from raftviz.teaching.lessons.blocks import FuturesTask, Prose
 from raftviz.teaching.lessons.parsing import futures_tasks
+from raftviz.teaching.lessons.questions import Question
 from raftviz.tools.futures.computation import Futures
 from raftviz.tools.futures.outcome import Fate
 from raftviz.tools.futures.question import FollowedEntry, FuturesQuestion

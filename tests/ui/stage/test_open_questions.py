@@ -17,14 +17,16 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.system.generators import result_of
 from raftviz.teaching.homework.own_question import question_lesson
+from raftviz.teaching.lessons.blocks import ViewDirective
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.final_test.generator import final_test
 from raftviz.teaching.lessons.final_test.question import RoundQuestion
-from raftviz.teaching.lessons.model import Lesson, ViewDirective
+from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.slides.class_plan import read_plan
-from raftviz.teaching.lessons.slides.slides import PreparedSlide, preparing
+from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide
+from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.teaching.lessons.source import final_test_source
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.teaching.rounds.topics import TOPICS

@@ -3,7 +3,7 @@
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import duration_text
 from raftviz.system.generators import result_of
-from raftviz.teaching.lessons.model import DecisionQuestion, message_words
+from raftviz.teaching.lessons.questions import DecisionQuestion, message_words
 from raftviz.teaching.lessons.running.arrival import arrivals
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.rounds.round import tempting_answer

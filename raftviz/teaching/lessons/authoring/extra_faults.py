@@ -8,8 +8,9 @@ from raftviz.core.sim.actions.types import Action, Crash, Partition
 from raftviz.raft.addresses import name
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.answers import answer_words
-from raftviz.teaching.lessons.authoring.checker import LessonFault
-from raftviz.teaching.lessons.model import Lesson, Question
+from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
+from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.explanations import fits_explanation
 from raftviz.teaching.lessons.running.runner import LessonRun
 

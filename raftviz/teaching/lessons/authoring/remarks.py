@@ -5,7 +5,8 @@ from multiprocessing.connection import Connection
 from pathlib import Path
 
 from raftviz.teaching.lessons import catalog
-from raftviz.teaching.lessons.authoring.checker import LessonFault, find_warnings
+from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
+from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
 
 Remarks = tuple[list[LessonFault], list[LessonFault]]
 """The errors and the warnings of a lesson."""

@@ -4,7 +4,7 @@ import re
 
 from raftviz.core.scenario.typed_text import keyword, whole_number
 from raftviz.core.sim.history import Moment
-from raftviz.teaching.lessons.model import FuturesTask
+from raftviz.teaching.lessons.blocks import FuturesTask
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.running.step_progress import StepProgress, shared_events
 from raftviz.tools.futures.question import RUNS, FollowedEntry, FuturesQuestion

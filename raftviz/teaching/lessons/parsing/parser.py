@@ -30,6 +30,22 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.blocks import (
+    Block,
+    Bugfix,
+    FuturesTask,
+    GraphTask,
+    Hint,
+    LessonAction,
+    Notes,
+    Prose,
+    RunComparison,
+    Solution,
+    Task,
+    TextBlock,
+    ViewDirective,
+    WritingTask,
+)
 from raftviz.teaching.lessons.hidden_variants import read_candidates, with_drawn_name, without_name
 from raftviz.teaching.lessons.parsing.decision_parser import parse_decision
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
@@ -50,6 +66,7 @@ from raftviz.teaching.lessons.parsing.outline import (
 )
 from raftviz.teaching.lessons.parsing.point_parser import parse_point
 from raftviz.teaching.lessons.parsing.question_parser import parse_question
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.challenge import read_rules
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.tools.experiments.failover import GRAPHS
@@ -211,7 +228,7 @@ class _Reader:
             blocks = [tokens[at] for at in parts[number + 1 : following]]
             yield _step(title, line, [*self._blocks(blocks, first)], details)
 
-    def _blocks(self, tokens: list[Token], first: int) -> Iterator[model.Block]:
+    def _blocks(self, tokens: list[Token], first: int) -> Iterator[Block]:
         """Yield the blocks of a step, such as paragraphs and tasks.
 
         The line numbers in the tokens begin after the line ``first``.
@@ -225,11 +242,11 @@ class _Reader:
                 raise ScriptError(message, begin + 1, 1)
             directive = read_directive(token, begin) if token.type == "fence" else None
             if directive is None:
-                yield self._text(model.Prose, "\n".join(self.lines[begin:end]), begin + 1)
+                yield self._text(Prose, "\n".join(self.lines[begin:end]), begin + 1)
             elif self._is_for_drawn_bug(directive):
                 yield self._block(directive)
 
-    def _text(self, kind: type[model.TextBlock], text: str, line: int) -> model.TextBlock:
+    def _text(self, kind: type[TextBlock], text: str, line: int) -> TextBlock:
         """Create a block with a text that begins in this line, and store the links in the text."""
         for reference, target, at in references(text):
             self.links.setdefault((reference, target), line + at)
@@ -254,7 +271,7 @@ class _Reader:
         directive.rest = ""
         return self.hidden_variant in names
 
-    def _block(self, directive: Directive) -> model.Block:
+    def _block(self, directive: Directive) -> Block:
         if directive.name not in _DIRECTIVES:
             message = f"unknown directive “{{{directive.name}}}”"
             raise directive.error(message + did_you_mean(directive.name, _DIRECTIVES))
@@ -278,54 +295,54 @@ class _Reader:
         read = read_statements(directive.text, self.draft, directive.line + 1)
         return tuple(map(without_name, read))
 
-    def until(self, directive: Directive) -> model.Block:
+    def until(self, directive: Directive) -> Block:
         condition = self._condition(" ".join(directive.lines), directive.line + 1)
-        return model.Task(directive.line, directive.sentence, condition)
+        return Task(directive.line, directive.sentence, condition)
 
-    def measure(self, directive: Directive) -> model.Block:
+    def measure(self, directive: Directive) -> Block:
         graph, titles = directive.text.strip(), [graph.title for graph in GRAPHS]
         if graph not in titles:
             raise directive.error(f"unknown graph “{graph}”; write “{'” or “'.join(titles)}”")
         never = self._condition("time < 0", directive.line)
-        return model.GraphTask(directive.line, directive.sentence, never, graph)
+        return GraphTask(directive.line, directive.sentence, never, graph)
 
-    def futures(self, directive: Directive) -> model.Block:
+    def futures(self, directive: Directive) -> Block:
         never = self._condition("time < 0", directive.line)
         question = read_futures_question(directive)
-        return model.FuturesTask(directive.line, directive.sentence, never, question)
+        return FuturesTask(directive.line, directive.sentence, never, question)
 
-    def do(self, directive: Directive) -> model.Block:
+    def do(self, directive: Directive) -> Block:
         word, _, text = directive.rest.partition(" ")
         if directive.rest and (word != "when" or not text):
             raise directive.error("after “{do}”, only “when” and a condition are allowed")
         when = self._condition(text, directive.line) if text else None
-        return model.LessonAction(directive.line, self._statements(directive), when)
+        return LessonAction(directive.line, self._statements(directive), when)
 
-    def solution(self, directive: Directive) -> model.Block:
-        return model.Solution(directive.line, self._statements(directive))
+    def solution(self, directive: Directive) -> Block:
+        return Solution(directive.line, self._statements(directive))
 
-    def hint(self, directive: Directive) -> model.Block:
+    def hint(self, directive: Directive) -> Block:
         if not directive.whole_text:
             raise directive.error("“{hint}” needs a text")
-        return self._text(model.Hint, directive.whole_text, directive.line)
+        return self._text(Hint, directive.whole_text, directive.line)
 
-    def paragraph(self, directive: Directive) -> model.Block:
+    def paragraph(self, directive: Directive) -> Block:
         if directive.rest:
             message = "after “{paragraph}”, only “if” and bugs from the line “variant: hidden …” are allowed"
             raise directive.error(message)
-        return self._text(model.Prose, directive.text, directive.line + 1)
+        return self._text(Prose, directive.text, directive.line + 1)
 
-    def notes(self, directive: Directive) -> model.Block:
-        return model.Notes(directive.line, directive.whole_text)
+    def notes(self, directive: Directive) -> Block:
+        return Notes(directive.line, directive.whole_text)
 
-    def bugfix(self, directive: Directive) -> model.Block:
+    def bugfix(self, directive: Directive) -> Block:
         bug, _, correct = directive.text.partition("\n---\n")
         if not (bug.strip() and correct.strip()):
             message = "“{bugfix}” needs code with a bug, then a line “---”, then the correct code"
             raise directive.error(message)
-        return model.Bugfix(directive.line, bug, correct)
+        return Bugfix(directive.line, bug, correct)
 
-    def write(self, directive: Directive) -> model.Block:
+    def write(self, directive: Directive) -> Block:
         rule, _, variant = map(str.strip, keyword(directive.rest).partition(" "))
         if rule in VARIANTS:
             # The lesson contains “{write} hidden”, and the name of the bug has replaced “hidden”.
@@ -340,17 +357,17 @@ class _Reader:
         if variant and (changed := VARIANTS[variant].rule) != rule:
             message = f"the variant “{variant}” changes the rule “{changed}”, and not “{rule}”"
             raise directive.error(message)
-        return model.WritingTask(directive.line, rule, variant)
+        return WritingTask(directive.line, rule, variant)
 
-    def compare(self, directive: Directive) -> model.Block:
+    def compare(self, directive: Directive) -> Block:
         if not self.candidates:
             message = "“{compare}” needs the line “variant: hidden …” in the front matter"
             raise directive.error(message)
         if directive.whole_text:
             raise directive.error("“{compare}” cannot contain text")
-        return model.RunComparison(directive.line)
+        return RunComparison(directive.line)
 
-    def watch(self, directive: Directive) -> model.Block:
+    def watch(self, directive: Directive) -> Block:
         values = directive.settings(
             {"panels", "speed", "highlight", "pause", "select", "show", "hide"}
         )
@@ -373,7 +390,7 @@ class _Reader:
         selected = among("select", "server", servers)
         if len(selected) > 1:
             raise directive.error("“select” must name one server, such as S1", values["select"][1])
-        return model.ViewDirective(
+        return ViewDirective(
             directive.line,
             tuple(listed("panels", "panel", PANEL_TITLES, panel_id)),
             self._speed(directive, *values["speed"]) if "speed" in values else None,
@@ -391,13 +408,13 @@ class _Reader:
             raise directive.error("the speed must be from 1/1000 to 100, such as 1/50", at)
         return speed
 
-    def decide(self, directive: Directive) -> model.Block:
+    def decide(self, directive: Directive) -> Block:
         return parse_decision(directive, self.servers, self.links, self.decision_ids)
 
-    def point(self, directive: Directive) -> model.Block:
+    def point(self, directive: Directive) -> Block:
         return parse_point(directive, self.servers, self.links)
 
-    def predict(self, directive: Directive) -> model.Block:
+    def predict(self, directive: Directive) -> Block:
         return parse_question(
             directive, self.servers, self.candidates, self.hidden_variant, self.links
         )
@@ -409,7 +426,7 @@ def _lines_of(token: Token) -> list[int]:
     return token.map
 
 
-def _check_ids(kind: str, things: Iterable[model.LessonStep | model.Question], form: str) -> None:
+def _check_ids(kind: str, things: Iterable[model.LessonStep | Question], form: str) -> None:
     """Raise ScriptError if two steps or two questions have the same id."""
     lines: dict[str, int] = {}
     for thing in things:
@@ -422,31 +439,29 @@ def _check_ids(kind: str, things: Iterable[model.LessonStep | model.Question], f
         lines[thing.id] = thing.line
 
 
-def _step(
-    title: str, line: int, blocks: list[model.Block], details: DetailChange
-) -> model.LessonStep:
+def _step(title: str, line: int, blocks: list[Block], details: DetailChange) -> model.LessonStep:
     """Create a step. Consecutive paragraphs become one block."""
     words, own, former = split_title(title)
     if not words:
         raise ScriptError("the heading of the step is empty; add a title after “#”", line, 1)
     if not blocks:
         raise ScriptError(f"the step “{title}” is empty; add text below its heading", line, 1)
-    joined: list[model.Block] = []
+    joined: list[Block] = []
     for kind, group in groupby(blocks, type):
         same = [*group]
-        if kind is model.Prose:
-            texts = (block.text for block in same if isinstance(block, model.Prose))
-            same = [model.Prose(same[0].line, "\n\n".join(texts))]
+        if kind is Prose:
+            texts = (block.text for block in same if isinstance(block, Prose))
+            same = [Prose(same[0].line, "\n\n".join(texts))]
         joined += same
     _check_behind_questions(joined)
     for block in joined:
-        if isinstance(block, model.ViewDirective):
+        if isinstance(block, ViewDirective):
             details = details.then(block.details)
     ids = [own_or_derived_id(id_, words, STEP_ID, line) for id_ in (own, *former)]
     return model.LessonStep(words, line, tuple(joined), ids[0], details, tuple(ids[1:]))
 
 
-def _check_behind_questions(blocks: list[model.Block]) -> None:
+def _check_behind_questions(blocks: list[Block]) -> None:
     """Raise ScriptError if the lesson creates a branch directly after a question.
 
     raftviz finds the correct answer by continuing the branch of the question. On the new branch,
@@ -454,9 +469,9 @@ def _check_behind_questions(blocks: list[model.Block]) -> None:
     """
     behind = False
     for block in blocks:
-        is_action = isinstance(block, model.LessonAction)
-        behind = isinstance(block, model.Question) or (behind and is_action)
-        if behind and isinstance(block, model.LessonAction) and block.when is None:
+        is_action = isinstance(block, LessonAction)
+        behind = isinstance(block, Question) or (behind and is_action)
+        if behind and isinstance(block, LessonAction) and block.when is None:
             for placed in block.statements:
                 if isinstance(placed.statement, OpenBranch):
                     message = (
@@ -468,7 +483,7 @@ def _check_behind_questions(blocks: list[model.Block]) -> None:
 
 _STATEMENTS = "at least one statement, such as “crash leader”"
 
-_DIRECTIVES: dict[str, tuple[Callable[[_Reader, Directive], model.Block], str, str]] = {
+_DIRECTIVES: dict[str, tuple[Callable[[_Reader, Directive], Block], str, str]] = {
     "until": (
         _Reader.until,
         "a sentence that tells the student what to do",

@@ -18,10 +18,11 @@ from raftviz.teaching.lessons.final_test.numbers import (
     selection_of,
     title_of_test,
 )
-from raftviz.teaching.lessons.model import Lesson, Question
+from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.parsing.outline import LessonIds, shipped_summaries
 from raftviz.teaching.lessons.progress.answer_editions import CURRENT, Edition, edition_of_answer
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore, StudentAnswer
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.source import LessonText, final_test_source
 from raftviz.teaching.rounds.topics import TOPICS
 

@@ -16,8 +16,9 @@ from raftviz.core.sim.world import World
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.final_test.numbers import number_of_test
-from raftviz.teaching.lessons.model import Lesson, Question
+from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, LessonMove
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.assumptions import Place, StepCircumstances
 from raftviz.teaching.lessons.running.runner import LessonRun, solved_situations
 

@@ -14,7 +14,8 @@ from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import World
-from raftviz.teaching.lessons.model import Block, DecisionQuestion, LessonAction, Question, Task
+from raftviz.teaching.lessons.blocks import Block, LessonAction, Task
+from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.correct_answer import MAX_EVENTS, CorrectAnswer
 
 _OBVIOUS = (d.VOTE, d.LEAD, d.ACCEPT, d.COMMIT, d.STEP_DOWN)

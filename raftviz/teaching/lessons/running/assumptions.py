@@ -19,7 +19,9 @@ from raftviz.core.sim.links.network import HeldFlight
 from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.model import Lesson, Prose, Question, message_words
+from raftviz.teaching.lessons.blocks import Prose
+from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.questions import Question, message_words
 from raftviz.teaching.lessons.running.challenge import Part, is_in
 from raftviz.teaching.lessons.running.explanations import (
     INDEX,

@@ -4,7 +4,8 @@ from raftviz.core.scenario.runner import Failure
 from raftviz.core.scenario.syntax_tree import NumberedStatement
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.blocks import Block, LessonAction, RunComparison, Task, ViewDirective
+from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.arrival import find_arrival
 from raftviz.teaching.lessons.running.challenge import Part
 from raftviz.teaching.lessons.running.replays import repeat_without_bug
@@ -16,7 +17,7 @@ class BlockRunner:
 
     def __init__(self, session: Session, progress: RunProgress) -> None:
         self._session, self._progress = session, progress
-        self.view_directive: model.ViewDirective | None = None
+        self.view_directive: ViewDirective | None = None
         """The changes that the window should make for the lesson. When the window has made them,
         this is None.
         """
@@ -45,7 +46,7 @@ class BlockRunner:
         """If the step has just reached a decision, run until its message is on its way, and return True."""
         step, session = self._progress.current, self._session
         question, start = step.question, session.cursor
-        if not isinstance(question, model.DecisionQuestion) or step.block_index in step.posed:
+        if not isinstance(question, DecisionQuestion) or step.block_index in step.posed:
             return False
         arrival = find_arrival(session.history, start, question)
         if arrival and (decision := arrival.decision_for(question)):
@@ -63,22 +64,22 @@ class BlockRunner:
             session.step()
         session.restore_cursor(Cursor(session.branch, count, float(time_us)))
 
-    def _process(self, block: model.Block) -> bool:
+    def _process(self, block: Block) -> bool:
         """Process the current block. Return False if the block waits for the student."""
         step = self._progress.current
-        if isinstance(block, model.Question):
+        if isinstance(block, Question):
             return step.is_revealed(step.block_index)
-        if isinstance(block, model.Task):
+        if isinstance(block, Task):
             if not step.current_tasks.keys() <= step.done_tasks.keys():
                 return False
             step.block_index = max(step.current_tasks)
-        elif isinstance(block, model.ViewDirective):
+        elif isinstance(block, ViewDirective):
             self.view_directive = block
-        elif isinstance(block, model.RunComparison) and self._progress.latest_success is not None:
+        elif isinstance(block, RunComparison) and self._progress.latest_success is not None:
             step.compared_runs = repeat_without_bug(self._session, self._progress.latest_success)
-        elif isinstance(block, model.LessonAction) and block.when is not None:
+        elif isinstance(block, LessonAction) and block.when is not None:
             step.waiting_actions.append(block)
-        elif isinstance(block, model.LessonAction) and step.block_index not in step.early_blocks:
+        elif isinstance(block, LessonAction) and step.block_index not in step.early_blocks:
             self.perform(block.statements)
         return True
 
@@ -95,7 +96,7 @@ class BlockRunner:
     def repeat_view_directive(self) -> None:
         """Let the window repeat the latest changes that the current step asked for, such as opened panels."""
         reached = self._progress.current.step.blocks[: self._progress.current.block_index]
-        directives = [block for block in reached if isinstance(block, model.ViewDirective)]
+        directives = [block for block in reached if isinstance(block, ViewDirective)]
         self.view_directive = directives[-1] if directives else None
 
     def return_to_lesson(self, branch_name: str) -> None:

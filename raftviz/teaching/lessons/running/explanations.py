@@ -2,7 +2,7 @@
 
 import re
 
-from raftviz.teaching.lessons.model import Question
+from raftviz.teaching.lessons.questions import Question
 
 _WORDS = (
     "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve",

@@ -7,8 +7,9 @@ import attrs
 
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.secrecy import Secrecy
-from raftviz.teaching.lessons.model import Question, ViewDirective
+from raftviz.teaching.lessons.blocks import ViewDirective
 from raftviz.teaching.lessons.pointing import ServerTarget, targets_of, without_answers
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 
 

@@ -17,6 +17,7 @@ from raftviz.core.sim.actions.types import Action, Heal, Restart, Resume
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.host import Status
 from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.blocks import Solution
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.challenge import is_in
 from raftviz.teaching.lessons.running.obstacles import why_open
@@ -239,4 +240,4 @@ class LookAhead:
 
 
 def _solution(step: StepProgress) -> Plan:
-    return tuple(chain(*(solution.statements for solution in step.step.all(model.Solution))))
+    return tuple(chain(*(solution.statements for solution in step.step.all(Solution))))

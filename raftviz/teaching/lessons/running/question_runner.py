@@ -3,7 +3,8 @@
 from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.syntax_tree import NumberedStatement
 from raftviz.core.session.session import Session
-from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.blocks import LessonAction
+from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.arrival import decided
 from raftviz.teaching.lessons.running.assumptions import AssumptionGuard
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
@@ -46,7 +47,7 @@ class QuestionRunner:
         if question is None:
             return None
         first = shared_events(step.position, session.branch)
-        is_decision = isinstance(question, model.DecisionQuestion)
+        is_decision = isinstance(question, DecisionQuestion)
         if is_decision or not (
             question.about_bug or any(session.branch.acts(first, session.count))
         ):
@@ -74,25 +75,25 @@ class QuestionRunner:
             self.reveal()
         return made
 
-    def _actions_after_question(self) -> dict[int, model.LessonAction]:
+    def _actions_after_question(self) -> dict[int, LessonAction]:
         """Return the lesson's actions that directly follow the current question, by their indexes.
 
         The lesson performs these actions before the correct answer is known, because they influence
         it. Nothing influences a decision.
         """
-        first, found = self._progress.current.block_index + 1, dict[int, model.LessonAction]()
+        first, found = self._progress.current.block_index + 1, dict[int, LessonAction]()
         if self._progress.current.block_index in self._progress.current.posed:
             return found
         for at, block in enumerate(self._progress.current.step.blocks[first:], first):
-            if not isinstance(block, model.LessonAction) or block.when is not None:
+            if not isinstance(block, LessonAction) or block.when is not None:
                 break
             found[at] = block
         return found
 
-    def correct_answer(self, question: model.Question, *extra: NumberedStatement) -> CorrectAnswer:
+    def correct_answer(self, question: Question, *extra: NumberedStatement) -> CorrectAnswer:
         """Find the answer to the current question. If ``extra`` statements are given, suppose they run first."""
         session, actions = self._session, self._actions_after_question().values()
-        if isinstance(question, model.DecisionQuestion):
+        if isinstance(question, DecisionQuestion):
             step = self._progress.current
             later = step.step.blocks[step.block_index + 1 :]
             return decided(session.history, step.position, question, later)

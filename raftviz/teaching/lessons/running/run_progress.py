@@ -5,7 +5,7 @@ from collections.abc import Collection
 import attrs
 
 from raftviz.core.session.undo import Cursor
-from raftviz.teaching.lessons.model import Hint
+from raftviz.teaching.lessons.blocks import Hint
 from raftviz.teaching.lessons.running.step_progress import Poll, StepProgress
 
 

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from raftviz.core.scenario.syntax_tree import NumberedStatement, RunUntilTime
 from raftviz.core.session.session import Session
 from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.blocks import Solution
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.question_runner import QuestionRunner
 from raftviz.teaching.lessons.running.run_progress import RunProgress
@@ -31,7 +32,7 @@ class StepSolver:
         After each statement and each answer, continue the simulation for ``delay_us``.
         """
         yield from self._answering(delay_us)
-        for solution in step.all(model.Solution):
+        for solution in step.all(Solution):
             for placed in solution.statements:
                 self._blocks.perform((placed,), solving=True)
                 self._wait(delay_us)

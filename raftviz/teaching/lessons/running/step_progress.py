@@ -6,19 +6,18 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.history import Branch
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.model import (
+from raftviz.teaching.lessons.blocks import (
     Block,
-    DecisionQuestion,
     LessonAction,
-    LessonStep,
     MeasurementTask,
-    Question,
     Task,
     ViewDirective,
     WritingTask,
 )
+from raftviz.teaching.lessons.model import LessonStep
 from raftviz.teaching.lessons.progress.evidence import LessonMove, task_id
 from raftviz.teaching.lessons.progress.move_log import MoveLog
+from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.correct_answer import CorrectAnswer
 
 MOST_HANDS = 999

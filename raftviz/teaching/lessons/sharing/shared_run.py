@@ -18,8 +18,10 @@ from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy, Viewpoint
 from raftviz.core.sim.units import US_PER_S, ms_text
 from raftviz.raft.server import Candidate
 from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.blocks import Block, Bugfix, Prose, Task
 from raftviz.teaching.lessons.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.pointing import without_answers
+from raftviz.teaching.lessons.questions import DecisionQuestion, Option, Question
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.runner import LessonRun
 
@@ -41,7 +43,7 @@ class Prediction:
     ``correct`` is the index of an option or a number. It is None if no answer is correct.
     """
 
-    question: model.Question
+    question: Question
     asked: Cursor
     known: Cursor
     correct: float | None
@@ -50,7 +52,7 @@ class Prediction:
     def viewpoint(self) -> Viewpoint | None:
         """If readers make the decision of a server, what they can see of the cluster."""
         question = self.question
-        decision = question.decision if isinstance(question, model.DecisionQuestion) else None
+        decision = question.decision if isinstance(question, DecisionQuestion) else None
         return decision.viewpoint if decision else None
 
     def is_asked_after(self, moment: Moment) -> bool:
@@ -204,14 +206,14 @@ def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAIL
     return attrs.evolve(shared, secrecy=secrecy, has_cluster=lesson.has_cluster)
 
 
-def _text_of(block: model.Block) -> str:
+def _text_of(block: Block) -> str:
     """Return what readers see of a block. They see no hints, no solutions and no notes for teachers."""
     match block:
-        case model.Prose():
+        case Prose():
             return block.text
-        case model.Task():
+        case Task():
             return f"> *The task in raftviz, which this page plays for you:* {block.sentence}"
-        case model.Bugfix():
+        case Bugfix():
             return f"With the bug:\n~~~\n{block.bug}\n~~~\nCorrect:\n~~~\n{block.correct}\n~~~"
     return ""
 
@@ -222,17 +224,17 @@ QUESTION_US = 2 * US_PER_S
 """How long a run continues after a question if its answer is not known earlier."""
 
 
-def yes_or_no(text: str, check: Condition, until: Condition | None = None) -> model.Question:
+def yes_or_no(text: str, check: Condition, until: Condition | None = None) -> Question:
     """Return a question whose answer is yes if ``check`` is true as soon as ``until`` is true.
 
     Without ``until``, the answer is yes if ``check`` becomes true.
     """
-    options = (model.Option("Yes", check, 0), model.Option("No", check.negated, 0))
-    question = model.Question(0, text, "", options, "", None, until or check, QUESTION_US)
+    options = (Option("Yes", check, 0), Option("No", check.negated, 0))
+    question = Question(0, text, "", options, "", None, until or check, QUESTION_US)
     return attrs.evolve(question, asks_whether=True, is_shuffled=False)
 
 
-def suggested_questions(moment: Moment) -> Iterator[model.Question]:
+def suggested_questions(moment: Moment) -> Iterator[Question]:
     """Yield questions about what happens after a moment."""
     hosts = moment.state.hosts
 
@@ -250,7 +252,7 @@ def suggested_questions(moment: Moment) -> Iterator[model.Question]:
     leader = leader_of(hosts)
     elected = condition(f"leader.term > {leader.server.current_term if leader else 0}")
     text = "Which server will be the next leader?"
-    yield model.Question(0, text, "", (), "", condition("leader"), elected, QUESTION_US)
+    yield Question(0, text, "", (), "", condition("leader"), elected, QUESTION_US)
     if leader is not None:
         yield yes_or_no(
             f"Will the servers elect a leader after {moment.naming.name(leader.id)}?", elected
@@ -268,7 +270,7 @@ def suggested_questions(moment: Moment) -> Iterator[model.Question]:
     yield yes_or_no("Will the servers violate a property of Raft?", condition("any_violation"))
 
 
-def predicted(cursor: HistoryCursor, asked: Cursor, question: model.Question) -> Prediction:
+def predicted(cursor: HistoryCursor, asked: Cursor, question: Question) -> Prediction:
     """Find the answer to a question in the later events of a branch. Raises ShareError.
 
     Later actions in the branch count, too. If the branch ends too early, continue its simulation.

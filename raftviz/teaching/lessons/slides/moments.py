@@ -27,11 +27,11 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S, instant_text
 from raftviz.files import page_file, scenario_files
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.model import Question
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.point_parser import parse_point
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS, parse_question
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.sharing.shared_run import (
     Prediction,
     ShareError,

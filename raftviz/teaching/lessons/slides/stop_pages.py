@@ -14,8 +14,8 @@ import attrs
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.server import Leader
-from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.answers import answer_words
+from raftviz.teaching.lessons.blocks import Block, LessonAction, Prose, Task
 from raftviz.teaching.lessons.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.parsing.markdown import markdown, without_markup
 from raftviz.teaching.lessons.pointing import (
@@ -25,10 +25,11 @@ from raftviz.teaching.lessons.pointing import (
     lettered_choices,
     targets_of,
 )
+from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_page
-from raftviz.teaching.lessons.slides.slides import PreparedSlide, Stop
+from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, Stop
 
 _ABOUT_MESSAGES = re.compile(
     r"message|request|respon|heartbeat|acknowledg|\b(?:asks?|sends?|vote for)\b|→",
@@ -195,8 +196,8 @@ def _of_step(page: StopPage, step: StepProgress, told: int, servers: int) -> Ite
         if _ABOUT_TIMERS.search(question.because):
             facts = (*facts, *_timers(page.sides))
         yield attrs.evolve(page, paragraphs=facts, question=_asked(question), choices=choices)
-    elif texts and not step.step.all(model.Task):
-        has_run = step.step.has_work or step.step.all(model.LessonAction)
+    elif texts and not step.step.all(Task):
+        has_run = step.step.has_work or step.step.all(LessonAction)
         yield attrs.evolve(page, paragraphs=texts, sides=page.sides if has_run else ())
 
 
@@ -213,7 +214,7 @@ def _timers(sides: PicturePage) -> Iterator[str]:
 
 
 def _answer_page(
-    page: StopPage, question: model.Question, value: float, servers: int, texts: Sequence[str]
+    page: StopPage, question: Question, value: float, servers: int, texts: Sequence[str]
 ) -> StopPage:
     """Return the page with an answer. If the answer is a set of servers or entries, highlight them."""
     words = lettered_choices(question, servers).get(value) or answer_words(question, value) or NONE
@@ -238,7 +239,7 @@ def _answer_page(
         else:
             subject = attrs.evolve(sides[0].subject, actors=actors)
         sides = (attrs.evolve(sides[0], subject=subject), *sides[1:])
-    elif sides and isinstance(question, model.DecisionQuestion) and question.decision:
+    elif sides and isinstance(question, DecisionQuestion) and question.decision:
         actors = (question.decision.server.id,)
         if sides[0].subject.actors != actors:
             sides = (attrs.evolve(sides[0], subject=SentenceSubject(actors=actors)),)
@@ -253,12 +254,12 @@ def _answer_page(
     )
 
 
-def _asked(question: model.Question) -> str:
+def _asked(question: Question) -> str:
     return re.sub(r"\bClick\b", "Choose", without_markup(question.question))
 
 
-def _paragraphs(blocks: Sequence[model.Block]) -> tuple[str, ...]:
+def _paragraphs(blocks: Sequence[Block]) -> tuple[str, ...]:
     """Return the paragraphs of a lesson's texts, without instructions for the window."""
-    texts = (on_paper(block.text, {}) for block in blocks if isinstance(block, model.Prose))
+    texts = (on_paper(block.text, {}) for block in blocks if isinstance(block, Prose))
     tokens = (token for text in texts for token in markdown().parse(text))
     return tuple(filter(None, (without_markup(token.content).strip() for token in tokens)))

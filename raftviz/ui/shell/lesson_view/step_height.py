@@ -12,8 +12,10 @@ import attrs
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.answers import solving_lesson
-from raftviz.teaching.lessons.authoring.checker import LessonFault
+from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
+from raftviz.teaching.lessons.blocks import Block, Bugfix, Prose, Task
 from raftviz.teaching.lessons.pointing import PointQuestion, button_rows
+from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.step_needs import panels_of
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.shell.lesson_view import sizes
@@ -55,7 +57,7 @@ def find_long_steps(lesson: model.Lesson) -> list[LessonFault]:
 
 def _posed_steps(lesson: model.Lesson) -> Sequence[model.LessonStep]:
     """Return the steps with the texts and answers that their decisions have in the run of the solutions."""
-    if not any(step.all(model.DecisionQuestion) for step in lesson.steps):
+    if not any(step.all(DecisionQuestion) for step in lesson.steps):
         return lesson.steps
     posed = result_of(solving_lesson(lesson, len(lesson.steps))).questions
     return [
@@ -78,32 +80,32 @@ def opening_height(lesson: model.Lesson, step: model.LessonStep) -> int:
     width, height = sizes.text_column_width(lesson, WINDOW[0]) - _AROUND_PAGE[0], 0
     for at, block in enumerate(step.blocks):
         match block:
-            case model.Prose():
+            case Prose():
                 height += _prose_height(block.text, width) + _BLOCK_GAP
-            case model.Bugfix():
+            case Bugfix():
                 height += _code_height(f"\n{block.bug}\n\n{block.correct}", width) + _BLOCK_GAP
-            case model.Task():
+            case Task():
                 return height + _tasks_height(step.blocks[at:], width - _CARD[0])
-            case model.DecisionQuestion():
+            case DecisionQuestion():
                 return height + _decision_height(block, width - _CARD[0])
-            case model.Question():
+            case Question():
                 return height + _question_height(block, width - _CARD[0])
     return 0
 
 
-def _tasks_height(blocks: tuple[model.Block, ...], width: int) -> int:
+def _tasks_height(blocks: tuple[Block, ...], width: int) -> int:
     """Return the height of the card with the tasks at the beginning of ``blocks``."""
     height = _CARD[1]
     for block in blocks:
-        if isinstance(block, model.Prose | model.Question):
+        if isinstance(block, Prose | Question):
             break
-        if isinstance(block, model.Task):
+        if isinstance(block, Task):
             text = _text_height(block.sentence, width - _TASK_MARK[0], _TEXT)
             height += _ROW_GAP + max(_TASK_MARK[1], text)
     return height
 
 
-def _question_height(question: model.Question, width: int) -> int:
+def _question_height(question: Question, width: int) -> int:
     """Return the height of the card of a question, down to its last answer."""
     texts = [option.text for option in question.options] or ["0"]
     if isinstance(
@@ -118,7 +120,7 @@ def _question_height(question: model.Question, width: int) -> int:
     return _CARD[1] + asked + sum(_ROW_GAP + _BUTTON[1] + answer for answer in answers)
 
 
-def _decision_height(question: model.DecisionQuestion, width: int) -> int:
+def _decision_height(question: DecisionQuestion, width: int) -> int:
     """Return the height of the card of a decision. Its title replaces the first fact."""
     answers = len(question.decision.answers) if question.decision else 2
     buttons = 2 if answers > _MOST_BUTTONS else answers

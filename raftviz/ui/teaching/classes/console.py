@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QLabel, QWidget
 
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.teaching.lessons.answers import answer_words
-from raftviz.teaching.lessons.model import Notes
+from raftviz.teaching.lessons.blocks import Notes
 from raftviz.teaching.lessons.parsing.markdown import without_markup
 from raftviz.teaching.lessons.pointing import lettered_choices
 from raftviz.ui.base.qt.qt_guard import guarded

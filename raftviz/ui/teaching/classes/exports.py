@@ -7,7 +7,8 @@ from raftviz.files.scenario_files import file_name_for
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.example_tests import with_example_test
-from raftviz.teaching.lessons.slides.slides import PreparedSlide, SharedSlides, SlideError
+from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError
+from raftviz.teaching.lessons.slides.slides import SharedSlides
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.classes.plans import ClassPlans

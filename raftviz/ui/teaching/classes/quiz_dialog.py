@@ -8,6 +8,7 @@ import attrs
 from PySide6.QtWidgets import QWidget
 
 from raftviz.teaching.lessons.answers import SolvedLesson, solving_lesson
+from raftviz.teaching.lessons.blocks import Prose
 from raftviz.teaching.lessons.final_test.generator import prepare_questions
 from raftviz.teaching.lessons.final_test.links import link_of, numbers_of_link, read_selection
 from raftviz.teaching.lessons.final_test.numbers import (
@@ -16,7 +17,7 @@ from raftviz.teaching.lessons.final_test.numbers import (
     Selection,
     new_selection,
 )
-from raftviz.teaching.lessons.model import Lesson, LessonStep, Prose
+from raftviz.teaching.lessons.model import Lesson, LessonStep
 from raftviz.teaching.lessons.parsing.markdown import without_markup
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.slides.class_plan import Slide

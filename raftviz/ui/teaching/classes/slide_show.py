@@ -12,7 +12,8 @@ from raftviz.files.session_file import SessionFile
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.teaching.lessons.slides.class_plan import Slide
-from raftviz.teaching.lessons.slides.slides import PreparedSlide, SlideError, Stop, preparing
+from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError, Stop
+from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.teaching.lessons.slides.stop_pages import StopPage
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext

@@ -5,7 +5,9 @@ from html import escape
 
 from PySide6.QtWidgets import QListWidget, QWidget
 
-from raftviz.teaching.lessons.model import Lesson, LessonStep, Prose, Question, Task
+from raftviz.teaching.lessons.blocks import Prose, Task
+from raftviz.teaching.lessons.model import Lesson, LessonStep
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.slides import lesson_slide
 from raftviz.ui.base.theme.theme import Theme

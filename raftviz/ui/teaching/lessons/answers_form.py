@@ -3,9 +3,9 @@
 import attrs
 from PySide6.QtWidgets import QLineEdit, QRadioButton, QWidget
 
-from raftviz.teaching.lessons.model import Option, Question
 from raftviz.teaching.lessons.parsing.outline import id_from
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS, MOST_ANSWERS
+from raftviz.teaching.lessons.questions import Option, Question
 from raftviz.teaching.lessons.sharing.shared_run import ShareError
 from raftviz.ui.base.widgets.labels import field_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout

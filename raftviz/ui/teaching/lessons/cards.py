@@ -9,7 +9,8 @@ from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy, QWidget
 
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.model import Bugfix, ChallengeRules, Task, WritingTask
+from raftviz.teaching.lessons.blocks import Bugfix, Task, WritingTask
+from raftviz.teaching.lessons.model import ChallengeRules
 from raftviz.teaching.lessons.running.challenge import ActionCount, action_names
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Departure

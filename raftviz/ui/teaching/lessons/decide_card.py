@@ -5,7 +5,7 @@ from functools import partial
 from PySide6.QtCore import Qt
 
 from raftviz.core.sim.decisions.decision import OpenDecision
-from raftviz.teaching.lessons.model import DecisionQuestion
+from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.ui.base.session.controller import SessionController

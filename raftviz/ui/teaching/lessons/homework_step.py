@@ -7,8 +7,9 @@ from raftviz.teaching.lessons.progress.evidence import step_ids, task_id
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 
 if TYPE_CHECKING:
-    from raftviz.teaching.lessons.model import Lesson, Question
+    from raftviz.teaching.lessons.model import Lesson
     from raftviz.teaching.lessons.progress.evidence_store import FirstTry
+    from raftviz.teaching.lessons.questions import Question
     from raftviz.teaching.lessons.running.runner import LessonRun
     from raftviz.teaching.lessons.running.step_progress import Answer
     from raftviz.teaching.lessons.source import LessonText

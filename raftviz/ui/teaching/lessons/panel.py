@@ -8,9 +8,18 @@ from PySide6.QtGui import QColor, QKeyEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QLabel, QLineEdit, QPlainTextEdit, QSizePolicy, QWidget
 
 from raftviz.core.session.session import Session
-from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.answers import result_of_test
+from raftviz.teaching.lessons.blocks import (
+    Block,
+    Bugfix,
+    FuturesTask,
+    Prose,
+    RunComparison,
+    Task,
+    WritingTask,
+)
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -453,19 +462,19 @@ class LessonPanel(View):
         """
         step, widgets, omits_prose = run.current, list[QWidget](), False
         for at, block in enumerate(step.step.blocks):
-            if isinstance(block, model.Task):
+            if isinstance(block, Task):
                 card = widgets[-1] if widgets else None
                 if not isinstance(card, cards.TaskCard):
                     card = cards.TaskCard(self._theme)
                     widgets.append(card)
                 card.add_task(block, done=at in step.done_tasks)
                 omits_prose |= at not in step.done_tasks
-            elif not (omits_prose and isinstance(block, model.Prose)):
+            elif not (omits_prose and isinstance(block, Prose)):
                 widgets += self._cards(block, at, run)
             trips, answer = self.lessons.side_trips, step.answers.get(at)
             omits_prose |= bool(answer and trips.review_of(answer)) and trips.hides_explanation
-            is_open = isinstance(block, model.Question) and not step.is_revealed(at)
-            if is_open or (isinstance(block, model.FuturesTask) and at not in step.done_tasks):
+            is_open = isinstance(block, Question) and not step.is_revealed(at)
+            if is_open or (isinstance(block, FuturesTask) and at not in step.done_tasks):
                 break
         open_cards = (w for w in widgets if isinstance(w, cards.TaskCard) and not w.is_finished)
         if (dead_end := self.lessons.tasks.dead_end) and (open_card := next(open_cards, None)):
@@ -480,25 +489,25 @@ class LessonPanel(View):
             widgets.insert(0, text_label(note, tone="accent"))
         return [*widgets, *self._at_the_end(run)]
 
-    def _cards(self, block: model.Block, at: int, run: LessonRun) -> Iterator[QWidget]:
+    def _cards(self, block: Block, at: int, run: LessonRun) -> Iterator[QWidget]:
         """Yield the widgets for the block with the index ``at``. Most blocks have one widget or none."""
         match block:
-            case model.Prose():
+            case Prose():
                 yield self._prose(block.text, run)
-            case model.Bugfix():
+            case Bugfix():
                 yield cards.CodeComparison(block, self._theme)
-            case model.WritingTask():
+            case WritingTask():
                 yield cards.WritingCard(block, self._theme, self.lessons)
-            case model.RunComparison() if run.current.compared_runs is not None:
+            case RunComparison() if run.current.compared_runs is not None:
                 text = text_label("raftviz has repeated your actions without the bug.")
                 button = push_button("Compare both runs", self.lessons.steps.compare_runs)
                 button.setObjectName("compare-runs")
                 yield cards.StepCard("Compare", text, button)
-            case model.Question() if own := decide_card(
+            case Question() if own := decide_card(
                 at, run, self.lessons, self._session, self._theme
             ):
                 yield own
-            case model.Question():
+            case Question():
                 card = PredictCard(
                     run.current.posed.get(at, block), at, run, self.lessons, self._theme
                 )

@@ -11,7 +11,6 @@ from raftviz.core.session.selection import Picked
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.raft.addresses import name
 from raftviz.teaching.lessons.answers import answer_words
-from raftviz.teaching.lessons.model import Question
 from raftviz.teaching.lessons.pointing import (
     IN_A_ROW,
     EntryTarget,
@@ -20,6 +19,7 @@ from raftviz.teaching.lessons.pointing import (
     button_rows,
     targets_of,
 )
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.picture_question import PictureQuestion

@@ -7,8 +7,8 @@ from raftviz.core.session.selection import PickedEntry
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.editions import OWN_LESSON
-from raftviz.teaching.lessons.model import Question
 from raftviz.teaching.lessons.pointing import PointQuestion, lettered_choices, targets_of
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer

@@ -5,7 +5,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.sim.history import Moment
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.model import Question
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.sharing.shared_run import ShareError, suggested_questions, yes_or_no
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.labels import field_label

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QLabel
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.answers import answer_words
-from raftviz.teaching.lessons.model import Question
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.widgets.buttons import push_button, small_button
 from raftviz.ui.base.widgets.labels import text_label

@@ -16,7 +16,7 @@ from raftviz.ui.teaching.lessons.side_trips import SideTrips
 
 if TYPE_CHECKING:
     from raftviz.core.sim.history import Moment
-    from raftviz.teaching.lessons.model import MeasurementTask
+    from raftviz.teaching.lessons.blocks import MeasurementTask
     from raftviz.teaching.lessons.running.runner import LessonRun
     from raftviz.teaching.lessons.running.step_progress import Answer, Poll
     from raftviz.tools.futures.question import FuturesQuestion
@@ -184,7 +184,7 @@ class StepController(QObject):
             self._controller.hold(ACTION_S)
 
     def _measure(self, run: "LessonRun", task: "MeasurementTask") -> None:
-        from raftviz.teaching.lessons.model import FuturesTask, GraphTask  # noqa: PLC0415 - slow to import
+        from raftviz.teaching.lessons.blocks import FuturesTask, GraphTask  # noqa: PLC0415 - slow to import
 
         if isinstance(task, GraphTask):
             self._context.open_panel("election-timeouts").measure(task.graph)
@@ -230,7 +230,7 @@ class StepController(QObject):
 
     def accept_measurement(self, graph: str) -> None:
         """Finish the tasks that wait for the graph of election timeouts with this title."""
-        from raftviz.teaching.lessons.model import GraphTask  # noqa: PLC0415 - slow to import
+        from raftviz.teaching.lessons.blocks import GraphTask  # noqa: PLC0415 - slow to import
 
         tasks = self._run.current.open_measurements if self._run else {}
         self._accept(

@@ -9,7 +9,7 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.ui.base.session.controller import SessionController
 
 if TYPE_CHECKING:
-    from raftviz.teaching.lessons.model import ViewDirective
+    from raftviz.teaching.lessons.blocks import ViewDirective
     from raftviz.teaching.lessons.running.runner import LessonRun
 
 

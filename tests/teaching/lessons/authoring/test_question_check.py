@@ -2,7 +2,8 @@
 
 import pytest
 
-from raftviz.teaching.lessons.authoring.checker import VISIBLE_ANSWER, check_lesson
+from raftviz.teaching.lessons.authoring.answer_checks import VISIBLE_ANSWER
+from raftviz.teaching.lessons.authoring.checker import check_lesson
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from tests.teaching.lessons.sample_lessons import HEAD
 

@@ -7,13 +7,12 @@ from fractions import Fraction
 import pytest
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.model import (
+from raftviz.teaching.lessons.blocks import (
     Bugfix,
     Hint,
     LessonAction,
     Notes,
     Prose,
-    Question,
     Solution,
     Task,
     ViewDirective,
@@ -28,6 +27,7 @@ from raftviz.teaching.lessons.parsing.markdown import (
     words_in,
 )
 from raftviz.teaching.lessons.parsing.parser import MAX_SIZE, decode_lesson, read_lesson
+from raftviz.teaching.lessons.questions import Question
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
 from tests.work_counter import work_of
 

@@ -12,7 +12,7 @@ from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.lessons.catalog import find_lesson, names_of, read_file
 from raftviz.teaching.lessons.editions import first_edition, first_steps
-from raftviz.teaching.lessons.model import Lesson, Question
+from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.parsing.outline import lesson_summary, name_of
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.class_report import class_report
@@ -20,6 +20,7 @@ from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.practice.schedule import standings
 from raftviz.ui.teaching.home.course import Course, CourseItem

@@ -9,9 +9,10 @@ import pytest
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.sim.actions.types import Crash
 from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.blocks import Solution
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.editions import work_keys
-from raftviz.teaching.lessons.model import Lesson, Solution
+from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.progress.evidence import (
     Attempt,
     Evidence,

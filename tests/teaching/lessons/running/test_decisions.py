@@ -6,7 +6,8 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.authoring.checker import check_lesson, find_warnings
+from raftviz.teaching.lessons.authoring.checker import check_lesson
+from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
 from raftviz.teaching.lessons.authoring.templates import decision_for
 from raftviz.teaching.lessons.final_test.question import lesson_text
 from raftviz.teaching.lessons.parsing.parser import read_lesson

@@ -6,7 +6,8 @@ import pytest
 
 from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.teaching.lessons.slides.class_plan import Slide, read_plan
-from raftviz.teaching.lessons.slides.slides import PreparedSlide, SlideError, preparing
+from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError
+from raftviz.teaching.lessons.slides.slides import preparing
 from tests.course import shipped_lessons
 
 

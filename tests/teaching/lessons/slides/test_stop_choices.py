@@ -5,7 +5,7 @@ import pytest
 
 from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide, read_plan
-from raftviz.teaching.lessons.slides.slides import SlideError
+from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from raftviz.teaching.lessons.slides.stop_choices import StopChoices, read_choices
 from raftviz.teaching.lessons.slides.stop_pages import stop_pages
 from tests.teaching.lessons.slides.test_slides import moment, prepared

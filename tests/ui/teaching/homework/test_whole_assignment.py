@@ -12,7 +12,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.grading import grade_files
-from raftviz.teaching.lessons.model import Solution
+from raftviz.teaching.lessons.blocks import Solution
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.main_window import MainWindow

@@ -10,7 +10,7 @@ from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.system.worker_pools import InlinePool
-from raftviz.teaching.lessons.model import Question
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.tools.experiments.failover import Measurement
 from raftviz.ui.base.theme.theme import LIGHT

@@ -16,8 +16,19 @@ from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.core.sim.viewpoint import as_seen
 from raftviz.raft.rules import RULES
 from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.blocks import (
+    Block,
+    Bugfix,
+    GraphTask,
+    Notes,
+    Prose,
+    Solution,
+    Task,
+    WritingTask,
+)
 from raftviz.teaching.lessons.parsing.markdown import without_markup
 from raftviz.teaching.lessons.pointing import targets_of
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.write_raft.exercises import exercise_of
 from raftviz.teaching.write_raft.starting_code import starting_code_of
@@ -61,17 +72,17 @@ def text_html(markdown: str, pictures: Mapping[str, str] | None = None) -> str:
     return re.sub(r"</?a\b[^>]*>", "", rich_text(markdown, LIGHT, pictures or {}))
 
 
-def block_html(block: model.Block, lesson: model.Lesson) -> str:
+def block_html(block: Block, lesson: model.Lesson) -> str:
     """Return the HTML of a text or a task. For all other blocks, return an empty text."""
     match block:
-        case model.Prose():
+        case Prose():
             return text_html(without_keys(block.text), lesson.pictures)
-        case model.GraphTask():
+        case GraphTask():
             return f"<p>☐ &nbsp;In raftviz, measure the election timeouts: “{escape(block.graph)}”.</p>"
-        case model.Task():
+        case Task():
             sentence = without_keys(block.sentence)
             return f"<p>☐ &nbsp;{escape(sentence)}</p>" if sentence else ""
-        case model.WritingTask():
+        case WritingTask():
             code = starting_code_of(block.rule, block.variant)
             code = code.partition("    raise NotImplementedError")[0]
             word, title = "Repair" if block.variant else "Write", exercise_of(block.rule).title
@@ -79,17 +90,17 @@ def block_html(block: model.Block, lesson: model.Lesson) -> str:
     return ""
 
 
-def solution_html(block: model.Block) -> str:
+def solution_html(block: Block) -> str:
     """Return what only the solutions say about a block, or an empty text."""
     match block:
-        case model.Bugfix():
+        case Bugfix():
             return comparison_html(block.bug, block.correct, LIGHT, wide=True)
-        case model.WritingTask():
+        case WritingTask():
             solution = without_docstring(source_of(getattr(RULES, block.rule))).text
             return f"<p><i>Solution:</i></p>{code_block(solution, LIGHT)}"
-        case model.Notes():
+        case Notes():
             return text_html(f"*Notes:* {block.text}")
-        case model.Solution():
+        case Solution():
             statements = (placed.statement for placed in block.statements)
             acts = [
                 act_to_text(statement.act)
@@ -101,7 +112,7 @@ def solution_html(block: model.Block) -> str:
 
 
 def answer_form(
-    question: model.Question, servers: int, *, is_brief: bool = False, has_run: bool = True
+    question: Question, servers: int, *, is_brief: bool = False, has_run: bool = True
 ) -> str:
     """Return the options of a question, and lines for the answer. A brief form asks for no reason."""
     if question.about_bug == "code":
@@ -122,7 +133,7 @@ def answer_form(
     )
 
 
-def answer_html(question: model.Question, answer: str | None) -> str:
+def answer_html(question: Question, answer: str | None) -> str:
     """Return the correct answer to a question, and its explanation."""
     because = escape(without_markup(question.because))
     if question.about_bug == "code" and answer:

@@ -23,10 +23,12 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.answers import SolvedLesson, answer_words, solving_lesson
+from raftviz.teaching.lessons.blocks import Block, Prose, Task, WritingTask
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.sharing.key_moment import key_moments, start_moments
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
 from raftviz.teaching.lessons.slides.class_plan import Slide
-from raftviz.teaching.lessons.slides.slides import PreparedSlide
+from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide
 from raftviz.ui.teaching.lessons.handouts.handout_blocks import (
     CODE_LINES,
     LINE,
@@ -192,7 +194,7 @@ class _Composer:
         for block in [solved.questions.get(block.line, block) for block in step.blocks]:
             if self._omits:
                 self._add_omitted(block, lesson, solved)
-            elif isinstance(block, model.Question):
+            elif isinstance(block, Question):
                 # Students have different bugs, and a picture would show the effect of only one.
                 has_picture = lesson.has_cluster and not block.about_bug
                 asked = solved.moments.get(block.line) if has_picture else None
@@ -205,19 +207,19 @@ class _Composer:
             elif block not in public:
                 self.solutions.add(block_html(block, lesson) + solution_html(block))
             else:
-                if isinstance(block, model.Task) and moment is not None:
+                if isinstance(block, Task) and moment is not None:
                     sheet, moment = sheet + self._new_picture([moment]), None
                 sheet += block_html(block, lesson)
-                sheet += empty_lines(CODE_LINES) if isinstance(block, model.WritingTask) else ""
+                sheet += empty_lines(CODE_LINES) if isinstance(block, WritingTask) else ""
                 self.solutions.add(solution_html(block))
             yield
         self._add_to_sheets(sheet)
         if self.solutions.heading:  # The step has added nothing to the solutions.
             self.solutions.heading = earlier
 
-    def _add_omitted(self, block: model.Block, lesson: model.Lesson, solved: SolvedLesson) -> None:
+    def _add_omitted(self, block: Block, lesson: model.Lesson, solved: SolvedLesson) -> None:
         """Add a block to the solutions. Keep a question for the end of the sheets."""
-        if isinstance(block, model.Question):
+        if isinstance(block, Question):
             head = self._numbered(block.question, block.facts)
             self.solutions.add(head + answer_html(block, solved.answers.get(block.line)))
             if self._later_heading:
@@ -298,7 +300,7 @@ class _Composer:
         return f"{known}<p><b>Question {self._questions}. {escape(question)}</b></p>"
 
     def _add_question(
-        self, introduction: str, question: model.Question, servers: int, answer: str | None
+        self, introduction: str, question: Question, servers: int, answer: str | None
     ) -> None:
         head = self._numbered(question.question, question.facts)
         if question.about_bug == "code":
@@ -339,15 +341,13 @@ def _moment_of(stretch: Stretch, prediction: Prediction) -> Moment:
     return Moment(stretch.history, branch, count, int(asked.time_us))
 
 
-def _for_students(
-    lesson: model.Lesson, step: model.LessonStep, numbers: range
-) -> list[model.Block]:
+def _for_students(lesson: model.Lesson, step: model.LessonStep, numbers: range) -> list[Block]:
     """Return the texts and tasks of a step that belong on sheets with the steps ``numbers``."""
     # The code of a hidden bug would reveal which rule contains the bug.
-    kinds = model.Task if lesson.hidden_variant else (model.Task, model.WritingTask)
+    kinds = Task if lesson.hidden_variant else (Task, WritingTask)
     end = step.predictions[-1].line if step.predictions else inf
     before = [block for block in step.blocks if block.line < end]
-    tasks: list[model.Block] = [block for block in before if isinstance(block, kinds)]
+    tasks: list[Block] = [block for block in before if isinstance(block, kinds)]
     if any(question.about_bug == "code" for question in step.predictions):
         return tasks  # The text describes versions of the code, which the sheets omit.
     questions = [
@@ -357,8 +357,8 @@ def _for_students(
     # In a challenge or a search for a bug, the text says what the tasks allow.
     if is_summary and not (tasks and (lesson.is_challenge or lesson.hidden_variant)):
         return tasks
-    return tasks + [block for block in before if isinstance(block, model.Prose)]
+    return tasks + [block for block in before if isinstance(block, Prose)]
 
 
 def _needs_inspector(step: model.LessonStep) -> bool:
-    return any("(view:inspector)" in block.text for block in step.all(model.Prose))
+    return any("(view:inspector)" in block.text for block in step.all(Prose))

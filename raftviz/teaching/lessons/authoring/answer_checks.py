@@ -1,0 +1,96 @@
+"""Find errors in the answers to the questions of a lesson.
+
+A program cannot understand the explanation of an answer, but it can check some numbers in it: the answer, the
+size of the cluster, terms and indexes. These numbers are compared with the simulated cluster at the time of
+the answer.
+"""
+
+from collections.abc import Iterator
+
+import attrs
+
+from raftviz.core.session.state_cursor import StateCursor
+from raftviz.core.sim.units import in_ms
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.answers import answer_words
+from raftviz.teaching.lessons.authoring.decision_checks import why_not_posed
+from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
+from raftviz.teaching.lessons.pointing import PointQuestion
+from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.running.explanations import (
+    INDEX,
+    SHARE,
+    TERM,
+    names_answer,
+    numbers_in,
+)
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import Answer
+
+VISIBLE_ANSWER = "the screen already shows the answer; ask what an action or an event will change"
+
+
+def _without_until(question: Question) -> str:
+    """If a question is judged at a time instead of an event, return a sentence that says what to add."""
+    if question.until is not None or not question.is_simulated:
+        return ""
+    return (
+        f". The question is judged after {in_ms(question.within_us):g} ms. To judge it at an event, "
+        "add a line such as “until: any_leader”"
+    )
+
+
+def check_answers(run: LessonRun) -> Iterator[LessonFault]:
+    """Find questions without a correct answer, or whose answer is visible in advance, and wrong explanations."""
+    for answer in run.current.answers.values():
+        question, value = answer.question, answer.correct.value
+        if isinstance(question, PointQuestion):
+            asked = StateCursor(run.session.history, answer.branch, answer.asked_at.count)
+            for missing in [target for target in question.targets if not target.picked(asked)][:1]:
+                message = f"“{missing.text()}” does not exist when the question is asked"
+                yield LessonFault(question.line, message)
+        if isinstance(question, DecisionQuestion):
+            if value is None:
+                yield LessonFault(question.line, why_not_posed(run.session, question, answer))
+                return  # The next decisions depend on this one.
+            question = attrs.evolve(question, because=question.own_because)
+        elif value is None:
+            message = (
+                "the question needs exactly one correct answer; check the conditions of its answers"
+            )
+            yield LessonFault(question.line, message + _without_until(question))
+        elif question.belief(value):
+            option = question.options[int(value)]
+            message = f"the answer “{option.text}” is correct; delete “believes: {option.belief}”"
+            yield LessonFault(option.line, message)
+        if answer.correct.is_visible:
+            yield LessonFault(question.line, VISIBLE_ANSWER + _without_until(question))
+        end = min(answer.count, len(answer.branch))
+        scene = StateCursor(run.session.history, answer.branch, end)
+        for message in wrong_numbers(question, answer, scene):
+            yield LessonFault(question.line, message)
+
+
+def wrong_numbers(question: Question, answer: Answer, scene: StateCursor) -> Iterator[str]:
+    """Yield a message for each number in the explanation that is wrong.
+
+    ``scene`` is the state of the cluster at the time of the answer.
+    """
+    if question.about_bug or question.is_marked:  # The explanation can be about any cluster.
+        return
+    text, hosts = question.because, scene.hosts.values()
+    value = answer.correct.value
+    if value is not None and not names_answer(question, value):
+        words = answer_words(question, value)
+        yield f"the explanation contains numbers, but not the correct answer “{words}”"
+    running, servers = sum(host.is_up for host in hosts), len(hosts)
+    for total in numbers_in(SHARE, text) - {running, servers // 2 + 1, servers}:
+        yield f"the explanation says “of {total}”, but the cluster has {counted(servers, 'server')}"
+    highest = max(host.server.current_term for host in hosts)
+    for term in numbers_in(TERM, text):
+        if term > highest:
+            yield f"the explanation mentions term {term}, but the highest term is {highest}"
+    last = max(host.server.log.last_index for host in hosts)
+    for index in numbers_in(INDEX, text):
+        if index > last:
+            yield f"the explanation mentions index {index}, but the longest log ends at {last}"

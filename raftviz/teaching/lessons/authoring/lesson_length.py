@@ -1,0 +1,80 @@
+"""Count the words of a lesson, and estimate how much time students need."""
+
+from collections.abc import Iterator
+
+from raftviz.core.session.auto_speed import frame_times
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.units import US_PER_S
+from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.blocks import Prose, ViewDirective
+from raftviz.teaching.lessons.parsing.markdown import words_in
+from raftviz.teaching.lessons.running.runner import LessonRun
+
+
+def words_of(step: model.LessonStep) -> int:
+    """Return the number of words in the text that all students read in a step."""
+    return sum(words_in(block.text) for block in step.all(Prose))
+
+
+_WORDS_PER_S = 2.5
+"""The reading speed, in words per second.
+
+The value is low, because many students do not read in their first language.
+"""
+_TASK_S = 30
+"""The time in seconds that students need for a task: to find an action in the window and perform it."""
+_QUESTION_S = 30
+"""The time in seconds in which students think about a question."""
+
+_FRAME_S = 0.25
+
+
+def estimated_minutes(lesson: model.Lesson) -> float:
+    """Estimate how many minutes students need for a lesson, including tasks, questions and playback.
+
+    Raises ScriptError if a solution of the lesson cannot be run.
+    """
+    run = LessonRun(lesson)
+    parts = []
+    for step in lesson.steps:
+        parts.append((step, list(_played(run, step))))
+        run.next()
+    return (
+        sum(_text_s(step) + _playback_s(run.session, step, played) for step, played in parts) / 60
+    )
+
+
+def _text_s(step: model.LessonStep) -> float:
+    words = words_of(step)
+    for question in step.predictions:
+        texts = (question.question, question.because, *(option.text for option in question.options))
+        words += sum(len(text.split()) for text in texts)
+    return words / _WORDS_PER_S + _TASK_S * len(step.tasks) + _QUESTION_S * len(step.predictions)
+
+
+def _played(run: LessonRun, step: model.LessonStep) -> Iterator[tuple[Cursor, float]]:
+    """Run the solution of a step.
+
+    For each part of the simulation that students watch, yield the start position and the end time.
+    """
+    before = run.session.cursor
+    for _ in run.solving(step):
+        now = run.session.cursor
+        if now.branch is before.branch and now.time_us > before.time_us:
+            yield before, now.time_us
+        before = now
+
+
+def _playback_s(
+    session: Session, step: model.LessonStep, played: list[tuple[Cursor, float]]
+) -> float:
+    speeds = [block.speed for block in step.all(ViewDirective) if block.speed]
+    if speeds:
+        simulated_us = sum(end_us - start.time_us for start, end_us in played)
+        return simulated_us / US_PER_S / float(speeds[-1])
+    frames = 0
+    for start, end_us in played:
+        session.restore_cursor(start)
+        frames += sum(1 for _ in frame_times(session, start.time_us, end_us, _FRAME_S)) - 1
+    return frames * _FRAME_S

@@ -1,0 +1,81 @@
+"""Warn teachers about lessons that are hard to follow, for example because their texts are long."""
+
+import re
+from collections.abc import Iterator
+
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.authoring.decision_checks import missing_consequence
+from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
+from raftviz.teaching.lessons.authoring.lesson_length import (
+    estimated_minutes,
+    words_of,
+)
+from raftviz.teaching.lessons.running.deciding_event import late_stop
+from raftviz.teaching.lessons.running.runner import LessonRun
+
+_ONLY_KEY = re.compile(
+    r"(?<!\bor )\b[Pp]ress [`“\"]?((?:(?:Ctrl|Alt|Shift)\+)*(?:Space|[A-Z\d:!<>]))(?!\w)"
+)
+"""A key that a task offers instead of a button. Enter and Esc only confirm or close, so they do not count."""
+
+
+_RECOMMENDED_WORDS = 60
+_STEPS = (6, 12)
+_QUESTIONS = 3
+_MINUTES = (5, 15)
+
+
+def find_warnings(lesson: model.Lesson) -> list[LessonFault]:
+    """Return the warnings for a lesson, sorted by line. The lesson must have no errors."""
+    found = [*_step_warnings(lesson), *_reveal_warnings(lesson)]
+    if not lesson.is_challenge:
+        found += _size_warnings(lesson)
+    return sorted(found, key=lambda fault: fault.line)
+
+
+def _reveal_warnings(lesson: model.Lesson) -> Iterator[LessonFault]:
+    run = LessonRun(lesson)
+    for step in lesson.steps:
+        run.solve(step)
+        for answer in run.current.answers.values():
+            late = late_stop(run.session.history, answer)
+            if message := late or missing_consequence(run.session, answer):
+                yield LessonFault(answer.question.line, message)
+        run.next()
+
+
+def _size_warnings(lesson: model.Lesson) -> Iterator[LessonFault]:
+    steps, (fewest, most) = len(lesson.steps), _STEPS
+    if not fewest <= steps <= most:
+        yield LessonFault(
+            1, f"the lesson has {counted(steps, 'step')}; write {fewest} to {most} steps"
+        )
+    questions = sum(len(step.predictions) for step in lesson.steps)
+    if questions < _QUESTIONS:
+        yield LessonFault(
+            1, f"the lesson has {counted(questions, 'question')}; ask at least {_QUESTIONS}"
+        )
+    minutes, (shortest, longest) = round(estimated_minutes(lesson)), _MINUTES
+    if not shortest <= minutes <= longest:
+        message = (
+            f"students need about {minutes} min for the lesson; plan {shortest} to {longest} min"
+        )
+        yield LessonFault(1, message)
+
+
+def _step_warnings(lesson: model.Lesson) -> Iterator[LessonFault]:
+    for step in lesson.steps:
+        words = words_of(step)
+        if words > _RECOMMENDED_WORDS:
+            message = (
+                f"the step “{step.title}” has {words} words; shorten it to {_RECOMMENDED_WORDS}"
+            )
+            yield LessonFault(step.line, message)
+        for task in step.tasks:
+            if key := _ONLY_KEY.search(task.sentence):
+                message = (
+                    f"the task names only the key {key[1]}; name the button or the gesture, "
+                    "as in: Click S3, then “Crash” (K)"
+                )
+                yield LessonFault(task.line, message)

@@ -1,0 +1,56 @@
+"""Find links and pictures whose targets do not exist."""
+
+from collections.abc import Collection, Iterator, Mapping
+
+from raftviz.core.reference.glossary import entry_of
+from raftviz.core.reference.panel_titles import PANEL_TITLES, panel_id
+from raftviz.core.reference.rulebook import RULES
+from raftviz.raft.addresses import name
+from raftviz.raft.variants import VARIANTS
+from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
+from raftviz.teaching.lessons.parsing.markdown import is_safe_link, is_web_link
+from raftviz.teaching.lessons.parsing.pictures import with_pictures
+
+
+def check_links(links: Mapping[str, int], lessons: set[str], servers: int) -> Iterator[LessonFault]:
+    """Yield an error for each link whose target does not exist.
+
+    ``links`` contains the target of each link, and the line with the link.
+    """
+    known: dict[str, Collection[str]] = {
+        "server": [name(server) for server in range(1, servers + 1)],
+        "word": (),
+        "rule": RULES,
+        "variant": VARIANTS,
+        "lesson": lessons,
+        "view": PANEL_TITLES,
+    }
+    for target, line in links.items():
+        scheme, _, thing = target.partition(":")
+        if is_web_link(target):
+            continue
+        if not is_safe_link(target):
+            message = f"“{target}” is not a link inside raftviz; write links like word:majority or https://…"
+            yield LessonFault(line, message)
+            continue
+        found = entry_of(thing) if scheme == "word" else scheme == "view" and panel_id(thing)
+        if not found and thing not in known[scheme]:
+            hint = "" if scheme == "server" else did_you_mean(thing, known[scheme])
+            yield LessonFault(line, f"the target of the link “{target}” does not exist{hint}")
+
+
+def check_pictures(lesson: model.Lesson) -> Iterator[LessonFault]:
+    """Yield an error for each picture that cannot be shown."""
+    try:
+        pictures = with_pictures(lesson).pictures
+    except ScriptError as error:
+        yield LessonFault(error.line, error.message)
+        return
+    for (kind, target), line in lesson.links.items():
+        if kind == "picture" and target not in pictures:
+            sentence = f"“{target}” is not a PNG, SVG or JPEG file in the lesson's folder"
+            yield LessonFault(line, sentence)
+        if kind == "mistake":
+            yield LessonFault(line, target)

@@ -1,0 +1,131 @@
+"""The parts of a step of a lesson, such as texts, tasks and actions. Questions are in ``questions.py``."""
+
+from fractions import Fraction
+
+import attrs
+
+from raftviz.core.scenario.condition_parser import Condition
+from raftviz.core.scenario.syntax_tree import NumberedStatement
+from raftviz.core.sim.details import NO_CHANGE, DetailChange
+from raftviz.tools.futures.question import FuturesQuestion
+
+
+@attrs.frozen
+class Block:
+    """A part of a step, such as a text or a task. ``line`` is its first line in the lesson file."""
+
+    line: int
+
+
+@attrs.frozen
+class TextBlock(Block):
+    """A block that consists of a text in Markdown."""
+
+    text: str
+
+
+class Prose(TextBlock):
+    """Text of a lesson that all students see."""
+
+
+class Hint(TextBlock):
+    """A hint for the student, which is hidden until the student opens it."""
+
+
+class Notes(TextBlock):
+    """Notes for teachers, which students do not see."""
+
+
+@attrs.frozen
+class Task(Block):
+    """A task for the student. The task is done when its condition becomes true for the first time."""
+
+    sentence: str
+    condition: Condition
+
+
+@attrs.frozen
+class MeasurementTask(Task):
+    """A task that is done when a panel has finished a measurement.
+
+    The measurement does not change the lesson's cluster, so ``condition`` is never true.
+    """
+
+
+@attrs.frozen
+class GraphTask(MeasurementTask):
+    """A task to measure the graph of election timeouts with this title."""
+
+    graph: str
+
+
+@attrs.frozen
+class FuturesTask(MeasurementTask):
+    """A task to simulate the futures of the moment at which the lesson waits."""
+
+    question: FuturesQuestion
+
+
+@attrs.frozen
+class WritingTask(Block):
+    """An optional task: the student writes a rule of Raft as a Python function.
+
+    If ``variant`` is not empty, the function already contains a bug, and the student repairs it.
+    """
+
+    rule: str
+    variant: str
+
+
+@attrs.frozen
+class StatementBlock(Block):
+    """A block that consists of statements of the scenario language."""
+
+    statements: tuple[NumberedStatement, ...]
+
+
+@attrs.frozen
+class LessonAction(StatementBlock):
+    """Statements that the lesson runs when the student has finished the tasks and questions before them.
+
+    If there is a condition ``when``, the lesson waits until this condition is true.
+    """
+
+    when: Condition | None
+
+
+class Solution(StatementBlock):
+    """Statements that solve a step.
+
+    Students can watch this solution, and the test of the lesson runs it.
+    """
+
+
+@attrs.frozen
+class ViewDirective(Block):
+    """Changes that a lesson makes to the window.
+
+    A lesson can open panels, set the playback speed, highlight or select servers, and pause the simulation.
+    """
+
+    panels: tuple[str, ...]
+    speed: Fraction | None
+    highlight: tuple[str, ...]
+    pause: bool
+    select: tuple[str, ...] = ()
+    """The server to select, if any."""
+    hides_conclusions: bool = False
+    details: DetailChange = NO_CHANGE
+    """Like ``hides_conclusions``, this applies to the whole step."""
+
+
+@attrs.frozen
+class Bugfix(Block):
+    """Python code with a bug, and the same code without the bug. The lesson shows both side by side."""
+
+    bug: str
+    correct: str
+
+
+class RunComparison(Block):
+    """Repeat the student's actions without the hidden bug, and show both runs side by side."""

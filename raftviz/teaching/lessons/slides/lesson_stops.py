@@ -1,0 +1,127 @@
+"""Find the stops of a slide that shows a lesson."""
+
+import re
+from collections import Counter
+from collections.abc import Generator, Iterable, Iterator, Sequence
+from pathlib import Path
+
+import attrs
+
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.teaching.lessons import catalog
+from raftviz.teaching.lessons.running.deciding_event import stop_position
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.slides.class_plan import Slide
+from raftviz.teaching.lessons.slides.embedded_files import embedded_lesson, homework_lesson
+from raftviz.teaching.lessons.slides.prepared_slide import (
+    PreparedSlide,
+    SlideError,
+    Stop,
+)
+from raftviz.teaching.lessons.slides.stop_choices import (
+    check_names,
+    read_choices,
+)
+from raftviz.teaching.lessons.source import LessonText, errors_of
+
+
+def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, None, PreparedSlide]:
+    """Prepare a slide that shows a lesson from one of the folders, in small steps."""
+    name, _, step = slide.lesson.partition("#")
+    if {*name} & {*"/\\."}:  # A plan from a stranger must not read other files.
+        raise SlideError(f"“{name}” is not the name of a lesson")
+    embedded = homework_lesson(slide) if slide.points else embedded_lesson(slide.directives, name)
+    text = LessonText.read(embedded or catalog.find_lesson(name, folders, step))
+    with errors_of(text.source):
+        lesson = text.parse_with_pictures()
+        at = lesson.ids.step_index(step)
+        steps = range(len(lesson.steps)) if at is None else range(at, at + 1)
+        yield
+        run = LessonRun(lesson)
+        run.is_slide = True
+        if steps.start:
+            run.go(steps.start)
+    ids = "|".join(re.escape(step.id) for step in lesson.steps)
+    check_names(slide.stops, [f"{step.id} 1" for step in lesson.steps], rf"(?:{ids}) \d+")
+    coming = _named(_lesson_stops(run, steps))
+    prepared = PreparedSlide(run.session, read_choices(slide.stops), run, None, text, steps, coming)
+    prepared.add(next(coming))
+    return prepared
+
+
+def _named(groups: Iterable[list[Stop]]) -> Iterator[list[Stop]]:
+    """Number the stops in each step of a lesson, and find the main stops."""
+    counts, before = Counter[str](), None
+    for group in groups:
+        for at, stop in enumerate(group):
+            assert stop.state is not None
+            step = stop.state.steps[stop.state.number]
+            counts[step.step.id] += 1
+            now = step.step.id, step.block_index, stop.state.is_asking, stop.state.revealed
+            is_main = now != before and step.hidden_answer is None
+            name, before = f"{step.step.id} {counts[step.step.id]}", now
+            group[at] = attrs.evolve(stop, name=name, is_main=is_main)
+        yield group
+
+
+def _lesson_stops(run: LessonRun, steps: range) -> Iterator[list[Stop]]:
+    """Solve the steps. Yield the new stops at each question, at each answer and at the end of each step."""
+    session = run.session
+    for number in steps:
+        if number > steps.start and not run.next():
+            run.begin(number)
+        yield [Stop(session.cursor, run.state)]
+        before = run.state
+        passed = [Stop(session.cursor, before)]
+        for _ in run.solving(run.current.step):
+            now = run.state
+            passed.append(Stop(session.cursor, now))
+            if now.revealed > before.revealed or (now.is_asking and now.place != before.place):
+                is_answer = now.revealed > before.revealed
+                stops = _stops_of(session, _until_answer(run, passed) if is_answer else passed)
+                yield [*stops, passed[-1]] if is_answer and now.is_asking else stops
+                session.restore_cursor(passed[-1].cursor)
+                passed, before = passed[-1:], now
+        if passed[0].cursor != session.cursor or before.place != run.state.place:
+            yield _stops_of(session, [*passed, Stop(session.cursor, run.state)])
+
+
+def _until_answer(run: LessonRun, passed: Sequence[Stop]) -> Sequence[Stop]:
+    """Move the last position, which shows an answer, back to the event that decides this answer.
+
+    If another question follows, hide it there, so that it gets a stop of its own.
+    """
+    step, end = run.current, passed[-1]
+    at = max(step.answers)
+    stop = stop_position(run.session.history, step.answers[at])
+    if stop is not None and stop.branch.shared_with(end.cursor.branch) >= stop.count:
+        end = attrs.evolve(end, cursor=attrs.evolve(stop, branch=end.cursor.branch))
+    if step.question is not None:
+        state = run.state
+        shown = state.steps[run.number]
+        shown.step = attrs.evolve(step.step, blocks=step.step.blocks[: at + 1])
+        shown.block_index = at
+        end = attrs.evolve(end, state=state)
+    return [*passed[:-1], end]
+
+
+def _stops_of(session: Session, passed: Sequence[Stop]) -> list[Stop]:
+    """Return the stops after the first position in ``passed``: the important events, and the last position."""
+    start, end = passed[0].cursor, passed[-1].cursor
+    first = min(start.count, start.branch.shared_with(end.branch))
+    stops, approach, begin = [], passed[1].state, passed[0].state
+    # While a decision is open, the time cannot pass its message.
+    awaits_decision = begin and begin.steps[begin.number].open_decision
+    for count in session.milestones.stops(end.branch, first, end.count):
+        cursor = Cursor(end.branch, count, end.branch.time_at(count))
+        # After a question, do not stop at the actions with which the lesson begins to answer it.
+        is_setup = cursor.time_us == start.time_us and begin and begin.is_asking
+        if cursor.time_us < end.time_us and not (is_setup or awaits_decision):
+            earlier = (stop for stop in reversed(passed[1:]) if stop.cursor.count <= count)
+            state = next(earlier, passed[0]).state
+            stops.append(Stop(cursor, state))
+    stops.append(passed[-1])
+    if passed[1].cursor == start:
+        stops[0] = attrs.evolve(stops[0], approach=approach)
+    return stops

@@ -1,0 +1,191 @@
+"""The run of a slide, and the stops between which a teacher moves."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from fractions import Fraction
+
+import attrs
+
+from raftviz.core.session.selection import Picked, server_of
+from raftviz.core.session.session import Session
+from raftviz.core.session.stretch import Stretch
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.secrecy import Secrecy
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.pointing import without_answers
+from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.running.run_progress import LessonState
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, shared_step, sides_of
+from raftviz.teaching.lessons.slides.moments import (
+    SPEEDS,
+    ShownMoment,
+)
+from raftviz.teaching.lessons.slides.stop_choices import (
+    StopChoices,
+)
+from raftviz.teaching.lessons.source import LessonNotFoundError, LessonText
+
+_FIGURE_SPEED = Fraction(1, 5)
+"""A figure shows no messages, so the class need not wait for them."""
+
+
+class SlideError(ValueError):
+    """Raised if a slide cannot be shown. The message says what is missing."""
+
+
+@attrs.frozen
+class Stop:
+    """A position in a slide. If the slide has a lesson or a question, ``state`` is what the class sees of it.
+
+    ``approach`` is what the class sees while the run plays from the previous stop to this one.
+    """
+
+    cursor: Cursor
+    state: LessonState | None = None
+    approach: LessonState | None = None
+    name: str = ""
+    """The name in the plan's file: a bookmark, a time, or the step of a lesson and a number."""
+    sentence: str = ""
+    """The teacher's sentence, or else the note of the bookmark. It replaces the sentence about the event."""
+    is_main: bool = True
+    """Whether the stop is at a bookmark, a question, an answer, or a new text of a lesson."""
+
+
+@attrs.define(eq=False)
+class PreparedSlide:
+    """The run of a slide, and its stops. A question about a moment is a lesson with one step and no text."""
+
+    session: Session
+    choices: StopChoices
+    run: LessonRun | None = None
+    moment: ShownMoment | None = None
+    text: LessonText | None = None
+    """The text of the lesson, if the slide shows a lesson."""
+    steps: range = range(0)
+    """The indexes of the lesson's steps that the slide shows."""
+    _coming: Iterator[Sequence[Stop]] = attrs.field(factory=lambda: iter(()))
+    stops: list[Stop] = attrs.field(factory=list)
+    all_stops: list[Stop] = attrs.field(factory=list)
+    """The stops, and those that the teacher has removed."""
+
+    def add(self, stops: Iterable[Stop]) -> None:
+        """Append stops, with the teacher's choices."""
+        choices = self.choices
+        for stop in stops:
+            chosen = attrs.evolve(stop, sentence=choices.sentences.get(stop.name, stop.sentence))
+            self.all_stops.append(chosen)
+            if stop.name not in choices.removed and (stop.is_main or not choices.only_bookmarks):
+                self.stops.append(chosen)
+
+    @property
+    def current_stop(self) -> Stop | None:
+        """The stop at which the session is, or None."""
+        cursor, run = self.session.cursor, self.run
+        here = (stop for stop in self.stops if stop.cursor == cursor)
+        return next(
+            (
+                stop
+                for stop in here
+                if not (run and stop.state) or stop.state.place == run.state.place
+            ),
+            None,
+        )
+
+    @property
+    def has_cluster(self) -> bool:
+        """Whether the slide shows a cluster, and not only a question."""
+        return self.run is None or self.run.lesson.has_cluster
+
+    @property
+    def picture(self) -> str:
+        """One of ``PICTURES``."""
+        return self.moment.picture if self.moment else "stage"
+
+    @property
+    def labels(self) -> tuple[str, ...]:
+        """The words before the rows of a figure."""
+        return self.moment.labels if self.moment else ()
+
+    @property
+    def panels(self) -> tuple[str, ...]:
+        """The ids of the panels that belong to a moment."""
+        return self.moment.panels if self.moment else ()
+
+    @property
+    def selected(self) -> Picked | None:
+        """The object that the slide selects. If this could answer the question, it waits for the answer."""
+        selected = self.moment.selected if self.moment else None
+        unmarked = self.session.spoilers.secrecy.unmarked_servers
+        return None if unmarked and server_of(selected) in (None, *unmarked) else selected
+
+    @property
+    def speed(self) -> Fraction | None:
+        """The playback speed, or None for the automatic speed."""
+        speed = SPEEDS[self.moment.play] if self.moment else None
+        return speed or (_FIGURE_SPEED if self.picture == "figure" else None)
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether the lesson's file has changed or is gone."""
+        try:
+            return self.text is not None and LessonText.read(self.text.source) != self.text
+        except LessonNotFoundError:
+            return True
+
+    def has_stop(self, index: int) -> bool:
+        """Return whether the stop with this index exists. This can move the session. Raises SlideError.
+
+        A lesson is simulated only when it is needed, so that a teacher can also do its tasks by hand.
+        """
+        while index >= len(self.stops) and self.text is not None:
+            self.restore(self.all_stops[-1])
+            try:
+                more = next(self._coming, None)
+            except ScriptError as error:
+                raise SlideError(f"the lesson has an error: {error}") from error
+            if more is None:
+                break
+            self.add(more)
+        return 0 <= index < len(self.stops)
+
+    def restore(self, stop: Stop) -> None:
+        """Move the session and the lesson to a stop."""
+        self.session.restore_cursor(stop.cursor)
+        if self.run is not None and stop.state is not None:
+            self.run.restore(stop.state)
+
+    def correct_answer(self, question: Question) -> float | None:
+        """Return the correct answer to the open question. The session must be at this question."""
+        assert self.run is not None
+        if self.moment is not None and self.moment.prediction is not None:
+            return self.moment.prediction.correct
+        try:
+            return self.run.questions.correct_answer(question).value
+        except ScriptError:
+            return None
+
+    def shared_runs(self, title: str) -> list[SharedRun]:
+        """Return what a page shows of the slide. The session must be at the first stop. Raises ScriptError."""
+        if self.moment is None:
+            assert self.run is not None
+            lesson = self.run.lesson
+            # The title of a step on a page begins with the title of its lesson.
+            if all(title != lesson.steps[number].title for number in self.steps):
+                lesson = attrs.evolve(lesson, title=title)
+            return [
+                shared_step(lesson, number, self.session.spoilers.level) for number in self.steps
+            ]
+        start, end, prediction = self.moment.start, self.moment.end, self.moment.prediction
+        asking = [stop.sentence for stop in self.stops if stop.state and stop.state.is_asking]
+        stretches = tuple(
+            Stretch(side, start, end)
+            if side is self.session
+            else Stretch.of_times(side, start.time_us, side.simulate_until(end.time_us))
+            for side in sides_of(self.session)
+        )
+        questions = tuple(filter(None, [prediction]))
+        secrecy = Secrecy(details=self.session.spoilers.details)
+        secrecy = without_answers(secrecy, (prediction.question for prediction in questions))
+        passages: tuple[str | Prediction, ...] = (*filter(None, asking), *questions)
+        shared = SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)
+        return [attrs.evolve(shared, has_cluster=self.has_cluster)]
