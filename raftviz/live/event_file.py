@@ -192,15 +192,13 @@ def fingerprint(server: Server) -> dict[str, int]:
     If the history of a cluster is correct, its last state has the same numbers as the process.
     """
     log = server.log
-    entries = [
-        (
-            entry
-            if entry.configuration is None
-            else attrs.asdict(entry, recurse=False)
-            | {"configuration": _summarized(entry.configuration)}
-        )
-        for entry in log
-    ]
+    entries: list[object] = []
+    for entry in log:
+        if entry.configuration is None:
+            entries.append(entry)
+        else:
+            summary = _summarized(entry.configuration)
+            entries.append(attrs.asdict(entry, recurse=False) | {"configuration": summary})
     return {
         "current_term": server.current_term,
         "voted_for": server.voted_for,

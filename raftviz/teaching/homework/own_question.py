@@ -73,18 +73,7 @@ class WrittenQuestion:
             raise ScriptError("write at least two answers")
         if not any(answer.is_correct for answer in self.answers):
             raise ScriptError("mark the correct answer")
-        options = tuple(
-            Option(_one_line(answer.text), ALWAYS, 0)
-            if answer.is_correct
-            else Option(
-                _one_line(answer.text),
-                ALWAYS.negated,
-                0,
-                answer.belief,
-                _one_line(answer.misconception),
-            )
-            for answer in self.answers
-        )
+        options = tuple(map(_option_of, self.answers))
         because = _one_line(self.because)
         own_id = self.id or id_from(self.text[:100])
         question = Question(0, _one_line(self.text), own_id, options, because, is_marked=True)
@@ -151,3 +140,10 @@ def _moment_of(slide: Slide) -> ShownMoment:
         except StopIteration as done:
             moment: ShownMoment = done.value
             return moment
+
+
+def _option_of(answer: WrittenAnswer) -> Option:
+    text = _one_line(answer.text)
+    if answer.is_correct:
+        return Option(text, ALWAYS, 0)
+    return Option(text, ALWAYS.negated, 0, answer.belief, _one_line(answer.misconception))

@@ -32,14 +32,14 @@ def score(
     An item has a ``fault`` if its replay fails, or differs from what the student's raftviz has shown.
     ``known`` has the results of earlier replays by the ids of their items. These items get only new points.
     """
-    return Score(
-        tuple(
-            attrs.evolve(known[item.id], possible=item.points)
-            if known and item.id in known
-            else _confirmed_score(item, submission, former_work(assignment, submission, item))
-            for item in assignment.items
-        )
-    )
+    scores = []
+    for item in assignment.items:
+        if known and item.id in known:
+            scores.append(attrs.evolve(known[item.id], possible=item.points))
+        else:
+            former = former_work(assignment, submission, item)
+            scores.append(_confirmed_score(item, submission, former))
+    return Score(tuple(scores))
 
 
 def _confirmed_score(item: AssignmentItem, submission: Submission, work: FormerWork) -> ItemScore:

@@ -168,11 +168,9 @@ def names_of(lessons: Iterable[LessonFile]) -> set[str]:
     found = set()
     for lesson_file in lessons:
         names = {lesson_file.name, *(lesson_file.lesson.former_names if lesson_file.lesson else ())}
-        steps = (
-            (*lesson_file.lesson.ids.steps, *lesson_file.lesson.ids.former_steps)
-            if lesson_file.lesson
-            else ()
-        )
+        steps: tuple[str, ...] = ()
+        if lesson_file.lesson:
+            steps = (*lesson_file.lesson.ids.steps, *lesson_file.lesson.ids.former_steps)
         found |= names | {f"{name}#{step}" for name in names for step in steps}
     return found
 

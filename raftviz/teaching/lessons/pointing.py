@@ -144,14 +144,13 @@ class PointQuestion(Question):
     def asked_in(self, scene: StateView) -> "PointQuestion":
         """Return the question about the entries or messages that this state contains."""
         text, servers = self.where.text, len(scene.hosts)
-        options = (
-            attrs.evolve(
-                option, condition=parse_condition(text, servers, it=target.variable(scene))
-            )
-            if target.picked(scene)
-            else option
-            for option, target in zip(self.options, self.targets, strict=True)
-        )
+        options = []
+        for option, target in zip(self.options, self.targets, strict=True):
+            if target.picked(scene):
+                condition = parse_condition(text, servers, it=target.variable(scene))
+                options.append(attrs.evolve(option, condition=condition))
+            else:
+                options.append(option)
         return attrs.evolve(self, options=tuple(options))
 
     def answer_in(self, scene: StateView) -> float | None:

@@ -37,10 +37,8 @@ def relevant(
         else:
             is_harmless = traits.isdisjoint(_SHORT_REQUESTS) and run.result is Result.FAILED
             is_irrelevant = is_harmless and case.harmless_without is Trait.COMMITS_PAST_REQUEST
-        return (
-            SituationOutcome(Result.PASSED, run.transcript, traits=run.traits)
-            if is_irrelevant
-            else run
-        )
+        if is_irrelevant:
+            return SituationOutcome(Result.PASSED, run.transcript, traits=run.traits)
+        return run
 
     return {case: [judged(case, run) for run in runs] for case, runs in outcomes.items()}

@@ -195,14 +195,12 @@ def _omission_text(omission: Omission) -> str:
 def finding_text(finding: Finding) -> str:
     """Return a finding with its rule and its proof, in several lines. A note has no messages."""
     messages = [] if finding.severity is Severity.NOTE else last_messages(finding)
-    lines = [
-        f"{finding.severity.capitalize()}: {plain(finding.sentence)}",
-        *(
-            [f"  Rule ({rule_section(finding)}): {rule_text(finding)}"]
-            if finding.proves_rule
-            else []
-        ),
-        *([f"  Why this is only a note: {finding.remark}"] if finding.remark else []),
+    lines = [f"{finding.severity.capitalize()}: {plain(finding.sentence)}"]
+    if finding.proves_rule:
+        lines.append(f"  Rule ({rule_section(finding)}): {rule_text(finding)}")
+    if finding.remark:
+        lines.append(f"  Why this is only a note: {finding.remark}")
+    lines += [
         f"  Situation: {finding.title}. {roles_text(finding)}".rstrip(),
         *_block("The last messages (long repetitions are shortened):", messages),
         *_block("Details:", plain_lines(finding.lines)),

@@ -80,11 +80,9 @@ def _distance(world: World, executed: _Entries) -> int:
     ]
     if any(map(_leads, lacking)):
         return 0
-    return (
-        2
-        if any(_has_quorum(world, host, _voters(world, host)) for host in lacking)
-        else MOST_ACTIONS
-    )
+    if any(_has_quorum(world, host, _voters(world, host)) for host in lacking):
+        return 2
+    return MOST_ACTIONS
 
 
 def _first_moves(world: World, decision: OpenDecision) -> Iterator[_Move]:

@@ -133,13 +133,12 @@ def of_delay(decision: OpenDecision, delay: GoalDelay, start: World) -> Results:
         background = f"{server_words(me, *away)} cannot be reached, so the majority depends on you."
     late, soon = _duration(delay.yours_us), delay.rafts.world.time_us - start.time_us
     instead = f" instead of {_duration(soon)}" * bool(soon)
-    return Results(
-        background,
-        f"Even after {late}, {goal.missed}."
-        if delay.is_missed
-        else f"It takes {late}{instead} until {goal.words}.",
-        f"With Raft's answer, {goal.words} {f'after {_duration(soon)}' if soon else 'without any delay'}.",
-    )
+    if delay.is_missed:
+        with_yours = f"Even after {late}, {goal.missed}."
+    else:
+        with_yours = f"It takes {late}{instead} until {goal.words}."
+    when = f"after {_duration(soon)}" if soon else "without any delay"
+    return Results(background, with_yours, f"With Raft's answer, {goal.words} {when}.")
 
 
 def of_stale_leaders(me: int, world: World) -> str:

@@ -255,11 +255,10 @@ class ClusterLog:
         pairs = [pair for pair in combinations(timed, 2) if self.clock_error_us(*pair) is None]
         if unrelated := sorted({server for pair in pairs for server in pair}):
             names = ", ".join(self.servers[server - 1] for server in unrelated)
-            why = (
-                "they can be in different time zones"
-                if suspects
-                else "at least one of them is wrong"
-            )
+            if suspects:
+                why = "they can be in different time zones"
+            else:
+                why = "at least one of them is wrong"
             self.notes.append(UNRELATED_CLOCKS.format(names, why))
 
     def clock_error_us(self, server: int, other: int) -> int | None:
@@ -365,11 +364,10 @@ def _place_of(parts: Sequence[LogPart]) -> str:
     files = dict.fromkeys(part.log.source.name for part in parts)
     lines = [part.line(at) for part in parts for at in (0, -1)]
     if len(files) == 1:
-        place = (
-            f"line {lines[0]}"
-            if min(lines) == max(lines)
-            else f"lines {min(lines)} to {max(lines)}"
-        )
+        if min(lines) == max(lines):
+            place = f"line {lines[0]}"
+        else:
+            place = f"lines {min(lines)} to {max(lines)}"
         return f"{parts[0].log.source.name}, {place}"
     return ", ".join(
         f"{name} from line {min(part.line(0) for part in parts if part.log.source.name == name)}"

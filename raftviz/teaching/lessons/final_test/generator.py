@@ -55,11 +55,12 @@ def next_leader(build: ScenarioBuilder) -> GeneratedQuestion:
     # other questions can have any logs.
     build.require(longest > index or build.random.happens(50))
     rivals = [server for server in others if build.last_entry(server)[0] == term]
-    reason = (
-        f"its log is longer than that of {names(rivals)}, and no last entry has a higher term"
-        if rivals
-        else "its last entry has the highest term"
-    )
+    if rivals:
+        reason = (
+            f"its log is longer than that of {names(rivals)}, and no last entry has a higher term"
+        )
+    else:
+        reason = "its last entry has the highest term"
     return GeneratedQuestion(
         lesson="who-may-lead",
         text=f"{names(build.crashed)} have crashed. The other servers have no leader yet.",
@@ -160,11 +161,10 @@ def partition(build: ScenarioBuilder) -> GeneratedQuestion:
     build.crash(crashed)
     build.run("partition " + " | ".join(" ".join(map(name, sorted(part))) for part in parts))
     winners = [at for at, part in enumerate(alive) if len(part) >= MAJORITY]
-    because = (
-        f"{names(alive[winners[0]])} can elect a leader."
-        if winners
-        else "No part of the network has three running servers."
-    )
+    if winners:
+        because = f"{names(alive[winners[0]])} can elect a leader."
+    else:
+        because = "No part of the network has three running servers."
     choices = {
         f"Yes, {listed(map(name, part), 'or')}": " or ".join(
             f"leader == {name(server)}" for server in part
@@ -441,11 +441,12 @@ def repeated_request(build: ScenarioBuilder) -> GeneratedQuestion:
     survives = command in build.commands(following)
     me = name(following)
     sessions = "The servers recognize" if has_sessions else "These servers do not recognize"
-    copies = (
-        f"The log of {me} already contained the command, so now it contains the command twice."
-        if survives
-        else f"The log of {me} did not contain the first request, so {me} executes only the second one."
-    )
+    if survives:
+        copies = (
+            f"The log of {me} already contained the command, so now it contains the command twice."
+        )
+    else:
+        copies = f"The log of {me} did not contain the first request, so {me} executes only the second one."
     if survives and has_sessions:
         copies += f" But {me} recognizes the second request and does not execute it again."
     return GeneratedQuestion(

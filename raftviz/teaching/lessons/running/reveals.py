@@ -105,11 +105,9 @@ class RevealPlayer:
         if review is None or session.branch is not review.stop.branch:
             return session.cursor
         is_later = session.cursor.time_us > review.present.time_us
-        return (
-            session.cursor
-            if is_later and session.branch is review.present.branch
-            else review.present
-        )
+        if is_later and session.branch is review.present.branch:
+            return session.cursor
+        return review.present
 
     @property
     def is_behind(self) -> bool:

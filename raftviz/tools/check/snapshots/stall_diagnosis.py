@@ -98,11 +98,9 @@ def _answers(cluster: LabCluster, server: int) -> list[_Answer]:
     requests: dict[int | None, AppendEntriesRequest] = {}
     answers = []
     for envelope in cluster.sent:
-        message = (
-            message_in(cluster.dialect, envelope)
-            if server in (envelope.sender, envelope.receiver)
-            else None
-        )
+        message = None
+        if server in (envelope.sender, envelope.receiver):
+            message = message_in(cluster.dialect, envelope)
         if isinstance(message, AppendEntriesRequest) and envelope.receiver == server:
             requests[envelope.id] = message
         elif isinstance(message, AppendEntriesResponse) and envelope.reply_to in requests:

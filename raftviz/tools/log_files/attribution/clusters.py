@@ -145,11 +145,9 @@ def _clusters_of(signature: Signature, every: set[str], homes: dict[str, set[str
     if len(own) == 1:
         return own
     is_shared = any(len(found) > 1 for found in homes.values()) or not any(homes.values())
-    return (
-        every
-        if is_shared and (signature.event in _PROCESS_EVENTS or not signature.has_state)
-        else set()
-    )
+    if is_shared and (signature.event in _PROCESS_EVENTS or not signature.has_state):
+        return every
+    return set()
 
 
 def _check_files(ids: dict[LogPart, set[str]]) -> None:

@@ -153,11 +153,9 @@ class OutageFinder:
             least = Interval() if win.is_timed else None
         # Without the log of the winner, its election can begin long after the leader was missed.
         missed = trouble if own else min([trouble, *(view.first for view in last)], key=time_of)
-        sign = (
-            self._signs.last_sign(previous, following, missed, is_direct=is_direct)
-            if previous
-            else None
-        )
+        sign = None
+        if previous:
+            sign = self._signs.last_sign(previous, following, missed, is_direct=is_direct)
         if sign and not self._has_upper_limit(sign, following, last, is_direct=is_direct):
             sign = None
         losses = (view.first for view in last if not sign or view.first.time_us >= sign.time_us)
@@ -264,11 +262,9 @@ class OutageFinder:
     ) -> CitedLine:
         """Return the line that most probably marks the beginning of an outage, at the latest ``first``."""
         if closing := self._signs.closing(previous, sign.time_us, first):
-            return (
-                closing
-                if is_direct or first.time_us - closing.time_us < 2 * self._notice_us
-                else first
-            )
+            if is_direct or first.time_us - closing.time_us < 2 * self._notice_us:
+                return closing
+            return first
         end = previous.stop or previous.end
         if end and end.is_timed and end.time_us <= first.time_us and is_direct:
             return sign if previous.why == "start" else end

@@ -234,11 +234,9 @@ class LeaderSentences:
         begin = f"{self._relation(outage)} {self._words.time_of(outage.first)},"
         least = f" for {interval_text(Interval(duration.min_us))}" * _is_long(duration)
         if duration.max_us is None:
-            return (
-                f"{begin} {subject} had no leader{least}."
-                if view or least
-                else f"{begin} {change}."
-            )
+            if view or least:
+                return f"{begin} {subject} had no leader{least}."
+            return f"{begin} {change}."
         clocks = ", if the clocks agree" * outage.assumes_clocks
         if view is None:
             return f"{begin} the cluster had no leader for {interval_text(duration)}{clocks}."
@@ -285,11 +283,10 @@ class LeaderSentences:
         text += f"{self._words.when('at', last.first)}."
         if candidates := {server for election in elections for server in election.candidates}:
             text += f" {self._words.names(candidates)} asked for votes."
-        text += (
-            f" No server won these {len(elections):,}."
-            if first.failure
-            else " raftviz found no winner."
-        )
+        if first.failure:
+            text += f" No server won these {len(elections):,}."
+        else:
+            text += " raftviz found no winner."
         return Statement(text, "concluded", [first.first, *last.lines], first.first.server)
 
     def _election(self, election: Election) -> Iterator[Statement]:

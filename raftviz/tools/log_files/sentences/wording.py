@@ -87,11 +87,9 @@ def _day_format(story: ClusterStory) -> str:
     if max(times) - min(times) < 24 * _HOUR_US:
         return ""
     has_years = all(file.time_kind == "date" for file in files)
-    return (
-        "%Y-%m-%d "
-        if has_years and moment(min(times)).year != moment(max(times)).year
-        else "%b %d "
-    )
+    if has_years and moment(min(times)).year != moment(max(times)).year:
+        return "%Y-%m-%d "
+    return "%b %d "
 
 
 class Wording:
