@@ -10,7 +10,7 @@ from unittest.mock import patch
 
 import attrs
 import pytest
-from PySide6.QtCore import QPointF, QRect
+from PySide6.QtCore import QPointF, QRect, QRectF
 from PySide6.QtGui import QFontMetricsF, QImage, QPainter
 
 from raftviz.core.explain.subject import subject_of
@@ -53,13 +53,13 @@ class Recorder(QPainter):
         super().__init__(self.image)
         self.texts, self.tiles, self.owner = list[Text](), list[Box](), None
         side = PictureSide(moment, (), "A sentence.", False, subject_of(moment))
-        paint_look, paint_placed = logs_painter.paint_look, shapes.paint_placed
+        draw_look, paint_placed = logs_painter.draw_look, shapes.paint_placed
 
-        def look(p, look, box, *rest):
-            self.owner = self.in_picture(box)
+        def look(look, box, *rest):
+            self.owner = self.in_picture(QRectF(*box))
             if isinstance(look, TileLook | BlockLook):
                 self.tiles.append(self.owner)
-            paint_look(p, look, box, *rest)
+            return draw_look(look, box, *rest)
 
         def placed(p, placed, *rest):
             self.owner = placed[0].key
@@ -71,7 +71,7 @@ class Recorder(QPainter):
 
         with (
             self,
-            patch.object(logs_painter, "paint_look", look),
+            patch.object(logs_painter, "draw_look", look),
             patch.object(shapes, "paint_placed", placed),
             patch.object(drawing, "paint_diagram", diagram),
         ):

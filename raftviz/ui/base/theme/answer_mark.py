@@ -1,11 +1,17 @@
-"""Paints the ring around an object that can answer a question on the stage."""
+"""Draws the ring around an object that can answer a question on the stage."""
 
 from typing import Literal
 
-from PySide6.QtCore import QPointF, QRectF
-from PySide6.QtGui import QPainter
-
-from raftviz.ui.base.theme.chart_style import colored, pen
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import (
+    Drawing,
+    Figure,
+    Stroke,
+    circle,
+    polylines,
+    rounded_from_top,
+    segment,
+)
 from raftviz.ui.base.theme.theme import Theme
 
 AnswerMark = Literal["candidate", "pointed", "deleted", "marked", "right", "wrong", "missed"]
@@ -21,28 +27,24 @@ _STROKES = {
 }
 
 
-def paint_answer_mark(
-    p: QPainter, box: QRectF, mark: AnswerMark, theme: Theme, corner: float
-) -> None:
-    """Paint a mark along the edge of a box with round corners."""
+def answer_ring(box: Box, mark: AnswerMark, theme: Theme, corner: float) -> Drawing:
+    """Draw a mark along the edge of a box with round corners."""
     inks = {"right": theme.good, "missed": theme.good, "wrong": theme.broken}
     ink = theme.broken if mark == "deleted" else inks.get(mark, theme.accent)
     width = (1.8 if mark == "candidate" else 3.0) * theme.stroke
     # The ring of an entry replaces its outline.
-    colored(p, pen(theme.surface, width)).drawRoundedRect(box, corner, corner)
-    colored(p, pen(ink, width, *(2.0, 1.4) * (mark == "missed"))).drawRoundedRect(
-        box, corner, corner
-    )
+    yield Figure(rounded_from_top(box, corner), Stroke(theme.surface, width))
+    yield Figure(rounded_from_top(box, corner), Stroke(ink, width, (2.0, 1.4) * (mark == "missed")))
     if mark == "deleted":
-        inner = box.adjusted(5, 5, -5, -5)
-        colored(p, pen(ink, 0.5 * width)).drawLine(inner.bottomLeft(), inner.topRight())
+        inner = box.grown(-5, -5)
+        yield Figure(segment(inner.at(0, 1), inner.at(1, 0)), Stroke(ink, 0.5 * width))
     if mark not in _STROKES:
         return
     inset = max(0.3 * corner, 0.5 * BADGE)
-    at = box.topRight() + QPointF(-inset, inset)
+    at = box.moved(-inset, inset).at(1, 0)
     fill, line = (theme.surface, ink) if mark == "missed" else (ink, theme.surface)
-    colored(p, pen(line, 1.5), fill).drawEllipse(at, BADGE, BADGE)
+    yield Figure(circle(*at, BADGE), Stroke(line, 1.5), fill)
     if mark == "marked":
-        colored(p, None, line).drawEllipse(at, 0.35 * BADGE, 0.35 * BADGE)
-    for stroke in _STROKES[mark]:
-        colored(p, pen(line, 1.8)).drawPolyline([at + QPointF(*point) * BADGE for point in stroke])
+        yield Figure(circle(*at, 0.35 * BADGE), fill=line)
+    for points in _STROKES[mark]:
+        yield Figure(polylines(points, size=BADGE, at=at), Stroke(line, 1.8))

@@ -21,6 +21,10 @@ class Box(NamedTuple):
         """Return the box with this center."""
         return cls(x - half_w, y - half_h, 2 * half_w, 2 * half_h)
 
+    def at(self, across: float, down: float) -> tuple[float, float]:
+        """Return a point of the box, from (0, 0) for its upper left to (1, 1) for its lower right corner."""
+        return self.x + across * self.w, self.y + down * self.h
+
     def contains(self, x: float, y: float) -> bool:
         """Return whether a point is inside the box or on its edge."""
         return self.x <= x <= self.x + self.w and self.y <= y <= self.y + self.h

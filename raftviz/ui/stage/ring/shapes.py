@@ -12,9 +12,10 @@ from typing import NamedTuple, TypeVar
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QColor, QPainter
 
-from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark, paint_answer_mark
+from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark, answer_ring
 from raftviz.ui.base.theme.chart_style import colored, paint_selection
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitive_painter import paint_primitives
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import glyphs, message_glyphs, symbol_data
 from raftviz.ui.stage.ring.glyphs import CENTER, pen
@@ -137,10 +138,10 @@ def answer_mark(sign: Sign, mark: AnswerMark) -> Placed:
     """Return the ring around an object that can answer a question."""
     is_round = isinstance(sign, ServerSign)
     wide, high = (half + 4 for half in ((sign.reach,) * 2 if is_round else sign.half))
-    box, corner = QRectF(-wide, -high, 2 * wide, 2 * high), high if is_round else min(high, 10)
+    box, corner = Box.around(0, 0, wide, high), high if is_round else min(high, 10)
 
     def paint(p: QPainter, theme: Theme, _: str) -> None:
-        paint_answer_mark(p, box, mark, theme, corner)
+        paint_primitives(p, answer_ring(box, mark, theme, corner))
 
     size = 2 * (wide + BADGE), 2 * (high + BADGE)
     return Shape(("answer", wide, high, corner, mark), *size, paint), sign.x, sign.y

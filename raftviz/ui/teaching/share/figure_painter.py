@@ -9,8 +9,9 @@ from PySide6.QtGui import QFont, QPainter
 from raftviz.core.sim.history import Moment
 from raftviz.system.immutable import replace
 from raftviz.ui.base.theme.chart_style import Style
-from raftviz.ui.base.theme.entry_tile import TileLook, write_line
+from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.logs.columns import Column
@@ -94,7 +95,7 @@ def _paint_figure(
     paint_pieces(painter, pieces, Style.of(theme, QFont()), NoCache())
     for piece in pieces:
         if isinstance(look := piece.look, TileLook):
-            _write_term(painter, QRectF(*piece.box), look, theme)
+            _write_term(painter, piece.box, look, theme)
     painter.restore()
 
 
@@ -117,9 +118,10 @@ def _blank_tile(piece: Piece) -> Piece:
     return piece
 
 
-def _write_term(painter: QPainter, box: QRectF, look: TileLook, theme: Theme) -> None:
+def _write_term(painter: QPainter, box: Box, look: TileLook, theme: Theme) -> None:
     size, color = _SIZE + 2 if look.term < 10 else _SMALL, theme.term(look.term).on_fill
-    write_line(painter, box, str(look.term), QFont().family(), size, color, bold=True)
+    label = QtTypeface(QFont().family()).in_box(str(look.term), box, size, color, bold=True)
+    paint_primitives(painter, [label])
 
 
 def _roles(table: LogsTable, grid: LogGrid) -> Iterator[Piece]:

@@ -7,18 +7,17 @@ after the previous event, and rows with equal entries are arranged only once.
 from collections import defaultdict
 from functools import lru_cache
 
-from PySide6.QtCore import QRectF
-
 from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
 from raftviz.raft.log import Entry, Log
 from raftviz.system.immutable import replace
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
 from raftviz.ui.base.theme.theme import first_with_color
+from raftviz.ui.stage.logs.glyphs import band_color, draw_look
 from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom, grid_for
 from raftviz.ui.stage.logs.model import LogsTable, logs_table
-from raftviz.ui.stage.logs.painter import band_color, paint_look
 from raftviz.ui.stage.logs.pieces import BlockLook, Look, Motion, Piece, SignLook
 from raftviz.ui.stage.logs.scene import HALO, LogsScene, ScenePart, logs_scene, name_halo
 from raftviz.ui.stage.logs.words import entry_words
@@ -196,7 +195,9 @@ class LogTracks:
         return self._drawings.known(key) or self._drawings.symbol(
             key,
             Box(-2, -2, wide + 4, high + 4),
-            lambda p, theme: paint_look(p, look, QRectF(0, 0, wide, high), theme, self._family),
+            lambda p, theme: paint_primitives(
+                p, draw_look(look, Box(0, 0, wide, high), theme, QtTypeface(self._family))
+            ),
             about,
             # The tiles of all terms with the same color can share a drawing.
             (replace(look, term=first_with_color(look.term)), str(look.term))
