@@ -84,8 +84,7 @@ def exam(
     )
     # Import Qt only in the commands that need it, because the import is slow.
     from raftviz.ui.qapplication import application  # noqa: PLC0415
-    from raftviz.ui.teaching.exams.pages import local_paper  # noqa: PLC0415
-    from raftviz.ui.teaching.exams.pdf_writer import exam_pdf  # noqa: PLC0415
+    from raftviz.ui.teaching.exams.pages import exam_pdf, local_paper  # noqa: PLC0415
 
     application(screen=False)
     drawn, paper = exams.draw_exam(choices), paper or local_paper()

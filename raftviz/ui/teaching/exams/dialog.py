@@ -22,8 +22,7 @@ from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import SpinBox
 from raftviz.ui.base.widgets.plain_text import set_plain
-from raftviz.ui.teaching.exams.pages import PAPERS, ExamSheet, local_paper
-from raftviz.ui.teaching.exams.pdf_writer import exam_pdf
+from raftviz.ui.teaching.exams.pages import PAPERS, ExamSheet, exam_pdf, local_paper
 from raftviz.ui.teaching.exams.preview import ExamPreview
 
 _TWO_FILES = "You get two files: the sheets of all groups (exam.pdf), and the key (exam-key.pdf)."

@@ -6,6 +6,7 @@ from PySide6.QtGui import QPainter
 from raftviz.system.immutable import value
 from raftviz.teaching.exams.exam import Exam, group_name
 from raftviz.teaching.exams.question import PART_POINTS, PARTS, QUESTION_POINTS
+from raftviz.ui.base.qt.pdf_pages import Paginator, PdfPages
 from raftviz.ui.teaching.exams.paper import CENTER, RIGHT, TOP, Paper
 from raftviz.ui.teaching.exams.part_painter import paint_part
 
@@ -15,6 +16,8 @@ PAPERS = {"A4": QSizeF(794, 1123), "Letter": QSizeF(816, 1056)}
 _LETTER_COUNTRIES = ("US", "CA", "MX", "PH", "PR", "CL", "CO", "CR", "GT", "NI", "PA", "SV", "VE")
 _MARGIN, _WIDTH, _FRONT, _RUNNING_HEAD, _HEADING = 46, 700, 372, 26, 52
 _TALLEST_PART, _PART_GAP = 190, 15
+_BLOCKS_PER_PAGE = 2
+"""A question adapts its height to the paper, so all papers have the same page breaks."""
 
 _INSTRUCTIONS = (
     (
@@ -56,15 +59,21 @@ class ExamSheet:
     is_key: bool
 
     @property
-    def pages(self) -> list[range]:
+    def pages(self) -> list[list[int]]:
         """The indexes of the questions on each page.
 
         An empty page makes the number even, so that two groups never share a leaf in two-sided printing.
         """
-        count = len(self.exam.questions)
-        pages = [range(1), *(range(at, min(at + 2, count)) for at in range(1, count, 2))]
-        needs_even = self.exam.choices.groups > 1 and not self.is_key
-        return pages + [range(0)] * (len(pages) % 2 if needs_even else 0)
+        paginator = Paginator(_BLOCKS_PER_PAGE)
+        paginator.place(1)  # the title and the instructions
+        pages: list[list[int]] = []
+        for question in range(len(self.exam.questions)):
+            if paginator.place(1).page == len(pages):
+                pages.append([])
+            pages[-1].append(question)
+        if len(pages) % 2 and self.exam.choices.groups > 1 and not self.is_key:
+            pages.append([])
+        return pages
 
     def question_boxes(self, page: int) -> dict[int, QRectF]:
         """Return the area of each question on a page, by its index."""
@@ -170,6 +179,17 @@ class ExamSheet:
         for row, part in enumerate(question.parts[self.group]):
             area = QRectF(left, box.top() + _HEADING + row * height, _WIDTH, height - _PART_GAP)
             paint_part(paper, area, chr(ord("a") + row), part, is_key=self.is_key)
+
+
+def exam_pdf(exam: Exam, title: str, paper: str, *, is_key: bool) -> bytes:
+    """Return the sheets of all groups, or their keys, as one PDF file."""
+    with PdfPages(f"Answer key: {title}" if is_key else title, paper) as pdf:
+        for group in range(exam.choices.groups):
+            sheet = ExamSheet(exam, title, paper, group, is_key)
+            for page in range(len(sheet.pages)):
+                pdf.begin_page()
+                sheet.paint(pdf.painter, page)
+    return pdf.data
 
 
 def _paint_name_fields(paper: Paper, left: float, y: float) -> None:

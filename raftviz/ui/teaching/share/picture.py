@@ -7,12 +7,13 @@ from pathlib import Path
 
 import attrs
 import numpy as np
-from PySide6.QtCore import QBuffer, QIODevice, QMarginsF, QRect, QRectF, QSize, QSizeF, Qt
-from PySide6.QtGui import QColor, QFont, QFontMetricsF, QImage, QPageSize, QPainter, QPdfWriter
+from PySide6.QtCore import QBuffer, QRect, QRectF, Qt
+from PySide6.QtGui import QColor, QFont, QFontMetricsF, QImage, QPainter
 from PySide6.QtSvg import QSvgGenerator
 
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage
+from raftviz.ui.base.qt.pdf_pages import DPI, PdfPages
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.drawing import paint_stage
@@ -22,7 +23,6 @@ from raftviz.ui.stage.model.frame import still_frame
 PICTURE_SIZE = (900, 500)
 """The default width and height of one stage with its sentence, in pixels of 1/96 inch."""
 
-_DPI, _POINTS_PER_INCH = 96, 72
 _MARGIN, _SIDE = 6, 16
 _SENTENCE_PX, _SMALLEST_PX = 18, 13
 _BAND = 60
@@ -116,23 +116,25 @@ class PictureExport:
         """Write the file. Raises OSError. An existing file is replaced only at the end."""
         page, area, self.progress = self.page, self.painter.content(self.page), 0.5
         yield
-        buffer, suffix = QBuffer(), self.path.suffix.lower()
-        buffer.open(QIODevice.OpenModeFlag.WriteOnly)
-        if suffix == ".pdf":
-            writer = pdf_writer(buffer, area.size(), self.title)
-            with QPainter(writer) as painter:
-                # The size of a page is rounded to whole points, so the background must be larger.
-                self.painter.paint(painter, page, area.adjusted(0, 0, 2, 2))
-        elif suffix == ".svg":
-            buffer.write(self._svg(page, area))
-        else:
-            self.painter.image(page, area).save(buffer, "PNG")  # type: ignore[call-overload]
-        write_atomically(self.path, bytes(buffer.data().data()))
+        encode = {".pdf": self._pdf, ".svg": self._svg}.get(self.path.suffix.lower(), self._png)
+        write_atomically(self.path, encode(page, area))
+
+    def _pdf(self, page: PicturePage, area: QRect) -> bytes:
+        with PdfPages(self.title, area.size()) as pdf:
+            pdf.begin_page()
+            # The size of a page is rounded to whole points, so the background must be larger.
+            self.painter.paint(pdf.painter, page, area.adjusted(0, 0, 2, 2))
+        return pdf.data
+
+    def _png(self, page: PicturePage, area: QRect) -> bytes:
+        buffer = QBuffer()
+        self.painter.image(page, area).save(buffer, "PNG")  # type: ignore[call-overload]
+        return bytes(buffer.data().data())
 
     def _svg(self, page: PicturePage, area: QRect) -> bytes:
         buffer, generator = QBuffer(), QSvgGenerator()
         generator.setOutputDevice(buffer)
-        generator.setResolution(_DPI)
+        generator.setResolution(DPI)
         generator.setSize(area.size())
         generator.setViewBox(QRect(0, 0, area.width(), area.height()))
         generator.setTitle(self.title)
@@ -148,15 +150,3 @@ def _with_fallback(font: re.Match[bytes]) -> bytes:
     """Add a generic font family, because another computer can lack the font of this one."""
     generic = b"monospace" if b"mono" in font[2].lower() else b"sans-serif"
     return font[1] + b", ".join(filter(None, (font[2], generic)))
-
-
-def pdf_writer(buffer: QBuffer, size: QSize, title: str) -> QPdfWriter:
-    """Return a writer for pages without margins. ``size`` is in pixels of 1/96 inch."""
-    writer, points = QPdfWriter(buffer), QSizeF(size) * (_POINTS_PER_INCH / _DPI)
-    writer.setTitle(title)
-    writer.setResolution(_DPI)
-    writer.setPageMargins(QMarginsF())
-    writer.setPageSize(
-        QPageSize(points, QPageSize.Unit.Point, "", QPageSize.SizeMatchPolicy.ExactMatch)
-    )
-    return writer

@@ -9,12 +9,13 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import attrs
-from PySide6.QtCore import QBuffer, QIODevice, QPointF, QRectF, QSize
+from PySide6.QtCore import QPointF, QRectF, QSize
 from PySide6.QtGui import QColor, QFont, QPainter, QPixmap
 
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.immutable import replace
 from raftviz.teaching.lessons.slides.stop_pages import StopPage
+from raftviz.ui.base.qt.pdf_pages import PdfPages
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
@@ -30,7 +31,6 @@ from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.shapes import paint_diagram
 from raftviz.ui.teaching.share.figure_painter import paint_figure_and_texts
-from raftviz.ui.teaching.share.picture import pdf_writer
 from raftviz.ui.teaching.share.slide_text_column import TextColumn, TextPart
 
 PAGE_SIZE = (1280, 720)
@@ -247,14 +247,11 @@ class StopsExport:
 
     def working(self) -> Generator[None, None, None]:
         """Write the file. Raises OSError. An existing file is replaced only at the end."""
-        buffer, size = QBuffer(), QSize(*self.size)
-        buffer.open(QIODevice.OpenModeFlag.WriteOnly)
-        writer = pdf_writer(buffer, size, self.title)
-        with QPainter(writer) as painter:
-            for number, page in enumerate(self.pages):
-                if number:
-                    writer.newPage()
-                _paint_page(painter, size, page, self.theme)
+        size = QSize(*self.size)
+        with PdfPages(self.title, size) as pdf:
+            for page in self.pages:
+                pdf.begin_page()
+                _paint_page(pdf.painter, size, page, self.theme)
                 self.progress += 1 / len(self.pages)
                 yield
-        write_atomically(self.path, bytes(buffer.data().data()))
+        write_atomically(self.path, pdf.data)

@@ -5,12 +5,14 @@ from html import escape
 from pathlib import Path
 
 import attrs
-from PySide6.QtCore import QBuffer, QIODevice, QMarginsF, QRectF, QSizeF, Qt
-from PySide6.QtGui import QPageSize, QPainter, QPdfWriter
+from PySide6.QtCore import QRectF, QSizeF, Qt
+from PySide6.QtGui import QPaintDevice, QPainter
 
 from raftviz.system.atomic_write import write_atomically
+from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons import model
+from raftviz.ui.base.qt.pdf_pages import Paginator, PdfPages
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.base.widgets.safe_html import PageDocument
@@ -45,7 +47,6 @@ _LONG_FILE_TYPES = {
     f"{_LONG}, and answers (*{_PDF})": (_PDF, True),
 }
 """The additional file types for a class plan, whose other handouts are brief."""
-_DPI = 96
 _MARGIN, _GAP = 56, 14
 """The page margin and the space between two sections, in pixels."""
 
@@ -79,12 +80,12 @@ def write_class_handout(
     question of each lesson has its text and picture. Raises OSError, or ScriptError if a lesson has an error.
     """
     steps = _exporting(title, parts, path.suffix, answers=answers, is_brief=is_brief)
-    write_atomically(path, _finish(steps))
+    write_atomically(path, result_of(steps))
 
 
 def handout(lesson: model.Lesson, *, answers: bool = False) -> str:
     """Return the handout of a lesson as HTML. Raises ScriptError."""
-    return _finish(_exporting(lesson.title, _parts_of(lesson), _PAGE, answers=answers)).decode()
+    return result_of(_exporting(lesson.title, _parts_of(lesson), _PAGE, answers=answers)).decode()
 
 
 def ask_for_handout(context: AppContext, lesson: model.Lesson) -> None:
@@ -138,15 +139,6 @@ def _ask(
     dialog.setDefaultSuffix("")  # ``save`` adds the suffix of the chosen file type
 
 
-def _finish(steps: Generator[None, None, bytes]) -> bytes:
-    """Run all steps of an export, and return its result."""
-    try:
-        while True:
-            next(steps)
-    except StopIteration as end:
-        return bytes(end.value)
-
-
 def _exporting(
     title: str, parts: Sequence[HandoutPart], suffix: str, *, answers: bool, is_brief: bool = False
 ) -> Generator[None, None, bytes]:
@@ -171,38 +163,30 @@ def _html(title: str, sections: Sequence[HandoutSection]) -> str:
 
 def _printing(title: str, sections: Sequence[HandoutSection]) -> Generator[None, None, bytes]:
     """Return a PDF file. Each section is a separate document, because Qt ignores ``break-inside``."""
-    buffer = QBuffer()
-    buffer.open(QIODevice.OpenModeFlag.WriteOnly)
-    writer = QPdfWriter(buffer)
-    writer.setTitle(title)
-    writer.setResolution(_DPI)
-    writer.setPageSize(QPageSize(QPageSize.PageSizeId.A4))
-    writer.setPageMargins(QMarginsF())
-    height, used, page = writer.height() - 2 * _MARGIN, 0.0, 1
-    with QPainter(writer) as painter:
+    with PdfPages(title, "A4") as pdf:
+        painter, height = pdf.painter, pdf.device.height() - 2 * _MARGIN
         painter.setRenderHint(QPainter.RenderHint.LosslessImageRendering)
-        _paint_page_number(painter, page)
+        paginator = Paginator(height, _GAP)
         for section in sections:
-            document, needed = _document(section, writer, height)
+            document, needed = _document(section, pdf.device, height)
             for at in range(document.pageCount()):
-                if used and (at or section.begins_page or used + needed > height):
-                    writer.newPage()
-                    used, page = 0.0, page + 1
-                    _paint_page_number(painter, page)
-                painter.translate(_MARGIN, _MARGIN + used - at * height)
+                position = paginator.place(needed, begins_page=section.begins_page or at > 0)
+                if position.page == pdf.page_count:
+                    pdf.begin_page()
+                    _paint_page_number(painter, pdf.page_count)
+                painter.translate(_MARGIN, _MARGIN + position.top - at * height)
                 document.drawContents(painter, QRectF(0, at * height, PAGE_WIDTH, height))
                 painter.resetTransform()
-                used += min(needed, height) + _GAP
             yield
-    return bytes(buffer.data().data())
+    return pdf.data
 
 
 def _document(
-    section: HandoutSection, writer: QPdfWriter, height: int
+    section: HandoutSection, device: QPaintDevice, height: int
 ) -> tuple[PageDocument, float]:
     """Return a section on pages of this height, and the height that it needs without page breaks."""
     document = PageDocument()
-    document.documentLayout().setPaintDevice(writer)
+    document.documentLayout().setPaintDevice(device)
     document.setDocumentMargin(0)
     document.setDefaultStyleSheet(_STYLE)
     document.setHtml(f"<body>{section.html}</body>")
