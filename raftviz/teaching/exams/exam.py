@@ -8,7 +8,7 @@ from pathlib import Path
 from raftviz.system.generators import result_of
 from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
-from raftviz.teaching.exams.question import FORMS, QUESTION_POINTS, ExamQuestion, drawing_question
+from raftviz.teaching.exams.question import QUESTION_POINTS, ExamQuestion, drawing_question
 from raftviz.teaching.rounds.topics import topics_of
 
 TITLE = "Exam: The Raft Consensus Algorithm"
@@ -53,7 +53,7 @@ class ExamChoices:
                 f"these topics give at most {counted(most, 'question')}, not {self.questions}. "
                 "Choose more topics or fewer questions"
             )
-        by_topic = [sorted(topics_of([name]), key=[*FORMS].index) for name in self.topics]
+        by_topic = [topics_of([name]) for name in self.topics]
         in_turn = dict.fromkeys(rule for turn in zip_longest(*by_topic) for rule in turn if rule)
         chosen = [*islice(cycle(in_turn), self.questions)]
         for number in self.replaced:

@@ -9,14 +9,13 @@ from collections.abc import Generator
 from itertools import count
 from random import Random
 
-from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.world import World
 from raftviz.raft.algorithm import receive
 from raftviz.system.immutable import value
 from raftviz.teaching.exams.question_part import ExamPart, part_of
 from raftviz.teaching.rounds.round_builder import RoundBuilder, UnfitError
-from raftviz.teaching.rounds.topics import TOPICS, Recipe, Topic
+from raftviz.teaching.rounds.topics import TOPICS, QuestionForm, Recipe, Topic
 
 PARTS, PART_POINTS = 3, 3
 QUESTION_POINTS = PARTS * PART_POINTS
@@ -27,61 +26,6 @@ MOST_ENTRIES = 8
 _MOST_DRAWS = 200
 _DRAWS_FOR_VARIETY = 3
 """After this number of draws, a part can have the same numbers as another part."""
-
-
-@value
-class QuestionForm:
-    """The heading and the task of the questions about a rule. Neither names the rule.
-
-    The topic ``related`` supplies situations, so that two parts are not alike. If ``asked`` is empty, each
-    part asks for the decision of its recipe.
-    """
-
-    title: str
-    task: str
-    related: str = ""
-    asked: str = ""
-
-
-_VOTE = "A server receives a RequestVote request. Decide whether it grants its vote."
-_COMMIT = "A leader receives a response from a follower. Give the leader's commitIndex afterwards."
-
-FORMS = {
-    "up-to-date": QuestionForm("Granting a vote", _VOTE),
-    "majority": QuestionForm(
-        "Winning an election",
-        "A candidate receives a response to its RequestVote request. Decide whether it becomes the leader.",
-    ),
-    "one-vote": QuestionForm("Requests for votes", _VOTE, "up-to-date"),
-    "terms": QuestionForm(
-        "Handling messages", "A server receives a message. Decide how it reacts."
-    ),
-    "step-down": QuestionForm(
-        "Remaining the leader", "A leader receives a message. Decide whether it remains the leader."
-    ),
-    "consistency": QuestionForm(
-        "Accepting entries",
-        "A server receives an AppendEntries request. Decide whether it accepts the request (success = true).",
-    ),
-    "conflicts": QuestionForm(
-        "Updating the log",
-        "A server receives an AppendEntries request. Write the terms of its whole log afterwards into the boxes.",
-        "consistency",
-        d.DELETE,
-    ),
-    "figure-8": QuestionForm("Committing at the leader", _COMMIT, "leader-commit"),
-    "follower-commit": QuestionForm(
-        "Committing at a follower",
-        "Give the server's commitIndex after the request. If there are no entries, the last new entry is the one at prevLogIndex.",
-        asked=d.COMMIT,
-    ),
-    "leader-commit": QuestionForm("Advancing the commit index", _COMMIT, "figure-8"),
-    "saving": QuestionForm(
-        "Persistent state",
-        "A server receives a request. Decide whether it must write to its disk (stable storage) before it responds.",
-    ),
-}
-"""The form for each id of ``TOPICS``. Within a broad topic, an exam takes them in this order."""
 
 
 @value
@@ -114,7 +58,7 @@ def drawing_question(topic: str, seed: str, groups: int) -> Generator[None, None
 
     Equal arguments give equal questions. Further groups do not change the parts of the first groups.
     """
-    chance, form = Random(f"{topic} {seed}"), FORMS[topic]
+    chance, form = Random(f"{topic} {seed}"), TOPICS[topic].form
     recipes = _three_recipes(chance, TOPICS[topic], TOPICS[form.related or topic])
     sizes = [chance.choice(recipe.sizes) for recipe in recipes]
     drawn: list[tuple[ExamPart, ...]] = []

@@ -17,7 +17,7 @@ from raftviz.system.immutable import value
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.teaching.practice.rule_map import RULE_PLACES
+from raftviz.teaching.rounds.topics import TOPICS
 
 DAY_S = 24 * 60 * 60
 
@@ -60,12 +60,12 @@ def standings(store: ProgressStore, now_s: float) -> dict[str, RuleStanding]:
         store.reviews.all(),
     )
     found = {}
-    for topic, place in RULE_PLACES.items():
-        own = [lessons[name] for name in place.lessons]
+    for topic in TOPICS.values():
+        own = [lessons[name] for name in topic.place.lessons]
         names = {name for ids in own for name in (ids.name, *ids.former_names)}
-        about = [r for r in reviews if (r.topic == topic if r.topic else r.lesson in names)]
+        about = [r for r in reviews if (r.topic == topic.id if r.topic else r.lesson in names)]
         is_finished = any(store.standing(ids).steps >= {*ids.steps} for ids in own)
-        found[topic] = _standing(topic, about, now_s, has_finished_lesson=is_finished)
+        found[topic.id] = _standing(topic.id, about, now_s, has_finished_lesson=is_finished)
     return found
 
 

@@ -7,7 +7,7 @@ import pytest
 
 from raftviz.core.sim.decisions.decision import CASES
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam
-from raftviz.teaching.exams.question import FORMS, MOST_GROUPS, _orders
+from raftviz.teaching.exams.question import MOST_GROUPS, _orders
 from raftviz.teaching.exams.question_part import Given
 from raftviz.teaching.exams.reasons import RULES
 from raftviz.teaching.rounds.topics import SUBJECTS, TOPICS, topics_of
@@ -49,8 +49,8 @@ def solve(given: Given) -> object:
     ]
 
 
-def test_every_rule_has_a_topic_a_form_and_a_sentence_for_the_key() -> None:
-    assert {*topics_of(SUBJECTS)} == {*FORMS} == {*TOPICS}
+def test_every_rule_has_a_topic_and_a_sentence_for_the_key() -> None:
+    assert {*topics_of(SUBJECTS)} == {*TOPICS}
     assert {*RULES} == {*CASES.values()}
 
 

@@ -10,7 +10,6 @@ import pytest
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.practice import schedule
-from raftviz.teaching.practice.rule_map import RULE_PLACES
 from raftviz.teaching.practice.schedule import DAY_S, Mastery, standings, topics_to_practice
 from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.teaching.write_raft.exercises import EXERCISES
@@ -40,9 +39,8 @@ def sitting_topics(store: ProgressStore) -> list[str]:
     return topics_to_practice([*standings(store, START_S).values()])
 
 
-def test_the_map_has_all_topics_and_only_existing_exercises() -> None:
-    assert [*RULE_PLACES] == [*TOPICS]
-    assert {place.exercise for place in RULE_PLACES.values()} <= {"", *EXERCISES}
+def test_the_map_has_only_existing_exercises() -> None:
+    assert {topic.place.exercise for topic in TOPICS.values()} <= {"", *EXERCISES}
 
 
 def test_a_sitting_has_the_rules_of_finished_lessons(store: ProgressStore) -> None:

@@ -10,10 +10,9 @@ from PySide6.QtWidgets import QFrame, QWidget
 
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers, shipped_summaries
-from raftviz.teaching.practice.rule_map import BOXES, RULE_PLACES
 from raftviz.teaching.practice.schedule import DAY_S, Mastery, RuleStanding, topics_to_practice
 from raftviz.teaching.practice.sitting import Sitting
-from raftviz.teaching.rounds.topics import TOPICS
+from raftviz.teaching.rounds.topics import BOXES, TOPICS
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -60,7 +59,7 @@ class PracticeSheets:
         rules = (
             standing
             for standing in self._rules.values()
-            if RULE_PLACES[standing.topic].box == title
+            if TOPICS[standing.topic].place.box == title
         )
         heading = text_label(title, scale=1.3, bold=True)
         heading.setContentsMargins(10, 0, 0, 4)
@@ -80,7 +79,7 @@ class PracticeSheets:
         return row
 
     def _rule(self, id_: str, rule: RuleStanding) -> HomeSheet:
-        place, wanted = RULE_PLACES[rule.topic], self._wanted
+        place, wanted = TOPICS[rule.topic].place, self._wanted
         about = f"Figure 2 of the Raft paper: {place.box}"
         sheet = HomeSheet(id_, TOPICS[rule.topic].title, about, wanted, up=(PRACTICE, "Practice"))
         start = partial(self._practice.start, rule.topic)
