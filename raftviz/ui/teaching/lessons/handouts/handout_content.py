@@ -24,6 +24,7 @@ from raftviz.system.plurals import counted
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.answers import SolvedLesson, answer_words, solving_lesson
 from raftviz.teaching.lessons.blocks import Block, Prose, Task, WritingTask
+from raftviz.teaching.lessons.final_test.numbers import MAX_NUMBER, number_of_test
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.sharing.key_moment import key_moments, start_moments
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
@@ -170,7 +171,9 @@ class _Composer:
         self, lesson: model.Lesson, numbers: range, level: Details
     ) -> Generator[None, None, None]:
         solved = yield from solving_lesson(lesson, max(numbers, default=-1) + 1, level)
-        if len(numbers) == len(lesson.steps):
+        # All generated tests have the part and the minutes of the final test, even two rounds.
+        is_chosen_by_teacher = number_of_test(lesson.name) > MAX_NUMBER
+        if len(numbers) == len(lesson.steps) and not is_chosen_by_teacher:
             about = f"{escape(lesson.part)} · {counted(lesson.minutes, 'minute')}"
             self.solutions.heading += f"<p>{about}</p>"
         if lesson.hidden_variant:

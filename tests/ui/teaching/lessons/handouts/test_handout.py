@@ -388,3 +388,14 @@ class TestTheWindow:
         person.press("Ctrl+Alt+H")
         choose_file(person, tmp_path / "gone" / "mine.pdf")
         assert os.strerror(errno.ENOENT) in person.status
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("link", ["test:practice", "test:personal-2"])
+def test_questions_on_chosen_topics_are_not_called_a_final_test(link: str, tmp_path: Path) -> None:
+    plan, page = tmp_path / "week.plan.md", tmp_path / "week.html"
+    item = f"- 2 points: [Terms]({link}?topics=terms&questions=2)"
+    plan.write_text(f"---\ntitle: Week 2\n---\n\n{item}\n", "utf-8")
+    code, output = run(str(plan), str(page), "--answers")
+    assert code == 0, output
+    assert page.read_text("utf-8").count("Final test") == 0
