@@ -2,9 +2,9 @@
 
 import contextlib
 import os
-from collections.abc import Callable, Generator, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 import attrs
 import click
@@ -24,6 +24,7 @@ from raftviz.files.scenario_files import (
     with_pipes_copied,
 )
 from raftviz.files.startup_document import open_session
+from raftviz.system.generators import result_of
 from raftviz.system.input_copy import InputName
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.teaching.lessons import catalog
@@ -42,7 +43,6 @@ if TYPE_CHECKING:
     from raftviz.core.session.session import Session
     from raftviz.teaching.lessons.slides.stop_pages import StopPage
 
-_Result = TypeVar("_Result")
 
 step_option = click.option(
     "--step",
@@ -208,7 +208,7 @@ class RunSource:
         for at in self._chosen(len(plan.slides)):
             with _as_unreadable(Path(self.file)):
                 slide = plan.slides[at]
-                pages += _result(stop_pages(slide.title, self._prepared(slide)))
+                pages += result_of(stop_pages(slide.title, self._prepared(slide)))
         if not any(page.sides for page in pages):
             raise UnreadableError(f"{self.name}: only a slide with a cluster has stops to export")
         return plan.title, pages
@@ -229,7 +229,7 @@ class RunSource:
             return attrs.evolve(plan, slides=tuple(map(with_example_test, plan.slides)))
 
     def _prepared(self, slide: Slide) -> PreparedSlide | None:
-        if prepared := _result(preparing(slide, Path(self.file).parent, ())):
+        if prepared := result_of(preparing(slide, Path(self.file).parent, ())):
             prepared.session.spoilers.level = self.level
         return prepared
 
@@ -249,16 +249,6 @@ class RunSource:
             stops += 1
         prepared.restore(prepared.stops[-1])
         return prepared.session
-
-
-def _result(steps: Generator[None, None, _Result]) -> _Result:
-    """Run all steps of a task, and return its result."""
-    try:
-        while True:
-            next(steps)
-    except StopIteration as end:
-        result: _Result = end.value
-        return result
 
 
 def lesson_named(name: str, *folders: Path, step: str = "") -> LessonSource | None:

@@ -6,6 +6,7 @@ from contextlib import suppress
 import attrs
 
 from raftviz.core.sim.settings import MAX_SERVERS
+from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.recorded_actions import RecordedActions, RecordError
 from raftviz.teaching.lessons.authoring.templates import start_of
@@ -17,7 +18,6 @@ from raftviz.teaching.lessons.questions import Option, Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.moments import (
-    ShownMoment,
     parse_slide_question,
     question_directive,
     question_in,
@@ -107,7 +107,7 @@ def question_lesson(slide: Slide) -> str:
     asking = directive_text(question.name, question.lines, question.rest)
     if len(slide.directives) == 1:
         return _lesson(slide, "seed: 1", asking)
-    moment = _moment_of(slide)
+    moment = result_of(reading_moment(slide.directives, None))
     session, prediction = moment.session, moment.prediction
     assert prediction is not None
     session.restore_cursor(prediction.asked)
@@ -130,16 +130,6 @@ def question_lesson(slide: Slide) -> str:
 def _lesson(slide: Slide, start: str, blocks: str) -> str:
     title = json.dumps(" ".join(slide.title.split())[:200] or "Question", ensure_ascii=False)
     return f"---\ntitle: {title}\n{start}\n---\n\n# Question\n\n{blocks}"
-
-
-def _moment_of(slide: Slide) -> ShownMoment:
-    reading = reading_moment(slide.directives, None)
-    while True:
-        try:
-            next(reading)
-        except StopIteration as done:
-            moment: ShownMoment = done.value
-            return moment
 
 
 def _option_of(answer: WrittenAnswer) -> Option:

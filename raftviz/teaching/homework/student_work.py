@@ -7,13 +7,13 @@ import attrs
 
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
+from raftviz.system.generators import result_of
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, ItemKind
 from raftviz.teaching.homework.graded_file import GradedFile
 from raftviz.teaching.homework.item_versions import ItemChange
 from raftviz.teaching.homework.work_matching import FormerWork, former_work
 from raftviz.teaching.lessons.answers import SolvedLesson, answer_words, solving_lesson
 from raftviz.teaching.lessons.blocks import Task
-from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.progress.evidence import Evidence, task_id
 from raftviz.teaching.lessons.progress.evidence_replay import FirstAnswer, replay
 from raftviz.teaching.lessons.questions import Question
@@ -105,7 +105,9 @@ def _parts(
     replayed, shown = replay(evidence, lesson_of, runs), dict(evidence.forfeits)
     steps = item.steps_of(lesson)
     asked = {question.id for at in steps for question in lesson.steps[at].predictions}
-    solved = _solved(lesson, steps.stop) if asked - replayed.answers.keys() else SolvedLesson()
+    solved = SolvedLesson()
+    if asked - replayed.answers.keys():
+        solved = result_of(solving_lesson(lesson, steps.stop))
     for at in steps:
         step = lesson.steps[at]
         ids = (task_id(step.id, number) for number in range(len(step.tasks)))
@@ -148,13 +150,3 @@ def _task_run(task: Task, run: LessonRun, step: int, block: int) -> TaskRun:
     run.session.spoilers.of_lesson = None  # A later question of the run can be open.
     run.session.restore_cursor(start)
     return TaskRun(task.sentence, is_done=True, session=run.session, start=start, end=end)
-
-
-def _solved(lesson: Lesson, steps: int) -> SolvedLesson:
-    solving = solving_lesson(lesson, steps)
-    while True:
-        try:
-            next(solving)
-        except StopIteration as done:
-            solved: SolvedLesson = done.value
-            return solved

@@ -3,15 +3,20 @@
 from pathlib import Path
 
 from PySide6.QtCore import QBuffer, QIODevice
-from PySide6.QtGui import QPixmap
+from PySide6.QtGui import QImage, QPixmap
 
 from raftviz.system.atomic_write import write_atomically
 
 
 def save_png(image: QPixmap, path: Path) -> None:
     """Write a PNG file completely, or leave the file unchanged. Raises OSError."""
+    write_atomically(path, png_bytes(image.toImage()))
+
+
+def png_bytes(image: QImage) -> bytes:
+    """Return an image in the format PNG. Raises OSError."""
     buffer = QBuffer()
     buffer.open(QIODevice.OpenModeFlag.WriteOnly)
-    if not image.save(buffer, "PNG"):
+    if not image.save(buffer, "PNG"):  # type: ignore[call-overload]
         raise OSError("the image is empty or too large")
-    write_atomically(path, bytes(buffer.data().data()))
+    return bytes(buffer.data().data())

@@ -13,6 +13,7 @@ from PySide6.QtSvg import QSvgGenerator
 
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage
+from raftviz.ui.base.qt.image_file import png_bytes
 from raftviz.ui.base.qt.pdf_pages import DPI, PdfPages
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import Theme
@@ -127,9 +128,7 @@ class PictureExport:
         return pdf.data
 
     def _png(self, page: PicturePage, area: QRect) -> bytes:
-        buffer = QBuffer()
-        self.painter.image(page, area).save(buffer, "PNG")  # type: ignore[call-overload]
-        return bytes(buffer.data().data())
+        return png_bytes(self.painter.image(page, area))
 
     def _svg(self, page: PicturePage, area: QRect) -> bytes:
         buffer, generator = QBuffer(), QSvgGenerator()

@@ -3,11 +3,12 @@
 from base64 import b64encode
 from html import escape
 
-from PySide6.QtCore import QBuffer, QIODevice, QSize
+from PySide6.QtCore import QSize
 from PySide6.QtGui import QImage, QPainter
 
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.viewpoint import as_seen
+from raftviz.ui.base.qt.image_file import png_bytes
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.drawing import paint_stage
@@ -31,10 +32,8 @@ def picture_html(moment: Moment, screen_ratio: float = 0) -> str:
 
     For a widget, pass its device pixel ratio, because Qt scales the images in a text badly.
     """
-    image, buffer = _image(moment, screen_ratio * PAGE_WIDTH / _WIDTH or _PIXEL_RATIO), QBuffer()
-    buffer.open(QIODevice.OpenModeFlag.WriteOnly)
-    image.save(buffer, "PNG")  # type: ignore[call-overload]
-    source = f"data:image/png;base64,{b64encode(buffer.data().data()).decode()}"
+    image = _image(moment, screen_ratio * PAGE_WIDTH / _WIDTH or _PIXEL_RATIO)
+    source = f"data:image/png;base64,{b64encode(png_bytes(image)).decode()}"
     size = f'width="{PAGE_WIDTH}" height="{round(PAGE_WIDTH * image.height() / image.width())}"'
     return f'<img src="{source}" {size} alt="{escape(summary(moment))}">'
 
