@@ -34,7 +34,18 @@ class NumberValidator(QValidator):
         return QValidator.State.Acceptable, text and str(number), position
 
 
-class NumberInput(QLineEdit):
+class SelectingInput(QLineEdit):
+    """An input field for a short value, which a click selects."""
+
+    @guarded
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        """Select the value, so that the user can replace it by typing."""
+        super().focusInEvent(event)
+        if event.reason() is Qt.FocusReason.MouseFocusReason:
+            QTimer.singleShot(0, self, self.selectAll)  # The click moves the text cursor first.
+
+
+class NumberInput(SelectingInput):
     """An input field for a whole number from 0 to ``most``, without arrows.
 
     The arrow keys and the mouse wheel change the number. This class does not use QSpinBox, because
@@ -60,13 +71,6 @@ class NumberInput(QLineEdit):
     def step(self, by: int) -> None:
         """Add ``by`` to the number. If ``by`` is negative, the number becomes smaller."""
         self.setValue(self.value() + by)
-
-    @guarded
-    def focusInEvent(self, event: QFocusEvent) -> None:
-        """Select the number, so that the user can replace it by typing."""
-        super().focusInEvent(event)
-        if event.reason() is Qt.FocusReason.MouseFocusReason:
-            QTimer.singleShot(0, self, self.selectAll)  # The click moves the text cursor first.
 
     @guarded
     def keyPressEvent(self, event: QKeyEvent) -> None:

@@ -1,8 +1,7 @@
 """The widgets of one row of the popover: a title, a slider, a text field and a reset button."""
 
-from PySide6.QtCore import QObject, QSize, Qt, QTimer, Signal
-from PySide6.QtGui import QFocusEvent
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtCore import QObject, QSize, Qt, Signal
+from PySide6.QtWidgets import QWidget
 
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_rules import without_control_characters
@@ -11,6 +10,7 @@ from raftviz.ui.base.session.command_type import obstacle_text
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.number_input import SelectingInput
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.panels.network_timers.model import RowState
 from raftviz.ui.panels.network_timers.rows import SettingRow, Span
@@ -152,7 +152,7 @@ class RowEditor(QObject):
         self._choose(self._state.default)
 
 
-class _ValueField(QLineEdit):
+class _ValueField(SelectingInput):
     """A text field that is as wide as a typical range."""
 
     def __init__(self) -> None:
@@ -168,10 +168,3 @@ class _ValueField(QLineEdit):
     @guarded(default=QSize())
     def minimumSizeHint(self) -> QSize:
         return self.sizeHint()
-
-    @guarded
-    def focusInEvent(self, event: QFocusEvent) -> None:
-        """Select the value, so that the user can replace it by typing."""
-        super().focusInEvent(event)
-        if event.reason() is Qt.FocusReason.MouseFocusReason:
-            QTimer.singleShot(0, self, self.selectAll)  # The click moves the text cursor first.
