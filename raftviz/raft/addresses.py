@@ -7,7 +7,7 @@ describes. The functions ``name`` and ``names`` are for simulations, whose serve
 
 from collections.abc import Iterable, Mapping
 
-from raftviz.raft.sentences import Idea, Mention, Phrase, enumerated
+from raftviz.raft.sentences import NAME, Idea, Mention, Phrase, enumerated
 from raftviz.system.immutable import value
 from raftviz.system.word_lists import listed
 
@@ -53,7 +53,9 @@ class Naming:
     def mention(self, address: Address) -> Phrase:
         """Return ``name`` for a sentence. A lesson that shows only S1 omits the sentences about other servers."""
         idea: Idea | None = "other_servers" if address > 1 else None
-        return Phrase((self.name(address),), mention=Mention("address", (address,)), idea=idea)
+        return Phrase(
+            (self.name(address),), NAME, mention=Mention("address", (address,)), idea=idea
+        )
 
     def mentions(self, addresses: Iterable[Address]) -> Phrase:
         """Return ``names`` for a sentence."""

@@ -9,8 +9,10 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from raftviz.raft.addresses import Naming
+from raftviz.raft.sentences import Phrase, Text, about_entries, say
 from raftviz.raft.state_machine import command_words, session_limit
 from raftviz.system.plurals import counted
+from raftviz.system.word_lists import listed
 
 
 class Values(dict[str, Any]):
@@ -20,115 +22,124 @@ class Values(dict[str, Any]):
         super().__init__(values)
         self.naming = naming
 
-    def name(self, key: str) -> str:
+    def name(self, key: str) -> Text:
         """Return the name of the server or client that is the value of this key."""
-        return self.naming.name(self[key])
+        return self.naming.mention(self[key])
 
 
-Phrase = Callable[[Values], str]
+PhraseWriter = Callable[[Values], Text]
 
-PHRASES: dict[str, Phrase] = {}
+PHRASES: dict[str, PhraseWriter] = {}
 """The functions that create phrases, by the names of the fields."""
 
 
-def _phrase(create: Phrase) -> Phrase:
+def _phrase(create: PhraseWriter) -> PhraseWriter:
     PHRASES[create.__name__.removeprefix("_")] = create
     return create
 
 
-def entries_up_to(index: int) -> str:
+def entries_up_to(index: int) -> Phrase:
     """Return the phrase “all entries up to entry 4”. For the first entry, return “entry 1”."""
-    return "entry 1" if index == 1 else f"all entries up to entry {index}"
+    if index == 1:
+        return entries_text(1, 1)
+    return about_entries(f"all entries up to entry {index}", 1, index)
 
 
-def entries_text(first: int, last: int) -> str:
+def entries_text(first: int, last: int) -> Phrase:
     """Return a phrase for several log entries: “entry 4”, “entries 4 and 5” or “entries 4 to 7”."""
     if first == last:
-        return f"entry {last}"
-    return f"entries {first} {'and' if last == first + 1 else 'to'} {last}"
+        return say("{last:entry}", last=last)
+    return about_entries(
+        f"entries {first} {'and' if last == first + 1 else 'to'} {last}", first, last
+    )
 
 
 def members_words(text: str) -> str:
     """Write the members of a cluster as a phrase, such as “S1, S2 and S3” for “S1 S2 S3”."""
     voters, _, learners = text.partition(" + learner ")
     old, _, new = voters.rpartition(" → ")
-    words = _listed(new)
+    words = listed(new.split(" "))
     if old:
-        words = f"the old members ({_listed(old)}) and the new members ({words})"
-    return f"{words}, plus {_listed(learners)} without a vote" if learners else words
-
-
-def _listed(text: str) -> str:
-    *first, last = text.split(" ")
-    return f"{', '.join(first)} and {last}" if first else last
+        words = f"the old members ({listed(old.split(' '))}) and the new members ({words})"
+    return f"{words}, plus {listed(learners.split(' '))} without a vote" if learners else words
 
 
 # Elections
 
 
 @_phrase
-def _my_log(values: Values) -> str:
+def _my_log(values: Values) -> Text:
     return _end_of_log(values["last_index"], values.get("last_term"))
 
 
 @_phrase
-def _their_log(values: Values) -> str:
+def _their_log(values: Values) -> Text:
     return _end_of_log(values["their_index"], values["their_term"])
 
 
-def _end_of_log(index: int, term: int | None) -> str:
+def _end_of_log(index: int, term: int | None) -> Text:
     if not index:
         return "was empty"
-    return f"ended with entry {index}" + ("" if term is None else f" (term {term})")
+    template = "ended with {index:entry}" + ("" if term is None else "[ (<term> {term})]")
+    return say(template, index=index, term=term)
 
 
 @_phrase
-def _candidate(values: Values) -> str:
+def _candidate(values: Values) -> Text:
     return "itself" if values["voted_for"] == values["me"] else values.name("voted_for")
 
 
 @_phrase
-def _needed_votes(values: Values) -> str:
+def _needed_votes(values: Values) -> Text:
     majority = values["majority"]
     if isinstance(majority, int):
         return counted(majority, "vote")
     # While the members of the cluster change, ``majority`` is a text, for example “2 of 3 old and 2
     # of 3 new”.
-    return f"votes from {majority} members"
+    return say("<votes> from {majority} members", majority=majority)
 
 
 @_phrase
-def _wrongly(values: Values) -> str:
+def _wrongly(values: Values) -> Text:
     if "their_term" in values:
-        return f"in term {values['term']}, although this vote is from term {values['their_term']}"
-    return f"twice in term {values['term']}"
+        return say(
+            "in <term> {term}, although this <vote> is from term {their_term}",
+            term=values["term"],
+            their_term=values["their_term"],
+        )
+    return say("twice[ in <term> {term}]", term=values["term"])
 
 
 @_phrase
-def _why_no_vote(values: Values) -> str:
+def _why_no_vote(values: Values) -> Text:
     if "my_term" not in values:
-        return "it had already voted in this term or moved to a higher term"
+        return say("it had already <voted> in this <term> or moved to a higher term")
     if values["my_term"] > values["term"]:
-        return f"it was already in term {values['my_term']}"
-    return f"it had already voted for {_candidate(values)} in this term"
+        return say("it was already[ in <term> {my_term}]", my_term=values["my_term"])
+    return say(
+        "it had already <voted> for {candidate}[ in this <term>]", candidate=_candidate(values)
+    )
 
 
 @_phrase
-def _working_leader(values: Values) -> str:
+def _working_leader(values: Values) -> Text:
     """Return why a server rejects vote requests: a leader may still be working."""
     leader = values.get("leader", 0)
     if leader == values["me"]:
-        return "it was the leader itself"
+        return say("it was the <leader> itself")
     if leader:
-        return f"it had recently received a message from the leader {values.name('leader')}"
-    return "it had recently reset its election timer, so a leader could still be working"
+        return say(
+            "it had recently received a message from the <leader> {leader}",
+            leader=values.name("leader"),
+        )
+    return say("it had recently reset its <election> timer, so a leader could still be working")
 
 
 # Entries
 
 
 @_phrase
-def _up_to(values: Values) -> str:
+def _up_to(values: Values) -> Text:
     return entries_up_to(values["index"])
 
 
@@ -138,16 +149,21 @@ def _these(values: Values) -> str:
 
 
 @_phrase
-def _new_entries(values: Values) -> str:
+def _new_entries(values: Values) -> Text:
     return entries_text(_first_new(values), values["index"])
 
 
 @_phrase
-def _matching_logs(values: Values) -> str:
+def _matching_logs(values: Values) -> Text:
     me, first = values.name("me"), _first_new(values)
     if first == 1:
-        return f"The log of {me} was still empty"
-    return f"The logs of {me} and {values.name('leader')} already matched up to entry {first - 1}"
+        return say("The log of {me} was still empty", me=me)
+    return say(
+        "The logs of {me} and {leader} already matched up to entry {first}",
+        me=me,
+        leader=values.name("leader"),
+        first=first - 1,
+    )
 
 
 def _first_new(values: Values) -> int:
@@ -156,12 +172,16 @@ def _first_new(values: Values) -> int:
 
 
 @_phrase
-def _stored_by(values: Values) -> str:
+def _stored_by(values: Values) -> Text:
     holders = values["holders"]
     if not holders:
         return "no server stores it"
-    listed = values.naming.names(holders)
-    return f"only {listed} stores it" if len(holders) == 1 else f"{listed} store it"
+    names = values.naming.mentions(holders)
+    return (
+        say("only {names} stores it", names=names)
+        if len(holders) == 1
+        else say("{names} store it", names=names)
+    )
 
 
 @_phrase
@@ -170,13 +190,15 @@ def _new_entries_count(values: Values) -> str:
 
 
 @_phrase
-def _deleted_change(values: Values) -> str:
+def _deleted_change(values: Values) -> Text:
     """Return a sentence about the members if the deleted entries contained a change of the members."""
     if not values.get("members"):
         return ""
-    return (
-        f"The deleted entries contained a change of the members. So {values.name('me')} now uses these "
-        f"members: {members_words(values['members'])}. "
+    return say(
+        "The deleted entries contained a change of the members. So {me} now uses these members: "
+        "{members}",
+        me=values.name("me"),
+        members=members_words(values["members"]),
     )
 
 
@@ -208,42 +230,57 @@ def _reads(values: Values) -> str:
 
 
 @_phrase
-def _known_leader(values: Values) -> str:
+def _known_leader(values: Values) -> Text:
     if not values["leader"]:
-        return f"{values.name('me')} did not know which server was the leader"
-    return f"In its response, {values.name('me')} named {values.name('leader')} as the leader"
+        return say("{me} did not know which server was the <leader>", me=values.name("me"))
+    return say(
+        "In its response, {me} named {leader} as the <leader>",
+        me=values.name("me"),
+        leader=values.name("leader"),
+    )
 
 
 @_phrase
-def _effect_of_repetition(values: Values) -> str:
+def _effect_of_repetition(values: Values) -> Text:
     if session_limit(values["command"]):
-        return (
-            "If several of these requests arrive, the servers open several sessions, but "
-            f"{values.name('me')} uses only one"
+        return say(
+            "If several of these requests arrive, the <servers> open several sessions, but {me} uses "
+            "only one",
+            me=values.name("me"),
         )
-    return "The request has the same serial number as before, so the servers execute its command only once"
+    return say(
+        "The request has the same serial number as before, so the <servers> execute its command only "
+        "once"
+    )
 
 
 @_phrase
-def _disk_content(values: Values) -> str:
+def _disk_content(values: Values) -> Text:
     last = values["last_index"]
-    return f"term {values['term']} and {entries_text(1, last) if last else 'an empty log'}"
+    return say(
+        "<term> {term} and {entries}",
+        term=values["term"],
+        entries=entries_text(1, last) if last else "an empty log",
+    )
 
 
 @_phrase
-def _why_not_next(values: Values) -> str:
+def _why_not_next(values: Values) -> Text:
     if values["other"] == values["me"]:
-        return "it was already the leader"
+        return say("it was already the <leader>")
     if values.get("is_learner"):
-        return f"{values.name('other')} was a learner, which has no vote and cannot be elected"
-    return f"{values.name('other')} was not a voting member of the cluster"
+        return say(
+            "{other} was a learner, which has no <vote> and cannot be elected",
+            other=values.name("other"),
+        )
+    return say("{other} was not a voting member of the cluster", other=values.name("other"))
 
 
 @_phrase
-def _missing_commit(values: Values) -> str:
+def _missing_commit(values: Values) -> Text:
     """Return what a leader must commit before it can change the members of the cluster."""
     if "committed_term" not in values:
         return "the necessary entries"
     if values["committed_term"] != values["term"]:
-        return "an entry of its own term"
+        return say("an entry of its own <term>")
     return "the previous change of the members"

@@ -22,10 +22,8 @@ import attrs
 
 from raftviz.system.word_lists import with_joints
 
-Idea = Literal[
-    "terms", "roles", "commits", "heartbeats", "other_servers", "subclause", "past perfect"
-]
-"""What a lesson can hide, and the two points of grammar that matter when sentences are combined."""
+Idea = Literal["terms", "roles", "commits", "heartbeats", "other_servers", "subclause"]
+"""What a lesson can hide, and the point of grammar that matters when clauses are joined."""
 
 _WORDS_OF_IDEAS: dict[Idea, str] = {
     "terms": "term terms current_term",
@@ -35,10 +33,13 @@ _WORDS_OF_IDEAS: dict[Idea, str] = {
     "heartbeats": "heartbeat heartbeats",
     "other_servers": "servers",
     "subclause": "because that",
-    "past perfect": "had",
 }
 
 WORDS = {word: idea for idea, words in _WORDS_OF_IDEAS.items() for word in words.split()}
+
+
+NAME, ENTRY_NUMBER = "name", "entry"
+"""The kinds of the phrases for a server or client, and for a field such as ``{index:entry}``."""
 
 
 class Mention(NamedTuple):
@@ -107,6 +108,14 @@ class Phrase:
         return {phrase.idea for phrase in self.walk() if phrase.idea}
 
     @property
+    def subject(self) -> int:
+        """The address of the server or client with whose name the phrase begins, or 0."""
+        if self.kind == NAME and self.mention:
+            return self.mention.numbers[0]
+        first = self.parts[0] if self.parts else ""
+        return first.subject if isinstance(first, Phrase) else 0
+
+    @property
     def items(self) -> "tuple[Phrase, ...]":
         """The sentences of a paragraph, or the parts of another list. Otherwise, only this phrase."""
         return tuple(map(as_phrase, self.parts)) if self.joint else (self,)
@@ -130,7 +139,9 @@ class Phrase:
     def _without(self, idea: Idea) -> "Phrase | None":
         """Return None if the phrase around this one must be omitted, too."""
         parts = [part if isinstance(part, str) else part._without(idea) for part in self.parts]
-        if self.idea == idea or (not self.joint and any(part is None for part in parts)):
+        omitted = [part is None for part in parts]
+        is_lost = any(omitted) and (all(omitted) or not self.joint)
+        if self.idea == idea or is_lost:
             return NOTHING_SAID if self.is_optional else None
         return attrs.evolve(self, parts=tuple(filter(None, parts)))
 
@@ -171,6 +182,11 @@ def enumerated(items: Iterable[Text], conjunction: str = "and") -> Phrase:
     return Phrase(tuple(with_joints(items, conjunction)))
 
 
+def needing(idea: Idea, words: Text) -> Phrase:
+    """Return words that need an idea, although none of them is marked."""
+    return Phrase((words,), idea=idea)
+
+
 def about_entries(words: Text, first: int, last: int) -> Phrase:
     """Return words that name the entries with the indexes from ``first`` to ``last``."""
     return Phrase((words,), mention=Mention("entry", range(first, last + 1)))
@@ -185,7 +201,7 @@ def capitalized(text: Text) -> Text:
     """Return a text with a capital letter at the beginning, unless it begins with the name of a server."""
     if isinstance(text, str):
         return text[:1].upper() + text[1:]
-    if not text or (text.mention and text.mention.kind == "address"):
+    if not text or text.subject:
         return text
     first, *rest = filter(None, text.parts)
     return attrs.evolve(text, parts=(capitalized(first), *rest))
@@ -193,8 +209,6 @@ def capitalized(text: Text) -> Text:
 
 # Templates
 
-ENTRY_NUMBER = "entry"
-"""The kind of the phrase for a field such as ``{index:entry}``."""
 
 _TOKEN = re.compile(r"\\.|\{[^{}]*\}|<[\w ]+>|[\[\]]|\.(?: |\Z)|[^\\{<\[\].]+|.", re.DOTALL)
 
@@ -210,15 +224,21 @@ _Pieces = list["Text | _Field | _Pieces"]
 
 def say(template: str, /, **values: object) -> Phrase:
     """Return the phrase for a template and the values of its fields."""
-    return filled(template, values.__getitem__)
+    return filled(template, values.__getitem__, template)
 
 
-def filled(template: str, value_of: Callable[[str], object], most: int | None = None) -> Phrase:
+def filled(
+    template: str, value_of: Callable[[str], object], kind: str, most: int | None = None
+) -> Phrase:
     """Return ``say`` for at ``most`` this number of sentences. ``value_of`` returns the value of a field."""
     sentences = [
-        Phrase(_parts(pieces, value_of), template, end) for pieces, end in _parsed(template)[:most]
+        Phrase(_parts(pieces, value_of), kind, end) for pieces, end in _parsed(template)[:most]
     ]
-    return sentences[0] if len(sentences) == 1 else paragraph(*sentences).of_kind(template)
+    return (
+        sentences[0]
+        if len(sentences) == 1
+        else Phrase(tuple(filter(None, sentences)), kind, joint=" ")
+    )
 
 
 def as_template(text: str) -> str:

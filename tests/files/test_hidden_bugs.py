@@ -34,7 +34,7 @@ def test_a_saved_session_has_the_same_bug_but_does_not_name_it(session: Session)
     assert again.moment.variants == (BUG,)
     assert again.moment.named_variants == ()
     assert not any(
-        BUG in event_sentence(record, STANDARD_NAMING) for record in again.branch.records()
+        BUG in str(event_sentence(record, STANDARD_NAMING)) for record in again.branch.records()
     )
     assert written(again) == text
 

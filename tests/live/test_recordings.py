@@ -16,6 +16,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.server import Follower, Leader
+from tests.as_text import as_text
 from tests.live.manual_cluster import ManualCluster
 from tests.live.replayed import replayed
 
@@ -87,6 +88,6 @@ def test_the_recording_passes_all_checks_and_explains_each_election(
     assert len(elections_in(history)) == ELECTIONS - (part == "end")
     for number in elections_in(history):
         record = history.root[number]
-        votes = [cause.event for cause in causes_of(causality, number, record)]
+        votes = [cause.event for cause in as_text(causes_of(causality, number, record))]
         assert record.because
         assert votes

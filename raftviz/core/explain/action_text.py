@@ -11,9 +11,12 @@ from raftviz.core.scenario.action_grammar import act_phrase
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import Acted
 from raftviz.raft.addresses import Address, Naming
+from raftviz.raft.sentences import Mention, Phrase, Text, as_phrase, needing, say
+
+ACTION_LABEL = as_phrase("Action: ")
 
 
-def event_words(event: Acted, part: Address, message: str = "", *, naming: Naming) -> str:
+def event_words(event: Acted, part: Address, message: Text = "", *, naming: Naming) -> Phrase:
     """Return the description of an action. If the action had no effect, the description says why.
 
     ``part`` is the id of the server or client that the action changed. The description contains the
@@ -26,13 +29,24 @@ def event_words(event: Acted, part: Address, message: str = "", *, naming: Namin
         act = attrs.evolve(act, target=part) if part > 0 else act
     elif isinstance(act, acts.Request) and part < 0:
         act = attrs.evolve(act, client=-part)
-    said = {"choice": message}
+    said = {"choice": str(message)}
     if isinstance(act, acts.VariantAction) and act.is_named:
         said["variant"] = bug_words((act.variant,))
-    words = act_phrase(act, naming, **said)
-    return f"{words} (no effect: {event.note})" if event.note else words
+    words = naming_targets(act_phrase(act, naming, **said), act)
+    return Phrase((words, f" (no effect: {event.note})")) if event.note else words
 
 
-def act_sentence(event: Acted, part: Address, message: str = "", *, naming: Naming) -> str:
+def naming_targets(words: str, act: acts.Action) -> Phrase:
+    """Return words about an action, which name its servers."""
+    targets = tuple(target for target in act.targets if isinstance(target, int))
+    named = Phrase((words,), act.word, mention=Mention("address", targets))
+    return needing("other_servers", named) if named.servers - {1} else named
+
+
+def act_sentence(event: Acted, part: Address, message: Text = "", *, naming: Naming) -> Phrase:
     """Return an action as a sentence for a list of events."""
-    return f"Action: {event_words(event, part, message, naming=naming)}."
+    return say(
+        "{label}{words}.",
+        label=ACTION_LABEL,
+        words=event_words(event, part, message, naming=naming),
+    )

@@ -7,6 +7,7 @@ from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.host import Host
 from raftviz.raft import reasons as why
 from raftviz.raft.messages import RequestVoteResponse
+from raftviz.raft.sentences import say
 from raftviz.raft.server import role_name
 from raftviz.system.plurals import counted
 
@@ -19,7 +20,14 @@ def step_down(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]
     other = values.other
     if other > 0:
         moved = lookup.last_change("term", other, lookup.position_after_cause)
-        yield Cause(moved, f"{lookup.naming.name(other)} moved to term {values.term}")
+        yield Cause(
+            moved,
+            say(
+                "{other} moved to <term> {term}",
+                other=lookup.naming.mention(other),
+                term=values.term,
+            ),
+        )
 
 
 def start_election(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
@@ -33,7 +41,13 @@ def start_election(lookup: CauseLookup, values: ExplanationValues) -> Iterator[C
         yield from lookup.stop_of(leader, ", the leader,")
         lost = list(lookup.lost_between(leader, me, set_at))
         for event in reversed(lost[:_LOST_SHOWN]):
-            yield Cause(event, f"a message from the leader {lookup.naming.name(leader)} was lost")
+            yield Cause(
+                event,
+                say(
+                    "a message from the leader {leader} was lost",
+                    leader=lookup.naming.mention(leader),
+                ),
+            )
     term = before.server.current_term
     facts = lookup.past.facts
     for voter in lookup.past.history.start.hosts:
@@ -41,7 +55,12 @@ def start_election(lookup: CauseLookup, values: ExplanationValues) -> Iterator[C
         if fact is not None and fact[1] == term:
             yield Cause(
                 fact[0],
-                f"{lookup.naming.name(voter)} did not vote for {lookup.naming.name(me)} in term {term}",
+                say(
+                    "{voter} did not vote for {me}[ in <term> {term}]",
+                    voter=lookup.naming.mention(voter),
+                    me=lookup.naming.mention(me),
+                    term=term,
+                ),
             )
 
 
@@ -52,10 +71,21 @@ def count_votes(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Caus
     votes = sorted((_vote(lookup, me, voter, began), voter) for voter in values.servers("granted"))
     needed = lookup.majority_text()
     for count, (event, voter) in enumerate(votes, 1):
-        who = "itself" if voter == me else lookup.naming.name(me)
-        received = f"{counted(count, 'vote')} so far; {lookup.naming.name(me)} needs {needed}"
+        who = "itself" if voter == me else lookup.naming.mention(me)
+        received = say(
+            "{count} so far; {me} needs {needed}",
+            count=counted(count, "vote"),
+            me=lookup.naming.mention(me),
+            needed=needed,
+        )
         voted_in = term if voter == me else _term_of_response(lookup, event) or term
-        words = f"{lookup.naming.name(voter)} voted for {who} in term {voted_in} ({received})"
+        words = say(
+            "{voter} voted for {who}[ in <term> {voted_in}] ({received})",
+            voter=lookup.naming.mention(voter),
+            who=who,
+            voted_in=voted_in,
+            received=received,
+        )
         yield Cause(lookup.this_or_cause(event), words)
 
 
@@ -82,18 +112,21 @@ def refuse_stale_term(lookup: CauseLookup, values: ExplanationValues) -> Iterato
     """If a server rejected an old term, find the event in which the server moved to its new term."""
     me = values.me
     moved = lookup.last_change("term", me, lookup.number)
-    yield Cause(moved, f"{lookup.naming.name(me)} had moved to term {values.term}")
+    yield Cause(
+        moved,
+        say("{me} had moved to <term> {term}", me=lookup.naming.mention(me), term=values.term),
+    )
 
 
 def refuse_voted(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event in which the server voted for another candidate."""
     me, other = values.me, values.voted_for
-    whom = "itself" if other == me else lookup.naming.name(other)
+    whom = "itself" if other == me else lookup.naming.mention(other)
     # Because of a bug, a server can still have its vote from an earlier term.
-    when = "" if values.fact else f" in term {values.term}"
+    when = "" if values.fact else say("[ in <term> {term}]", term=values.term)
     yield Cause(
         lookup.last_change("vote", me, lookup.number),
-        f"{lookup.naming.name(me)} had voted for {whom}{when}",
+        say("{me} had voted for {whom}{when}", me=lookup.naming.mention(me), whom=whom, when=when),
     )
 
 
@@ -107,7 +140,14 @@ def leads_term(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause
     leader = values.leader or values.me
     before = lookup.position_after_cause if leader != values.me else lookup.number
     event = lookup.leader_since(leader, before)
-    yield Cause(event, f"{lookup.naming.name(leader)} won the election of term {values.term}")
+    yield Cause(
+        event,
+        say(
+            "{leader} won the election[ of <term> {term}]",
+            leader=lookup.naming.mention(leader),
+            term=values.term,
+        ),
+    )
 
 
 def knows_leader(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
@@ -117,7 +157,11 @@ def knows_leader(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cau
         heard = lookup.last_change("follows", me, lookup.number)
         yield Cause(
             heard,
-            f"{lookup.naming.name(me)} had received a message from the leader {lookup.naming.name(leader)}",
+            say(
+                "{me} had received a message from the leader {leader}",
+                me=lookup.naming.mention(me),
+                leader=lookup.naming.mention(leader),
+            ),
         )
 
 
@@ -131,7 +175,12 @@ def role_lost(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]
     article = "the" if role == "leader" else "a"
     yield Cause(
         lookup.last_change("role", me, lookup.number),
-        f"{lookup.naming.name(me)} had become {article} {role}",
+        say(
+            "{me} had become {article} {role}",
+            me=lookup.naming.mention(me),
+            article=article,
+            role=role,
+        ),
     )
 
 

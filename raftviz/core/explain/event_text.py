@@ -4,7 +4,7 @@ from collections.abc import Set
 
 import attrs
 
-from raftviz.core.explain.action_text import act_sentence
+from raftviz.core.explain.action_text import act_sentence, event_words
 from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Acted, Applied, Delivered, Lost, Noted, TimedOut, Woke, Wrote
@@ -13,10 +13,11 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
 from raftviz.raft import messages
-from raftviz.raft.addresses import STANDARD_NAMING, Address, Naming
+from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.phrases import entries_text, members_words
 from raftviz.raft.quorum import Configuration
+from raftviz.raft.sentences import Phrase, Text, about_message, capitalized, needing, say
 from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import command_words
 from raftviz.system.immutable import NOTHING
@@ -30,35 +31,34 @@ _WHY_LOST = {
 }
 
 
-def lost_words(flight: Flight, why: str, naming: Naming) -> str:
+def lost_words(flight: Flight, why: str, naming: Naming) -> Phrase:
     """Return what happened to a lost message, as the end of a sentence: “was dropped”."""
-    return _WHY_LOST.get(why, "was lost").format(receiver=naming.name(flight.target))
+    return say(_WHY_LOST.get(why, "was lost"), receiver=naming.mention(flight.target))
 
 
-def message_words(message: messages.Message, unknown: Set[str] = NOTHING) -> str:
+def message_words(message: messages.Message, unknown: Set[str] = NOTHING) -> Text:
     """Return a message in a few words, such as “a heartbeat” or “a vote request for term 2”.
 
     ``unknown`` contains the names of fields that a recording does not contain.
     """
     kind, preposition, content = _words(message, unknown)
-    return f"{kind} {preposition} {content}" if content else kind
+    if not content:
+        return kind
+    return say("{kind}[ {joint} {content}]", kind=kind, joint=preposition, content=content)
 
 
-def flight_words(flight: Flight, naming: Naming, *, sender: bool = True) -> str:
+def flight_words(flight: Flight, naming: Naming, *, sender: bool = True) -> Text:
     """Return a message with its sender and receiver: “a vote request from S1 to S2 (term 2)”.
 
     With ``sender=False``, omit the sender: “a vote request to S2 (term 2)”.
     """
     kind, _, content = _words(flight.message, flight.unknown)
-    source = f" from {naming.name(flight.source)}" if sender else ""
-    return f"{kind}{source} to {naming.name(flight.target)}{f' ({content})' if content else ''}"
-
-
-def capitalized(text: str, naming: Naming = STANDARD_NAMING) -> str:
-    """Return a text with a capital letter at the beginning, unless it begins with the name of a server."""
-    if any(text.startswith((f"{name} ", f"{name}'")) or text == name for name in naming.given):
-        return text
-    return text[:1].upper() + text[1:]
+    source = say(" from {source}", source=naming.mention(flight.source)) if sender else ""
+    template = "{kind}{source} to {target}" + ("[ ({content})]" if content else "")
+    words = say(
+        template, kind=kind, source=source, target=naming.mention(flight.target), content=content
+    )
+    return about_message(words, flight.id)
 
 
 _FIELD: dict[type, str] = {
@@ -74,7 +74,7 @@ _FIELD: dict[type, str] = {
 """For each message type, the field that the description of a message contains."""
 
 
-def _words(message: messages.Message, unknown: Set[str]) -> tuple[str, str, str]:
+def _words(message: messages.Message, unknown: Set[str]) -> tuple[Text, Text, Text]:
     """Return the kind of a message, a preposition and the content: “a vote request”, “for”, “term 2”.
 
     If the kind says everything, the preposition and the content are empty.
@@ -82,7 +82,7 @@ def _words(message: messages.Message, unknown: Set[str]) -> tuple[str, str, str]
     if _FIELD.get(type(message)) in unknown:
         return _type_words(messages.message_name(message)), "", ""
     if isinstance(message, messages.RequestVoteRequest):
-        return "a vote request", "for", f"term {message.term}"
+        return say("a <vote> request"), "for", say("<term> {term}", term=message.term)
     if isinstance(message, messages.AppendEntriesRequest) and message.entries:
         sent = entries_text(message.entries[0].index, message.entries[-1].index)
         return "an AppendEntries request", "with", sent
@@ -92,15 +92,15 @@ def _words(message: messages.Message, unknown: Set[str]) -> tuple[str, str, str]
 def _type_words(kind: str) -> str:
     """Return the words for a type of messages with an article, such as “an AppendEntries request”."""
     words = KIND_WORDS[kind]
-    if words.startswith(("response “", "request to")):
+    if kind in ("ClientResponse", "NotLeader", "TimeoutNow"):
         return f"the {words}"
     return f"{'an' if words[0] in 'AI' else 'a'} {words}"
 
 
-def _kind(message: messages.Message) -> str:  # noqa: PLR0911 - one return for each type
+def _kind(message: messages.Message) -> Text:  # noqa: PLR0911 - one return for each type
     match message:
         case messages.AppendEntriesRequest():
-            return "a heartbeat"
+            return say("a <heartbeat>")
         case messages.AppendEntriesResponse(success=False):
             return "an AppendEntries rejection"
         case messages.ClientRequest(command=command):
@@ -108,15 +108,15 @@ def _kind(message: messages.Message) -> str:  # noqa: PLR0911 - one return for e
         case messages.InstallSnapshotResponse(installed=installed):
             return f"the response “snapshot {'installed' if installed else 'part received'}”"
         case messages.RequestVoteResponse(vote_granted=granted):
-            return "a vote" if granted else "the response “vote refused”"
+            return say("a <vote>") if granted else say("the response “<vote> refused”")
         case messages.PreVoteRequest(term=term):
-            return f"a pre-vote request for term {term}"
+            return say("a pre-<vote> request[ for <term> {term}]", term=term)
         case messages.PreVoteResponse(vote_granted=granted):
-            return f"the pre-vote response “{'yes' if granted else 'no'}”"
+            return say("the pre-<vote> response “{answer}”", answer="yes" if granted else "no")
         case messages.ReadIndexRequest(command=command):
             return f"a read index request for “{command_words(command.text)}”"
         case messages.ReadIndexResponse(read_index=index):
-            return f"a read index response with entry {index}"
+            return say("a read index response with {index:entry}", index=index)
     return _type_words(messages.message_name(message))
 
 
@@ -130,66 +130,128 @@ def entry_content(entry: Entry, naming: Naming) -> str:
     return f"{'members' if len(entry.configuration.members) > 1 else 'only member'} {words}"
 
 
-def event_sentence(record: Record, naming: Naming) -> str:  # noqa: C901, PLR0911 - one return for each type
+def event_sentence(record: Record, naming: Naming) -> Phrase:  # noqa: C901, PLR0911 - one return for each type
     """Return what happened in an event, as a sentence."""
     event = record.event
     match event:
         case Delivered(flight=flight, waits=waits):
-            target = naming.name(flight.target)
+            target = naming.mention(flight.target)
             if waits:
-                return f"{capitalized(flight_words(flight, naming))} waits, because {target} is paused."
-            return f"{target} received {_received_words(flight, naming)}."
+                return say(
+                    "{flight} waits, because {target} is paused.",
+                    flight=capitalized(flight_words(flight, naming)),
+                    target=target,
+                )
+            return say(
+                "{target} received {received}.",
+                target=target,
+                received=about_message(_received_words(flight, naming), flight.id),
+            )
         case Lost(flight=flight, why=why):
-            return f"{capitalized(flight_words(flight, naming))} {lost_words(flight, why, naming)}."
+            return say(
+                "{flight} {lost}.",
+                flight=capitalized(flight_words(flight, naming)),
+                lost=lost_words(flight, why, naming),
+            )
         case TimedOut(server=server):
-            return f"{naming.name(server)}'s {timer_words(record.before)} expired."
+            return say(
+                "{server}'s {timer} expired.",
+                server=naming.mention(server),
+                timer=timer_words(record.before),
+            )
         case Wrote(server=server, failed=failed):
             did = "failed to write" if failed else "finished a write"
-            return f"{naming.name(server)} {did} to its disk."
+            return say("{server} {did} to its disk.", server=naming.mention(server), did=did)
         case Applied(server=server):
-            return f"The state machine of {naming.name(server)} was ready for committed entries."
+            return say(
+                "The state machine of {server} was ready for <committed> entries.",
+                server=naming.mention(server),
+            )
         case Woke(address=address) if address > 0:
-            return f"The time in which {naming.name(address)} collects commands for one AppendEntries request has ended."
+            return say(
+                "The time in which {address} collects commands for one AppendEntries request has ended.",
+                address=naming.mention(address),
+            )
         case Woke(address=client):
             return _client_timer_words(client, record.before, naming)
         case Noted(address=address, text=text):
-            return f"{naming.name(address)}: {text or 'the recording contains a new state'}."
+            return say(
+                "{address}: {text}.",
+                address=naming.mention(address),
+                text=text or "the recording contains a new state",
+            )
         case Acted():
             return act_sentence(event, record.part, naming=naming)
     raise TypeError(event)
 
 
-def _received_words(flight: Flight, naming: Naming) -> str:
+def event_clause(record: Record, naming: Naming, message: Text = "") -> Phrase:
+    """Return what happened, after a label. ``message`` describes the message that an action has changed."""
+    if isinstance(record.event, Acted):
+        return event_words(record.event, record.part, message, naming=naming)
+    return event_sentence(record, naming).clause
+
+
+def _received_words(flight: Flight, naming: Naming) -> Text:
     """Return a message and its sender. For a pre-vote, also say what the message means."""
-    source, target = naming.name(flight.source), naming.name(flight.target)
+    source, target = naming.mention(flight.source), naming.mention(flight.target)
     match flight.message:
         case messages.PreVoteRequest(term=term) if "term" not in flight.unknown:
-            return f"a pre-vote request: {source} asks whether {target} would vote for {source} in term {term}"
+            return say(
+                "a pre-<vote> request: {source} asks whether {target} would vote for {source}[ in <term> "
+                "{term}]",
+                source=source,
+                target=target,
+                term=term,
+            )
         case messages.PreVoteResponse(vote_granted=granted) if "vote_granted" not in flight.unknown:
             would = "would" if granted else "would not"
-            return f"a pre-vote response: {source} {would} vote for {target}"
-    return f"{message_words(flight.message, flight.unknown)} from {source}"
+            return say(
+                "a pre-<vote> response: {source} {would} vote for {target}",
+                source=source,
+                would=would,
+                target=target,
+            )
+    return say(
+        "{message} from {source}",
+        message=message_words(flight.message, flight.unknown),
+        source=source,
+    )
 
 
-def timer_words(before: object) -> str:
+def timer_words(before: object) -> Text:
     """Return the name of a server's timer: “heartbeat timer” for a leader, otherwise “election timer”."""
     if not isinstance(before, Host) or "role" in before.unknown:
         return "timer"
-    return "heartbeat timer" if isinstance(before.server.role, Leader) else "election timer"
+    return (
+        say("<heartbeat> timer")
+        if isinstance(before.server.role, Leader)
+        else say("<election> timer")
+    )
 
 
-def _client_timer_words(client: Address, before: object, naming: Naming) -> str:
+def _client_timer_words(client: Address, before: object, naming: Naming) -> Phrase:
     if not isinstance(before, Client) or before.alarm_us >= NEVER:
         # A recording does not say which timer expired.
-        return f"The timer of {naming.name(client)} expired."
+        return say("The timer of {client} expired.", client=naming.mention(client))
     if before.wake_us <= before.next_us:
-        return f"{naming.name(client)}'s retry timer expired."
-    return f"{naming.name(client)}'s timer for the next request expired."
+        return say("{client}'s retry timer expired.", client=naming.mention(client))
+    return say("{client}'s timer for the next request expired.", client=naming.mention(client))
 
 
-def flight_title(flight: Flight, naming: Naming) -> str:
+def flight_title(flight: Flight, naming: Naming) -> Text:
     """Return a message's type, sender and receiver: ``AppendEntries S1 → S2``."""
-    return f"{messages.message_name(flight.message)} {naming.name(flight.source)} → {naming.name(flight.target)}"
+    return say(
+        "{message_name} {source} → {target}",
+        message_name=messages.message_name(flight.message),
+        source=naming.mention(flight.source),
+        target=naming.mention(flight.target),
+    )
+
+
+def field_name(field: str) -> Text:
+    """Return the name of a field of a message or a server, such as ``prev_log_term``, for a sentence."""
+    return needing("terms", field) if field.rpartition("_")[2] == "term" else field
 
 
 def is_unused_field(message: messages.Message, field: str) -> bool:
@@ -230,21 +292,33 @@ def message_field_text(field: str, value: object, naming: Naming) -> str:
     return value.text if isinstance(value, Command) else str(value)
 
 
-def message_title(flight: Flight, naming: Naming) -> str:
+def message_title(flight: Flight, naming: Naming) -> Text:
     """Return a message's type, sender, receiver and content: ``AppendEntries S1 → S2, term 2, entry 4``."""
     message = flight.message
     title = flight_title(flight, naming)
     if isinstance(message, messages.ClientRequest):
-        return f"{title}: {command_words(message.command.text)}"
+        return say("{title}: {command}", title=title, command=command_words(message.command.text))
     term = getattr(message, "term", 0)
-    title = f"{title}, term {term}" if term else title
+    title = say("{title}[, <term> {term}]", title=title, term=term) if term else title
     if isinstance(message, messages.AppendEntriesRequest):
         first, last = message.prev_log_index + 1, message.last_new_index
         if not message.entries:
-            return f"{title}, heartbeat"
-        return f"{title}, entry {last}" if first == last else f"{title}, entries {first}–{last}"
+            return say("{title}, <heartbeat>", title=title)
+        return (
+            say("{title}, {last:entry}", title=title, last=last)
+            if first == last
+            else say("{title}, entries {first}–{last}", title=title, first=first, last=last)
+        )
     if isinstance(message, messages.RequestVoteResponse | messages.PreVoteResponse):
-        return f"{title}, {'granted' if message.vote_granted else 'rejected'}"
+        return say(
+            "{title}, {granted}",
+            title=title,
+            granted="granted" if message.vote_granted else "rejected",
+        )
     if isinstance(message, messages.AppendEntriesResponse):
-        return f"{title}, {'accepted' if message.success else 'rejected'}"
+        return say(
+            "{title}, {accepted}",
+            title=title,
+            accepted="accepted" if message.success else "rejected",
+        )
     return title

@@ -12,7 +12,7 @@ from raftviz.core.compare.state_differences import (
     StateField,
 )
 from raftviz.core.explain.bug_text import bug_words
-from raftviz.core.explain.event_text import entry_content
+from raftviz.core.explain.event_text import entry_content, field_name
 from raftviz.core.reference.option_texts import SWITCHES
 from raftviz.core.sim.clients.client import Operation
 from raftviz.core.sim.history import NETWORK
@@ -22,6 +22,7 @@ from raftviz.core.sim.server_fields import CLIENT_FIELDS, NETWORK_FIELDS, SERVER
 from raftviz.core.sim.units import in_ms
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.log import Entry, Log
+from raftviz.raft.sentences import Text, say
 from raftviz.raft.server import PartialSnapshot, ReplicationWindow, Snapshot
 from raftviz.raft.state_machine import Replica, command_words
 from raftviz.system.plurals import counted
@@ -44,20 +45,20 @@ def whose_words(part: Address, field: StateField, naming: Naming) -> str:
     return part_words(part, naming)
 
 
-def field_words(field: StateField, naming: Naming) -> str:
+def field_words(field: StateField, naming: Naming) -> Text:
     """Return a field's name as users read it: ``match_index of S2``, ``entry 4``."""
     if field.name == ENTRY:
         return f"entry {field.of}"
     row = _row(field)
     words = row.label or row.name
-    return f"{words} of {naming.name(field.of)}" if field.of else words
+    return f"{words} of {naming.name(field.of)}" if field.of else field_name(words)
 
 
 def _row(field: StateField) -> PartField:
     return (NETWORK_FIELDS | CLIENT_FIELDS | SERVER_FIELDS)[field.name]
 
 
-def value_words(field: StateField, value: object, naming: Naming) -> str:
+def value_words(field: StateField, value: object, naming: Naming) -> Text:
     """Return the value of a field as a short text."""
     if field == RULES and isinstance(value, tuple):
         return bug_words(value)
@@ -73,7 +74,7 @@ def value_words(field: StateField, value: object, naming: Naming) -> str:
     return _words_by_type(value, naming)
 
 
-def _words_by_type(value: object, naming: Naming) -> str:
+def _words_by_type(value: object, naming: Naming) -> Text:
     if isinstance(value, frozenset | tuple | Entry | Operation):
         return _words_with_servers(value, naming)
     words = next((words for kind, words in _WORDS.items() if isinstance(value, kind)), None)
@@ -98,11 +99,16 @@ def log_size(log: Log) -> str:
     return f"a snapshot and {entries}" if count else "only a snapshot"
 
 
-def _log_words(log: Log) -> str:
+def _log_words(log: Log) -> Text:
     if not log.last_index:
         return "empty"
     begins = f"snapshot up to entry {log.snapshot_index}, " if log.snapshot_index else ""
-    return f"{begins}last entry {log.last_index} from term {log.last_term}"
+    return say(
+        "{begins}last {last:entry}[ from <term> {last_term}]",
+        begins=begins,
+        last=log.last_index,
+        last_term=log.last_term,
+    )
 
 
 def _pairs(values: Mapping[str, str]) -> str:
@@ -112,9 +118,13 @@ def _pairs(values: Mapping[str, str]) -> str:
 
 def _words_with_servers(
     value: frozenset[Any] | tuple[Any, ...] | Entry | Operation, naming: Naming
-) -> str:
+) -> Text:
     if isinstance(value, Entry):
-        return f"{entry_content(value, naming)} (term {value.term})"
+        return say(
+            "{entry_content}[ (<term> {term})]",
+            entry_content=entry_content(value, naming),
+            term=value.term,
+        )
     if isinstance(value, Operation):
         return f"“{command_words(value.command.text)}” to {naming.name(value.asked)}"
     if isinstance(value, tuple):
@@ -144,7 +154,7 @@ def _quality_words(quality: LinkQuality) -> str:
     )
 
 
-_WORDS: dict[type, Callable[[Any], str]] = {
+_WORDS: dict[type, Callable[[Any], Text]] = {
     bool: lambda value: "yes" if value else "no",
     str: str,
     Status: lambda status: status.value,

@@ -18,10 +18,12 @@ from raftviz.raft.log import Entry
 from raftviz.raft.messages import ClientRequest, ClientResponse
 from raftviz.raft.quorum import majority_text
 from raftviz.raft.reasons import Explanation, Reason
+from raftviz.raft.sentences import Text, about_entries, enumerated, joined, needing, paragraph, say
 from raftviz.raft.server import Follower, Leader, PreCandidate, Server
 from raftviz.raft.state_machine import command_words
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
+from raftviz.system.word_lists import listed
 
 _MOST_NAMED = 2
 """The most entries whose contents a sentence names."""
@@ -33,17 +35,23 @@ def duration_words(duration_us: int) -> str:
     return ms_words(duration_us if is_short else round(duration_us / US_PER_MS) * US_PER_MS)
 
 
-def _entries_words(entries: tuple[Entry, ...]) -> str:
+def _entries_words(entries: tuple[Entry, ...]) -> Text:
     """Return entries in a few words, such as “x=1 and y=2” or “5 entries”."""
     if len(entries) > _MOST_NAMED:
-        return f"{len(entries):,} entries"
-    return " and ".join(map(_entry_words, entries))
+        return about_entries(f"{len(entries):,} entries", entries[0].index, entries[-1].index)
+    return enumerated(
+        about_entries(_entry_words(entry), entry.index, entry.index) for entry in entries
+    )
 
 
-def _entry_words(entry: Entry) -> str:
-    if entry.command is UNKNOWN_COMMAND or entry.configuration:
+def _has_own_words(entry: Entry) -> bool:
+    return not (entry.command is UNKNOWN_COMMAND or entry.configuration)
+
+
+def _entry_words(entry: Entry, no_op: str = "the no-op") -> str:
+    if not _has_own_words(entry):
         return f"entry {entry.index}"
-    return _command_words(entry.text) if entry.command else "the no-op"
+    return _command_words(entry.text) if entry.command else no_op
 
 
 def _command_words(text: str) -> str:
@@ -67,12 +75,12 @@ class MilestoneText:
     def __init__(self, milestone: Milestone, moment: Moment) -> None:
         self._milestone, self._moment, self._naming = milestone, moment, moment.naming
         self._record = moment.branch[milestone.number]
-        self._me = self._naming.name(self._record.part) if self._record.part else ""
+        self._me = self._naming.mention(self._record.part) if self._record.part else ""
         self._entries = _entries_words(milestone.entries)
         self._concludes = not (moment.secrecy.hides_conclusions or moment.history.is_bug_hunt)
 
     @property
-    def sentence(self) -> str:  # noqa: C901, PLR0911 - one return for each kind
+    def sentence(self) -> Text:  # noqa: C901, PLR0911 - one return for each kind
         """The sentence for the band below the stage."""
         milestone = self._milestone
         if any(
@@ -86,24 +94,31 @@ class MilestoneText:
             return ""  # The reason says what a bug or the user did.
         match milestone.kind:
             case MilestoneKind.TIE:
-                return self._tie() + (
-                    " No candidate can get a majority."
-                    if self._concludes and guarantees_hold(self._moment)
-                    else ""
-                )
+                is_certain = self._concludes and guarantees_hold(self._moment)
+                return paragraph(self._tie(), "No candidate can get a majority." * is_certain)
             case MilestoneKind.OVERWRITE:
                 return self._overwrite()
             case MilestoneKind.ACTION if self._because(RESTART):
                 return self._restart()
             case MilestoneKind.STEP_DOWN if self._because(why.STEP_DOWN) and self._sender:
                 term = self._server.current_term
-                return f"{self._me} is no longer the leader: it learned of the higher term {term} from {self._sender}."
+                return say(
+                    "{me} is no longer the <leader>: it learned of the higher <term> {term} from {sender}.",
+                    me=self._me,
+                    term=term,
+                    sender=self._sender,
+                )
             case MilestoneKind.COMMIT if milestone.is_own or self._because(why.LEADER_COMMITS):
                 return self._commit()
             case _ if not milestone.is_own:
                 return self._copies() if milestone.kind is MilestoneKind.MAJORITY else ""
             case MilestoneKind.APPEND:
-                return f"{self._me} appended {self._entries} to its log as entry {milestone.entries[-1].index}."
+                return say(
+                    "{me} appended {entries} to its log as {index:entry}.",
+                    me=self._me,
+                    entries=self._entries,
+                    index=milestone.entries[-1].index,
+                )
             case MilestoneKind.FIRST_COPY | MilestoneKind.COPY | MilestoneKind.MAJORITY:
                 return self._copies()
             case MilestoneKind.RESPONSE:
@@ -111,42 +126,54 @@ class MilestoneText:
         return self._redirection()
 
     @property
-    def line(self) -> str:  # noqa: C901, PLR0911, PLR0912 - one return for each kind
+    def line(self) -> Text:  # noqa: C901, PLR0911, PLR0912 - one return for each kind
         """The short sentence for the story."""
         me, entries, record = self._me, self._entries, self._record
         match self._milestone.kind:
             case MilestoneKind.CAMPAIGN if isinstance(self._server.role, PreCandidate):
-                return f"{me} asked for pre-votes."
+                return say("{me} asked for pre-<votes>.", me=me)
             case MilestoneKind.CAMPAIGN:
-                return f"{me} started an election."
+                return say("{me} started an <election>.", me=me)
             case MilestoneKind.LOG_BEHIND if isinstance(record.event, Delivered):
-                return f"{self._naming.name(record.event.flight.source)} was refused a vote: its log is behind."
+                return say(
+                    "{source} was refused a <vote>: its log is behind.",
+                    source=self._naming.mention(record.event.flight.source),
+                )
             case MilestoneKind.TIE:
                 return self._tie()
             case MilestoneKind.WIN:
                 return self._win()
             case MilestoneKind.STEP_DOWN:
-                return f"{me} stepped down as the leader."
+                return say("{me} stepped down as the <leader>.", me=me)
             case MilestoneKind.REQUEST | MilestoneKind.RETRY:
                 again = " again," if self._milestone.kind is MilestoneKind.RETRY else ""
-                server = self._naming.name(_operation(record.after).asked)
-                return f"{me} sent {self._command}{again} to {server}."
+                server = self._naming.mention(_operation(record.after).asked)
+                return say(
+                    "{me} sent {command}{again} to {server}.",
+                    me=me,
+                    command=self._command,
+                    again=again,
+                    server=server,
+                )
             case MilestoneKind.APPEND:
-                return f"{me} appended {entries}."
+                return say("{me} appended {entries}.", me=me, entries=entries)
             case MilestoneKind.MAJORITY if self._concludes:
-                return f"{me} copied {entries}: a majority has it."
+                return say("{me} copied {entries}: a <majority> has it.", me=me, entries=entries)
             case MilestoneKind.FIRST_COPY | MilestoneKind.MAJORITY:
-                return f"{me} copied {entries}."
+                return say("{me} copied {entries}.", me=me, entries=entries)
             case MilestoneKind.COMMIT if isinstance(self._server.role, Leader):
-                return f"{me} committed {entries}."
+                return say("{me} <committed> {entries}.", me=me, entries=entries)
             case MilestoneKind.COMMIT:
-                return f"{me} learned of the commit of {entries}."
+                return say("{me} learned of the <commit> of {entries}.", me=me, entries=entries)
             case MilestoneKind.RESPONSE:
                 return self._response()
             case MilestoneKind.CATCH_UP:
-                return f"{me} received missing entries."
+                return say("{me} received missing entries.", me=me)
             case MilestoneKind.OVERWRITE:
-                return f"{me} lost {entries}{f': overwritten by {self._sender}' * self._is_overwritten}."
+                cause = ": overwritten by {sender}" if self._is_overwritten else ""
+                return say(
+                    "{me} lost {entries}" + cause + ".", me=me, entries=entries, sender=self._sender
+                )
         return ""
 
     @property
@@ -155,10 +182,10 @@ class MilestoneText:
         return self._record.after.server
 
     @property
-    def _sender(self) -> str:
+    def _sender(self) -> Text:
         """The name of the server whose message caused the event, or an empty text."""
         event = self._record.event
-        return self._naming.name(event.flight.source) if isinstance(event, Delivered) else ""
+        return self._naming.mention(event.flight.source) if isinstance(event, Delivered) else ""
 
     @property
     def _is_overwritten(self) -> bool:
@@ -180,18 +207,33 @@ class MilestoneText:
             None,
         )
 
-    def _tie(self) -> str:
+    def _tie(self) -> Text:
         votes = split_votes(self._moment.history, self._moment.branch, self._milestone.number + 1)
         if len({*votes.values()}) == 1:
-            counts = f"{self._naming.names(votes)} have {counted(max(votes.values()), 'vote')} each"
-        else:
-            counts = ", ".join(
-                f"{self._naming.name(candidate)} has {counted(n, 'vote')}"
-                for candidate, n in votes.items()
+            counts = say(
+                "{votes} have {count} each",
+                votes=self._naming.mentions(votes),
+                count=counted(max(votes.values()), "vote"),
             )
-        return f"Split vote: {counts}." if self._concludes else f"{counts}."
+        else:
+            counts = joined(
+                ", ",
+                (
+                    say(
+                        "{candidate} has {count}",
+                        candidate=self._naming.mention(candidate),
+                        count=counted(n, "vote"),
+                    )
+                    for candidate, n in votes.items()
+                ),
+            )
+        return (
+            say("Split <vote>: {counts}.", counts=counts)
+            if self._concludes
+            else needing("roles", say("{counts}.", counts=counts))
+        )
 
-    def _restart(self) -> str:
+    def _restart(self) -> Text:
         """If the crash has lost a part of the term, the vote or the log, say what is left."""
         moment, record, kept = self._moment, self._record, self._server.persistent
         number = self._milestone.number
@@ -209,51 +251,75 @@ class MilestoneText:
             return ""
         if not unsaved_state_text(before.server.persistent, kept):
             return ""
-        whom = "itself" if kept.voted_for == after.id else self._naming.name(kept.voted_for)
-        vote = f"a vote for {whom}" if kept.voted_for else "no vote"
+        whom = "itself" if kept.voted_for == after.id else self._naming.mention(kept.voted_for)
+        vote = say("a <vote> for {whom}", whom=whom) if kept.voted_for else say("no <vote>")
         entries = log_size(kept.log)
-        return f"{self._me} restarted with only what its disk had: term {kept.current_term}, {vote} and {entries}."
+        return say(
+            "{me} restarted with only what its disk had: <term> {term}, {vote} and {entries}.",
+            me=self._me,
+            term=kept.current_term,
+            vote=vote,
+            entries=entries,
+        )
 
-    def _win(self) -> str:
+    def _win(self) -> Text:
         won = self._because(why.WIN_ELECTION)
         granted = won.values.get("granted") if won else None
         members = self._moment.history.settings.cluster.configuration_of(self._server)
         if not isinstance(granted, frozenset):
-            return f"{self._me} became the leader."
+            return say("{me} became the <leader>.", me=self._me)
         voters = len({*members.voters, *members.outgoing})
-        return f"{self._me} won with {counted(len(granted), 'vote')} of {voters}."
+        return say(
+            "{me} won with {count} of {voters}.",
+            me=self._me,
+            count=counted(len(granted), "vote"),
+            voters=voters,
+        )
 
-    def _copies(self) -> str:
+    def _copies(self) -> Text:
         # The server has not “stored” the entries yet: it is still writing them to its disk.
-        holders, copied = self._milestone.holders, f"{self._me} copied {self._entries} into its log"
-        names = self._naming.names(holders)
+        holders, copied = (
+            self._milestone.holders,
+            say("{me} copied {entries} into its log", me=self._me, entries=self._entries),
+        )
+        names = self._naming.mentions(holders)
         if self._milestone.kind is MilestoneKind.MAJORITY and self._concludes:
             is_follower = isinstance(self._server.role, Follower)
-            later = " It counts once the leader hears of it." * is_follower
-            return f"{copied}. Now a majority has it: {names}.{later}"
+            told = say("{copied}. Now a <majority> has it: {names}.", copied=copied, names=names)
+            return paragraph(told, "It counts once the leader hears of it." * is_follower)
         members = self._moment.history.settings.cluster.configuration_of(self._server)
         is_first = self._milestone.kind is MilestoneKind.FIRST_COPY and self._concludes
-        needed = f" A commit needs {majority_text(members)}." if is_first else ""
-        return f"{copied}. Now {names} {'have' if len(holders) > 1 else 'has'} it.{needed}"
+        have = "have" if len(holders) > 1 else "has"
+        told = say("{copied}. Now {names} {have} it.", copied=copied, names=names, have=have)
+        needed = say("A <commit> needs {majority}.", majority=majority_text(members))
+        return paragraph(told, needed) if is_first else told
 
-    def _commit(self) -> str:
+    def _commit(self) -> Text:
         because = self._because(why.LEADER_COMMITS)
         holders = because.values.get("holders") if because else None
         if not (self._concludes and isinstance(holders, frozenset) and len(holders) > 1):
             return self.line
         entries, stores = (
             self._milestone.entries,
-            f"a majority ({self._naming.names(holders)}) stores",
+            say("a <majority> ({holders}) stores", holders=self._naming.mentions(holders)),
         )
         if entries[-1].term < self._server.current_term:
-            reason = f"{stores} a later entry from the current term"
+            reason = say("{stores} a later entry from the current <term>", stores=stores)
         else:
             last = "the last one" if len(entries) > 1 else "it"
-            reason = f"{last} is from the current term and {stores} it"
-        safe = " This is safe." if guarantees_hold(self._moment) else ""
-        return f"{self._me} committed {self._entries}, because {reason}.{safe}"
+            reason = say(
+                "{last} is from the current <term> and {stores} it", last=last, stores=stores
+            )
+        template = "{me} <committed> {entries}[, because {reason}]."
+        told = say(template, me=self._me, entries=self._entries, reason=reason)
+        # Without the reason, nothing would say what is safe.
+        return (
+            paragraph(told, needing("terms", "This is safe."))
+            if guarantees_hold(self._moment)
+            else told
+        )
 
-    def _response(self) -> str:
+    def _response(self) -> Text:
         record, request = self._record, self._milestone.request
         assert request is not None
         if self._because(clients.SESSION_LOST):
@@ -261,9 +327,15 @@ class MilestoneText:
         took = duration_words(record.time_us - self._moment.branch[request].time_us)
         message = record.event.flight.message if isinstance(record.event, Delivered) else None
         result = f" “{for_display(message.result)}”" if isinstance(message, ClientResponse) else ""
-        return f"{self._me} got the response{result} to {self._command} after {took}."
+        return say(
+            "{me} got the response{result} to {command} after {took}.",
+            me=self._me,
+            result=result,
+            command=self._command,
+            took=took,
+        )
 
-    def _redirection(self) -> str:
+    def _redirection(self) -> Text:
         event, because = self._record.event, self._because(why.SEND_TO_LEADER)
         if self._milestone.kind is MilestoneKind.REQUEST:
             return self.line
@@ -273,22 +345,39 @@ class MilestoneText:
             and isinstance(event.flight.message, ClientRequest)
         ):
             return ""
-        return f"{self._me} rejected {self._command}, because it is not the leader. {because.format('{known_leader}')}."
+        return say(
+            "{me} rejected {command}, because it is not the <leader>. {hint}.",
+            me=self._me,
+            command=self._command,
+            hint=because.say("{known_leader}"),
+        )
 
-    def _overwrite(self) -> str:
+    def _overwrite(self) -> Text:
         entries = self._milestone.entries
         first, last = entries[0].index, entries[-1].index
         place = f"entry {first}" if first == last else f"entries {first}–{last}"
-        is_named = len(entries) <= _MOST_NAMED and "entry " not in self._entries
-        lost = f"{place} ({self._entries.replace('the no-op', 'no-op')})" if is_named else place
+        if len(entries) <= _MOST_NAMED and all(map(_has_own_words, entries)):
+            place += f" ({listed(_entry_words(entry, no_op='no-op') for entry in entries)})"
+        lost = about_entries(place, first, last)
         if self._because(why.DELETE_ENTRIES) or not self._is_overwritten:
             return ""
         committed = self._moment.branch.committed(self._milestone.number)
         is_harmless = self._concludes and committed.event_of(first, entries[0].term) is None
         if not is_harmless or self._moment.history.is_recording:
-            return f"The leader {self._sender} overwrote {lost} in the log of {self._me}."
+            return say(
+                "The <leader> {sender} overwrote {lost} in the log of {me}.",
+                sender=self._sender,
+                lost=lost,
+                me=self._me,
+            )
         were = "The old entry was" if first == last else "The old entries were"
-        return f"The leader {self._sender} overwrote {lost} in the log of {self._me}. {were} never committed."
+        return say(
+            "The <leader> {sender} overwrote {lost} in the log of {me}. {were} never <committed>.",
+            sender=self._sender,
+            lost=lost,
+            me=self._me,
+            were=were,
+        )
 
 
 _RULES = (why.LEADER_COMMITS, why.STORE_ENTRIES)

@@ -3,16 +3,18 @@
 Both consist of the first sentences of the reasons for the event (``Reason.sentence``).
 """
 
-import re
 from collections.abc import Iterable
-from functools import partial
 
-from raftviz.core.explain.action_text import event_words
+import attrs
+
+from raftviz.core.explain.action_text import naming_targets
+from raftviz.core.explain.clauses import join_clauses
 from raftviz.core.explain.event_text import event_sentence
 from raftviz.core.explain.facts import fact_sentence
 from raftviz.core.explain.milestone_text import MilestoneText
 from raftviz.core.explain.subject import MISTAKE
 from raftviz.core.properties.properties import Violation
+from raftviz.core.scenario.action_grammar import link_words
 from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
 from raftviz.core.sim.actions.types import Cut, Restore
 from raftviz.core.sim.all_reasons import ALL_REASONS
@@ -27,6 +29,7 @@ from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.reasons import Explanation
+from raftviz.raft.sentences import ENTRY_NUMBER, Phrase, Text, about_entries, as_phrase, say
 from raftviz.raft.server import Follower
 from raftviz.raft.state_machine import command_words
 from raftviz.system.immutable import value
@@ -55,32 +58,39 @@ _SECTIONS = {
 }
 """The sections of the paper for milestones whose event can have a reason from another section."""
 
-_ENTRY = re.compile(r"(?<!up to )\bentry (\d+)\b(?! \(\w+=)")
-
 
 @value
 class Headline:
     """A sentence about an event. ``section`` is a section of the paper, or "" if there is none."""
 
-    sentence: str
+    phrase: Phrase = attrs.field(converter=as_phrase)
     section: str
-    is_violation: bool = False
+    violation: Violation | None = None
+
+    @property
+    def sentence(self) -> str:
+        """The text of the sentence."""
+        return str(self.phrase)
+
+    @property
+    def is_violation(self) -> bool:
+        """Whether the sentence is about a violated property."""
+        return self.violation is not None
 
 
-def outcome(record: Record, naming: Naming) -> str:
+def outcome(record: Record, naming: Naming) -> Phrase:
     """Return the title of an event, which joins its reasons, without a full stop at the end.
 
     Some reasons are not about a server or a client, but about the network or a disk. Then the
     description of the event says more, for example which link was cut.
     """
-    told = [
-        explanation
-        for explanation in _without_minor(record.because)
-        if explanation.template.startswith("{")
-    ]
-    if not told:
-        return event_sentence(record, naming).removesuffix(".")
-    return join_clauses([because.summary for because in told])
+    told = [because.title.clause for because in own_reasons(record)]
+    return join_clauses(told) if told else event_sentence(record, naming).clause
+
+
+def own_reasons(record: Record) -> list[Explanation]:
+    """Return the main reasons of an event whose sentences begin with a value, such as the server."""
+    return [because for because in _without_minor(record.because) if because.template[:1] == "{"]
 
 
 def _without_minor(because: tuple[Explanation, ...]) -> tuple[Explanation, ...]:
@@ -88,22 +98,6 @@ def _without_minor(because: tuple[Explanation, ...]) -> tuple[Explanation, ...]:
         tuple([explanation for explanation in because if explanation.reason not in _MINOR])
         or because
     )
-
-
-def join_clauses(clauses: list[str]) -> str:
-    """Join clauses: “S3 moved to term 2” and “S3 voted” become “S3 moved to term 2 and voted”.
-
-    If the clauses do not all start with the same server or client, separate them by semicolons.
-    """
-    subject = f"{clauses[0].split(' ', 1)[0]} "
-    is_name = subject[1:-1].isdigit()
-    if len(clauses) == 1 or not (is_name and all(c.startswith(subject) for c in clauses)):
-        return "; ".join(clauses)
-    *first, last = [clauses[0], *(clause.removeprefix(subject) for clause in clauses[1:])]
-    # Without a comma, this text could be misread: “S5 learned that entry 3 is committed and created
-    # a snapshot”.
-    comma = "," if len(first) > 1 or re.search(" that | because ", first[0]) else ""
-    return f"{', '.join(first)}{comma} and {last}"
 
 
 def headline(record: Record, naming: Naming) -> Headline:
@@ -118,27 +112,44 @@ def headline(record: Record, naming: Naming) -> Headline:
         because = because.with_text("fact")
     section = _section(because)
     if because.reason.id == MISTAKE:
-        return Headline(because.sentence, section)
+        return Headline(because.phrase, section)
     if isinstance(record.event, Lost):
         return Headline(event_sentence(record, naming), section)
     if because.reason is why.HEAR_HEARTBEAT and (known := _known_entries(record)):
-        sentence = f"{naming.name(record.part)} already had {known}, so its log stayed the same."
+        sentence = say(
+            "{server} already had {known}, so its log stayed the same.",
+            server=naming.mention(record.part),
+            known=known,
+        )
         return Headline(_with_content(sentence, record), "§5.3")
     for flight in record.flights if because.reason is why.SEND_HEARTBEAT else ():
         if isinstance(flight.message, InstallSnapshotRequest):
-            leader, follower = naming.name(record.part), naming.name(flight.target)
-            sentence = f"{leader} sent its snapshot to {follower}, because it no longer has the entries that {follower} needs."
+            leader, follower = naming.mention(record.part), naming.mention(flight.target)
+            sentence = say(
+                "{leader} sent its snapshot to {follower}, because it no longer has the entries that "
+                "{follower} needs.",
+                leader=leader,
+                follower=follower,
+            )
             return Headline(sentence, "§7")
-    return Headline(f"{_with_content(because.summary, record)}.", section)
+    return Headline(
+        say("{title}.", title=_with_content(because.title.clause, record)).of_kind(
+            because.reason.id
+        ),
+        section,
+    )
 
 
-def _link_change(record: Record, naming: Naming) -> str:
+def _link_change(record: Record, naming: Naming) -> Text:
     """If an action has cut or restored a link, report this. “Cut the link” would read like an instruction."""
     event = record.event
     if not isinstance(event, Acted) or event.note or not isinstance(event.act, Cut | Restore):
         return ""
-    link = event_words(event, record.part, naming=naming).partition(" the ")[2]
-    return f"The {link} was {'cut' if isinstance(event.act, Cut) else 'restored'}."
+    act = event.act
+    link = naming_targets(link_words(act.source, act.target, act.both, naming), act)
+    return say(
+        "The link {link} was {done}.", link=link, done="cut" if isinstance(act, Cut) else "restored"
+    )
 
 
 def _compares_no_entries(record: Record) -> bool:
@@ -147,7 +158,7 @@ def _compares_no_entries(record: Record) -> bool:
     return isinstance(host, Host) and not host.unknown and not host.server.log.last_index
 
 
-def _known_entries(record: Record) -> str:
+def _known_entries(record: Record) -> Text:
     """If a server already stores all entries of a request, name them. Otherwise, return an empty text."""
     host, event = record.before, record.event
     message = event.flight.message if isinstance(event, Delivered) else None
@@ -158,7 +169,11 @@ def _known_entries(record: Record) -> str:
     first, last = message.entries[0].index, message.entries[-1].index
     if host.unknown or (*host.server.log.slice_with_compacted(first, last),) != message.entries:
         return ""
-    return f"entry {first}" if first == last else f"entries {first}–{last}"
+    return (
+        say("{first:entry}", first=first)
+        if first == last
+        else about_entries(f"entries {first}–{last}", first, last)
+    )
 
 
 def moment_headline(moment: Moment, violations: Iterable[Violation]) -> Headline:
@@ -167,23 +182,30 @@ def moment_headline(moment: Moment, violations: Iterable[Violation]) -> Headline
         return Headline(_arrival(moment, viewpoint), "")
     for violation in () if moment.secrecy.shows_only_facts else violations:
         if violation.event == moment.count - 1:
-            sentence = f"{violation.property.title} is violated: {violation.explanation}"
-            return Headline(sentence, "", is_violation=True)
+            return Headline(
+                violation_sentence(violation.property.title, violation.account), "", violation
+            )
     if moment.last is not None:
         milestone = milestone_at(moment.history, moment.branch, moment.count - 1)
         return milestone_headline(moment, milestone)
     recording = moment.history.recording
     if recording is not None and not recording.complete:
         return Headline("The history begins here. Earlier events are unknown.", "")
-    return Headline("Every server waits for a heartbeat from a leader.", "§5.2")
+    return Headline(say("Every server waits for a <heartbeat> from a <leader>."), "§5.2")
 
 
-def _arrival(moment: Moment, viewpoint: Viewpoint) -> str:
+def violation_sentence(title: str, account: Phrase) -> Phrase:
+    """Return that a property is violated, and how, unless the account is empty."""
+    template = "{title} is violated: {account}" if account else "{title} is violated."
+    return say(template, title=title, account=account).of_kind(MilestoneKind.VIOLATION.name)
+
+
+def _arrival(moment: Moment, viewpoint: Viewpoint) -> Text:
     from raftviz.core.explain.decision_text import message_text  # noqa: PLC0415 - only needed for decisions
 
     if flight := asked_flight(moment):
         return message_text(flight, viewpoint.decision, moment.state.hosts[flight.target].server)
-    return f"You see only what {moment.naming.name(viewpoint.server)} knows."
+    return say("You see only what {server} knows.", server=moment.naming.mention(viewpoint.server))
 
 
 def milestone_headline(moment: Moment, milestone: Milestone | None) -> Headline:
@@ -193,7 +215,9 @@ def milestone_headline(moment: Moment, milestone: Milestone | None) -> Headline:
         return Headline(fact_sentence(record, milestone, moment), "")
     if milestone and (sentence := MilestoneText(milestone, moment).sentence):
         section = _section(_main_reason(record)) if record.because else ""
-        return Headline(sentence, _SECTIONS.get(milestone.kind, section))
+        return Headline(
+            as_phrase(sentence).of_kind(milestone.kind.name), _SECTIONS.get(milestone.kind, section)
+        )
     return event_headline(moment)
 
 
@@ -213,9 +237,12 @@ def _unknown_commit(moment: Moment, record: Record) -> Headline | None:
         return None
     if moment.branch.committed(moment.count - 1).event_of(index, term) is None:
         return None
-    sentence = (
-        f"{moment.naming.name(record.part)} cannot tell yet that entry {index} is committed, "
-        f"because this entry is from the earlier term {term}."
+    sentence = say(
+        "{server} cannot tell yet that {index:entry} is <committed>[, because this entry is from the "
+        "earlier <term> {term}].",
+        server=moment.naming.mention(record.part),
+        index=index,
+        term=term,
     )
     return Headline(_with_content(sentence, record), _section(because))
 
@@ -233,20 +260,19 @@ def _section(because: Explanation) -> str:
     return because.reason.section.partition(", ")[0]
 
 
-def _with_content(sentence: str, record: Record) -> str:
+def _with_content(sentence: Phrase, record: Record) -> Phrase:
     """Add the content of the first entry in the sentence: “S1 committed entry 4 (x=1)”."""
-    return _ENTRY.sub(partial(_entry_with_content, record), sentence, count=1)
-
-
-def _entry_with_content(record: Record, found: re.Match[str]) -> str:
-    index = int(found[1])
+    named = next((part for part in sentence.walk() if part.kind == ENTRY_NUMBER), None)
+    if named is None:
+        return sentence
+    (index,) = named.entries
     # If the server has replaced the entry, the sentence is about the old entry.
     for host in (record.before, record.after):
         if isinstance(host, Host):
             for entry in host.server.log.slice_with_compacted(index, index):
                 content = "new members" if entry.configuration else command_words(entry.text)
-                return f"{found[0]} ({content})"
-    return found[0]
+                return sentence.replaced(named, Phrase((named, f" ({content})")))
+    return sentence
 
 
 _SOON_US = 10_000_000

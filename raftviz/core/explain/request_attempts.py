@@ -6,6 +6,7 @@ from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Record
 from raftviz.raft.messages import ClientRequest, ClientResponse
+from raftviz.raft.sentences import say
 from raftviz.raft.state_machine import command_words
 
 MOST_ATTEMPTS = 7
@@ -39,10 +40,17 @@ def attempts(past: EventFacts, client: int, serial: int, before: int) -> list[Ca
     shown = MOST_ATTEMPTS // 2
     if len(events) <= MOST_ATTEMPTS:
         return [_attempt(past, event, is_first=event == events[0]) for event in events]
-    name = past.history.naming.name(client)
+    name = past.history.naming.mention(client)
     return [
         *(_attempt(past, event, is_first=event == events[0]) for event in events[:shown]),
-        Cause(-1, f"{name} sent the request {len(events) - 2 * shown:,} more times"),
+        Cause(
+            -1,
+            say(
+                "{name} sent the request {count:,} more times",
+                name=name,
+                count=len(events) - 2 * shown,
+            ),
+        ),
         *(_attempt(past, event, is_first=False) for event in events[-shown:]),
     ]
 

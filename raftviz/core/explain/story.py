@@ -24,6 +24,7 @@ from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.host import Host
+from raftviz.raft.sentences import Phrase, Text, as_phrase, say
 from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 
@@ -53,7 +54,7 @@ _ON_THE_WAY = frozenset(
 class StoryLine:
     """A line of the story. It leads to the event ``number``. A heading leads to the start of its term."""
 
-    text: str
+    phrase: Phrase = attrs.field(converter=as_phrase)
     number: int
     time_us: int
     term: int
@@ -61,6 +62,11 @@ class StoryLine:
     """A remark below the text, such as the time without a leader."""
     is_heading: bool = False
     is_violation: bool = False
+
+    @property
+    def text(self) -> str:
+        """The text of the line."""
+        return str(self.phrase)
 
 
 @attrs.define(eq=False)
@@ -100,7 +106,7 @@ class Story:
         self._leaders = WorkingLeaders(milestones.history, milestones.history.start)
         self._leaderless_us: int | None = None
         self._leaderless_terms = 0
-        self._texts: dict[tuple[int, MilestoneKind, bool, bool], str] = {}
+        self._texts: dict[tuple[int, MilestoneKind, bool, bool], Text] = {}
 
     def lines(self, moment: Moment) -> list[StoryLine]:
         """Return the story up to a moment of the branch."""
@@ -117,7 +123,7 @@ class Story:
         lines.sort(key=lambda pair: pair[1].number)
         story, chapter = [], None
         if len(lines) > MOST_LINES:
-            story.append(attrs.evolve(lines.pop(0)[1], text=EARLIER, note="", is_violation=False))
+            story.append(attrs.evolve(lines.pop(0)[1], phrase=EARLIER, note="", is_violation=False))
         for own, line in lines:
             if own is not chapter:
                 chapter = own
@@ -215,7 +221,11 @@ class Story:
         at = bisect_left(item.milestones, moment.count, key=lambda milestone: milestone.number) - 1
         milestone, total, note = item.milestones[at], item.totals[at], item.note
         if milestone.weight is Weight.BACKGROUND:
-            text = f"{counted(total, 'background command')} {'was' if total == 1 else 'were'} committed."
+            text: Text = say(
+                "{count} {verb} <committed>.",
+                count=counted(total, "background command"),
+                verb="was" if total == 1 else "were",
+            )
         else:
             key = (
                 milestone.number,
@@ -231,7 +241,7 @@ class Story:
         time_us, term = self.branch[number].time_us, item.chapter.terms[0]
         return StoryLine(text, number, time_us, term, note, is_violation=is_violation)
 
-    def _text(self, milestone: Milestone, moment: Moment) -> str:
+    def _text(self, milestone: Milestone, moment: Moment) -> Text:
         record, naming = self.branch[milestone.number], moment.naming
         after, event = record.after, record.event
         if moment.secrecy.shows_only_facts:
@@ -246,13 +256,13 @@ class Story:
             return " ".join(f"{title} was violated." for title in titles)
         if milestone.kind is not MilestoneKind.ACTION:
             line = MilestoneText(milestone, moment).line
-            return line or event_headline(moment_after(moment, milestone.number + 1)).sentence
+            return line or event_headline(moment_after(moment, milestone.number + 1)).phrase
         if change := status_change(record, naming):
             return change
         is_decision = any(explanation.reason is DECIDED for explanation in record.because)
         if isinstance(event, Acted) and not (isinstance(after, Host) or is_decision):
             return act_sentence(event, record.part, naming=naming)
-        return headline(record, naming).sentence
+        return headline(record, naming).phrase
 
 
 def _key(milestone: Milestone, record: Record) -> Hashable:

@@ -4,14 +4,15 @@ from collections.abc import Iterator, Set
 
 from raftviz.core.explain.bug_text import servers_with, title_of
 from raftviz.core.explain.event_text import (
+    field_name,
     is_unused_field,
     lost_words,
     message_field_text,
     message_fields,
 )
 from raftviz.core.explain.field_text import log_size
+from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.setting_text import differences_at
-from raftviz.core.explain.termless_text import text_without_terms
 from raftviz.core.explain.unknown_values import UNKNOWN, value_or_unknown
 from raftviz.core.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_for
 from raftviz.core.session import selection
@@ -27,6 +28,7 @@ from raftviz.core.sim.units import NEVER
 from raftviz.raft import messages
 from raftviz.raft.addresses import Naming
 from raftviz.raft.quorum import Configuration
+from raftviz.raft.sentences import Phrase, Text, joined, say
 from raftviz.raft.server import Leader, role_name
 from raftviz.raft.state_machine import command_words
 from raftviz.system.plurals import counted
@@ -37,47 +39,55 @@ HIDDEN_BUG = "A bug is enabled. The lesson explains it later."
 def item_lines(moment: Moment, time_us: float, picked: selection.Picked) -> str:
     """Return the tooltip of an item. If the item no longer exists, the tooltip is empty."""
     if moment.secrecy.viewpoint:
-        return _seen_lines(moment, picked)
-    return text_without_terms(_all_lines(moment, time_us, picked), moment)
+        return str(_seen_lines(moment, picked))
+    return shown_text(_all_lines(moment, time_us, picked), moment)
 
 
-def _all_lines(moment: Moment, time_us: float, picked: selection.Picked) -> str:
+def _all_lines(moment: Moment, time_us: float, picked: selection.Picked) -> Text:
     state = moment.state
     match picked:
         case selection.PickedServer(id=number) if number in state.hosts:
             members = side_members_at(moment)[number].configuration
             lines = server_lines(state.hosts[number], time_us, members, moment.naming)
-            return "\n".join(
-                (*lines, *(difference.words for difference in differences_at(moment, number)))
+            return joined(
+                "\n", (*lines, *(difference.words for difference in differences_at(moment, number)))
             )
         case selection.PickedClient(id=address) if address in state.clients:
-            return "\n".join(_client_lines(state.clients[address], moment.naming))
+            return joined("\n", _client_lines(state.clients[address], moment.naming))
         case selection.PickedMessage(flight_id=number):
-            return "\n".join(_flight_lines(moment, number, time_us))
+            return joined("\n", _flight_lines(moment, number, time_us))
         case selection.PickedLink(source=source, target=target):
-            return "\n".join(_link_lines(state.network, source, target, moment.naming))
+            return joined("\n", _link_lines(state.network, source, target, moment.naming))
         case selection.PickedVote():
             return _vote_line(moment, picked)
     return ""
 
 
-def _seen_lines(moment: Moment, picked: selection.Picked) -> str:
+def _seen_lines(moment: Moment, picked: selection.Picked) -> Text:
     from raftviz.core.explain.viewpoint_text import seen_server_text  # noqa: PLC0415 - only needed for decisions
 
     if isinstance(picked, selection.PickedMessage):
         flight = moment.state.flights.get(picked.flight_id)
-        return "\n".join(_message_lines(flight, moment.naming)) if flight else ""
+        return joined("\n", _message_lines(flight, moment.naming)) if flight else ""
     server = selection.server_of(picked)
     return seen_server_text(moment, server) if server else ""
 
 
-def _vote_line(moment: Moment, vote: selection.PickedVote) -> str:
+def _vote_line(moment: Moment, vote: selection.PickedVote) -> Text:
     state = moment.state
     candidate = state.hosts[vote.candidate]
-    title = f"{vote_title(vote, moment.naming)} in term {vote.term}"
+    title = say(
+        "{vote_title}[ in <term> {term}]",
+        vote_title=vote_title(vote, moment.naming),
+        term=vote.term,
+    )
     if vote not in votes_for(candidate.server, moment.history.settings.cluster):
         return title
-    return f"{title}: {VOTE_STATES[Votes.of(state).of_voter(candidate, vote.voter)]}"
+    return say(
+        "{title}: {vote_states}",
+        title=title,
+        vote_states=VOTE_STATES[Votes.of(state).of_voter(candidate, vote.voter)],
+    )
 
 
 def rules_lines(moment: Moment) -> Iterator[str]:
@@ -96,23 +106,39 @@ def rules_lines(moment: Moment) -> Iterator[str]:
 
 def server_lines(
     host: Host, time_us: float, members: Configuration, naming: Naming
-) -> Iterator[str]:
+) -> Iterator[Text]:
     """Yield the lines of a server's tooltip: its role, term, log, timer and unfinished writes."""
     server, disk = host.server, host.disk.durable
     if host.unknown:
         yield from _partly_known(host, naming)
         return
     if host.status is Status.CRASHED:
-        yield f"{naming.name(host.id)}, crashed"
-        yield f"on disk: {log_size(disk.log)}, term {disk.current_term}"
+        yield say("{server}, crashed", server=naming.mention(host.id))
+        yield say(
+            "on disk: {log_size}[, <term> {term}]",
+            log_size=log_size(disk.log),
+            term=disk.current_term,
+        )
         return
     paused = ", paused" if host.status is Status.PAUSED else ""
     yield (
-        f"{naming.name(host.id)}, {role_in_cluster(host, members)}{paused}, term {server.current_term}, "
-        f"commit index {server.commit_index}"
+        say(
+            "{server}, {role_in_cluster}{paused}[, <term> {term}], commit index {commit_index}",
+            server=naming.mention(host.id),
+            role_in_cluster=role_in_cluster(host, members),
+            paused=paused,
+            term=server.current_term,
+            commit_index=server.commit_index,
+        )
     )
-    voted = f"voted for {naming.name(server.voted_for)}" if server.voted_for else "has not voted"
-    yield f"log: {log_size(server.log)}, {voted} in this term"
+    voted = (
+        say("voted for {voted_for}", voted_for=naming.mention(server.voted_for))
+        if server.voted_for
+        else "has not voted"
+    )
+    yield say(
+        "log: {log_size}, {voted}[ in this <term>]", log_size=log_size(server.log), voted=voted
+    )
     if host.is_up and host.timer_us < NEVER:
         what = "next heartbeat" if isinstance(server.role, Leader) else "election timeout"
         yield f"{what} in {_ms_text(host.timer_us - time_us)}"
@@ -123,34 +149,44 @@ def server_lines(
         yield "a disk write is not finished"
 
 
-def _partly_known(host: Host, naming: Naming) -> Iterator[str]:
+def _partly_known(host: Host, naming: Naming) -> Iterator[Text]:
     """Yield what a recording contains about a server, and which fields are unknown."""
     server, unknown = host.server, host.unknown
     standing = "" if host.is_up else f", {host.status_word}"
-    yield f"{naming.name(host.id)}, {value_or_unknown(host, 'role', role_name(server))}{standing}"
-    told = {
-        "current_term": f"term {server.current_term}",
-        "voted_for": f"voted for {naming.name(server.voted_for)}"
+    yield say(
+        "{server}, {role}{standing}",
+        server=naming.mention(host.id),
+        role=value_or_unknown(host, "role", role_name(server)),
+        standing=standing,
+    )
+    told: dict[str, Text] = {
+        "current_term": say("<term> {term}", term=server.current_term),
+        "voted_for": say("voted for {voted_for}", voted_for=naming.mention(server.voted_for))
         if server.voted_for
-        else "has not voted in this term",
+        else say("has not voted[ in this <term>]"),
         "log": f"log up to entry {server.log.last_index}",
         "commit_index": f"commit index {server.commit_index}",
     }
     if words := [said for field, said in told.items() if field not in unknown]:
-        yield ", ".join(words)
-    if words := [field for field in OF_HOST if field in unknown]:
-        yield f"unknown: {', '.join(words)}"
+        yield joined(", ", words)
+    if fields := [field for field in OF_HOST if field in unknown]:
+        yield f"unknown: {', '.join(fields)}"
 
 
-def _client_lines(client: Client, naming: Naming) -> Iterator[str]:
+def _client_lines(client: Client, naming: Naming) -> Iterator[Text]:
     operation = client.operation
     if "operation" in client.unknown:
-        yield f"{naming.name(client.id)}, a client with an unknown request"
+        yield say("{client}, a client with an unknown request", client=naming.mention(client.id))
     elif operation is None:
-        yield f"{naming.name(client.id)}, a client without a current request"
+        yield say("{client}, a client without a current request", client=naming.mention(client.id))
     else:
         request = command_words(operation.command.text)
-        yield f"{naming.name(client.id)} sent the request “{request}” to {naming.name(operation.asked)}"
+        yield say(
+            "{client} sent the request “{request}” to {asked}",
+            client=naming.mention(client.id),
+            request=request,
+            asked=naming.mention(operation.asked),
+        )
         if operation.attempts > 1:
             yield f"attempt {operation.attempts}"
     if client.answered:
@@ -164,7 +200,7 @@ def _message_title(message: messages.Message, unknown: Set[str]) -> str:
     return messages.message_name(message) + (" (heartbeat)" if heartbeat else "")
 
 
-def _flight_lines(moment: Moment, number: int, time_us: float) -> Iterator[str]:
+def _flight_lines(moment: Moment, number: int, time_us: float) -> Iterator[Text]:
     flight = moment.branch.flights(moment.count).get(number)
     if flight is not None:
         yield from _message_lines(flight, moment.naming)
@@ -189,9 +225,14 @@ def _arrival_words(moment: Moment, flight: Flight, time_us: float) -> str:
     return f"arrives in {_ms_text(flight.arrives_us - time_us)}"
 
 
-def _message_lines(flight: Flight, naming: Naming) -> Iterator[str]:
+def _message_lines(flight: Flight, naming: Naming) -> Iterator[Text]:
     message, unknown = flight.message, flight.unknown
-    yield f"{_message_title(message, unknown)} {naming.name(flight.source)} → {naming.name(flight.target)}"
+    yield say(
+        "{message_title} {source} → {target}",
+        message_title=_message_title(message, unknown),
+        source=naming.mention(flight.source),
+        target=naming.mention(flight.target),
+    )
     if isinstance(message, messages.ClientRequest):
         yield f"command {value_or_unknown(flight, 'command', command_words(message.command.text))}"
         return
@@ -199,7 +240,7 @@ def _message_lines(flight: Flight, naming: Naming) -> Iterator[str]:
         if field in unknown:
             yield f"{field} {UNKNOWN}"
         elif not is_unused_field(message, field):
-            yield f"{field} {_value(field, getattr(message, field), naming)}"
+            yield Phrase((field_name(field), " ", _value(field, getattr(message, field), naming)))
 
 
 def _value(field: str, value: object, naming: Naming) -> str:
@@ -208,11 +249,17 @@ def _value(field: str, value: object, naming: Naming) -> str:
     return message_field_text(field, value, naming)
 
 
-def _link_lines(network: Network, source: int, target: int, naming: Naming) -> Iterator[str]:
-    yield f"Link {naming.name(source)} – {naming.name(target)}"
+def _link_lines(network: Network, source: int, target: int, naming: Naming) -> Iterator[Text]:
+    yield say(
+        "Link {source} – {target}", source=naming.mention(source), target=naming.mention(target)
+    )
     for sender, other in ((source, target), (target, source)):
         if network.is_cut(sender, other):
-            yield f"cut from {naming.name(sender)} to {naming.name(other)}"
+            yield say(
+                "cut from {sender} to {other}",
+                sender=naming.mention(sender),
+                other=naming.mention(other),
+            )
     if "quality" in network.unknown and (source, target) not in network.links:
         yield "latency unknown"
         return

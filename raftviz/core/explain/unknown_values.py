@@ -2,6 +2,8 @@
 
 from typing import Protocol
 
+from raftviz.raft.sentences import Phrase, Text
+
 UNKNOWN = "unknown"
 
 
@@ -13,6 +15,8 @@ class PartlyKnown(Protocol):
         """The names of the fields that the recording does not contain."""
 
 
-def value_or_unknown(thing: PartlyKnown, field: str, words: object) -> str:
+def value_or_unknown(thing: PartlyKnown, field: str, words: object) -> Text:
     """If the field is unknown, return “unknown”. Otherwise, return ``words``."""
-    return UNKNOWN if field in thing.unknown else str(words)
+    if field in thing.unknown:
+        return UNKNOWN
+    return words if isinstance(words, Phrase) else str(words)

@@ -23,6 +23,7 @@ from raftviz.core.properties.suspects import (
     suspect_actions,
 )
 from raftviz.core.sim.history import Branch, History
+from raftviz.raft.sentences import paragraph
 
 BROKEN_ASSUMPTION = "An assumption of Raft was broken"
 
@@ -79,8 +80,8 @@ class Blame:
             text, blamed = _untried(broken, others, is_recording=history.is_recording), broken
         else:
             text, blamed = _tried(broken, others, repeats)
-        explanation = f"{violation.explanation} {text}".rstrip()
-        return attrs.evolve(violation, explanation=explanation, assumption=_assumption(blamed))
+        account = paragraph(violation.account, text)
+        return attrs.evolve(violation, account=account, assumption=_assumption(blamed))
 
     def _harmful_losses(self, branch: Branch, count: int, actions: Actions) -> list[Suspect]:
         numbers = sorted(number for number, act in actions.items() if isinstance(act, LOSSES))

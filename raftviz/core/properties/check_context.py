@@ -14,6 +14,7 @@ from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.quorum import Configuration
+from raftviz.raft.sentences import Text
 from raftviz.raft.server import Leader, Server
 from raftviz.raft.state_machine import Replica
 from raftviz.system.immutable import value
@@ -34,7 +35,7 @@ class Breach:
     the broken assumption that explains the violation, if the check has found one.
     """
 
-    explanation: str
+    explanation: Text
     servers: frozenset[int]
     earlier: int = -1
     index: int = 0

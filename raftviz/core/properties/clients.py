@@ -7,6 +7,7 @@ from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Record
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientResponse
+from raftviz.raft.sentences import say
 from raftviz.raft.state_machine import SESSION_EXPIRED
 
 
@@ -40,8 +41,13 @@ def correct_responses(context: CheckContext) -> Breach | None:
             and not any(host.unknown & _OF_COMMITS for host in context.facts.hosts.values())
         ):
             return Breach(
-                f"{context.naming.name(context.new.id)} sent {context.naming.name(flight.target)} the result of request "
-                f"{message.serial}, but no server knows that the command of this request is committed.",
+                say(
+                    "{server} sent {target} the result of request {serial}, but no server knows that the command "
+                    "of this request is <committed>.",
+                    server=context.naming.mention(context.new.id),
+                    target=context.naming.mention(flight.target),
+                    serial=message.serial,
+                ),
                 frozenset({context.new.id}),
                 context.record.cause,
                 key=(flight.target, message.serial),
@@ -91,9 +97,15 @@ def stays_acknowledged(context: CheckContext) -> Breach | None:
     if told is None:
         return None
     return Breach(
-        f"{context.naming.name(told.server)} sent {context.naming.name(command.client)} the result of the command “{command.text}”, and "
-        f"{context.naming.name(known.server)} executed this command. But {context.naming.name(context.new.id)} applied a different "
-        "entry at the same index.",
+        say(
+            "{server} sent {client} the result of the command “{text}”, and {other_server} executed this "
+            "command. But {witness} applied a different entry at the same index.",
+            server=context.naming.mention(told.server),
+            client=context.naming.mention(command.client),
+            text=command.text,
+            other_server=context.naming.mention(known.server),
+            witness=context.naming.mention(context.new.id),
+        ),
         frozenset({told.server, known.server, context.new.id}),
         told.event,
         told.value,
@@ -117,8 +129,16 @@ def check_client_response(facts: BranchFacts, _: int, record: Record) -> Breach 
         return None
     server = event.flight.source
     return Breach(
-        f"{facts.history.naming.name(server)} sent {facts.history.naming.name(after.id)} the result “{after.last_result}” for the command "
-        f"“{command.text}”. But when {facts.history.naming.name(known.server)} executed this command, the result was “{result}”.",
+        say(
+            "{server} sent {other_server} the result “{last_result}” for the command “{text}”. But when "
+            "{witness} executed this command, the result was “{result}”.",
+            server=facts.history.naming.mention(server),
+            other_server=facts.history.naming.mention(after.id),
+            last_result=after.last_result,
+            text=command.text,
+            witness=facts.history.naming.mention(known.server),
+            result=result,
+        ),
         frozenset({server, known.server}),
         event.flight.cause,
         key=(after.id, command.serial),

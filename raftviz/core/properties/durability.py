@@ -14,6 +14,7 @@ from raftviz.raft import messages
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.log import Log
 from raftviz.raft.quorum import Configuration, is_quorum, majority, majority_text
+from raftviz.raft.sentences import Text, paragraph, say
 from raftviz.raft.server import Leader, Persistent, Server
 from raftviz.system.plurals import counted
 
@@ -38,8 +39,14 @@ def commit_quorum(context: CheckContext) -> Breach | None:
         return None
     if term != leader.current_term:
         return Breach(
-            f"{context.naming.name(leader.id)} is the leader of term {leader.current_term} and committed entry {index}, "
-            f"which is from term {term}. A leader must first commit an entry from its own term.",
+            say(
+                "{leader} is the <leader>[ of <term> {term}] and committed {index:entry}, which is[ from "
+                "<term> {other_term}]. A <leader> must first commit an entry from its own <term>.",
+                leader=context.naming.mention(leader.id),
+                term=leader.current_term,
+                index=index,
+                other_term=term,
+            ),
             frozenset({leader.id}),
             context.entry_event(index, term),
             index,
@@ -50,26 +57,33 @@ def commit_quorum(context: CheckContext) -> Breach | None:
         if is_quorum(holders, configuration):
             return None
     return Breach(
-        f"{context.naming.name(leader.id)} committed entry {index}, but {_copies_text(holders, context.naming)}. A majority is "
-        f"{_majority_words(used[0])}.",
+        say(
+            "{leader} <committed> {index:entry}, but {copies}. A <majority> is {majority}.",
+            leader=context.naming.mention(leader.id),
+            index=index,
+            copies=_copies_text(holders, context.naming),
+            majority=_majority_words(used[0]),
+        ),
         frozenset({leader.id, *holders}),
         context.entry_event(index, term),
         index,
     )
 
 
-def _copies_text(holders: list[int], naming: Naming) -> str:
+def _copies_text(holders: list[int], naming: Naming) -> Text:
     """Return a text about these servers, such as ``only S1 and S2 have this entry on disk``."""
     if not holders:
         return "no server has this entry on disk"
-    return (
-        f"only {naming.names(holders)} {'has' if len(holders) == 1 else 'have'} this entry on disk"
+    return say(
+        "only {holders} {verb} this entry on disk",
+        holders=naming.mentions(holders),
+        verb="has" if len(holders) == 1 else "have",
     )
 
 
-def _majority_words(configuration: Configuration) -> str:
+def _majority_words(configuration: Configuration) -> Text:
     if configuration.outgoing:
-        return f"{majority_text(configuration)} servers"
+        return say("{majority} <servers>", majority=majority_text(configuration))
     return counted(majority(len(configuration.voters)), "server")
 
 
@@ -100,9 +114,15 @@ def durable_commits(context: CheckContext) -> Breach | None:
         return None
     me = context.new.id
     return Breach(
-        f"The disk of {context.naming.name(me)} lost entry {index}, although {context.naming.name(known.server)} knew that this "
-        f"entry was committed. Now {_copies_text(holders, context.naming)}. A majority is "
-        f"{_majority_words(context.configuration_of(context.new))}.",
+        say(
+            "The disk of {me} lost {index:entry}, although {server} knew that this entry was "
+            "<committed>. Now {copies}. A <majority> is {majority}.",
+            me=context.naming.mention(me),
+            index=index,
+            server=context.naming.mention(known.server),
+            copies=_copies_text(holders, context.naming),
+            majority=_majority_words(context.configuration_of(context.new)),
+        ),
         frozenset({me, known.server, *holders}),
         known.event,
         index,
@@ -134,9 +154,14 @@ def correct_match_index(context: CheckContext) -> Breach | None:
             continue
         if next_index is not None and next_index <= match:
             return Breach(
-                f"{context.naming.name(leader.id)} knows that {context.naming.name(follower)} has all entries up to entry {match}. "
-                f"But the next entry that {context.naming.name(leader.id)} will send to {context.naming.name(follower)} is entry "
-                f"{next_index}.",
+                say(
+                    "{leader} knows that {follower} has all entries up to entry {match}. But the next entry that "
+                    "{leader} will send to {follower} is {next_index:entry}.",
+                    leader=context.naming.mention(leader.id),
+                    follower=context.naming.mention(follower),
+                    match=match,
+                    next_index=next_index,
+                ),
                 frozenset({leader.id, follower}),
                 context.last_change(leader.id, "server.role"),
                 match,
@@ -165,16 +190,21 @@ def progress_kept(context: CheckContext) -> Breach | None:
             if context.runs:
                 return breach
             advice = lost_entries_advice(host.server.id, me, context.naming)
-            return attrs.evolve(breach, explanation=f"{breach.explanation} {advice}")
+            return attrs.evolve(
+                breach,
+                explanation=paragraph(breach.explanation, advice),
+            )
     return None
 
 
-def lost_entries_advice(leader: int, follower: int, naming: Naming) -> str:
+def lost_entries_advice(leader: int, follower: int, naming: Naming) -> Text:
     """Say how to repair a follower whose disk has lost entries that the follower had confirmed."""
-    return (
-        f"Raft relies on disks that keep their data, so {naming.name(leader)} does not send the lost entries "
-        f"again. {naming.name(follower)} must join the cluster again as a new member: remove {naming.name(follower)} "
-        "from the members, and then add it again."
+    return say(
+        "Raft relies on disks that keep their data, so {leader} does not send the lost entries "
+        "again. {follower} must join the cluster again as a new member: remove {follower} from the "
+        "members, and then add it again.",
+        leader=naming.mention(leader),
+        follower=naming.mention(follower),
     )
 
 
@@ -208,8 +238,13 @@ def _progress_breach(
     context: CheckContext, leader: Server, follower: int, match: int, other: int
 ) -> Breach:
     return Breach(
-        f"The leader {context.naming.name(leader.id)} stores {match} as the match index of {context.naming.name(follower)}. But the disk "
-        f"of {context.naming.name(follower)} does not have all entries of {context.naming.name(leader.id)} up to entry {match}.",
+        say(
+            "The <leader> {leader} stores {match} as the match index of {follower}. But the disk of "
+            "{follower} does not have all entries of {leader} up to entry {match}.",
+            leader=context.naming.mention(leader.id),
+            match=match,
+            follower=context.naming.mention(follower),
+        ),
         frozenset({leader.id, follower}),
         context.last_change(other, "disk.durable" if other == follower else "server"),
         match,
@@ -234,10 +269,19 @@ def write_before_sending(context: CheckContext) -> Breach | None:
         early = unsaved_content(flight.message, flight.target, durable, context.naming)
         if early:
             me = context.new.id
-            target = f" to {context.naming.name(flight.target)}" if flight.target > 0 else ""
+            target = (
+                say(" to {target}", target=context.naming.mention(flight.target))
+                if flight.target > 0
+                else ""
+            )
             return Breach(
-                f"{context.naming.name(me)} sent the message {messages.message_name(flight.message)}{target} before {context.naming.name(me)} had "
-                f"written {early} to its disk.",
+                say(
+                    "{me} sent the message {message_name}{target} before {me} had written {early} to its disk.",
+                    me=context.naming.mention(me),
+                    message_name=messages.message_name(flight.message),
+                    target=target,
+                    early=early,
+                ),
                 frozenset({me} | ({flight.target} if flight.target > 0 else set())),
                 context.last_change(me, "disk.durable"),
                 getattr(flight.message, "match_index", 0),
@@ -248,22 +292,26 @@ def write_before_sending(context: CheckContext) -> Breach | None:
 
 def unsaved_content(  # noqa: PLR0911 - one case per message type
     message: messages.Message, target: Address, durable: Persistent, naming: Naming
-) -> str:
+) -> Text:
     """Return what a message to ``target`` says before it is on the sender's disk, or an empty text."""
     term = durable.current_term
     if not isinstance(message, _BETWEEN_SERVERS) or message.term < term:
         return ""
     if message.term > term:
-        return f"term {message.term}"
+        return say("<term> {term}", term=message.term)
     match message:
         case messages.RequestVoteRequest(candidate_id=me) if durable.voted_for != me:
-            return f"its vote for itself in term {term}"
+            return say("its <vote> for itself[ in <term> {term}]", term=term)
         case messages.RequestVoteResponse(vote_granted=True) if durable.voted_for != target:
-            return f"its vote for {naming.name(target)} in term {term}"
+            return say(
+                "its <vote> for {target}[ in <term> {term}]",
+                target=naming.mention(target),
+                term=term,
+            )
         case messages.AppendEntriesResponse(success=True, match_index=index):
-            return f"entry {index}" if index > durable.log.last_index else ""
+            return say("{index:entry}", index=index) if index > durable.log.last_index else ""
         case messages.InstallSnapshotResponse(installed=True, last_included_index=index):
-            return f"entry {index}" if index > durable.log.last_index else ""
+            return say("{index:entry}", index=index) if index > durable.log.last_index else ""
     return ""
 
 

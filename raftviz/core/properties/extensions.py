@@ -13,6 +13,7 @@ from raftviz.core.sim.server_settings import with_timers
 from raftviz.core.sim.units import whole_ms_text
 from raftviz.raft.messages import ClientResponse, PreVoteResponse, TimeoutNowRequest
 from raftviz.raft.quorum import is_quorum, majorities_overlap
+from raftviz.raft.sentences import say
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 
 
@@ -27,15 +28,24 @@ def one_change_at_a_time(context: CheckContext) -> Breach | None:
     if not isinstance(leader.role, Leader) or not changes or changes[-1] <= last_index:
         return None
     pending = [index for index in changes if index > leader.commit_index]
-    me, index = context.naming.name(leader.id), changes[-1]
+    me, index = context.naming.mention(leader.id), changes[-1]
     if len(pending) > 1:
-        why = f"but the change in entry {pending[0]} was not committed yet"
+        why = say("but the change in {pending:entry} was not <committed> yet", pending=pending[0])
     elif log.term_at(leader.commit_index) != leader.current_term:
-        why = f"but {me} had not committed an entry of its own term {leader.current_term} yet"
+        why = say(
+            "but {me} had not <committed> an entry of its own <term> {term} yet",
+            me=me,
+            term=leader.current_term,
+        )
     else:
         return None
     return Breach(
-        f"{me} appended a change of the members as entry {index}, {why}.",
+        say(
+            "{me} appended a change of the members as {index:entry}, {why}.",
+            me=me,
+            index=index,
+            why=why,
+        ),
         frozenset({leader.id}),
         context.last_change(leader.id, "server.log"),
         index,
@@ -50,8 +60,13 @@ def overlapping_majorities(context: CheckContext) -> Breach | None:
     for old, new in pairwise(context.configurations()):
         if isinstance(context.new.role, Leader) and not majorities_overlap(old, new):
             return Breach(
-                f"{context.naming.name(context.new.id)} changed the members from {old.text_in(context.naming)} to {new.text_in(context.naming)}. These "
-                "configurations have majorities without a common server.",
+                say(
+                    "{server} changed the members from {old_members} to {new_members}. These configurations have "
+                    "majorities without a common server.",
+                    server=context.naming.mention(context.new.id),
+                    old_members=old.text_in(context.naming),
+                    new_members=new.text_in(context.naming),
+                ),
                 frozenset({context.new.id}),
                 context.last_change(context.new.id, "server.log"),
                 context.new.log.last_index,
@@ -86,8 +101,12 @@ def pre_vote_before_election(context: CheckContext) -> Breach | None:
     if is_quorum(would_vote, context.configuration_of(old)):
         return None
     return Breach(
-        f"{context.naming.name(new.id)} started an election in term {new.current_term}, but only {context.naming.names([*would_vote])} "
-        "would vote for it.",
+        say(
+            "{server} started an <election>[ in <term> {term}], but only {voters} would vote for it.",
+            server=context.naming.mention(new.id),
+            term=new.current_term,
+            voters=context.naming.mentions([*would_vote]),
+        ),
         frozenset(would_vote),
         context.record.cause,
         key=new.current_term,
@@ -122,8 +141,13 @@ def leader_keeps_a_majority(context: CheckContext) -> Breach | None:
         record = facts.branch[number]
         if record.time_us < now - longest_us:
             return Breach(
-                f"{context.naming.name(leader.id)} is still the leader of term {leader.current_term}, although it has "
-                f"received no response from a majority for {whole_ms_text(longest_us)}.",
+                say(
+                    "{leader} is still the <leader>[ of <term> {term}], although it has received no response "
+                    "from a majority for {whole_ms}.",
+                    leader=context.naming.mention(leader.id),
+                    term=leader.current_term,
+                    whole_ms=whole_ms_text(longest_us),
+                ),
                 frozenset({leader.id}),
                 number,
                 key=leader.current_term,
@@ -166,8 +190,13 @@ def successor_has_all_entries(context: CheckContext) -> Breach | None:
     if log_holds(target.disk.durable.log, log.last_index, log.last_term):
         return None
     return Breach(
-        f"{context.naming.name(leader.id)} told {context.naming.name(target.id)} to take over, but {context.naming.name(target.id)} does not have entry "
-        f"{log.last_index} of {context.naming.name(leader.id)} on its disk.",
+        say(
+            "{leader} told {target} to take over, but {target} does not have {last:entry} of {leader} on "
+            "its disk.",
+            leader=context.naming.mention(leader.id),
+            target=context.naming.mention(target.id),
+            last=log.last_index,
+        ),
         frozenset({leader.id, target.id}),
         context.last_change(leader.id, "server.log"),
         log.last_index,
@@ -195,9 +224,14 @@ def current_reads(context: CheckContext) -> Breach | None:
             committed = context.find(("committed", asked.value))
             other = me if committed is None else committed.server
             return Breach(
-                f"{context.naming.name(me)} answered a read of {context.naming.name(flight.target)} without entry {asked.value}. But "
-                f"{context.naming.name(other)} knew that this entry was committed before {context.naming.name(flight.target)} sent the "
-                "read.",
+                say(
+                    "{me} answered a read of {target} without {value:entry}. But {other} knew that this entry "
+                    "was <committed> before {target} sent the read.",
+                    me=context.naming.mention(me),
+                    target=context.naming.mention(flight.target),
+                    value=asked.value,
+                    other=context.naming.mention(other),
+                ),
                 frozenset({me, other}),
                 asked.event,
                 asked.value,

@@ -4,6 +4,7 @@ The docstring of each check defines a property. Each check returns the first vio
 """
 
 from raftviz.core.properties.check_context import Breach, CheckContext
+from raftviz.raft.sentences import say
 from raftviz.raft.server import Leader, Server
 
 
@@ -14,8 +15,13 @@ def election_safety(context: CheckContext) -> Breach | None:
     if known is None or known.server == leader.id:
         return None
     return Breach(
-        f"{context.naming.name(leader.id)} was elected leader of term {leader.current_term}, although "
-        f"{context.naming.name(known.server)} had already been elected leader of this term.",
+        say(
+            "{leader} was <elected> leader of <term> {term}, although {server} had already been elected "
+            "leader of this term.",
+            leader=context.naming.mention(leader.id),
+            term=leader.current_term,
+            server=context.naming.mention(known.server),
+        ),
         frozenset({leader.id, known.server}),
         known.event,
         key=leader.current_term,
@@ -46,13 +52,20 @@ def log_matching(context: CheckContext) -> Breach | None:
             differs = (
                 "the commands of these entries differ"
                 if known.value[1] != entry.content
-                else "the entries before them are from different terms"
+                else say("the entries before them are from different <terms>")
             )
             # A server can lose an entry in a crash, and then store a different entry with the same
             # index and term. So ``known.server`` can be the same server as ``context.new``.
             return Breach(
-                f"{context.naming.name(context.new.id)} has an entry with index {entry.index} and term {entry.term}. "
-                f"{context.naming.name(known.server)} had an entry with the same index and term, but {differs}.",
+                say(
+                    "{server} has an entry with index {index} and <term> {term}. {other_server} had an entry "
+                    "with the same index and <term>, but {differs}.",
+                    server=context.naming.mention(context.new.id),
+                    index=entry.index,
+                    term=entry.term,
+                    other_server=context.naming.mention(known.server),
+                    differs=differs,
+                ),
                 frozenset({context.new.id, known.server}),
                 known.event,
                 entry.index,
@@ -110,9 +123,15 @@ def _lacks(context: CheckContext, leader: Server, index: int) -> Breach | None:
     elected = context.find(("leader", leader.current_term))
     earlier = elected if elected is not None and known.event == context.number else known
     return Breach(
-        f"{context.naming.name(leader.id)} is the leader of term {leader.current_term}, but its log does not have the "
-        f"committed entry {index}. {context.naming.name(known.server)} knew in term {known.value[0]} that this "
-        "entry was committed.",
+        say(
+            "{leader} is the <leader>[ of <term> {term}], but its log does not have the committed "
+            "{index:entry}. {server} knew[ in <term> {value}] that this entry was <committed>.",
+            leader=context.naming.mention(leader.id),
+            term=leader.current_term,
+            index=index,
+            server=context.naming.mention(known.server),
+            value=known.value[0],
+        ),
         frozenset({leader.id, known.server}),
         earlier.event,
         index,
@@ -129,12 +148,16 @@ def state_machine_safety(context: CheckContext) -> Breach | None:
             # After a restart, a server applies its entries again. So a single server can apply two
             # different entries at the same index.
             who = (
-                f"{context.naming.name(new.id)} applied two"
+                say("{server} applied two", server=context.naming.mention(new.id))
                 if new.id == known.server
-                else f"{context.naming.name(new.id)} and {context.naming.name(known.server)} applied"
+                else say(
+                    "{server} and {other_server} applied",
+                    server=context.naming.mention(new.id),
+                    other_server=context.naming.mention(known.server),
+                )
             )
             return Breach(
-                f"{who} different entries at index {entry.index}.",
+                say("{who} different entries at index {index}.", who=who, index=entry.index),
                 frozenset({new.id, known.server}),
                 known.event,
                 entry.index,
@@ -162,8 +185,14 @@ def ordering(context: CheckContext) -> Breach | None:
         for entry in log.slice(context.last_common_index + 1, log.last_index):
             if entry.term < previous:
                 return Breach(
-                    f"Entry {entry.index} of {context.naming.name(server.id)} is from term {entry.term}, but the entry "
-                    f"before it is from term {previous}. Terms in a log must not decrease.",
+                    say(
+                        "{index:Entry} of {server} is[ from <term> {term}], but the entry before it is[ from <term> "
+                        "{previous}]. <Terms> in a log must not decrease.",
+                        index=entry.index,
+                        server=context.naming.mention(server.id),
+                        term=entry.term,
+                        previous=previous,
+                    ),
                     frozenset({server.id}),
                     context.last_change(server.id, "server.log"),
                     entry.index,
@@ -181,9 +210,19 @@ def _disorder(context: CheckContext) -> Breach | None:
             "last applied entry is",
             server.last_applied,
         ),
-        ("last applied entry is", server.last_applied, "commit index is", server.commit_index),
-        ("commit index is", server.commit_index, "log ends at entry", log.last_index),
-        ("last log entry is from term", log.last_term, "current term is", server.current_term),
+        (
+            "last applied entry is",
+            server.last_applied,
+            say("<commit> index is"),
+            server.commit_index,
+        ),
+        (say("<commit> index is"), server.commit_index, "log ends at entry", log.last_index),
+        (
+            say("last log entry is from <term>"),
+            log.last_term,
+            say("current <term> is"),
+            server.current_term,
+        ),
     )
     known = zip(marks, _DISORDER_NEEDS, strict=True)
     wrong = (mark for mark, needs in known if mark[1] > mark[3] and not needs & context.unknown)
@@ -192,11 +231,18 @@ def _disorder(context: CheckContext) -> Breach | None:
         return None
     less, low, more, high = mark
     return Breach(
-        f"On {context.naming.name(server.id)}, the {less} {low}, but the {more} {high}.",
+        say(
+            "On {server}, the {less} {low}, but the {more} {high}.",
+            server=context.naming.mention(server.id),
+            less=less,
+            low=low,
+            more=more,
+            high=high,
+        ),
         frozenset({server.id}),
         context.last_change(server.id, "server"),
-        low if "term" not in less else log.last_index,
-        key=less,
+        log.last_index if mark is marks[-1] else low,
+        key=str(less),
     )
 
 

@@ -4,6 +4,7 @@ from raftviz.core.properties.check_context import Breach, CheckContext
 from raftviz.core.sim.fault_reasons import PANIC
 from raftviz.raft.log import Log
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
+from raftviz.raft.sentences import say
 from raftviz.raft.server import Leader
 
 
@@ -28,7 +29,12 @@ def monotonic_term(context: CheckContext) -> Breach | None:
     if new >= old or (uses_disk and "durable" in context.unknown):
         return None
     return Breach(
-        f"The term of {context.naming.name(me)} decreased from {old} to {new}.",
+        say(
+            "The <term> of {me} decreased from {old} to {new}.",
+            me=context.naming.mention(me),
+            old=old,
+            new=new,
+        ),
         frozenset({me}),
         context.last_change(me, "server.current_term"),
         key=old,
@@ -41,8 +47,13 @@ def monotonic_commit_index(context: CheckContext) -> Breach | None:
     if new.commit_index >= old.commit_index or not context.runs:
         return None
     return Breach(
-        f"The commit index of {context.naming.name(new.id)} decreased from {old.commit_index} to "
-        f"{new.commit_index} while the server was running.",
+        say(
+            "The <commit> index of {server} decreased from {commit_index} to {other_commit_index} while "
+            "the server was running.",
+            server=context.naming.mention(new.id),
+            commit_index=old.commit_index,
+            other_commit_index=new.commit_index,
+        ),
         frozenset({new.id}),
         context.last_change(new.id, "server.commit_index"),
         old.commit_index,
@@ -97,10 +108,20 @@ def _cast(context: CheckContext, term: int, candidate: int) -> Breach | None:
 
 
 def _voted_twice(context: CheckContext, term: int, once: int, twice: int, event: int) -> Breach:
-    me = context.naming.name(context.new.id)
-    again = f"voted for {context.naming.name(twice)}" if twice else "deleted this vote"
+    me = context.naming.mention(context.new.id)
+    again = (
+        say("<voted> for {twice}", twice=context.naming.mention(twice))
+        if twice
+        else say("deleted this <vote>")
+    )
     return Breach(
-        f"{me} voted for {context.naming.name(once)} in term {term}, and then {again} in the same term.",
+        say(
+            "{me} <voted> for {once} in <term> {term}, and then {again} in the same term.",
+            me=me,
+            once=context.naming.mention(once),
+            term=term,
+            again=again,
+        ),
         frozenset({context.new.id, once, twice} - {0}),
         event,
         key=term,
@@ -119,8 +140,13 @@ def leader_append_only(context: CheckContext) -> Breach | None:
         return None
     lost = context.last_common_index + 1
     return Breach(
-        f"{context.naming.name(new.id)} is the leader of term {new.current_term}, but it deleted or replaced entry "
-        f"{lost} of its own log.",
+        say(
+            "{server} is the <leader>[ of <term> {term}], but it deleted or replaced {lost:entry} of its "
+            "own log.",
+            server=context.naming.mention(new.id),
+            term=new.current_term,
+            lost=lost,
+        ),
         frozenset({new.id}),
         context.entry_event(lost, old.log.term_at(lost)),
         lost,
@@ -153,7 +179,7 @@ def no_panic(context: CheckContext) -> Breach | None:
     if because is None:
         return None
     return Breach(
-        because.sentence, frozenset({context.new.id}), context.record.cause, key=context.number
+        because.phrase, frozenset({context.new.id}), context.record.cause, key=context.number
     )
 
 
@@ -165,8 +191,14 @@ def _lost(context: CheckContext, old: Log, new: Log, kept: int, where: str) -> B
     if known is None or (lost > old.snapshot_index and old[lost] != known.value[1]):
         return None
     return Breach(
-        f"{context.naming.name(context.new.id)} lost entry {lost} from its {where}, although {context.naming.name(known.server)} "
-        "knew that this entry was committed.",
+        say(
+            "{server} lost {lost:entry} from its {where}, although {other_server} knew that this entry "
+            "was <committed>.",
+            server=context.naming.mention(context.new.id),
+            lost=lost,
+            where=where,
+            other_server=context.naming.mention(known.server),
+        ),
         frozenset({context.new.id, known.server}),
         known.event,
         lost,

@@ -4,14 +4,17 @@ The exact definition of a property is the docstring of the check with the same n
 lists all checks.
 """
 
+import builtins
+
 import attrs
 
+from raftviz.raft.sentences import Phrase, as_phrase, say
 from raftviz.system.immutable import value
 
 
 @value
 class Property:
-    """A property that Raft guarantees. ``statement`` describes the property for students.
+    """A property that Raft guarantees. ``meaning`` describes the property for students.
 
     Earlier versions of raftviz reported some violations as violations of other properties.
     ``former_names`` contains the names of these properties. Conditions and searches that use them
@@ -20,11 +23,16 @@ class Property:
 
     title: str
     section: str
-    statement: str
+    meaning: Phrase = attrs.field(converter=say, eq=False)
     former_names: tuple[str, ...] = ()
     name: str = attrs.Factory(
         lambda self: self.title.lower().replace(" ", "_").replace("-", "_"), takes_self=True
     )
+
+    @property
+    def statement(self) -> str:
+        """The text of ``meaning``."""
+        return str(self.meaning)
 
     @property
     def all_names(self) -> tuple[str, ...]:
@@ -32,7 +40,7 @@ class Property:
         return self.name, *self.former_names
 
 
-ELECTION_SAFETY = Property("Election Safety", "§5.2", "Each term has at most one leader.")
+ELECTION_SAFETY = Property("Election Safety", "§5.2", "Each <term> has at most one leader.")
 LEADER_APPEND_ONLY = Property(
     "Leader Append-Only",
     "§5.3",
@@ -41,13 +49,13 @@ LEADER_APPEND_ONLY = Property(
 LOG_MATCHING = Property(
     "Log Matching",
     "§5.3",
-    "If two logs contain an entry with the same index and term, the logs are identical up to that "
+    "If two logs contain an entry with the same index and <term>, the logs are identical up to that "
     "entry.",
 )
 LEADER_COMPLETENESS = Property(
     "Leader Completeness",
     "§5.4",
-    "If an entry is committed in a term, it is in the log of every leader of a higher term.",
+    "If an entry is committed in a <term>, it is in the log of every leader of a higher term.",
 )
 STATE_MACHINE_SAFETY = Property(
     "State Machine Safety",
@@ -58,7 +66,7 @@ STATE_MACHINE_SAFETY = Property(
 COMMIT_QUORUM = Property(
     "Commit Quorum",
     "§5.3, §5.4.2",
-    "A leader commits an entry of its own term only after a majority of the servers has this entry on "
+    "A leader commits an entry of its own <term> only after a majority of the servers has this entry on "
     "disk. All earlier entries are then committed, too.",
 )
 DURABLE_COMMITS = Property(
@@ -70,7 +78,7 @@ ORDERING = Property(
     "Ordering",
     "§5.3, §7",
     "A server applies only committed entries, and its snapshot contains only applied entries. The "
-    "terms in its log never decrease.",
+    "<terms> in its log never decrease.",
 )
 CORRECT_MATCH_INDEX = Property(
     "Correct Match Index",
@@ -87,7 +95,7 @@ CORRECT_SNAPSHOTS = Property(
 MONOTONIC_TERM = Property(
     "Monotonic Term",
     "§5.1",
-    "The current term of a server never decreases, even if the server crashes.",
+    "The current <term> of a server never decreases, even if the server crashes.",
 )
 MONOTONIC_COMMIT_INDEX = Property(
     "Monotonic Commit Index",
@@ -97,7 +105,7 @@ MONOTONIC_COMMIT_INDEX = Property(
 VOTE_ONCE = Property(
     "Vote Once",
     "§5.2",
-    "A server votes for at most one candidate in each term, even if it crashes and restarts.",
+    "A server votes for at most one candidate in each <term>, even if it crashes and restarts.",
 )
 COMMITTED_ENTRIES_KEPT = Property(
     "Committed Entries Kept", "§5.4", "No server ever loses a committed entry."
@@ -105,7 +113,7 @@ COMMITTED_ENTRIES_KEPT = Property(
 WRITE_BEFORE_SENDING = Property(
     "Write Before Sending",
     "Figure 2",
-    "A server writes its term and its vote to disk before it sends them to other servers. It writes new "
+    "A server writes its <term> and its vote to disk before it sends them to other servers. It writes new "
     "entries to disk before it confirms them.",
 )
 APPLIED_IN_ORDER = Property(
@@ -151,7 +159,7 @@ ONE_CHANGE_AT_A_TIME = Property(
     "One Change at a Time",
     "dissertation §4.1, dissertation errata",
     "A leader appends a change of the members only after it has committed the last change and an entry "
-    "of its own term.",
+    "of its own <term>.",
 )
 OVERLAPPING_MAJORITIES = Property(
     "Overlapping Majorities",
@@ -224,8 +232,13 @@ class Violation:
     branch: int
     event: int
     time_us: int
-    explanation: str
+    account: Phrase = attrs.field(converter=as_phrase)
     servers: frozenset[int]
     earlier: int = -1
     index: int = 0
     assumption: BrokenAssumption | None = None
+
+    @builtins.property
+    def explanation(self) -> str:
+        """The text of ``account``, which says how the property is violated."""
+        return str(self.account)

@@ -10,6 +10,7 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import whole_ms_text
 from raftviz.raft import messages
 from raftviz.raft.addresses import Address
+from raftviz.raft.sentences import say
 from raftviz.raft.server import Leader
 
 _HEARTBEATS = 6
@@ -83,9 +84,16 @@ def _overdue(context: CheckContext, host: Host) -> Breach | None:
         return None
     me = context.new.id
     return Breach(
-        f"Entry {index} was committed {whole_ms_text(waited_us)} ago. But {context.naming.name(host.id)}, a follower of "
-        f"{context.naming.name(me)}, does not know about the commit yet. Without faults, a follower knows about a "
-        f"commit after at most {whole_ms_text(bound_us)}.",
+        say(
+            "{index:Entry} was <committed> {whole_ms} ago. But {server}, a <follower> of {me}, does not "
+            "know about the commit yet. Without faults, a <follower> knows about a commit after at most "
+            "{other_whole_ms}.",
+            index=index,
+            whole_ms=whole_ms_text(waited_us),
+            server=context.naming.mention(host.id),
+            me=context.naming.mention(me),
+            other_whole_ms=whole_ms_text(bound_us),
+        ),
         frozenset({me, host.id}),
         known.event,
         index,
@@ -200,8 +208,12 @@ def bounded_messages(context: CheckContext) -> Breach | None:
     if earlier == context.number:
         return None
     return Breach(
-        f"{context.naming.name(leader)} sent the same request to {context.naming.name(follower)} twice, because {context.naming.name(leader)} received "
-        "the same response twice.",
+        say(
+            "{leader} sent the same request to {follower} twice, because {leader} received the same "
+            "response twice.",
+            leader=context.naming.mention(leader),
+            follower=context.naming.mention(follower),
+        ),
         frozenset({leader, follower}),
         earlier,
         key=heartbeat,

@@ -2,6 +2,7 @@
 
 from raftviz.core.properties.check_context import Breach, CheckContext, is_correct
 from raftviz.raft.log import Command, Entry
+from raftviz.raft.sentences import Text, say
 from raftviz.raft.state_machine import Replica
 from raftviz.system.plurals import counted
 
@@ -19,8 +20,13 @@ def applied_in_order(context: CheckContext) -> Breach | None:
     old, new = context.old, context.new
     if context.runs and new.last_applied < old.last_applied:
         return Breach(
-            f"The last applied entry of {context.naming.name(new.id)} was entry {old.last_applied}, but is now only entry "
-            f"{new.last_applied}. This index must not decrease while the server is running.",
+            say(
+                "The last applied entry of {server} was {last_applied:entry}, but is now only "
+                "{other_last_applied:entry}. This index must not decrease while the server is running.",
+                server=context.naming.mention(new.id),
+                last_applied=old.last_applied,
+                other_last_applied=new.last_applied,
+            ),
             frozenset({new.id}),
             context.last_change(new.id, "server.last_applied"),
             old.last_applied,
@@ -28,14 +34,22 @@ def applied_in_order(context: CheckContext) -> Breach | None:
     known = context.replayed
     if known is None or not context.contradicted or _repeated(context):
         return None
-    mistake = f"{context.naming.name(new.id)} skipped an entry or executed an entry incorrectly."
+    mistake = say(
+        "{server} skipped an entry or executed an entry incorrectly.",
+        server=context.naming.mention(new.id),
+    )
     if known.server != new.id:
-        mistake = (
-            f"After the same entries, {context.naming.name(known.server)} had a different state."
+        mistake = say(
+            "After the same entries, {server} had a different state.",
+            server=context.naming.mention(known.server),
         )
     return Breach(
-        f"{context.naming.name(new.id)} has applied {counted(new.last_applied, 'entry')}, but its state machine has "
-        f"the wrong state. {mistake}",
+        say(
+            "{server} has applied {count}, but its state machine has the wrong state. {mistake}",
+            server=context.naming.mention(new.id),
+            count=counted(new.last_applied, "entry"),
+            mistake=mistake,
+        ),
         frozenset({new.id, known.server}),
         _earlier(context),
         new.last_applied,
@@ -57,8 +71,15 @@ def exactly_once_execution(context: CheckContext) -> Breach | None:
         return None
     first = context.find(("applied", first_index))
     return Breach(
-        f"{context.naming.name(context.new.id)} executed the command “{command.text}” of {context.naming.name(command.client)} a second "
-        f"time. The log contains this command twice: as entry {first_index} and as entry {entry.index}.",
+        say(
+            "{server} executed the command “{text}” of {client} a second time. The log contains this "
+            "command twice: as {first_index:entry} and as {index:entry}.",
+            server=context.naming.mention(context.new.id),
+            text=command.text,
+            client=context.naming.mention(command.client),
+            first_index=first_index,
+            index=entry.index,
+        ),
         frozenset({context.new.id}),
         -1 if first is None else first.event,
         entry.index,
@@ -103,20 +124,34 @@ def correct_snapshots(context: CheckContext) -> Breach | None:
     known = context.find(("replica", index, term))
     servers = {me}
     if known is None:
-        why = "no server has applied this entry yet"
+        why: Text = "no server has applied this entry yet"
     elif (log.snapshot_index, log.snapshot_term) != (index, term):
-        why = f"the log of {context.naming.name(me)} starts after entry {log.snapshot_index} (term {log.snapshot_term})"
+        why = say(
+            "the log of {me} starts after {snapshot_index:entry}[ (<term> {snapshot_term})]",
+            me=context.naming.mention(me),
+            snapshot_index=log.snapshot_index,
+            snapshot_term=log.snapshot_term,
+        )
     elif not is_correct(snapshot.replica, known.value):
         if context.contradicted and index == context.new.last_applied:
             # The wrong state of this server is already reported. Do not also report the server's
             # snapshot of this state.
             return None
         servers.add(known.server)
-        why = f"{context.naming.name(known.server)} had a different state after this entry"
+        why = say(
+            "{server} had a different state after this entry",
+            server=context.naming.mention(known.server),
+        )
     else:
         return None
     return Breach(
-        f"The snapshot of {context.naming.name(me)} ends at entry {index} (term {term}), but {why}.",
+        say(
+            "The snapshot of {me} ends at {index:entry}[ (<term> {term})], but {why}.",
+            me=context.naming.mention(me),
+            index=index,
+            term=term,
+            why=why,
+        ),
         frozenset(servers),
         -1 if known is None else known.event,
         index,

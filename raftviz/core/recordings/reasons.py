@@ -16,6 +16,7 @@ from raftviz.core.recordings.schema import MAX_TERM
 from raftviz.core.sim.all_reasons import ALL_REASONS
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.reasons import Explanation, Reason
+from raftviz.raft.sentences import as_template
 from raftviz.resources import asset_path
 
 _BY_ID = {reason.id: reason for reason in ALL_REASONS}
@@ -86,7 +87,7 @@ def _read(told: Told, naming: Naming) -> Explanation:
             if _is_complete(known):
                 return known
     is_own = bool(reason_id) and reason_id not in _BY_ID
-    template = sentence.replace("{", "{{").replace("}", "}}")
+    template = as_template(sentence)
     return Explanation(Reason(reason_id, section, template, notable), values if is_own else {})
 
 

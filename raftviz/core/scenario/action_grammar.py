@@ -120,7 +120,8 @@ def _servers_words(targets: Iterable[Target], naming: Naming) -> str:
     return listed(server_words(target, naming) for target in targets)
 
 
-def _link_words(source: Target, target: Target, both: bool, naming: Naming) -> str:  # noqa: FBT001 - a field of actions
+def link_words(source: Target, target: Target, both: bool, naming: Naming) -> str:  # noqa: FBT001 - a field of actions
+    """Return the ends of a link: “between S1 and S2”, or “from S1 to S2”."""
     between = ("between", "and") if both else ("from", "to")
     return (
         f"{between[0]} {server_words(source, naming)} {between[1]} {server_words(target, naming)}"
@@ -267,7 +268,7 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
         "S1 -> S2",
         TokenStream.link,
         lambda source, target, both: link_text(source, target, both=both),
-        _link_words,
+        link_words,
         names_servers=True,
     ),
     (fields.Link,): FieldSyntax(
@@ -275,7 +276,7 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
         "S1 <-> S2",
         lambda line: line.link()[:2],
         lambda link: link_text(*link),
-        lambda link, naming: f"the link {_link_words(link[0], link[1], both=True, naming=naming)}",
+        lambda link, naming: f"the link {link_words(link[0], link[1], both=True, naming=naming)}",
         names_servers=True,
     ),
     (Groups, bool): FieldSyntax(

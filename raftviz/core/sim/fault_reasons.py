@@ -10,7 +10,8 @@ from raftviz.raft.reasons import Reason
 PANIC = Reason(
     "server_panicked",
     "",
-    "{me} stopped because of a bug: {why}. This cannot happen if all servers follow the rules of Raft.",
+    "{me} stopped <because> of a bug: {why}. This cannot happen if all <servers> follow the rules of "
+    "Raft.",
     notable=True,
     exception="{me} stopped with an error: {why}. This cannot happen if all disks keep their data.",
 )
@@ -46,10 +47,10 @@ MEND_RULE = Reason(
 CRASH = Reason(
     "server_crashed",
     "§5.5",
-    "{me} crashed, but its term, its vote and its log are still on its disk. It lost everything else, such "
-    "as its role and its commit index.",
+    "{me} crashed, but its <term>, its <vote> and its log are still on its disk. It lost everything "
+    "else, such as its role and its commit index.",
     notable=True,
-    exception="{me} crashed and lost {lost}, because {why_not_on_disk}. It also lost its role and its commit "
+    exception="{me} crashed and lost {lost}, <because> {why_not_on_disk}. It also lost its role and its commit "
     "index.",
     fact="{me} crashed.",
 )
@@ -71,24 +72,25 @@ TEAR = Reason(
 RESTART = Reason(
     "server_restarted",
     "§5.5",
-    "{me} restarted with the term, the vote and the log from its disk. It is a follower, and does not know "
-    "yet which log entries are committed, because the disk does not store the commit index.",
+    "{me} restarted with the <term>, the <vote> and the log from its disk. It is a follower, and "
+    "does not know yet which log entries are committed, because the disk does not store the commit "
+    "index.",
     rule="restart",
     notable=True,
 )
 START_EMPTY = Reason(
     "server_started_empty",
     "Figure 2",
-    "{me} started in term 0 with an empty log, although {why}. Raft does not allow this.",
+    "{me} started in <term> 0 with an empty log, although {why}. Raft does not allow this.",
     rule="restart",
     notable=True,
-    fact="{me} started in term 0 with an empty log.",
+    fact="{me} started in <term> 0 with an empty log.",
 )
 REFUSE_START = Reason(
     "server_start_refused",
     "Figure 2",
-    "{me} did not start, because {why}. If {me} started without the data on its disk, it could vote twice "
-    "in a term or lose committed entries.",
+    "{me} did not start, <because> {why}. If {me} started without the data on its disk, it could "
+    "vote twice in a <term> or lose committed entries.",
     rule="restart",
     notable=True,
 )
@@ -116,8 +118,8 @@ WRITE_MISSING = Reason(
 PAUSE = Reason(
     "server_paused",
     "§2",
-    "{me} was paused, so it sends nothing and processes no messages. To the other servers, {me} seems to "
-    "have crashed.",
+    "{me} was paused, so it sends nothing and processes no messages. To the other <servers>, {me} "
+    "seems to have crashed.",
 )
 RESUME = Reason(
     "server_resumed",
@@ -131,8 +133,8 @@ RESUME = Reason(
 WIPE = Reason(
     "disk_wiped",
     "Figure 2, dissertation §3.8",
-    "The disk of {me} was wiped, so {me} lost its term, its vote and its log. Raft assumes that a disk keeps "
-    "its data. Now {me} can vote twice in a term, and committed entries can be lost.",
+    "The disk of {me} was wiped, so {me} lost its <term>, its <vote> and its log. Raft assumes that "
+    "a disk keeps its data. Now {me} can vote twice in a <term>, and committed entries can be lost.",
     rule="stable-storage",
     notable=True,
     exception="The disk of {me} was wiped, but {me} had not stored any data on it.",
@@ -142,8 +144,8 @@ RESTORE_BACKUP = Reason(
     "backup_restored",
     "Figure 2, dissertation §3.8",
     "The disk of {me} was replaced by an old backup, so {me} lost all newer data. The backup has "
-    "{disk_content}. Raft assumes that a disk keeps its data. Now {me} can vote twice in a term, and "
-    "committed entries can be lost.",
+    "{disk_content}. Raft assumes that a disk keeps its data. Now {me} can vote twice in a <term>, "
+    "and committed entries can be lost.",
     rule="stable-storage",
     notable=True,
     exception="The disk of {me} was replaced by its backup. No data was lost, because {me} had written "
@@ -171,7 +173,8 @@ FULL = Reason(
 FREED = Reason(
     "disk_space_freed",
     "Figure 2",
-    "The disk of {me} has free space again, so {me} can write new data and confirm it to other servers.",
+    "The disk of {me} has free space again, so {me} can write new data and confirm it to other "
+    "<servers>.",
     rule="persist-first",
 )
 FAIL_WRITE = Reason(
@@ -205,13 +208,14 @@ LOST = {
     "dropped": Reason(
         "message_dropped",
         "§2, §5.1",
-        "You or a scenario dropped this message. To the servers, it seems that the network lost the message.",
+        "You or a scenario dropped this message. To the <servers>, it seems that the network lost the "
+        "message.",
     ),
     "cut": Reason(
         "link_cut",
         "§2",
-        "The link between the sender and the receiver was cut, so this message was lost. Raft still works as "
-        "long as a majority of the servers can reach each other.",
+        "The link between the sender and the receiver was cut, so this message was lost. Raft still "
+        "works as long as a majority of the <servers> can reach each other.",
     ),
     "crashed": Reason(
         "receiver_crashed",
@@ -239,29 +243,31 @@ HOLD = Reason(
 PARTITION = Reason(
     "network_partitioned",
     "§2, §5.2",
-    "The network is partitioned, so only a group with a majority of the servers can commit entries. Messages "
-    "between the groups are lost.",
+    "The network is partitioned[, so only a group with a <majority> of the <servers> "
+    "<can commit> entries]. Messages between the groups are lost.",
     notable=True,
-    exception="The network is partitioned in only one direction: messages from one group of servers to "
-    "the other group are lost. Messages in the opposite direction arrive.",
+    exception="The network is partitioned in only one direction: messages from one group of <servers> to the "
+    "other group are lost. Messages in the opposite direction arrive.",
 )
 HEAL = Reason(
     "partition_healed",
     "§5.1",
-    "The network is no longer partitioned: all servers can reach each other. If the cluster has two leaders "
-    "now, the leader with the lower term becomes a follower when it receives a message with the higher term.",
+    "The network is no longer partitioned: all <servers> can reach each other. If the cluster has "
+    "two leaders now, the leader with the lower <term> becomes a follower when it receives a message "
+    "with the higher term.",
     notable=True,
 )
 SET_OPTION = Reason(
     "option_changed",
     "",
-    "All servers use the new value of the option “{option}” from now on.",
+    "All <servers> use the new value of the option “{option}” from now on.",
     exception="{me} uses the new value of the option “{option}” from now on.",
 )
 SET_TIMING = Reason(
     "timing_changed",
     "§5.6",
-    "All servers use the setting “{why}” from now on. Running timers and disk writes end as planned.",
+    "All <servers> use the setting “{why}” from now on. Running timers and disk writes end as "
+    "planned.",
     exception="{me} uses the setting “{why}” from now on. Running timers and disk writes end as planned.",
 )
 BAD_TIMING = Reason(
@@ -272,6 +278,6 @@ BAD_TIMING = Reason(
 END_LEASE = Reason(
     "lease_ended_by_timers",
     "dissertation §6.4",
-    "{me} gave up its lease, because it had calculated the lease from its previous timers. It gets a new "
-    "lease with its next heartbeats.",
+    "{me} gave up its lease, <because> it had calculated the lease from its previous timers. It gets "
+    "a new lease with its next heartbeats.",
 )

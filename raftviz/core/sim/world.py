@@ -360,7 +360,7 @@ class World(ClientSimulator):
         except VARIANT_ERRORS as error:
             return self.panic(event, cause, host, error)
         if isinstance(event, Acted) and transition == Transition(host.server, transition.because):
-            event = Acted(event.act, note=transition.because[-1].sentence.removesuffix("."))
+            event = Acted(event.act, note=str(transition.because[-1].phrase.clause))
         return self.apply_transition(event, cause, host, transition)
 
     def panic(self, event: Event, cause: int, host: Host, error: Exception) -> Record:

@@ -75,7 +75,7 @@ def decision_text(event: Event) -> str:
     entries = entries_text(request.prev_log_index + 1, request.last_new_index)
     did = "accepted" if response.success else "rejected"
     what = entries if request.entries else "a heartbeat"
-    what += f" ({request.entries[0].text})" if len(request.entries) == 1 else ""
+    what = f"{what} ({request.entries[0].text})" if len(request.entries) == 1 else what
     return f"{server} {did} {what} from {sender}, the leader of term {request.term}."
 
 

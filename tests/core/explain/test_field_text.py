@@ -21,6 +21,6 @@ QUALITY = LinkQuality((ms(5), ms(80)))
     ],
 )
 def test_different_link_qualities_have_different_texts(other: LinkQuality) -> None:
-    assert value_words(StateField("quality"), QUALITY, STANDARD_NAMING) != value_words(
-        StateField("quality"), other, STANDARD_NAMING
+    assert str(value_words(StateField("quality"), QUALITY, STANDARD_NAMING)) != str(
+        value_words(StateField("quality"), other, STANDARD_NAMING)
     )

@@ -14,10 +14,11 @@ from raftviz.core.sim.world import World
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.reasons import Reason
+from tests.as_text import as_text
 from tests.core.properties.forged_records import WatchedWorld, watched_with_leader
 from tests.core.sim.worlds import do, led_by, run, wait
 
-ADVICE = lost_entries_advice(leader=1, follower=3, naming=STANDARD_NAMING)
+ADVICE = str(lost_entries_advice(leader=1, follower=3, naming=STANDARD_NAMING))
 
 
 @cache
@@ -35,7 +36,7 @@ def advice_in(world: World, reason: Reason) -> list[bool]:
     causality = CausalityIndex(world.history, world.branch)
     now = Moment(world.history, world.branch, len(world.branch), world.time_us)
     pages = [
-        build_page(causality, now, PickedEvent(number))
+        as_text(build_page(causality, now, PickedEvent(number)))
         for number, record in enumerate(world.branch.records())
         if any(because.reason is reason for because in record.because)
     ]

@@ -24,6 +24,7 @@ from raftviz.raft.messages import (
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.server import Server
 from raftviz.tools.search.random.random_user import RandomUser
+from tests.as_text import as_text
 from tests.random_runs import runs
 from tests.tools.search.random_run import run_random
 
@@ -43,7 +44,7 @@ def causality_of_run(seed: int) -> CausalityIndex:
 def events_with_causes(causality: CausalityIndex) -> list[tuple[int, Record, list[Cause]]]:
     """Return every event with its number and its causes."""
     branch = causality.branch
-    return [(n, r, causes_of(causality, n, r)) for n, r in enumerate(branch.records())]
+    return [(n, r, as_text(causes_of(causality, n, r))) for n, r in enumerate(branch.records())]
 
 
 def holds(branch: Branch, server: int, count: int, index: int, term: int) -> bool:
@@ -207,7 +208,7 @@ class TestIncrementalIndex:
         causality.extend()
         forward = defaultdict(list)
         for number, record in enumerate(world.branch.records()):
-            for link in causes_of(causality, number, record):
+            for link in as_text(causes_of(causality, number, record)):
                 if link.event >= 0:
                     forward[link.event].append(number)
         assert len(world.branch) > fork

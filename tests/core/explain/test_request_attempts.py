@@ -8,6 +8,7 @@ from raftviz.core.explain.request_attempts import MOST_ATTEMPTS
 from raftviz.core.session.selection import PickedEntry, PickedEvent
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
+from tests.as_text import as_text
 from tests.core.sim.worlds import do, led_by, run
 
 
@@ -31,10 +32,10 @@ def causes(world, about):
     entry = PickedEntry(leader.id, leader.server.log.last_index, leader.server.current_term)
     subject = {
         "entry": entry,
-        "append": PickedEvent(build_page(causality, moment, entry).event),
+        "append": PickedEvent(as_text(build_page(causality, moment, entry)).event),
         "response": PickedEvent(len(world.branch) - 1),
     }[about]
-    return build_page(causality, moment, subject).causes
+    return as_text(build_page(causality, moment, subject)).causes
 
 
 @pytest.mark.parametrize("about", ["entry", "append", "response"])

@@ -21,7 +21,7 @@ def moment_of(world: World) -> Moment:
 def role_of(world: World, server: int) -> str:
     causality = CausalityIndex(world.history, world.branch)
     causality.extend()
-    return role_sentence(causality, moment_of(world), server)
+    return str(role_sentence(causality, moment_of(world), server))
 
 
 def test_the_sentence_about_a_leader_names_the_servers_whose_votes_it_received() -> None:
@@ -48,7 +48,7 @@ def test_the_role_of_a_server_can_be_missing_from_a_recording() -> None:
     causality = CausalityIndex(session.history, session.branch)
     causality.extend()
     start = Moment(session.history, session.branch, 0, 0)
-    assert "recording does not say" in role_sentence(causality, start, 1)
+    assert "recording does not say" in str(role_sentence(causality, start, 1))
 
 
 @pytest.mark.parametrize("seed", range(5))

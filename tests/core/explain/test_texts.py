@@ -25,6 +25,7 @@ from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.cluster import Options
+from tests.as_text import as_text
 from tests.core.sim.worlds import a_world, do, led_by, run, wait
 from tests.golden.regenerate import golden_path
 
@@ -59,7 +60,7 @@ def explanations() -> str:
     subjects += [PickedEntry(server, 2, 1) for server in (1, 2, 3)]
     subjects += [PickedVote(candidate, voter, 1) for candidate in (1, 2) for voter in (1, 2, 3)]
     subjects += [PickedMessage(flight) for flight in flights[:12]]
-    pages = (build_page(causality, moment, subject) for subject in subjects if subject)
+    pages = (as_text(build_page(causality, moment, subject)) for subject in subjects if subject)
     lines = [line for page in pages if page is not None for line in _lines(page)]
     return "\n".join([*lines, *_roles(causality)])
 
@@ -69,7 +70,7 @@ def _roles(causality: CausalityIndex) -> Iterator[str]:
     history, branch = causality.history, causality.branch
     moments = [Moment(history, branch, count, 0) for count in range(len(branch))]
     sentences = (
-        role_sentence(causality, moment, server)
+        str(role_sentence(causality, moment, server))
         for moment in moments
         for server in history.start.hosts
     )
@@ -100,7 +101,9 @@ def test_a_count_of_one_has_a_singular_noun() -> None:
     wait(world, "answered == 1")
     causality = CausalityIndex(world.history, world.branch)
     moment = Moment(world.history, world.branch, len(world.branch), world.time_us)
-    pages = [build_page(causality, moment, PickedEvent(n)) for n in range(len(world.branch))]
+    pages = [
+        as_text(build_page(causality, moment, PickedEvent(n))) for n in range(len(world.branch))
+    ]
     lines = [line for page in pages if page is not None for line in _lines(page)]
     assert [line for line in lines if re.search(r"\b1 (vote|server)\b", line)]
     assert [line for line in lines if re.search(r"\b1 (votes|servers|entries)\b", line)] == []
@@ -114,7 +117,9 @@ def test_a_cluster_with_one_server_has_no_text_about_other_servers() -> None:
     run(world, 200)
     causality = CausalityIndex(world.history, world.branch)
     moment = Moment(world.history, world.branch, len(world.branch), world.time_us)
-    pages = [build_page(causality, moment, PickedEvent(n)) for n in range(len(world.branch))]
+    pages = [
+        as_text(build_page(causality, moment, PickedEvent(n))) for n in range(len(world.branch))
+    ]
     lines = [line for page in pages if page is not None for line in _lines(page)]
     lines += [headline(record, STANDARD_NAMING).sentence for record in world.branch.records()]
     assert len(lines) > 20

@@ -12,6 +12,7 @@ from raftviz.core.session.split_vote import split_votes
 from raftviz.raft.extensions.reasons import REFUSE_PRE_VOTE_LOG
 from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND
 from raftviz.ui.stage.model.state import stage_state
+from tests.as_text import as_text
 from tests.core.explain.test_story import lines
 from tests.core.session.stories import ELECTED, played, shipped
 from tests.random_runs import runs
@@ -23,7 +24,7 @@ LED = STILL + "timeout S1\nrun 100ms\n"
 
 def why(session, server, index, term):
     causality = CausalityIndex(session.history, session.branch)
-    page = build_page(causality, session.moment, PickedEntry(server, index, term))
+    page = as_text(build_page(causality, session.moment, PickedEntry(server, index, term)))
     return " ".join((page.answer, *(reason.sentence for reason in page.reasons)))
 
 

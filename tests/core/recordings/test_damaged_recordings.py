@@ -46,6 +46,7 @@ from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import accessible_things, summary
 from raftviz.ui.stage.timeline.hit_test import band_words, leg_words
 from raftviz.ui.stage.timeline.scene import timeline_picture
+from tests.as_text import as_text
 from tests.core.recordings.recording_builder import (
     JsonObject,
     ParsedRecording,
@@ -112,8 +113,8 @@ def show_in_all_views(found: ParsedRecording) -> None:
         scale = TimeScale(0, max(1.0, end_us / 800), 800.0)
         lanes = Lanes(index.servers, 20.0, 300.0, 20.0)
         picture = timeline_picture(index, scale, lanes, end_us)
-        assert all(band_words(index, band) for band in picture.bands)
-        assert all(leg_words(index, row, end_us) for row in range(len(index.legs)))
+        assert all(str(band_words(index, band)) for band in picture.bands)
+        assert all(str(leg_words(index, row, end_us)) for row in range(len(index.legs)))
         machines, asked = applications(branch, None), Operations(history, branch, None)
         build_all_pages(Moment(history, branch, len(branch), end_us), violations)
         for count in range(len(branch) + 1):
@@ -135,7 +136,7 @@ def build_all_pages(moment: Moment, violations: list[Violation]) -> None:
             subjects += [PickedEntry(server.id, e.index, e.term) for e in server.log.slice(1, 5)]
             subjects += [PickedVote(server.id, voter, server.current_term) for voter in (1, 2, 3)]
     for subject in subjects:
-        page = build_page(threads, moment, subject, violations)
+        page = as_text(build_page(threads, moment, subject, violations))
         assert page is None or page.title
 
 
@@ -151,13 +152,13 @@ def show_moment(moment: Moment) -> None:
     things += [PickedClient(client) for client in state.clients]
     things += [PickedMessage(flight) for flight in state.flights]
     if moment.last is not None:
-        assert event_sentence(moment.last, STANDARD_NAMING).endswith(".")
+        assert str(event_sentence(moment.last, STANDARD_NAMING)).endswith(".")
         ended = getattr(moment.last.event, "flight", None)
         things += [PickedMessage(ended.id)] if isinstance(ended, Flight) else []
     for thing in things:
-        assert inspect(moment, thing).title
+        assert as_text(inspect(moment, thing)).title
         assert thing is None or isinstance(item_lines(moment, moment.time_us, thing), str)
-    assert summary(moment)
+    assert str(summary(moment))
 
 
 def read_or_reject(data: bytes) -> None:

@@ -10,6 +10,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.system.input_errors import ScriptError
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.panels.plots.data_series import Steps, origin_of, stairs
+from tests.as_text import as_text
 from tests.core.recordings.recording_builder import (
     assert_same_histories,
     read_history,
@@ -40,7 +41,9 @@ def test_each_event_can_be_explained(term):
     world = run_from(term)
     causality = CausalityIndex(world.history, world.branch)
     now = Moment(world.history, world.branch, len(world.branch), world.time_us)
-    assert all(build_page(causality, now, PickedEvent(number)) for number in range(now.count))
+    assert all(
+        as_text(build_page(causality, now, PickedEvent(number))) for number in range(now.count)
+    )
 
 
 def test_a_term_with_more_than_64_bits_is_an_error():

@@ -21,6 +21,7 @@ from raftviz.ui.panels.inspector.model import inspect
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
+from tests.as_text import as_text
 from tests.core.recordings.recording_builder import ParsedRecording, read_bytes, write_recording
 from tests.core.sim.worlds import played
 from tests.ui.stage.logs.tables import all_words
@@ -71,17 +72,17 @@ def descriptions(found: ParsedRecording) -> Iterator[str]:
             yield host_line(record.after, moment.naming)
         picture = cluster_picture(still_frame(moment), (900.0, 700.0))
         shown = [
-            event_sentence(record, moment.naming),
+            str(event_sentence(record, moment.naming)),
             headline(record, moment.naming),
-            summary(moment),
+            str(summary(moment)),
             [(picture.servers, picture.notes, [sign.way.look.says for sign in picture.messages])],
             all_words(moment),
-            build_page(causality, moment, selection.PickedEvent(number), []),
+            as_text(build_page(causality, moment, selection.PickedEvent(number), [])),
         ]
         for link in picked:
-            shown += [inspect(moment, link), item_lines(moment, record.time_us, link)]
+            shown += [as_text(inspect(moment, link)), item_lines(moment, record.time_us, link)]
             if not isinstance(link, selection.PickedLink | selection.PickedServer):
-                shown += [build_page(causality, moment, link, [])]
+                shown += [as_text(build_page(causality, moment, link, []))]
         yield repr(shown)
 
 

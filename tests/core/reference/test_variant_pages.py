@@ -29,6 +29,7 @@ from raftviz.teaching.lessons.catalog import all_lessons
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
+from tests.as_text import as_text
 from tests.core.sim.worlds import a_world, do
 
 SIZE = (1000.0, 600.0)
@@ -143,18 +144,18 @@ def test_the_bug_label_covers_no_server_and_no_text(
 
 def test_the_variant_badge_has_an_accessible_description() -> None:
     world = a_world(variants=("no_sessions",))
-    assert title_of("no_sessions") in summary(moment(world))
+    assert title_of("no_sessions") in str(summary(moment(world)))
     assert [*rules_lines(moment(world))][1] == title_of("no_sessions")
 
 
 def test_a_comparison_shows_different_bugs_as_a_difference_of_all_servers() -> None:
     field = StateField("variants")
     assert whose_words(0, field, STANDARD_NAMING) == "all servers"
-    assert field_words(field, STANDARD_NAMING) == "enabled bugs"
-    assert value_words(field, ("no_sessions", "no_log_check"), STANDARD_NAMING) == (
+    assert str(field_words(field, STANDARD_NAMING)) == "enabled bugs"
+    assert str(value_words(field, ("no_sessions", "no_log_check"), STANDARD_NAMING)) == (
         f"the bugs “{title_of('no_sessions')}” and “{title_of('no_log_check')}”"
     )
-    assert value_words(field, (), STANDARD_NAMING) == "no bug"
+    assert str(value_words(field, (), STANDARD_NAMING)) == "no bug"
 
 
 def test_the_page_of_a_violation_names_the_enabled_bugs() -> None:
@@ -164,7 +165,7 @@ def test_the_page_of_a_violation_names_the_enabled_bugs() -> None:
     session.go_to_end()
     threads = CausalityIndex(session.history, session.branch)
     threads.extend()
-    page = build_page(threads, session.moment, PickedViolation(0), session.violations)
+    page = as_text(build_page(threads, session.moment, PickedViolation(0), session.violations))
 
     assert page is not None
     assert any(title_of("next_index_is_len") in told.sentence for told in page.reasons)

@@ -6,6 +6,7 @@ from raftviz.core.session.selection import PickedEntry
 from raftviz.core.sim.commit_history import Committed
 from raftviz.core.sim.world import World
 from raftviz.ui.panels.inspector.model import inspect
+from tests.as_text import as_text
 from tests.core.recordings.recording_builder import JsonObject, read
 from tests.core.sim.worlds import do, led_by, wait
 from tests.ui.stage.logs.tables import table_at
@@ -44,8 +45,8 @@ def test_a_command_stays_committed_after_a_snapshot_and_a_crash() -> None:
 
 def test_all_panels_show_the_same_committed_entries() -> None:
     moment = now(with_crashed_leader())
-    cluster = {row.title: row.text for row in inspect(moment, None).rows}
-    entry = {row.title: row.text for row in inspect(moment, PickedEntry(2, 2, 1)).rows}
+    cluster = {row.title: row.text for row in as_text(inspect(moment, None)).rows}
+    entry = {row.title: row.text for row in as_text(inspect(moment, PickedEntry(2, 2, 1))).rows}
     logs = table_at(moment)
 
     assert cluster["committed"].endswith(" 2")

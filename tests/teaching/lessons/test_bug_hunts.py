@@ -31,6 +31,7 @@ from raftviz.teaching.lessons.parsing.parser import decode_lesson, read_lesson
 from raftviz.teaching.lessons.running.replays import REPAIRED
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.source import read_bytes
+from tests.as_text import as_text
 
 HEAD = """---
 title: Two leaders
@@ -285,7 +286,7 @@ def causes_in_hunt(bug: str, reason: Reason, server: int) -> str:
         cause.words
         for number, record in enumerate(branch.records())
         if record.part == server and any(because.reason is reason for because in record.because)
-        for cause in causes_of(index, number, record)
+        for cause in as_text(causes_of(index, number, record))
     )
 
 

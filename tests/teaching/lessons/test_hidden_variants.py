@@ -91,5 +91,5 @@ def test_the_event_that_enables_a_bug_does_not_name_it() -> None:
     record = run.session.moment.last
     assert record is not None
     assert isinstance(record.event, Acted)
-    assert BUG not in event_sentence(record, STANDARD_NAMING)
+    assert BUG not in str(event_sentence(record, STANDARD_NAMING))
     assert not record.because

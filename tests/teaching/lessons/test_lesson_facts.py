@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 import pytest
 
+from raftviz.core.explain.hidden_ideas import shown_headline
 from raftviz.core.explain.message_words import message_words
 from raftviz.core.explain.outcomes import headline, moment_headline
-from raftviz.core.explain.termless_text import without_terms
 from raftviz.core.properties.client_operations import received_result
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.parser import parse_scenario
@@ -149,6 +149,6 @@ def test_no_headline_of_the_first_lesson_names_a_term_or_a_property() -> None:
         words = ["term", *(violation.property.title for violation in violations)]
         for count in range(1, run.session.count + 1):
             moment = moment_after(run.session.moment, count)
-            sentence = without_terms(moment_headline(moment, violations), moment).sentence
+            sentence = shown_headline(moment_headline(moment, violations), moment).sentence
             assert not any(word in sentence for word in words), sentence
         run.next()

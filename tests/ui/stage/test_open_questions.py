@@ -7,10 +7,10 @@ from pathlib import Path
 import attrs
 import pytest
 
+from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.story import Story
 from raftviz.core.explain.subject import subject_of
-from raftviz.core.explain.termless_text import text_without_terms
 from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.session.selection import PickedClient, PickedMessage, PickedServer
 from raftviz.core.session.session import Session
@@ -112,7 +112,7 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
     ]
     texts = [look.text for look in looks if isinstance(look, TextLook)]
     texts += [moment_headline(other_moment, violations).sentence for other_moment in (told, moment)]
-    texts += [summary(moment), table_words(state, table)]
+    texts += [str(summary(moment)), table_words(state, table)]
     if (
         not moment.secrecy.viewpoint
     ):  # A deciding server has a halo, and knows its own commit index.
@@ -125,7 +125,7 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
         texts += [line.text for line in Story(session.milestones, moment.branch).lines(moment)]
         texts += tooltips(moment)
         texts += [
-            cell_words(state, table, row, index)
+            str(cell_words(state, table, row, index))
             for row in table.rows
             for index in range(1, table.last_index + 1)
         ]
@@ -140,7 +140,7 @@ def tooltips(moment: Moment) -> list[str]:
         *map(PickedClient, cluster.clients),
         *map(PickedMessage, cluster.flights),
     ]
-    rows = [text_without_terms(row_words(state, row), moment) for row in table.rows]
+    rows = [shown_text(str(row_words(state, row)), moment) for row in table.rows]
     return [*rows, *(item_lines(moment, moment.time_us, item) for item in picked)]
 
 
@@ -258,6 +258,8 @@ def test_no_text_names_a_server_that_the_stage_hides() -> None:
     assert "other_servers" not in moment.secrecy.details
     with_terms = attrs.evolve(moment, secrecy=attrs.evolve(moment.secrecy, hides_terms=False))
     texts = [
-        text for moment in (moment, with_terms) for text in (summary(moment), *tooltips(moment))
+        text
+        for moment in (moment, with_terms)
+        for text in (str(summary(moment)), *tooltips(moment))
     ]
     assert not re.findall(r"S[2-9]|\d servers", " ".join(texts))

@@ -13,6 +13,7 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.quorum import majority_text
 from raftviz.raft.reasons import Explanation
+from raftviz.raft.sentences import Text, say
 
 
 class ExplanationValues:
@@ -40,7 +41,7 @@ class Cause:
     """
 
     event: int
-    words: str
+    words: Text
 
 
 @attrs.frozen(eq=False)
@@ -128,7 +129,15 @@ class CauseLookup:
             host = self.past.branch[fact[0]].after
             assert isinstance(host, Host)
             did = host.status_word if host.status is Status.CRASHED else "was paused"
-            yield Cause(fact[0], f"{self.naming.name(server)}{title} {did}")
+            yield Cause(
+                fact[0],
+                say(
+                    "{server}{title} {did}",
+                    server=self.naming.mention(server),
+                    title=title,
+                    did=did,
+                ),
+            )
 
     def index_reached_at(self, mark: str, server: int, index: int, before: int) -> int:
         """Return the event in which a server committed or applied the entry with this index.
@@ -154,7 +163,7 @@ class CauseLookup:
         )
         return -1 if found is None else found
 
-    def entry_words(self, event: int, index: int) -> str:
+    def entry_words(self, event: int, index: int) -> Text:
         """Return an entry as text: ``entry 4 (term 2, command “x=1”)``."""
         entry = self.past.entry_at(event, index) if event >= 0 else None
         if entry is None:
@@ -162,17 +171,30 @@ class CauseLookup:
         content = entry_content(entry, self.naming)
         if entry.command is not None:
             content = f"command “{content}”"
-        return f"entry {index} (term {entry.term}, {content})"
+        return say(
+            "{index:entry} ([<term> {term}, ]{content})",
+            index=index,
+            term=entry.term,
+            content=content,
+        )
 
-    def origin_of_entry(self, server: int, event: int, index: int) -> str:
+    def origin_of_entry(self, server: int, event: int, index: int) -> Text:
         """Return a text that says how a server got an entry, such as “S1 appended entry 4”.
 
         ``event`` is the event that appended the entry. If the server had the entry from the start,
         ``event`` is -1.
         """
         if event < 0:
-            return f"{self.naming.name(server)} has had entry {index} since the start of the simulation"
-        return f"{self.naming.name(server)} appended {self.entry_words(event, index)}"
+            return say(
+                "{server} has had {index:entry} since the start of the simulation",
+                server=self.naming.mention(server),
+                index=index,
+            )
+        return say(
+            "{server} appended {entry}",
+            server=self.naming.mention(server),
+            entry=self.entry_words(event, index),
+        )
 
     def appended(self, server: int, index: int, before: int) -> Cause:
         """Return the event in which a server appended an entry to its log."""

@@ -15,12 +15,14 @@ from raftviz.core.explain.causes import message_causes as messages
 from raftviz.core.explain.causes import replication_causes as replication
 from raftviz.core.explain.causes.cause_lookup import Cause, CauseLookup, ExplanationValues
 from raftviz.core.explain.causes.fact_index import EventFacts
+from raftviz.core.explain.clauses import join_clauses
 from raftviz.core.explain.event_text import message_words, timer_words
-from raftviz.core.explain.outcomes import join_clauses, outcome
+from raftviz.core.explain.outcomes import outcome
 from raftviz.core.sim.events import Acted, Applied, Delivered, Lost, TimedOut, Woke, Wrote
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.reasons import Reason
+from raftviz.raft.sentences import Text, say
 
 _Maker = Callable[[CauseLookup, ExplanationValues], Iterator[Cause]]
 
@@ -37,14 +39,14 @@ def causes_of(past: EventFacts, number: int, record: Record) -> list[Cause]:
     Its text then names all these rules.
     """
     lookup = CauseLookup(past, number, record)
-    found: dict[int, list[str]] = {}
+    found: dict[int, list[Text]] = {}
     without_event = []
     for link in _causes_of_reasons(lookup):
         if link.event < 0:
             without_event.append(link)
         elif link.event < number:
             known = found.setdefault(link.event, [])
-            if link.words not in known:
+            if str(link.words) not in map(str, known):
                 known.append(link.words)
     links = [Cause(event, join_clauses(clauses)) for event, clauses in found.items()]
     direct = _direct_cause(lookup)
@@ -110,23 +112,41 @@ def _direct_cause(lookup: CauseLookup) -> Cause | None:  # noqa: PLR0911 - one r
             return None
         case Delivered(flight=flight) | Lost(flight=flight):
             return Cause(
-                cause, f"{lookup.naming.name(flight.source)} sent {message_words(flight.message)}"
+                cause,
+                say(
+                    "{source} sent {message}",
+                    source=lookup.naming.mention(flight.source),
+                    message=message_words(flight.message),
+                ),
             )
         case TimedOut(server=server):
             what = timer_words(record.before)
             if cause < 0 and isinstance(record.before, Host) and "timer" in record.before.unknown:
                 return Cause(
                     cause,
-                    f"the recording does not say when {lookup.naming.name(server)} reset its {what}",
+                    say(
+                        "the recording does not say when {server} reset its {what}",
+                        server=lookup.naming.mention(server),
+                        what=what,
+                    ),
                 )
-            did = f"reset its {what}"
+            did = say("reset its {what}", what=what)
             if cause < 0:
-                did = f"started its {what} at the start of the simulation"
-            return Cause(cause, f"{lookup.naming.name(server)} {did}")
+                did = say("started its {what} at the start of the simulation", what=what)
+            return Cause(
+                cause, say("{server} {did}", server=lookup.naming.mention(server), did=did)
+            )
         case Applied(server=server):
             return Cause(
-                cause, f"{lookup.naming.name(server)} passed committed entries to its state machine"
+                cause,
+                say(
+                    "{server} passed committed entries to its state machine",
+                    server=lookup.naming.mention(server),
+                ),
             )
         case Wrote(server=server):
-            return Cause(cause, f"{lookup.naming.name(server)} started the write to its disk")
+            return Cause(
+                cause,
+                say("{server} started the write to its disk", server=lookup.naming.mention(server)),
+            )
     return Cause(cause, outcome(lookup.past.branch[cause], lookup.naming)) if cause >= 0 else None

@@ -8,6 +8,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.raft.extensions import reasons as why
+from raftviz.raft.sentences import say
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.state_machine import command_words
 
@@ -21,7 +22,11 @@ def count_pre_votes(lookup: CauseLookup, values: ExplanationValues) -> Iterator[
         event = lookup.number if fact is None or fact[0] < began else fact[0]
         yield Cause(
             lookup.this_or_cause(event),
-            f"{lookup.naming.name(voter)} answered in the pre-vote that it would vote for {lookup.naming.name(me)}",
+            say(
+                "{voter} answered in the pre-vote that it would vote for {me}",
+                voter=lookup.naming.mention(voter),
+                me=lookup.naming.mention(me),
+            ),
         )
 
 
@@ -34,18 +39,29 @@ def heard_from_leader(lookup: CauseLookup, values: ExplanationValues) -> Iterato
         event = lookup.leader_since(me, lookup.number)
         yield Cause(
             event,
-            f"{lookup.naming.name(me)} had become the leader of term {before.server.current_term}",
+            say(
+                "{me} had become the leader[ of <term> {term}]",
+                me=lookup.naming.mention(me),
+                term=before.server.current_term,
+            ),
         )
     elif before.server.leader_id:
-        leader = lookup.naming.name(before.server.leader_id)
+        leader = lookup.naming.mention(before.server.leader_id)
         yield Cause(
             before.timer_cause,
-            f"{lookup.naming.name(me)} had received a message from the leader {leader}",
+            say(
+                "{me} had received a message from the leader {leader}",
+                me=lookup.naming.mention(me),
+                leader=leader,
+            ),
         )
     else:
         yield Cause(
             before.timer_cause,
-            f"{lookup.naming.name(me)} had reset its election timer shortly before this event",
+            say(
+                "{me} had reset its election timer shortly before this event",
+                me=lookup.naming.mention(me),
+            ),
         )
 
 
@@ -68,7 +84,11 @@ def lose_quorum(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Caus
             if lost is not None:
                 yield Cause(
                     lost,
-                    f"a message from {lookup.naming.name(source)} to {lookup.naming.name(target)} was lost",
+                    say(
+                        "a message from {source} to {target} was lost",
+                        source=lookup.naming.mention(source),
+                        target=lookup.naming.mention(target),
+                    ),
                 )
                 break
 
@@ -81,7 +101,12 @@ def transfer(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
 def _transfer_by(lookup: CauseLookup, leader: int) -> Iterator[Cause]:
     started = lookup.last_change("transfer", leader, lookup.number)
     if started >= 0:
-        yield Cause(started, f"{lookup.naming.name(leader)} started to transfer the leadership")
+        yield Cause(
+            started,
+            say(
+                "{leader} started to transfer the leadership", leader=lookup.naming.mention(leader)
+            ),
+        )
 
 
 def take_over(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
@@ -109,7 +134,12 @@ def answer_reads(lookup: CauseLookup, _: ExplanationValues) -> Iterator[Cause]:
             asked = lookup.past.facts.first_reaching(("asked", client), serial, 0, lookup.number)
             if asked is not None:
                 yield Cause(
-                    asked, f"{lookup.naming.name(client)} sent the request “{command_words(text)}”"
+                    asked,
+                    say(
+                        "{client} sent the request “{command}”",
+                        client=lookup.naming.mention(client),
+                        command=command_words(text),
+                    ),
                 )
 
 

@@ -10,6 +10,7 @@ from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Record
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.raft.addresses import Naming
+from raftviz.raft.sentences import Text, about_message, say
 
 _WORDS = {
     acts.Drop: "{message} was dropped",
@@ -58,13 +59,13 @@ def _is_about(record: Record, flight: Flight) -> bool:
     )
 
 
-def act_words(record: Record, flight: Flight, naming: Naming) -> str:
+def act_words(record: Record, flight: Flight, naming: Naming) -> Text:
     """Return a text that says what an action did to a message in flight."""
     act = record.event.act if isinstance(record.event, Acted) else None
-    sender, receiver = naming.name(flight.source), naming.name(flight.target)
-    message = f"the message from {sender} to {receiver}"
+    sender, receiver = naming.mention(flight.source), naming.mention(flight.target)
+    message = say("the message from {sender} to {receiver}", sender=sender, receiver=receiver)
     words = _WORDS.get(type(act), "{message} was changed in flight")
-    return words.format(message=message, sender=sender, receiver=receiver)
+    return say(words, message=about_message(message, flight.id), sender=sender, receiver=receiver)
 
 
 def _lost(lookup: CauseLookup, flight: Flight, why: str) -> Iterator[Cause]:
@@ -104,9 +105,13 @@ def _random_loss(lookup: CauseLookup, flight: Flight) -> Iterator[Cause]:
     yield Cause(-1, _loss_words(flight, loss, lookup.naming))
 
 
-def _loss_words(flight: Flight, loss: float, naming: Naming) -> str:
-    link = f"the link from {naming.name(flight.source)} to {naming.name(flight.target)}"
-    return f"{link} loses {loss:.0%} of its messages at random"
+def _loss_words(flight: Flight, loss: float, naming: Naming) -> Text:
+    link = say(
+        "the link from {source} to {target}",
+        source=naming.mention(flight.source),
+        target=naming.mention(flight.target),
+    )
+    return say("{link} loses {loss:.0%} of its messages at random", link=link, loss=loss)
 
 
 def _loss(network: object, flight: Flight) -> float:
@@ -120,7 +125,11 @@ def act(lookup: CauseLookup, done: Action) -> Iterator[Cause]:
     if isinstance(done, acts.MessageAction) and done.choice.id is not None:
         flight = _named(lookup, done.choice.id)
         if flight is not None:
-            sent = f"{lookup.naming.name(flight.source)} sent {flight_words(flight, lookup.naming, sender=False)}"
+            sent = say(
+                "{source} sent {flight}",
+                source=lookup.naming.mention(flight.source),
+                flight=flight_words(flight, lookup.naming, sender=False),
+            )
             yield Cause(flight.cause, sent)
     elif isinstance(done, acts.Restart | acts.Resume):
         yield from lookup.stop_of(lookup.record.part)

@@ -9,6 +9,7 @@ from raftviz.core.sim.host import Host
 from raftviz.raft import reasons as why
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.phrases import entries_up_to
+from raftviz.raft.sentences import say
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.system.plurals import counted
 
@@ -44,15 +45,28 @@ def acknowledgements(
     unconfirmed = False
     for count, (event, holder) in enumerate(heard, 1):
         if holder == me:
-            words = f"{lookup.naming.name(me)} wrote entry {index} to its disk"
+            words = say(
+                "{me} wrote {index:entry} to its disk", me=lookup.naming.mention(me), index=index
+            )
         elif _confirms(lookup, event, index):
-            words = f"{lookup.naming.name(holder)} acknowledged entry {index}"
+            words = say(
+                "{holder} acknowledged {index:entry}",
+                holder=lookup.naming.mention(holder),
+                index=index,
+            )
         else:
             unconfirmed = True
-            words = f"{lookup.naming.name(me)} set the match index of {lookup.naming.name(holder)} to at least {index}"
+            words = say(
+                "{me} set the match index of {holder} to at least {index}",
+                me=lookup.naming.mention(me),
+                holder=lookup.naming.mention(holder),
+                index=index,
+            )
         stored = "counted" if unconfirmed else "now stored"
         copies = f"{stored} on {counted(count, 'server')}; a commit needs {needed} {servers}"
-        yield Cause(lookup.this_or_cause(event), f"{words} ({copies})")
+        yield Cause(
+            lookup.this_or_cause(event), say("{words} ({copies})", words=words, copies=copies)
+        )
 
 
 def _confirms(lookup: CauseLookup, event: int, index: int) -> bool:
@@ -70,7 +84,11 @@ def follower_commits(lookup: CauseLookup, values: ExplanationValues) -> Iterator
     me, leader, index = values.me, values.leader, values.index
     yield Cause(
         lookup.index_reached_at("commit", leader, index, lookup.position_after_cause),
-        f"{lookup.naming.name(leader)} had committed {entries_up_to(index)}",
+        say(
+            "{leader} had committed {entries_up_to}",
+            leader=lookup.naming.mention(leader),
+            entries_up_to=entries_up_to(index),
+        ),
     )
     stored = lookup.past.entry_event(me, index, lookup.position_after)
     # ``stored`` may be the event that the user wants to explain. In this case, ``causes_of``
@@ -89,7 +107,12 @@ def replace(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     me, conflict = values.me, values.conflict
     old = lookup.past.entry_event(me, conflict, lookup.number)
     yield Cause(
-        old, f"{lookup.naming.name(me)} had the conflicting {lookup.entry_words(old, conflict)}"
+        old,
+        say(
+            "{me} had the conflicting {entry}",
+            me=lookup.naming.mention(me),
+            entry=lookup.entry_words(old, conflict),
+        ),
     )
     yield lookup.appended(values.leader, conflict, lookup.position_after_cause)
 
@@ -101,7 +124,12 @@ def reject_missing(lookup: CauseLookup, values: ExplanationValues) -> Iterator[C
     event = lookup.past.entry_event(leader, index, lookup.position_after_cause)
     yield Cause(
         event,
-        f"{lookup.origin_of_entry(leader, event, index)}, but entry {index} was missing from the log of {lookup.naming.name(me)}",
+        say(
+            "{origin_of_entry}, but {index:entry} was missing from the log of {me}",
+            origin_of_entry=lookup.origin_of_entry(leader, event, index),
+            index=index,
+            me=lookup.naming.mention(me),
+        ),
     )
     first = lookup.past.entry_event(leader, last + 1, lookup.position_after_cause)
     lost = _append_lost(lookup, leader, me, first, last + 1)
@@ -110,12 +138,22 @@ def reject_missing(lookup: CauseLookup, values: ExplanationValues) -> Iterator[C
     cut = lookup.past.facts.last(("stored", "cut", me), lookup.number)
     if cut is not None and cut[1] == last:
         yield Cause(
-            cut[0], f"{lookup.naming.name(me)} no longer has the entries after entry {last}"
+            cut[0],
+            say(
+                "{me} no longer has the entries after {last:entry}",
+                me=lookup.naming.mention(me),
+                last=last,
+            ),
         )
     elif last:
         own = lookup.past.entry_event(me, last, lookup.number)
         yield Cause(
-            own, f"{lookup.naming.name(me)}'s log ended with {lookup.entry_words(own, last)}"
+            own,
+            say(
+                "{me}'s log ended with {entry}",
+                me=lookup.naming.mention(me),
+                entry=lookup.entry_words(own, last),
+            ),
         )
 
 
@@ -137,7 +175,12 @@ def ignore_rejection(lookup: CauseLookup, values: ExplanationValues) -> Iterator
     known = lookup.entry_acknowledged_at(me, other, index)
     yield Cause(
         known,
-        f"{lookup.naming.name(me)} set the match index of {lookup.naming.name(other)} to {index}",
+        say(
+            "{me} set the match index of {other} to {index}",
+            me=lookup.naming.mention(me),
+            other=lookup.naming.mention(other),
+            index=index,
+        ),
     )
 
 
@@ -151,14 +194,23 @@ def reject_committed(lookup: CauseLookup, values: ExplanationValues) -> Iterator
     """Find the event in which the server learned that the entry is committed."""
     me, index = values.me, values.index
     known = lookup.index_reached_at("commit", me, index, lookup.number)
-    yield Cause(known, f"{lookup.naming.name(me)} had committed entry {index}")
+    yield Cause(
+        known, say("{me} had committed {index:entry}", me=lookup.naming.mention(me), index=index)
+    )
 
 
 def compact(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event that applied the last entry of the snapshot."""
     me, index = values.me, values.index
     applied = lookup.index_reached_at("applied", me, index, lookup.position_after)
-    yield Cause(applied, f"{lookup.naming.name(me)} applied {entries_up_to(index)}")
+    yield Cause(
+        applied,
+        say(
+            "{me} applied {entries_up_to}",
+            me=lookup.naming.mention(me),
+            entries_up_to=entries_up_to(index),
+        ),
+    )
 
 
 def from_snapshot(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
@@ -169,14 +221,22 @@ def from_snapshot(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Ca
     taken = facts.first_reaching(("snapshot", leader), index, 0, lookup.position_after_cause)
     yield Cause(
         -1 if taken is None else taken,
-        f"{lookup.naming.name(leader)} replaced {entries_up_to(index)} with a snapshot",
+        say(
+            "{leader} replaced {entries_up_to} with a snapshot",
+            leader=lookup.naming.mention(leader),
+            entries_up_to=entries_up_to(index),
+        ),
     )
     for event, of in facts.backwards(("chunk", me), lookup.number):
         if of != index:
             break
         yield Cause(
             event,
-            f"{lookup.naming.name(me)} had received the first {counted(_received(lookup, event), 'byte')} of the snapshot",
+            say(
+                "{me} had received the first {count} of the snapshot",
+                me=lookup.naming.mention(me),
+                count=counted(_received(lookup, event), "byte"),
+            ),
         )
 
 
@@ -213,7 +273,14 @@ def late_application(lookup: CauseLookup, old: Server, new: Server) -> Iterator[
     """
     if new.last_applied > old.last_applied and new.commit_index == old.commit_index:
         known = lookup.index_reached_at("commit", new.id, new.last_applied, lookup.number)
-        yield Cause(known, f"{lookup.naming.name(new.id)} had committed entry {new.last_applied}")
+        yield Cause(
+            known,
+            say(
+                "{server} had committed {last_applied:entry}",
+                server=lookup.naming.mention(new.id),
+                last_applied=new.last_applied,
+            ),
+        )
 
 
 def ask_again(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
@@ -223,8 +290,14 @@ def ask_again(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]
     if asked is not None:
         after = lookup.past.branch[asked[0]].after
         operation = after.operation if isinstance(after, Client) else None
-        to = f" to {lookup.naming.name(operation.asked)}" if operation is not None else ""
-        yield Cause(asked[0], f"{lookup.naming.name(me)} had sent its request{to}")
+        to = (
+            say(" to {asked}", asked=lookup.naming.mention(operation.asked))
+            if operation is not None
+            else ""
+        )
+        yield Cause(
+            asked[0], say("{me} had sent its request{to}", me=lookup.naming.mention(me), to=to)
+        )
 
 
 MAKERS = {

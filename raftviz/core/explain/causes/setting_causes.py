@@ -15,6 +15,7 @@ from raftviz.core.sim.server_settings import SettingDifference
 from raftviz.raft import messages
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
+from raftviz.raft.sentences import say
 from raftviz.raft.server import Leader
 
 _RESULTS = {why.WIN_ELECTION, why.LEADER_COMMITS, DONE}
@@ -46,7 +47,11 @@ def setting_causes(past: EventFacts, number: int) -> list[Cause]:
         network = history.network_at(past.branch, event)
         for difference in shown_differences(history, network, server) if server > 0 else ():
             if difference.setting in settings and (server, difference) not in found:
-                words = f"{history.naming.name(server)} differs: {difference.words}"
+                words = say(
+                    "{server} differs: {words}",
+                    server=history.naming.mention(server),
+                    words=difference.words,
+                )
                 found[server, difference] = Cause(_origin(past, server, difference, event), words)
     return list(found.values())
 

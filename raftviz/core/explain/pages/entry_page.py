@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.clauses import join_clauses
 from raftviz.core.explain.event_text import entry_content
-from raftviz.core.explain.outcomes import join_clauses
 from raftviz.core.explain.pages.entry_fate import is_given, is_unknown, of_committed, of_uncommitted
 from raftviz.core.explain.pages.page import (
     ExplanationPage,
@@ -20,6 +20,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, Status
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.sentences import Text, say
 from raftviz.raft.server import Leader
 
 _NOT_STORED = ReasonText("At the selected time, this entry is not in the log yet.", "store-entries")
@@ -54,10 +55,15 @@ def entry_page(
     entry = events.entry
     if entry is None:
         return None
-    server = moment.naming.name(picked.server)
+    server = moment.naming.mention(picked.server)
     return ExplanationPage(
         picked,
-        f"Entry {picked.index} of {server}: {entry_content(entry, moment.naming)}",
+        say(
+            "{index:Entry} of {server}: {entry_content}",
+            index=picked.index,
+            server=server,
+            entry_content=entry_content(entry, moment.naming),
+        ),
         events.about(),
         events.reasons(),
         tuple(events.causes()),
@@ -116,14 +122,23 @@ class _EntryEvents:
             for cause in sent or attempts(self.causality, command.client, command.serial, until):
                 yield link_to_cause(branch, cause, self.moment.history)
         if appended >= 0:
-            words = f"{self.moment.naming.name(self.leader)} appended the entry as the leader of term {entry.term}"
+            words = say(
+                "{leader} appended the entry as the leader[ of <term> {term}]",
+                leader=self.moment.naming.mention(self.leader),
+                term=entry.term,
+            )
             yield link_to_event(branch, appended, words, history=self.moment.history)
         if self.stored >= 0 and self.stored != appended:
-            words = f"{self.moment.naming.name(self.picked.server)} stored the entry"
+            words = say(
+                "{server} stored the entry", server=self.moment.naming.mention(self.picked.server)
+            )
             yield link_to_event(branch, self.stored, words, history=self.moment.history)
         elif self.stored < 0:
             yield PageLink(
-                f"{self.moment.naming.name(self.picked.server)} has had this entry since the start of the simulation"
+                say(
+                    "{server} has had this entry since the start of the simulation",
+                    server=self.moment.naming.mention(self.picked.server),
+                )
             )
 
     def _appended(self) -> int:
@@ -142,7 +157,7 @@ class _EntryEvents:
             ),
             key=lambda step: step[0],
         )
-        seen: dict[int, list[str]] = {}
+        seen: dict[int, list[Text]] = {}
         for event, words in steps:
             seen.setdefault(event, []).append(words)
         for event, clauses in seen.items():
@@ -151,25 +166,28 @@ class _EntryEvents:
                 self.moment.branch, event, words, self.moment.count, history=self.moment.history
             )
 
-    def _later_events(self) -> Iterator[tuple[int, str]]:
+    def _later_events(self) -> Iterator[tuple[int, Text]]:
         me, index, facts = self.picked.server, self.picked.index, self.causality.facts
         deleted = self._deletion()
         until = self.end if deleted is None else deleted
         disk = self.causality.entry_event(me, index, until, self.picked.term, "durable")
         if disk >= 0:
-            yield disk, f"{self.moment.naming.name(me)} wrote the entry to its disk"
+            yield disk, say("{me} wrote the entry to its disk", me=self.moment.naming.mention(me))
         committed = self._commit_of_leader()
         if committed is not None:
             leader = self.moment.branch[committed].part
-            yield committed, f"{self.moment.naming.name(leader)} committed the entry"
+            yield (
+                committed,
+                say("{leader} committed the entry", leader=self.moment.naming.mention(leader)),
+            )
         since = max(self.stored, 0)
         for mark, words in (
-            ("commit", "learned that the entry is committed"),
+            ("commit", say("learned <that> the entry is committed")),
             ("applied", "applied the entry"),
         ):
             known = facts.first_reaching((mark, me), index, since, until)
             if known is not None and (mark == "applied" or known != committed):
-                yield known, f"{self.moment.naming.name(me)} {words}"
+                yield known, say("{me} {words}", me=self.moment.naming.mention(me), words=words)
         command = self.entry.command if self.entry else None
         if command is not None and command.client:
             done = facts.first_reaching(("done", command.client), command.serial, since, self.end)
@@ -178,10 +196,13 @@ class _EntryEvents:
             if done is not None and (deleted is None or done < deleted):
                 yield (
                     done,
-                    f"{self.moment.naming.name(command.client)} received the response “ok”",
+                    say(
+                        "{client} received the response “ok”",
+                        client=self.moment.naming.mention(command.client),
+                    ),
                 )
         if deleted is not None:
-            yield deleted, f"{self.moment.naming.name(me)} no longer has the entry"
+            yield deleted, say("{me} no longer has the entry", me=self.moment.naming.mention(me))
 
     def _deletion(self) -> int | None:
         """Return the event that deleted the entry from the log, or None."""
@@ -232,7 +253,7 @@ class _EntryEvents:
             and host.server.current_term == self.picked.term
             and host.disk.durable.log.last_index < self.picked.index
         ):
-            me = self.moment.naming.name(self.leader)
+            me = self.moment.naming.mention(self.leader)
             full = ", because this disk is full" if host.disk.full else ""
             waits = any(
                 isinstance(message, AppendEntriesRequest)
@@ -241,13 +262,21 @@ class _EntryEvents:
                 for _, message in write.messages
             )
             effect = (
-                f"{me} sends the entry to its followers after it has written the entry. Until then, the entry "
-                "cannot be committed."
+                say(
+                    "{me} sends the entry to its followers after it has written the entry. Until then, the entry "
+                    "cannot be committed.",
+                    me=me,
+                )
                 if waits
-                else f"Until then, {me} does not count its own copy for a commit."
+                else say("Until then, {me} does not count its own copy for a commit.", me=me)
             )
             yield ReasonText(
-                f"The entry is not on the disk of the leader {me} yet{full}. {effect}",
+                say(
+                    "The entry is not on the disk of the leader {me} yet{full}. {effect}",
+                    me=me,
+                    full=full,
+                    effect=effect,
+                ),
                 "persist-first",
                 sections=("dissertation §10.2.1",),
             )
@@ -261,7 +290,7 @@ class _EntryEvents:
             return _LOST_WITH_DISK if was_crashed and record.after.disk.lost_by else _LOST_IN_CRASH
         return _REPLACED if isinstance(record.event, Delivered) else _DELETED
 
-    def answer(self) -> str:
+    def answer(self) -> Text:
         """Return which servers store the entry at the selected time, and since when it is committed."""
         index, term, moment = self.picked.index, self.picked.term, self.moment
         event = moment.committed.event_of(index, term)
@@ -271,7 +300,11 @@ class _EntryEvents:
             for server, log in logs.items()
             if log.term_at(index) == term or (event is not None and index <= log.snapshot_index)
         ]
-        stored = f"{self.moment.naming.names(holders) if holders else 'No server'} {'store' if len(holders) > 1 else 'stores'}"
+        stored = say(
+            "{holders} {verb}",
+            holders=self.moment.naming.mentions(holders) if holders else "No server",
+            verb="store" if len(holders) > 1 else "stores",
+        )
         if event is None:
             commit = (
                 "is not known to be committed"
@@ -282,21 +315,27 @@ class _EntryEvents:
             commit = "was committed before the start"
         else:
             commit = f"has been committed{moment.history.times.when('since', moment.branch[event].time_us)}"
-        return f"{stored} entry {index} of term {term}. It {commit}."
+        return say(
+            "{stored} {index:entry}[ of <term> {term}]. It {commit}.",
+            stored=stored,
+            index=index,
+            term=term,
+            commit=commit,
+        )
 
-    def about(self) -> str:
+    def about(self) -> Text:
         """Return the term of the entry, and whether the server has applied it and written it to disk."""
-        about = f"Log entry from term {self.picked.term}"
+        about = say("Log entry[ from <term> {term}]", term=self.picked.term)
         moment, index, server = (
             self.moment,
             self.picked.index,
-            self.moment.naming.name(self.picked.server),
+            self.moment.naming.mention(self.picked.server),
         )
         host = moment.history.part_at(moment.branch, self.picked.server, moment.count)
         if not isinstance(host, Host) or self.stored >= moment.count or self.is_deleted():
             return about
         if host.server.last_applied >= index:
-            about = f"{about}, applied by {server}"
+            about = say("{about}, applied by {server}", about=about, server=server)
         if host.disk.durable.log.last_index < index:
-            about = f"{about}, not on the disk of {server} yet"
+            about = say("{about}, not on the disk of {server} yet", about=about, server=server)
         return about

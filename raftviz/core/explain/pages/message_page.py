@@ -14,12 +14,15 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.raft import messages
 from raftviz.raft.addresses import Naming
 from raftviz.raft.phrases import entries_text
+from raftviz.raft.sentences import Text, about_message, as_phrase, paragraph, say
 from raftviz.raft.state_machine import command_words
 
 _MEANING: dict[type[messages.Message], page.ReasonText] = {
     messages.RequestVoteRequest: page.ReasonText(
-        "A candidate asks for a vote. The request contains the index and the term of the candidate's "
-        "last log entry, so that the voter can compare the logs.",
+        say(
+            "A candidate asks for a vote. The request contains the index and the <term> of the "
+            "candidate's last log entry, so that the voter can compare the logs."
+        ),
         "start-election",
     ),
     messages.RequestVoteResponse: page.ReasonText(
@@ -50,8 +53,10 @@ _MEANING: dict[type[messages.Message], page.ReasonText] = {
         "follower-read",
     ),
     messages.AppendEntriesRequest: page.ReasonText(
-        "A leader sends the log entries that a follower does not have yet. The request also contains "
-        "the index and the term of the entry before the sent entries.",
+        say(
+            "A leader sends the log entries that a follower does not have yet. The request also contains "
+            "the index and the <term> of the entry before the sent entries."
+        ),
         "send-entries",
     ),
     messages.AppendEntriesResponse: page.ReasonText(
@@ -87,8 +92,8 @@ _HEARTBEAT = page.ReasonText(
 
 
 _REQUESTS: dict[type[messages.Message], str] = {
-    messages.RequestVoteRequest: "asks {target} to vote for {source} in term {message.term}",
-    messages.PreVoteRequest: "asks whether {target} would vote for {source} in term {message.term}",
+    messages.RequestVoteRequest: "asks {target} to vote for {source}[ in <term> {term}]",
+    messages.PreVoteRequest: "asks whether {target} would vote for {source}[ in <term> {term}]",
     messages.TimeoutNowRequest: "asks {target} to start an election at once",
     messages.AppendEntriesRequest: "tells {target} that {source} is still the leader",
 }
@@ -146,7 +151,7 @@ def message_page(
     )
 
 
-def _state(moment: Moment, flight: Flight, endings: list[int]) -> str:
+def _state(moment: Moment, flight: Flight, endings: list[int]) -> Text:
     if flight.cause >= moment.count:
         return NOT_SENT
     past = [event for event in endings if event < moment.count]
@@ -156,12 +161,15 @@ def _state(moment: Moment, flight: Flight, endings: list[int]) -> str:
     if isinstance(event, Delivered) and not event.waits:
         return "This message has arrived."
     if isinstance(event, Delivered):
-        receiver = moment.naming.name(flight.target)
-        return f"At the selected time, this message waits, because {receiver} is paused."
+        receiver = moment.naming.mention(flight.target)
+        return say(
+            "At the selected time, this message waits, because {receiver} is paused.",
+            receiver=receiver,
+        )
     return "At the selected time, this message is in flight."
 
 
-def _answer(moment: Moment, flight: Flight, endings: list[int]) -> str:
+def _answer(moment: Moment, flight: Flight, endings: list[int]) -> Text:
     """Return what the message asks for or says, and its effect at the selected time."""
     past = [event for event in endings if event < moment.count]
     came = (
@@ -169,39 +177,66 @@ def _answer(moment: Moment, flight: Flight, endings: list[int]) -> str:
         if past
         else "The message has not arrived yet"
     )
-    if came.startswith(
-        f"{moment.naming.name(flight.source)} "
-    ):  # This only repeats what the message says.
+    if as_phrase(came).subject == flight.source:  # This only repeats what the message says.
         came = "The message has arrived"
-    return f"{_content(flight, moment.naming)} {came}."
+    return paragraph(_content(flight, moment.naming), say("{effect}.", effect=came))
 
 
-def _content(flight: Flight, naming: Naming) -> str:
+def _content(flight: Flight, naming: Naming) -> Text:
     """Return what a message asks for or says, as a sentence with the names of both servers."""
-    message, source, target = flight.message, naming.name(flight.source), naming.name(flight.target)
+    message, source, target = (
+        flight.message,
+        naming.mention(flight.source),
+        naming.mention(flight.target),
+    )
     template = _REQUESTS.get(type(message), "")
-    words = template.format(source=source, target=target, message=message)
+    words = say(template, source=source, target=target, term=getattr(message, "term", 0))
     match message:
         case (
             messages.RequestVoteResponse(vote_granted=granted)
             | messages.PreVoteResponse(vote_granted=granted)
         ):
             kind = "vote" if isinstance(message, messages.RequestVoteResponse) else "pre-vote"
-            words = f"answers the {kind} request of {target} with “{'yes' if granted else 'no'}”"
+            words = say(
+                "answers the {kind} request of {target} with “{answer}”",
+                kind=kind,
+                target=target,
+                answer="yes" if granted else "no",
+            )
         case messages.AppendEntriesRequest(entries=entries) if entries:
-            words = f"asks {target} to store {entries_text(entries[0].index, entries[-1].index)}"
+            words = say(
+                "asks {target} to store {entries}",
+                target=target,
+                entries=entries_text(entries[0].index, entries[-1].index),
+            )
         case messages.AppendEntriesResponse(success=True, match_index=index) if index:
-            words = f"confirms that its log matches the log of {target} up to entry {index}"
+            words = say(
+                "confirms that its log matches the log of {target} up to entry {index}",
+                target=target,
+                index=index,
+            )
         case messages.ClientRequest(command=command):
-            words = f"asks {target} to execute “{command_words(command.text)}”"
+            words = say(
+                "asks {target} to execute “{command}”",
+                target=target,
+                command=command_words(command.text),
+            )
     if flight.unknown or not words:
-        words = f"sent {message_words(message, flight.unknown)} to {target}"
-    return f"{source} {words}."
+        words = say(
+            "sent {message} to {target}",
+            message=message_words(message, flight.unknown),
+            target=target,
+        )
+    return say("{source} {words}.", source=source, words=about_message(words, flight.id))
 
 
 def _causes(causality: CausalityIndex, moment: Moment, flight: Flight) -> Iterator[page.PageLink]:
     branch = moment.branch
-    sent = f"{moment.naming.name(flight.source)} sent {message_words(flight.message)}"
+    sent = say(
+        "{source} sent {message}",
+        source=moment.naming.mention(flight.source),
+        message=message_words(flight.message),
+    )
     yield page.link_to_event(branch, flight.cause, sent, history=moment.history)
     changes = list(causality.facts.backwards(("changed in flight", flight.id), len(branch)))
     for event, _ in reversed(changes):
@@ -224,5 +259,5 @@ def links_from(
         yield page.link_to_event(branch, event, "", moment.count, history=moment.history)
     for event in endings:
         for further in causality.effects(event):
-            if not page.is_only_action(branch[further], moment.naming):
+            if not page.is_only_action(branch[further]):
                 yield page.link_to_event(branch, further, "", moment.count, history=moment.history)

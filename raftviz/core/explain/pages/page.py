@@ -3,15 +3,16 @@
 import attrs
 
 from raftviz.core.explain.causes.cause_lookup import Cause
-from raftviz.core.explain.event_text import capitalized, event_sentence
-from raftviz.core.explain.outcomes import outcome
+from raftviz.core.explain.event_text import event_sentence
+from raftviz.core.explain.outcomes import outcome, own_reasons
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.session.selection import Picked, PickedClient, PickedEvent, PickedServer, Subject
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.time_display import TimeDisplay
-from raftviz.raft.addresses import Address, Naming
+from raftviz.raft.addresses import Address
 from raftviz.raft.reasons import Explanation
+from raftviz.raft.sentences import Phrase, Text, capitalized, joined
 
 MAX_LINKS_SHOWN = 12
 """The maximum number of causes or effects that a page shows at first. The user can show the others.
@@ -27,8 +28,8 @@ class PageLink:
     None, the text is not a link. ``later`` says whether the event is after the selected time.
     """
 
-    words: str
-    about: str = ""
+    words: Text
+    about: Text = ""
     target: Subject | None = None
     later: bool = False
 
@@ -41,7 +42,7 @@ class ReasonText:
     ``sections`` are usually the sections of this rule.
     """
 
-    sentence: str
+    sentence: Text
     rule: str = ""
     sections: tuple[str, ...] = attrs.field()
 
@@ -54,7 +55,7 @@ class ReasonText:
         """Return the sentence for an explanation, with its sections of the paper and its rule."""
         reason = because.reason
         sections = tuple(reason.section.split(", "))
-        return cls(because.sentence, reason.rule, sections)
+        return cls(because.phrase, reason.rule, sections)
 
 
 @attrs.frozen
@@ -68,15 +69,15 @@ class ExplanationPage:
     """
 
     subject: Subject
-    title: str
-    about: str
+    title: Text
+    about: Text
     reasons: tuple[ReasonText, ...]
     causes: tuple[PageLink, ...]
     effects: tuple[PageLink, ...]
     event: int | None = None
     highlighted: frozenset[Picked] = frozenset()
     has_violation: bool = False
-    answer: str = ""
+    answer: Text = ""
     role_causes: tuple[PageLink, ...] = ()
 
     @property
@@ -92,20 +93,27 @@ def part_picked(part: Address) -> Picked:
     return PickedServer(part) if part > 0 else PickedClient(part)
 
 
-def event_position_text(number: int, record: Record, times: TimeDisplay) -> str:
+def details(*parts: Text) -> Phrase:
+    """Return a line such as “Event 4 at 12.00 ms · S1 timed out”."""
+    return joined(" · ", parts)
+
+
+def event_position_text(
+    number: int, record: Record, times: TimeDisplay, *, is_later: bool = False
+) -> str:
     """Return the number and the time of an event: ``Event 412 at 1,284.20 ms``."""
-    return f"Event {number + 1:,}{times.when('at', record.time_us)}"
+    return f"{'Later: event' if is_later else 'Event'} {number + 1:,}{times.when('at', record.time_us)}"
 
 
 def link_to_cause(branch: Branch, cause: Cause, history: History) -> PageLink:
     """Return a link to the page of a cause. If the cause is no event, return only its text."""
     if cause.event < 0:
-        return PageLink(capitalized(cause.words, history.naming))
+        return PageLink(capitalized(cause.words))
     return link_to_event(branch, cause.event, cause.words, history=history)
 
 
 def link_to_event(
-    branch: Branch, number: int, words: str = "", count: int | None = None, *, history: History
+    branch: Branch, number: int, words: Text = "", count: int | None = None, *, history: History
 ) -> PageLink:
     """Return a link to the page of an event. Without ``words``, the text is the result of the event.
 
@@ -115,22 +123,17 @@ def link_to_event(
     record, naming = branch[number], history.naming
     came = outcome(record, naming)
     words = words or came
-    is_repeated = words.replace(" had ", " ", 1) == came
-    told = event_sentence(record, naming).rstrip(".") if is_repeated else came
+    is_repeated = str(words) == str(came)
+    told = event_sentence(record, naming).clause if is_repeated else came
     later = count is not None and number >= count
-    about = event_position_text(number, record, history.times)
-    if later:
-        about = f"Later: {about[0].lower()}{about[1:]}"
-    if told != words:
-        about = f"{about} · {told}"
-    return PageLink(capitalized(words, naming), about, PickedEvent(number), later)
+    position = event_position_text(number, record, history.times, is_later=later)
+    about = details(position, told if str(told) != str(words) else "")
+    return PageLink(capitalized(words), about, PickedEvent(number), later)
 
 
-def is_only_action(record: Record, naming: Naming) -> bool:
+def is_only_action(record: Record) -> bool:
     """Return whether an event is an action of the user to which no server reacted.
 
     For example, no server reacts when the user holds a message in the network.
     """
-    return isinstance(record.event, Acted) and outcome(record, naming) == event_sentence(
-        record, naming
-    ).rstrip(".")
+    return isinstance(record.event, Acted) and not own_reasons(record)

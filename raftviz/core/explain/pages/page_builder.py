@@ -8,7 +8,7 @@ from raftviz.core.explain.bug_text import bug_sentence
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.event_causes import causes_of
 from raftviz.core.explain.causes.setting_causes import setting_causes
-from raftviz.core.explain.event_text import capitalized, event_sentence, flight_words
+from raftviz.core.explain.event_text import event_sentence, flight_words
 from raftviz.core.explain.outcomes import outcome
 from raftviz.core.explain.pages import page
 from raftviz.core.explain.pages.entry_page import entry_page
@@ -25,6 +25,7 @@ from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
+from raftviz.raft.sentences import Text, capitalized, say
 from raftviz.raft.server import Leader
 
 
@@ -63,9 +64,9 @@ def _event_page(
     record = moment.branch[number]
     sentence = event_sentence(record, moment.naming)
     came = outcome(record, moment.naming)
-    about = page.event_position_text(number, record, moment.history.times)
-    if came != sentence.rstrip("."):
-        about = f"{about} · {sentence}"
+    about: Text = page.event_position_text(number, record, moment.history.times)
+    if str(came) != str(sentence.clause):
+        about = page.details(about, sentence)
     violated = list(_violations_at(moment, number, violations))
     return page.ExplanationPage(
         selection.PickedEvent(number),
@@ -118,7 +119,7 @@ def _violations_at(
         if violation.event == number and _is_on(moment, violation):
             yield page.PageLink(
                 f"{violation.property.title} is violated",
-                violation.explanation,
+                violation.account,
                 selection.PickedViolation(place),
             )
 
@@ -129,13 +130,17 @@ def _effects(
     ended = set()
     for event in causality.effects(number):
         ended.add(moment.branch[event].ended)
-        if not page.is_only_action(moment.branch[event], moment.naming):
+        if not page.is_only_action(moment.branch[event]):
             yield page.link_to_event(moment.branch, event, "", moment.count, history=moment.history)
     for flight in record.flights:
         if flight.id not in ended:
             later = number >= moment.count
             state = "has not been sent yet" if later else "is in flight"
-            words = f"{capitalized(flight_words(flight, moment.naming))} {state}"
+            words = say(
+                "{flight} {state}",
+                flight=capitalized(flight_words(flight, moment.naming)),
+                state=state,
+            )
             yield page.PageLink(words, "", selection.PickedMessage(flight.id), later)
 
 
@@ -164,8 +169,8 @@ def violation_page(
         f"{kind.title} is violated",
         f"Violated{moment.history.times.when('at', violation.time_us)}",
         (
-            page.ReasonText(violation.explanation),
-            page.ReasonText(kind.statement, sections=sections),
+            page.ReasonText(violation.account),
+            page.ReasonText(kind.meaning, sections=sections),
             *_enabled_bugs(moment, violation),
         ),
         tuple(_contradiction(moment, violation)),
@@ -225,9 +230,17 @@ def _lost_entries(
         return
     for leader, follower in pairs:
         if _has_lost_entries(causality, leader, follower, number + 1):
-            lost = f"{causality.history.naming.name(follower)} has lost entries that it had confirmed to {causality.history.naming.name(leader)}."
+            lost = say(
+                "{follower} has lost entries that it had confirmed to {leader}.",
+                follower=causality.history.naming.mention(follower),
+                leader=causality.history.naming.mention(leader),
+            )
             advice = lost_entries_advice(leader, follower, causality.history.naming)
-            yield page.ReasonText(f"{lost} {advice}", "restart", sections=("dissertation §3.8",))
+            yield page.ReasonText(
+                say("{lost} {advice}", lost=lost, advice=advice),
+                "restart",
+                sections=("dissertation §3.8",),
+            )
 
 
 def _has_lost_entries(

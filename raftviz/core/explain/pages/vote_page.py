@@ -13,6 +13,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft import messages
 from raftviz.raft.extensions.reasons import IGNORE_VOTE_REQUEST
+from raftviz.raft.sentences import Text, say
 
 
 def vote_page(
@@ -33,7 +34,11 @@ def vote_page(
     told = moment.branch[decided].because if decided is not None else ()
     return ExplanationPage(
         vote,
-        f"{vote_title(vote, moment.naming)} in term {vote.term}",
+        say(
+            "{vote_title}[ in <term> {term}]",
+            vote_title=vote_title(vote, moment.naming),
+            term=vote.term,
+        ),
         events.about(),
         tuple(ReasonText.of(because) for because in told),
         tuple(events.causes()),
@@ -64,7 +69,11 @@ def _own_vote(
     record = moment.branch[began]
     return ExplanationPage(
         vote,
-        f"{vote_title(vote, moment.naming)} in term {vote.term}",
+        say(
+            "{vote_title}[ in <term> {term}]",
+            vote_title=vote_title(vote, moment.naming),
+            term=vote.term,
+        ),
         f"A {'server' if vote.is_pre_vote else 'candidate'} always votes for itself.",
         tuple(ReasonText.of(because) for because in record.because),
         (link_to_event(moment.branch, began, history=moment.history),),
@@ -132,22 +141,34 @@ class _VoteEvents:
         branch, count = self.moment.branch, self.moment.count
         return [isinstance(branch[e].event, Lost) for e in self.ends(flights) if e < count]
 
-    def about(self) -> str:
+    def about(self) -> Text:
         """Return the state of the vote in one or two sentences."""
-        voter, request = self.moment.naming.name(self.vote.voter), self.request
+        voter, request = self.moment.naming.mention(self.vote.voter), self.request
         if self.decided is None or self.decided >= self.moment.count:
             if any(self._is_lost(self.asked)):
                 return f"The {request} was lost."
-            return f"At the selected time, {voter} has not responded to the {request}."
+            return say(
+                "At the selected time, {voter} has not responded to the {request}.",
+                voter=voter,
+                request=request,
+            )
         if self.is_ignored:
-            return f"{voter} ignored the {request}, so it sent no response."
+            return say(
+                "{voter} ignored the {request}, so it sent no response.",
+                voter=voter,
+                request=request,
+            )
         granted = bool(self.answers) and getattr(self.answers[0].message, "vote_granted", False)
         ends = self._is_lost(self.answers)
         state = "has not arrived yet"
         if ends:
             state = "was lost" if ends[0] else "has arrived"
-        return (
-            f"{voter} {'granted' if granted else 'rejected'} the {request}. The response {state}."
+        return say(
+            "{voter} {granted} the {request}. The response {state}.",
+            voter=voter,
+            granted="granted" if granted else "rejected",
+            request=request,
+            state=state,
         )
 
     def causes(self) -> Iterator[PageLink]:
@@ -157,14 +178,22 @@ class _VoteEvents:
         yield link_to_event(
             branch,
             self.began,
-            f"{self.moment.naming.name(self.vote.candidate)} {did}",
+            say(
+                "{candidate} {did}",
+                candidate=self.moment.naming.mention(self.vote.candidate),
+                did=did,
+            ),
             history=self.moment.history,
         )
         if decided is not None:
             for link in causes_of(self.causality, decided, branch[decided]):
                 if link.event >= 0 and link.event not in (self.began, self.asked[0].cause):
                     yield link_to_event(branch, link.event, link.words, history=self.moment.history)
-            received = f"{self.moment.naming.name(self.vote.voter)} received the {self.request}"
+            received = say(
+                "{voter} received the {request}",
+                voter=self.moment.naming.mention(self.vote.voter),
+                request=self.request,
+            )
             yield link_to_event(branch, decided, received, count, history=self.moment.history)
         for event in sorted({*self.ends(self.asked)} - {decided}):
             yield link_to_event(branch, event, "", count, history=self.moment.history)

@@ -71,22 +71,22 @@ class Client(Replaceable):
 SESSION_LOST = Reason(
     "session_expired",
     "dissertation §6.3",
-    "{me} lost its session, so it cannot find out whether its last command was executed. The servers store "
-    "only a limited number of sessions.",
+    "{me} lost its session, so it cannot find out whether its last command was executed. The "
+    "<servers> store only a limited number of sessions.",
     rule="expire-sessions",
     notable=True,
 )
 REGISTERED_CLIENT = Reason(
     "client_registered",
     "dissertation §6.3",
-    "{me} has a session now, so it sent the request “{request}”. The servers create a session for each "
-    "client before it can send commands.",
+    "{me} has a session now, so it sent the request “{request}”. The <servers> create a session for "
+    "each client before it can send commands.",
     rule="expire-sessions",
 )
 DONE = Reason(
     "request_completed",
     "§8",
-    "{me} learned that the command “{request}” is committed and executed.",
+    "{me} learned <that> the command “{request}” is <committed> and executed.",
     rule="be-answered",
     fact="{me} received a response to its request “{request}”.",
 )
@@ -96,31 +96,31 @@ ASK = Reason(
 FOLLOW_HINT = Reason(
     "request_redirected",
     "§8",
-    "{me} learned that {other} is the leader, so it sent the request “{request}” to {other}.",
+    "{me} learned <that> {other} is the <leader>, so it sent the request “{request}” to {other}.",
     rule="follow-hint",
 )
 WAIT_FOR_LEADER = Reason(
     "leader_unknown",
     "§8",
-    "{me} does not know yet which server is the leader. It waits for a short time and then sends its request "
-    "to another server.",
+    "{me} does not know yet which server is the <leader>. It waits for a short time and then sends "
+    "its request to another server.",
     rule="follow-hint",
 )
 IGNORE_HINT = Reason(
     "redirection_ignored",
     "dissertation §6.2",
-    "The response names {leader} as the leader, but {me} has already tried {leader} without success. {me} "
-    "waits for a short time and then tries the next server.",
+    "The response names {leader} as the <leader>, but {me} has already tried {leader} without "
+    "success. {me} waits for a short time and then tries the next server.",
     rule="follow-hint",
 )
 LEADER_LEARNED = Reason(
-    "leader_learned", "§8", "{me} learned that {leader} is the leader.", rule="follow-hint"
+    "leader_learned", "§8", "{me} learned <that> {leader} is the <leader>.", rule="follow-hint"
 )
 COPY_ARRIVED = Reason(
     "request_copy_arrived",
     "§8",
-    "{other} received another copy of the request “{request}” from {me}. All copies have the same serial "
-    "number, so the servers execute the command only once.",
+    "{other} received another copy of the request “{request}” from {me}. All copies have the same "
+    "serial number, so the <servers> execute the command only once.",
     rule="ask-again",
 )
 RETRY = Reason(
@@ -133,13 +133,13 @@ RETRY = Reason(
 OLD_ANSWER = Reason(
     "duplicate_response",
     "§8",
-    "{me} ignored a response, because it had already received another response to the same request.",
+    "{me} ignored a response, <because> it had already received another response to the same request.",
     rule="be-answered",
 )
 SKIP = Reason(
     "request_pending",
     "§8",
-    "{me} sent no new request, because it is still waiting for the response to its last request.",
+    "{me} sent no new request, <because> it is still waiting for the response to its last request.",
     rule="ask-leader",
 )
 

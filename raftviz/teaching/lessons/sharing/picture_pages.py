@@ -4,9 +4,9 @@ from collections.abc import Sequence
 
 import attrs
 
+from raftviz.core.explain.hidden_ideas import shown_headline
 from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject, subject_of
-from raftviz.core.explain.termless_text import without_terms
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.session import Session
@@ -42,6 +42,6 @@ def logs_only(page: PicturePage) -> PicturePage:
 
 def _side(cursor: HistoryCursor) -> PictureSide:
     explained, violations = cursor.told_moment, cursor.violations
-    told = without_terms(moment_headline(explained, violations), explained)
+    told = shown_headline(moment_headline(explained, violations), explained)
     subject = subject_of(explained, violations)
     return PictureSide(cursor.moment, violations, told.sentence, told.is_violation, subject)

@@ -19,6 +19,7 @@ from raftviz.core.sim.actions.types import Action, Crash, Partition, VariantActi
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, Record, State
 from raftviz.core.sim.units import NEVER, ms_text
+from raftviz.raft.sentences import capitalized
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.sharing.shared_run import (
     MAX_SHARED_EVENTS,
@@ -200,7 +201,7 @@ class _ChoiceTree:
                 return "Enable or disable a bug"
             case act:
                 words = event_words(Acted(act), branch[count].part, naming=self._history.naming)
-                return words[:1].upper() + words[1:]
+                return str(capitalized(words))
 
 
 def _isolation(state: State, server: int) -> Partition | None:

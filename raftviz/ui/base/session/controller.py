@@ -10,7 +10,7 @@ from collections.abc import Callable
 from PySide6.QtCore import QSignalBlocker, Signal
 from PySide6.QtGui import QUndoStack
 
-from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.session.selection import (
     Picked,
 )
@@ -406,5 +406,5 @@ class SessionController(SessionSelector):
             last = sorted(violations, key=lambda violation: violation.time_us)[-1]
             moment = self.session.moment
             name = moment.secrecy.property_name(last.property.title)
-            explanation = text_without_terms(last.explanation, moment)
+            explanation = shown_text(last.account, moment)
             self.show_status(f"{name} was violated{': ' if explanation else '.'}{explanation}")

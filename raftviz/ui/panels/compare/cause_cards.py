@@ -175,11 +175,11 @@ class CauseCard(QFrame):
         self.go.setToolTip(f"Go to {when} in both branches")
         self.go.setAccessibleName(f"Go to {when}, {step.where}: {step.sentence}")
         self._section.setText(sections(step.because))
-        self._event.setText(step.sentence)
+        self._event.setText(str(step.sentence))
         self._where.setText(step.where)
-        self._reason.setText(step.reason)
+        self._reason.setText(str(step.reason))
         self._reason.setVisible(bool(step.reason))
-        self._link.setText(step.link)
+        self._link.setText(str(step.link))
 
     def mark(self, *, here: bool) -> None:
         """Highlight the card if both branches show the time of the card's event."""

@@ -13,7 +13,7 @@ from raftviz.core.compare.state_differences import (
     value_of,
 )
 from raftviz.core.explain.field_text import field_words, value_words
-from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import NETWORK, Moment, Part, hosts_at
@@ -22,6 +22,7 @@ from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.units import ms_text
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.log import Log
+from raftviz.raft.sentences import Phrase, Text, joined, say
 from raftviz.raft.server import Candidate, Leader
 from raftviz.system.immutable import value
 
@@ -66,9 +67,20 @@ class Sides:
         name = self.left if kind is Side.LEFT else self.right
         return f"“{name}”"
 
-    def both(self, here: str, there: str) -> str:
+    def each(self, here: Text, there: Text) -> Phrase:
+        """Return a sentence with a clause about each branch."""
+        left, right = self.of(Side.LEFT), self.of(Side.RIGHT)
+        return say(
+            "In {left}, {here}; in {right}, {there}.",
+            left=left,
+            here=here,
+            right=right,
+            there=there,
+        )
+
+    def both(self, here: Text, there: Text) -> Phrase:
         """Combine the texts of both branches: ``term 3 in “main” and term 4 in “crash S2”``."""
-        return f"{here} in {self.of(Side.LEFT)} and {there} in {self.of(Side.RIGHT)}"
+        return Phrase((here, f" in {self.of(Side.LEFT)} and ", there, f" in {self.of(Side.RIGHT)}"))
 
 
 @value
@@ -88,7 +100,7 @@ class StateDifference:
     def title(self) -> str:
         """The subject of the difference: ``S2 and S3``, ``S2, from entry 5`` or ``partition``."""
         if self.parts == (NETWORK,):
-            return field_words(self.field, self.naming)
+            return str(field_words(self.field, self.naming))
         start = f", from entry {self.field.of}" if self.field.name == ENTRY else ""
         return f"{self.naming.names(self.parts)}{start}"
 
@@ -111,7 +123,7 @@ def difference_groups(left: Moment, right: Moment) -> Groups:
     found = {title: {} for title in _GROUPS}
     for part, a, b in parts_at(left, right):
         for group, field, *texts in _differences(a, b, left.naming):
-            here, there = (text_without_terms(text, left) for text in texts)
+            here, there = (shown_text(text, left) for text in texts)
             is_hidden = (field == RULES and left.history.hidden_variants) or (
                 group == TERMS and left.secrecy.hides_terms
             )
@@ -133,7 +145,7 @@ def summary(
     violated: tuple[str, ...] = ("", ""),
     *,
     have_diverged: bool,
-) -> str:
+) -> Text:
     """Describe the most important difference between two states in one sentence.
 
     ``violated`` contains the title of the last violated property in each branch, or "".
@@ -142,11 +154,11 @@ def summary(
         here, there = (
             f"{title} is violated" if title else "no property is violated" for title in violated
         )
-        return f"In {sides.of(Side.LEFT)}, {here}; in {sides.of(Side.RIGHT)}, {there}."
+        return sides.each(here, there)
     for describe in (_leaders, _committed, _failures, _partition):
-        here, there = describe(left), describe(right)
-        if here != there:
-            return f"In {sides.of(Side.LEFT)}, {here}; in {sides.of(Side.RIGHT)}, {there}."
+        states = describe(left), describe(right)
+        if str(states[0]) != str(states[1]):
+            return sides.each(*states)
     first = next((rows[0] for rows in groups.values()), None)
     if first is not None:
         return f"{first.sentence(sides)}."
@@ -155,29 +167,37 @@ def summary(
     return IDENTICAL
 
 
-def violation_text(violation: Violation, branch: str) -> str:
+def violation_text(violation: Violation, branch: str) -> Text:
     """Explain how a property is violated, and what this property means.
 
     ``branch`` is the name of the branch, in quotation marks.
     """
     title, when = violation.property.title, ms_text(violation.time_us)
-    return (
-        f"{title} is violated in {branch} at {when} ms: {violation.explanation} "
-        f"{title} means: {violation.property.statement}"
+    return say(
+        "{title} is violated in {branch} at {when} ms: {explanation} {title} means: {statement}",
+        title=title,
+        branch=branch,
+        when=when,
+        explanation=violation.account,
+        statement=violation.property.meaning,
     )
 
 
-def _leaders(moment: Moment) -> str:
+def _leaders(moment: Moment) -> Text:
     leaders = [
         host.server
         for host in hosts_at(moment).values()
         if host.is_up and isinstance(host.server.role, Leader)
     ]
     leading = (
-        f"{moment.naming.name(server.id)} is the leader of term {server.current_term}"
+        say(
+            "{server} is the leader[ of <term> {term}]",
+            server=moment.naming.name(server.id),
+            term=server.current_term,
+        )
         for server in leaders
     )
-    return " and ".join(leading) or "no server is the leader"
+    return joined(" and ", leading) or "no server is the leader"
 
 
 def _committed(moment: Moment) -> str:
@@ -203,7 +223,7 @@ def _partition(moment: Moment) -> str:
 
 # The differences of one server, of one client or of the network
 
-_Differences = Iterator[tuple[str, StateField, str, str]]
+_Differences = Iterator[tuple[str, StateField, Text, Text]]
 """For each difference: its group, the field that differs, and a text for each of the two values."""
 
 _SERVER_FIELDS = {
@@ -259,7 +279,11 @@ def _server_differences(
             if shown in differing and _FOLLOWS.get(shown) not in differing:
                 field = StateField(shown)
                 here, there = (
-                    f"{field_words(field, naming)} {value_words(field, value_of(host, field), naming)}"
+                    say(
+                        "{field} {value}",
+                        field=field_words(field, naming),
+                        value=value_words(field, value_of(host, field), naming),
+                    )
                     for host in (a, b)
                 )
                 yield group, field, here, there
@@ -267,7 +291,7 @@ def _server_differences(
         yield from _log_difference(a.server.log, b.server.log, naming)
 
 
-def _role_text(host: Host | None) -> str:
+def _role_text(host: Host | None) -> Text:
     if host is None:
         return "not in the cluster"
     if not host.is_up:
@@ -275,9 +299,9 @@ def _role_text(host: Host | None) -> str:
     term = host.server.current_term
     match host.server.role:
         case Leader():
-            return f"leader of term {term}"
+            return say("leader[ of <term> {term}]", term=term)
         case Candidate():
-            return f"candidate in term {term}"
+            return say("candidate[ in <term> {term}]", term=term)
     return "follower"
 
 
@@ -292,8 +316,14 @@ def _log_difference(a: Log, b: Log, naming: Naming) -> _Differences:
         )
 
 
-def _entries_text(log: Log, first: int, naming: Naming) -> str:
+def _entries_text(log: Log, first: int, naming: Naming) -> Text:
     entries = log.slice(first, first + _MAX_ENTRIES - 1)
     more = log.last_index - first + 1 - len(entries)
-    shown = ", ".join(f"{entry.text_in(naming)} (term {entry.term})" for entry in entries)
-    return f"{shown} and {more:,} more" if more > 0 else shown or "none"
+    shown = joined(
+        ", ",
+        (
+            say("{content}[ (<term> {term})]", content=entry.text_in(naming), term=entry.term)
+            for entry in entries
+        ),
+    )
+    return say("{shown} and {more:,} more", shown=shown, more=more) if more > 0 else shown or "none"

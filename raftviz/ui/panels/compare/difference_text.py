@@ -7,10 +7,10 @@ import attrs
 from raftviz.core.compare.event_differences import Comparison, Side
 from raftviz.core.compare.root_cause import CauseKind, CauseLink, cause_chain, counterpart_flight
 from raftviz.core.compare.state_differences import RULES, differing_fields, value_of
-from raftviz.core.explain.action_text import act_sentence, event_words
-from raftviz.core.explain.event_text import capitalized, event_sentence, lost_words, message_words
+from raftviz.core.explain.action_text import ACTION_LABEL, act_sentence, event_words
+from raftviz.core.explain.event_text import event_sentence, field_name, lost_words, message_words
 from raftviz.core.explain.field_text import field_words, value_words, whose_words
-from raftviz.core.explain.termless_text import LATER_LESSON, text_without_terms
+from raftviz.core.explain.hidden_ideas import LATER_LESSON, shown_text
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.types import Action, MessageAction
 from raftviz.core.sim.events import Acted, Delivered, Lost
@@ -20,6 +20,7 @@ from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import Message
 from raftviz.raft.reasons import Explanation
+from raftviz.raft.sentences import Phrase, Text, as_phrase, capitalized, joined, paragraph, say
 from raftviz.ui.panels.compare.difference_summary import Sides
 
 SETTINGS_DIFFER = "The settings differ"
@@ -39,28 +40,33 @@ class CauseStep:
     index: int
     time_us: int
     where: str
-    sentence: str
-    reason: str
+    sentence: Text
+    reason: Text
     because: tuple[Explanation, ...]
-    link: str
+    link: Text
 
 
-def divergence_text(comparison: Comparison, sides: Sides) -> str:
+def divergence_text(comparison: Comparison, sides: Sides) -> Text:
     """Describe when and how the branches diverge. Return "" if they have not diverged."""
     if unlike := comparison.settings_differ:
-        return f"{SETTINGS_DIFFER}: {_settings_words(comparison, unlike, sides)}."
+        return say(
+            "{settings_differ}: {settings}.",
+            settings_differ=SETTINGS_DIFFER,
+            settings=_settings_words(comparison, unlike, sides),
+        )
     if not len(comparison):
         return ""
     label = divergence_label(comparison, sides)
     when, kind = ms_text(comparison.time_us(0)), comparison[0].kind
-    text = (
-        f"The branches diverge at {when} ms. {capitalized(label, comparison.left.history.naming)}."
-    )
+    text = say("The branches diverge at {when} ms. {label}.", when=when, label=capitalized(label))
     action = "" if kind is Side.BOTH else _first_action(comparison, kind.other)
-    return f"{text} Only in {sides.of(kind.other)}: {action}." if action else text
+    only = (
+        say("Only in {side}: {action}.", side=sides.of(kind.other), action=action) if action else ""
+    )
+    return paragraph(text, only)
 
 
-def _first_action(comparison: Comparison, kind: Side) -> str:
+def _first_action(comparison: Comparison, kind: Side) -> Text:
     """Describe the first action that only one branch contains. If there is none, return ""."""
     others = _actions(comparison, kind.other)
     for key, (event, part) in _actions(comparison, kind).items():
@@ -79,12 +85,14 @@ def _actions(comparison: Comparison, kind: Side) -> dict[tuple[int, Action], tup
     }
 
 
-def divergence_label(comparison: Comparison, sides: Sides) -> str:
+def divergence_label(comparison: Comparison, sides: Sides) -> Text:
     """Return the text that the timeline shows at the first difference."""
     if comparison.settings_differ or not len(comparison):
         return ""
-    event = _sentence(comparison, 0, sides).removeprefix("Action: ").removesuffix(".")
-    return f"{_where(comparison, 0, sides)}: {event}"
+    event = as_phrase(_sentence(comparison, 0, sides)).clause
+    if comparison[0].kind is not Side.BOTH:
+        event = event.replaced(ACTION_LABEL, "")
+    return say("{where}: {event}", where=_where(comparison, 0, sides), event=event)
 
 
 def _where(comparison: Comparison, index: int, sides: Sides) -> str:
@@ -92,22 +100,22 @@ def _where(comparison: Comparison, index: int, sides: Sides) -> str:
     return "in both branches" if kind is Side.BOTH else f"only in {sides.of(kind)}"
 
 
-def _settings_words(comparison: Comparison, unlike: tuple[str, ...], sides: Sides) -> str:
+def _settings_words(comparison: Comparison, unlike: tuple[str, ...], sides: Sides) -> Text:
     left, right = comparison.left.history.settings, comparison.right.history.settings
-    words = []
+    words: list[Text] = []
     for field in unlike[:3]:
         here, there = getattr(left, field), getattr(right, field)
         if field == RULES.name:
             values = (
                 value_words(RULES, value, comparison.left.history.naming) for value in (here, there)
             )
-            words.append(f"the servers have {sides.both(*values)}")
+            words.append(say("the <servers> have {both}", both=sides.both(*values)))
         else:
             title = field.removesuffix("_us").replace("_", " ")
             words.append(
                 f"{title} {sides.both(_short(here, comparison.left.history.naming), _short(there, comparison.left.history.naming))}"
             )
-    return "; ".join(words)
+    return joined("; ", words)
 
 
 def steps(comparison: Comparison, sides: Sides, index: int) -> Iterator[CauseStep]:
@@ -115,10 +123,10 @@ def steps(comparison: Comparison, sides: Sides, index: int) -> Iterator[CauseSte
     return (_step(comparison, sides, at, link) for at, link in cause_chain(comparison, index))
 
 
-def step_without_terms(step: CauseStep, moment: Moment) -> CauseStep:
+def shown_step(step: CauseStep, moment: Moment) -> CauseStep:
     """If a lesson hides terms, remove them from a cause."""
     texts = step.sentence, step.reason, step.link
-    sentence, reason, link = (text_without_terms(text, moment) for text in texts)
+    sentence, reason, link = (shown_text(text, moment) for text in texts)
     return attrs.evolve(step, sentence=sentence or f"{LATER_LESSON}.", reason=reason, link=link)
 
 
@@ -137,7 +145,7 @@ def _step(comparison: Comparison, sides: Sides, index: int, link: CauseLink) -> 
     )
 
 
-def _sentence(comparison: Comparison, index: int, sides: Sides) -> str:
+def _sentence(comparison: Comparison, index: int, sides: Sides) -> Text:
     left, right = comparison.records(index)
     here, there = (
         _said(comparison, index, kind, record)
@@ -145,12 +153,17 @@ def _sentence(comparison: Comparison, index: int, sides: Sides) -> str:
     )
     if left is None or right is None:
         return here or there
-    if here != there:
-        return f"In {sides.of(Side.LEFT)}: {here} In {sides.of(Side.RIGHT)}: {there}"
-    return f"{here} {_event_difference(left, right, sides, comparison.left.history.naming)}"
+    if str(here) != str(there):
+        return paragraph(
+            _in_branch(sides.of(Side.LEFT), here), _in_branch(sides.of(Side.RIGHT), there)
+        )
+    return paragraph(
+        here,
+        _event_difference(left, right, sides, comparison.left.history.naming),
+    )
 
 
-def _said(comparison: Comparison, index: int, kind: Side, record: Record | None) -> str:
+def _said(comparison: Comparison, index: int, kind: Side, record: Record | None) -> Text:
     if record is None:
         return ""
     event = record.event
@@ -160,31 +173,40 @@ def _said(comparison: Comparison, index: int, kind: Side, record: Record | None)
     flight = flying.get(event.act.choice.id or 0)
     if flight is None:
         return event_sentence(record, comparison.left.history.naming)
-    message = f"{message_words(flight.message)} {comparison.left.history.naming.name(flight.source)} → {comparison.left.history.naming.name(flight.target)}"
+    message = say(
+        "{message} {source} → {target}",
+        message=message_words(flight.message),
+        source=comparison.left.history.naming.name(flight.source),
+        target=comparison.left.history.naming.name(flight.target),
+    )
     return act_sentence(event, record.part, message, naming=comparison.left.history.naming)
 
 
-def _reasons(left: Record | None, right: Record | None, sides: Sides) -> str:
+def _reasons(left: Record | None, right: Record | None, sides: Sides) -> Text:
     """Return the explanations of an event. If they differ between the branches, return both."""
     here, there = (
-        " ".join(because.sentence for because in record.because) if record is not None else ""
+        joined(" ", (because.phrase for because in record.because)) if record is not None else ""
         for record in (left, right)
     )
-    if left is None or right is None or here == there:
+    if left is None or right is None or str(here) == str(there):
         return here or there
     reasons = ((Side.LEFT, here), (Side.RIGHT, there))
-    return " ".join(f"In {sides.of(side)}: {reason}" for side, reason in reasons if reason)
+    return paragraph(*(_in_branch(sides.of(side), reason) for side, reason in reasons if reason))
+
+
+def _in_branch(name: str, sentences: Text) -> Phrase:
+    return say("In {name}: {sentences}", name=name, sentences=sentences)
 
 
 # Causes
 
 
-def link_words(comparison: Comparison, sides: Sides, index: int, link: CauseLink) -> str:
+def link_words(comparison: Comparison, sides: Sides, index: int, link: CauseLink) -> Text:
     """Describe how an earlier difference caused the difference at ``index``."""
     kind = comparison[index].kind
     match link.why:
         case CauseKind.FATE:
-            words = _fate_words(comparison, sides, index)
+            words: Text = _fate_words(comparison, sides, index)
         case CauseKind.STATE:
             words = _state_words(comparison, sides, index, link)
         case CauseKind.LINK:
@@ -201,7 +223,7 @@ def link_words(comparison: Comparison, sides: Sides, index: int, link: CauseLink
                 if index == 0
                 else "This action was performed in only one of the branches."
             )
-    return f"{words}. See the cause below."
+    return say("{words}. See the cause below.", words=words)
 
 
 def first_cause(comparison: Comparison) -> str:
@@ -230,7 +252,7 @@ def _fate_words(comparison: Comparison, sides: Sides, index: int) -> str:
     return f"In {other}, this message arrived at {when} ms"
 
 
-def _state_words(comparison: Comparison, sides: Sides, index: int, link: CauseLink) -> str:
+def _state_words(comparison: Comparison, sides: Sides, index: int, link: CauseLink) -> Text:
     if link.field is None:
         return "Different messages were in flight in the two branches"
     if link.field == RULES and comparison.left.history.hidden_variants:
@@ -245,16 +267,21 @@ def _state_words(comparison: Comparison, sides: Sides, index: int, link: CauseLi
         for kind, line in ((Side.LEFT, comparison.left), (Side.RIGHT, comparison.right))
     ]
     if link.field == RULES:
-        return f"The servers had {sides.both(*values)}"
+        return say("The <servers> had {both}", both=sides.both(*values))
     naming = comparison.left.history.naming
-    whose = capitalized(whose_words(link.part, link.field, naming), naming)
-    return f"{whose}: {field_words(link.field, comparison.left.history.naming)} was {sides.both(*values)}"
+    whose = capitalized(whose_words(link.part, link.field, naming))
+    return say(
+        "{whose}: {field} was {both}",
+        whose=whose,
+        field=field_words(link.field, comparison.left.history.naming),
+        both=sides.both(*values),
+    )
 
 
 # Describe the differences between two matching events
 
 
-def _event_difference(left: Record, right: Record, sides: Sides, naming: Naming) -> str:
+def _event_difference(left: Record, right: Record, sides: Sides, naming: Naming) -> Text:
     """Describe how two events differ: in the received message, the new state or the sent messages."""
     f, g = left.event, right.event
     if (
@@ -262,28 +289,34 @@ def _event_difference(left: Record, right: Record, sides: Sides, naming: Naming)
         and isinstance(g, Delivered | Lost)
         and (difference := _message_difference(f.flight.message, g.flight.message, sides, naming))
     ):
-        return f"The messages differ: {difference}."
+        return say("The messages differ: {difference}.", difference=difference)
     if difference := _change_difference(left, right, sides, naming):
-        return f"The event had different effects: {difference}."
+        return say("The event had different effects: {difference}.", difference=difference)
     here, there = (_sent_words(record) for record in (left, right))
-    if here != there:
-        return f"The sent messages differ: {sides.both(here, there)}."
+    if str(here) != str(there):
+        return say("The sent messages differ: {both}.", both=sides.both(here, there))
     for first, second in zip(left.flights, right.flights, strict=False):
         if difference := _message_difference(first.message, second.message, sides, naming):
-            return f"The sent messages differ: {difference}."
+            return say("The sent messages differ: {difference}.", difference=difference)
     return "The event had different effects."
 
 
-def _message_difference(f: Message, g: Message, sides: Sides, naming: Naming) -> str:
+def _message_difference(f: Message, g: Message, sides: Sides, naming: Naming) -> Text:
     """Describe the first field in which two messages of the same kind differ."""
     for field in attrs.fields(type(f)):
         here, there = getattr(f, field.name), getattr(g, field.name, None)
         if here != there:
-            return f"{field.name} {sides.both(_short(here, naming), _short(there, naming))}"
+            return Phrase(
+                (
+                    field_name(field.name),
+                    " ",
+                    sides.both(_short(here, naming), _short(there, naming)),
+                )
+            )
     return ""
 
 
-def _change_difference(left: Record, right: Record, sides: Sides, naming: Naming) -> str:
+def _change_difference(left: Record, right: Record, sides: Sides, naming: Naming) -> Text:
     """Describe the most important field whose value differs after the two events."""
     changed = (
         *differing_fields(left.before, left.after),
@@ -299,19 +332,27 @@ def _change_difference(left: Record, right: Record, sides: Sides, naming: Naming
             here, there = (value_words(field, value, naming) for value in became)
             if field.name == "leader":  # Without its owner, this would read like the real leader.
                 owner = naming.name(left.part)
-                return f"according to {owner}, the leader was {sides.both(here, there)}"
-            return f"{field_words(field, naming)} {sides.both(here, there)}"
+                return say(
+                    "according to {owner}, the leader was {both}",
+                    owner=owner,
+                    both=sides.both(here, there),
+                )
+            return say(
+                "{field} {both}", field=field_words(field, naming), both=sides.both(here, there)
+            )
         if (was[0] == became[0]) != (was[1] == became[1]):
             here, there = (value_words(field, value, naming) for value in was)
-            return f"{field_words(field, naming)} was {sides.both(here, there)}"
+            return say(
+                "{field} was {both}", field=field_words(field, naming), both=sides.both(here, there)
+            )
     return ""
 
 
-def _sent_words(record: Record) -> str:
+def _sent_words(record: Record) -> Text:
     sent = [message_words(flight.message) for flight in record.flights]
     if not sent:
         return "nothing"
-    return f"{sent[0]} and {len(sent) - 1} more" if len(sent) > 1 else sent[0]
+    return Phrase((sent[0], f" and {len(sent) - 1} more")) if len(sent) > 1 else sent[0]
 
 
 def _short(value: object, naming: Naming) -> str:

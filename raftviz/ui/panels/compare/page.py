@@ -20,12 +20,13 @@ from PySide6.QtWidgets import (
 from raftviz.core.compare.event_differences import Side
 from raftviz.core.compare.leaderless_time import LeaderlessTime, differ_visibly, leaderless_text
 from raftviz.core.compare.root_cause import cause_of_field
-from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.properties.properties import Violation
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
 from raftviz.core.session.selection import Picked
+from raftviz.raft.sentences import joined
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.theme.time_axis import TimeScale
@@ -46,7 +47,7 @@ from raftviz.ui.panels.compare.difference_text import (
     divergence_label,
     divergence_text,
     first_cause,
-    step_without_terms,
+    shown_step,
     steps,
 )
 from raftviz.ui.panels.compare.pane import Pane
@@ -214,7 +215,7 @@ class CompareView(QWidget):
         broken = [beside.cursor(kind).violations for kind in BOTH_SIDES]
         violated = tuple(found[-1].property.title if found else "" for found in broken)
         text = summary(left, right, groups, sides, violated, have_diverged=passed > 0)
-        text = text_without_terms(text, left)
+        text = shown_text(text, left)
         text = "The differences appear after the answer." if is_asking else text
         cursors = [beside.cursor(kind) for kind in BOTH_SIDES]
         can_be_played = any(cursor.is_recording and not cursor.at_end for cursor in cursors)
@@ -224,7 +225,7 @@ class CompareView(QWidget):
         self._show_violation(beside, sides)
         # Before a recorded violation, its explanation is enough text.
         is_early = (can_be_played or left.secrecy.awaits_prediction) and not passed
-        text = "" if is_early else text_without_terms(divergence_text(comparison, sides), left)
+        text = "" if is_early else shown_text(divergence_text(comparison, sides), left)
         text += self._leaderless_text(beside)
         if text and all(cursor.at_end and not cursor.is_recording for cursor in cursors):
             text += " Press Space to continue both branches."
@@ -235,7 +236,7 @@ class CompareView(QWidget):
         servers = frozenset(
             part for rows in groups.values() for row in rows for part in row.parts if part > 0
         )
-        label = text_without_terms(divergence_label(comparison, sides), left)
+        label = shown_text(divergence_label(comparison, sides), left)
         for kind, pane in self.panes.items():
             other = beside.cursor(kind if is_asking else kind.other).moment
             pane.show_differences(servers, other, comparison, label)
@@ -267,7 +268,7 @@ class CompareView(QWidget):
             for kind in BOTH_SIDES
             if (violation := _violation_to_explain(beside.cursor(kind))) is not None
         ]
-        self.violation.setText(text_without_terms("\n".join(texts), beside.session.moment))
+        self.violation.setText(shown_text(joined("\n", texts), beside.session.moment))
         self.violation.setVisible(bool(texts))
         set_style_property(self._band, "broken", "true" if beside.all_violations else "false")
 
@@ -311,7 +312,7 @@ class CompareView(QWidget):
         self._chosen, self._explained = chosen, _version(beside)
         moment = beside.session.moment
         causes = () if index is None else steps(comparison, sides, index)
-        self.chain.show_steps(head, (step_without_terms(step, moment) for step in causes))
+        self.chain.show_steps(head, (shown_step(step, moment) for step in causes))
         self.chain.mark(beside.passed_differences - 1)
         self._list.setCurrentWidget(self.chain)
         if is_new:

@@ -10,6 +10,7 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.members import cluster_at, members_at
 from raftviz.raft.addresses import Naming
 from raftviz.raft.quorum import is_quorum
+from raftviz.raft.sentences import Text, joined, needing, say
 from raftviz.raft.server import Leader
 from raftviz.system.immutable import value
 from raftviz.ui.panels.inspector.inspection import Inspection, InspectorRow, event_text
@@ -34,9 +35,9 @@ def inspect_cluster(moment: Moment, marked: Sequence[Bookmark]) -> Inspection:
         ),
         InspectorRow(
             "leader" if len(leaders) < 2 else "leaders",
-            " and ".join(_leader_words(host, moment.naming) for host in leaders) or no_leader,
+            joined(" and ", (_leader_words(host, moment.naming) for host in leaders)) or no_leader,
         ),
-        InspectorRow("highest term", str(max(terms)) if terms else UNKNOWN),
+        InspectorRow("highest term", needing("terms", str(max(terms))) if terms else UNKNOWN),
         InspectorRow("committed", _committed_words(hosts, moment.committed.last_index)),
         InspectorRow("messages in flight", f"{len(state.flights):,}"),
         InspectorRow("seed", UNKNOWN if untold else str(moment.history.settings.seed)),
@@ -69,10 +70,12 @@ def _count_running(running: int, servers: int) -> str:
     return f"{servers}, all running" if running == servers else f"{running} of {servers} running"
 
 
-def _leader_words(host: Host, naming: Naming) -> str:
+def _leader_words(host: Host, naming: Naming) -> Text:
     if "current_term" in host.unknown:
         return naming.name(host.id)
-    return f"{naming.name(host.id)} (term {host.server.current_term})"
+    return say(
+        "{leader}[ (<term> {term})]", leader=naming.name(host.id), term=host.server.current_term
+    )
 
 
 def _committed_words(hosts: Iterable[Host], last_index: int) -> str:

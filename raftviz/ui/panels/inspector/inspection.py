@@ -5,20 +5,20 @@ from functools import partial
 
 import attrs
 
-from raftviz.core.explain.event_text import event_sentence
-from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.explain.event_text import event_clause, field_name
+from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.unknown_values import UNKNOWN
 from raftviz.core.session.selection import PickedField
 from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.server_fields import PartField
+from raftviz.raft.sentences import Text, joined, say
 from raftviz.system.immutable import value
 
 _SHOWN_ENTRIES = 6
 
-_ACTION = "Action: "
-"""Descriptions of a user's action start with this text."""
 
 NO_VALUE = "–"
 _UNSET = ("0", "empty", "none known", NO_VALUE)
@@ -30,7 +30,7 @@ class InspectorRow:
     """A row of the inspector: the name of a value, and the value as text."""
 
     title: str
-    text: str
+    text: Text
     field: PickedField | None = None
     """The field to explain when the user clicks the value, or None if the value cannot be clicked."""
 
@@ -53,10 +53,10 @@ class Inspection:
     whether the user can add it to the cluster, and ``is_member`` whether the user can remove it.
     """
 
-    title: str
-    subtitle: str
+    title: Text
+    subtitle: Text
     rows: tuple[InspectorRow, ...]
-    last: str = ""
+    last: Text = ""
     is_cluster: bool = False
     can_join: bool = False
     is_member: bool = False
@@ -64,7 +64,7 @@ class Inspection:
     """The table of a leader's followers."""
 
 
-def field_row(part: Host | Client, field: PartField, text: str, title: str = "") -> InspectorRow:
+def field_row(part: Host | Client, field: PartField, text: Text, title: str = "") -> InspectorRow:
     """Return the inspector's row for a field. If a recording lacks the field, show “unknown”.
 
     The user can click the value if an event has set it.
@@ -72,19 +72,23 @@ def field_row(part: Host | Client, field: PartField, text: str, title: str = "")
     title = title or field.label or field.name
     if not field.is_known(part):
         return InspectorRow(title, UNKNOWN)
-    can_ask = field.fact and text not in _UNSET
+    can_ask = field.fact and str(text) not in _UNSET
     return InspectorRow(title, text, PickedField(part.id, field.name) if can_ask else None)
 
 
-def without_terms(inspection: Inspection, moment: Moment) -> Inspection:
+def shown_inspection(inspection: Inspection, moment: Moment) -> Inspection:
     """Omit what a lesson hides: commits while it asks a question, and terms with the rows about them."""
     if moment.secrecy.shows_only_facts and "commits" not in moment.secrecy.details:
         facts = tuple(row for row in inspection.rows if row.title != "committed")
         inspection = attrs.evolve(inspection, rows=facts)
     if not moment.secrecy.hides_terms:
         return inspection
-    plain = partial(text_without_terms, moment=moment)
-    rows = (attrs.evolve(row, text=plain(row.text)) for row in inspection.rows if plain(row.title))
+    plain = partial(shown_text, moment=moment)
+    rows = (
+        attrs.evolve(row, text=plain(row.text))
+        for row in inspection.rows
+        if plain(field_name(row.title))
+    )
     return attrs.evolve(
         inspection,
         subtitle=plain(inspection.subtitle),
@@ -93,21 +97,22 @@ def without_terms(inspection: Inspection, moment: Moment) -> Inspection:
     )
 
 
-def event_text(moment: Moment, number: int | None, label: str = "Last event") -> str:
-    """Return a sentence about an event. It begins with ``label``.
+def event_text(moment: Moment, number: int | None, label: str = "Last {}") -> Text:
+    """Return a sentence about an event. It begins with ``label``, in which ``{}`` is “event” or “action”.
 
     If there is no event, return "".
     """
     if number is None or number < 0:
         return ""
-    sentence = event_sentence(moment.branch[number], moment.naming)
-    if sentence.startswith(_ACTION):
-        label = label.replace("event", "action")
-    return f"{label}: {sentence.removeprefix(_ACTION)}"
+    record = moment.branch[number]
+    noun = "action" if isinstance(record.event, Acted) else "event"
+    return say(
+        "{label}: {what}.", label=label.format(noun), what=event_clause(record, moment.naming)
+    )
 
 
-def first_lines(texts: Iterable[str]) -> str:
+def first_lines(texts: Iterable[Text]) -> Text:
     """Return the first few texts, one per line. If there are more, the last line says how many."""
     shown = list(texts)
     more = len(shown) - _SHOWN_ENTRIES
-    return "\n".join(shown[:_SHOWN_ENTRIES] + ([f"and {more} more"] if more > 0 else []))
+    return joined("\n", shown[:_SHOWN_ENTRIES] + ([f"and {more} more"] if more > 0 else []))

@@ -30,6 +30,7 @@ from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions.leader_tasks import LeaderTasks
 from raftviz.raft.messages import Message
 from raftviz.raft.phrases import entries_text
+from raftviz.raft.sentences import Text, joined, say
 from raftviz.raft.server import Candidate, Follower, Leader, PreCandidate
 from raftviz.system.plurals import counted
 from raftviz.ui.panels.inspector.cluster_model import inspect_cluster
@@ -157,7 +158,7 @@ def _flight_page(moment: Moment, flight: Flight, state: str, fate: InspectorRow)
         flight_title(flight, moment.naming),
         f"message, {state}",
         tuple(rows),
-        event_text(moment, flight.cause, "Sent after this event"),
+        event_text(moment, flight.cause, "Sent after this {}"),
     )
 
 
@@ -243,13 +244,19 @@ def _inspect_vote(moment: Moment, vote: selection.PickedVote) -> Inspection:
     return Inspection(vote_title(vote, moment.naming), "vote", tuple(rows))
 
 
-def _field_words(message: Message, field: str, naming: Naming) -> str:
+def _field_words(message: Message, field: str, naming: Naming) -> Text:
     if is_unused_field(message, field):
         return NO_VALUE
     value = getattr(message, field)
     if isinstance(value, tuple):
         entries = first_lines(
-            f"{e.text_in(naming)} (index {e.index}, term {e.term})" for e in value
+            say(
+                "{content} (index {index}[, <term> {term}])",
+                content=e.text_in(naming),
+                index=e.index,
+                term=e.term,
+            )
+            for e in value
         )
         return entries or "none (heartbeat)"
     return message_field_text(field, value, naming)
@@ -291,7 +298,7 @@ def inspect_server(moment: Moment, server_id: int) -> Inspection:
     )
 
 
-def _server_subtitle(host: Host, role: str) -> str:
+def _server_subtitle(host: Host, role: str) -> Text:
     if host.refuses:
         return host.refuses
     if host.status is Status.CRASHED:
@@ -299,8 +306,13 @@ def _server_subtitle(host: Host, role: str) -> str:
         return "crashed, with this data on its disk" if durable else "crashed"
     paused = "paused, " if host.status is Status.PAUSED else ""
     role = "role unknown" if "role" in host.unknown else role
-    term = f" in term {host.server.current_term}"
-    return f"{paused}{role}{', term unknown' if 'current_term' in host.unknown else term}"
+    term = say("[ in <term> {term}]", term=host.server.current_term)
+    return say(
+        "{paused}{role}{term}",
+        paused=paused,
+        role=role,
+        term=say(", <term> unknown") if "current_term" in host.unknown else term,
+    )
 
 
 def _server_rows(host: Host, moment: Moment) -> Iterator[InspectorRow]:
@@ -331,21 +343,30 @@ def _server_rows(host: Host, moment: Moment) -> Iterator[InspectorRow]:
         yield _row(host, "machine", values or "empty")
 
 
-def _row(host: Host, field: str, text: str, title: str = "") -> InspectorRow:
+def _row(host: Host, field: str, text: Text, title: str = "") -> InspectorRow:
     return field_row(host, SERVER_FIELDS[field], text, title)
 
 
-def log_words(host: Host) -> str:
+def log_words(host: Host) -> Text:
     """Return what a server's log contains, and the term of its last entry."""
     log = host.server.log
     if not log.last_index:
         return "empty"
     if "entries" in host.unknown:
-        return f"up to entry {log.last_index:,}, term {log.last_term}, contents unknown"
+        return say(
+            "up to entry {last:,}[, <term> {last_term}], contents unknown",
+            last=log.last_index,
+            last_term=log.last_term,
+        )
     last = (
         f" last index {log.last_index:,}," if log.snapshot_index else " last" * (log.last_index > 1)
     )
-    return f"{log_size(log)},{last} term {log.last_term}"
+    return say(
+        "{log_size}[,{last} <term> {last_term}]",
+        log_size=log_size(log),
+        last=last,
+        last_term=log.last_term,
+    )
 
 
 def _role_rows(host: Host, naming: Naming) -> Iterator[InspectorRow]:
@@ -391,11 +412,11 @@ def _task_rows(leader: int, tasks: LeaderTasks, moment: Moment) -> Iterator[Insp
         yield InspectorRow("lease", left)
 
 
-def _disk_words(host: Host) -> str:
+def _disk_words(host: Host) -> Text:
     disk, server = host.disk.durable, host.server
-    missing = []
+    missing: list[Text] = []
     if disk.current_term != server.current_term:
-        missing.append("the term")
+        missing.append(say("the <term>"))
     if disk.voted_for != server.voted_for:
         missing.append("the vote")
     if disk.log.last_index < server.log.last_index or disk.log is not server.log:
@@ -403,11 +424,19 @@ def _disk_words(host: Host) -> str:
         if kept < server.log.last_index:
             missing.append(entries_text(kept + 1, server.log.last_index))
         elif kept < disk.log.last_index:
-            missing.append(f"the deletion of {entries_text(kept + 1, disk.log.last_index)}")
+            missing.append(
+                say(
+                    "the deletion of {entries}", entries=entries_text(kept + 1, disk.log.last_index)
+                )
+            )
     if disk.log.snapshot_index < server.log.snapshot_index:
         missing.append("the snapshot")
-    stored = "term, vote, log and snapshot" if disk.log.snapshot_index else "term, vote and log"
-    state = f"not yet: {', '.join(missing)}" if missing else stored
+    stored = (
+        say("<term>, vote, log and snapshot")
+        if disk.log.snapshot_index
+        else say("<term>, vote and log")
+    )
+    state = say("not yet: {missing}", missing=joined(", ", missing)) if missing else stored
     if host.disk.bad_bits:
-        state += " (damaged)"
-    return f"{state} (disk full)" if host.disk.full else state
+        state = say("{state} (damaged)", state=state)
+    return say("{state} (disk full)", state=state) if host.disk.full else state

@@ -35,7 +35,7 @@ from raftviz.ui.base.widgets.layouts import PageArea, column_layout
 from raftviz.ui.base.widgets.number_input import SpinBox
 from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.inspector.cluster_model import ClusterState, cluster_state
-from raftviz.ui.panels.inspector.inspection import Inspection, without_terms
+from raftviz.ui.panels.inspector.inspection import Inspection, shown_inspection
 from raftviz.ui.panels.inspector.model import inspect
 from raftviz.ui.panels.inspector.tables import FollowerTable, ValueTable
 
@@ -138,17 +138,17 @@ class Inspector(PageArea):
 
         ``marked`` contains the bookmarks of the session.
         """
-        inspection = without_terms(inspect(moment, picked, marked), moment)
+        inspection = shown_inspection(inspect(moment, picked, marked), moment)
         if inspection.is_cluster:
             self.controls.show_state(cluster_state(moment))
         if inspection == self._shown:
             return
         self._shown = inspection
-        self._title.setText(inspection.title)
-        self._subtitle.setText(inspection.subtitle)
+        self._title.setText(str(inspection.title))
+        self._subtitle.setText(str(inspection.subtitle))
         self.values.show_rows(inspection.rows)
         self.followers.show_followers(inspection.followers)
-        self._last.say(inspection.last)
+        self._last.say(str(inspection.last))
         self._last.setVisible(bool(inspection.last))
         self.controls.setVisible(inspection.is_cluster)
         self.how_likely.setVisible(bool(inspection.followers) and not moment.history.is_recording)

@@ -31,7 +31,7 @@ class ValueLabel(QLabel):
 
     def show_row(self, row: InspectorRow) -> None:
         """Show the value of this row of the inspector."""
-        self.setText(row.text)
+        self.setText(str(row.text))
         field = row.field
         if field == self._field:
             return

@@ -9,7 +9,7 @@ from collections.abc import Callable
 import attrs
 
 from raftviz.core.explain.event_text import flight_title, message_words
-from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.session.selection import Picked, PickedClient, PickedMessage, PickedServer
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import selector_of
@@ -23,6 +23,7 @@ from raftviz.core.sim.units import NEVER, in_ms
 from raftviz.raft.addresses import STANDARD_NAMING, name
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.extensions.rules import may_start_election
+from raftviz.raft.sentences import Text, capitalized, say
 from raftviz.raft.server import Candidate, Leader
 from raftviz.raft.state_machine import command_words
 from raftviz.system.immutable import value
@@ -80,20 +81,20 @@ def sentence(following: Next, row: PendingEvent) -> str:
     options = state.network.current_options(following.cluster.options, row.address)
     cluster = attrs.evolve(following.cluster, options=options)
     words = _KINDS[row.kind].sentence(state.hosts[row.address], cluster)
-    return text_without_terms(words, following.moment)
+    return shown_text(words, following.moment)
 
 
 def _arrival(state: State, flight: Flight) -> str:
     words, source, target = message_words(flight.message), name(flight.source), name(flight.target)
     status = state.hosts[flight.target].status if flight.target > 0 else Status.UP
     if status is Status.CRASHED:
-        return f"{words[0].upper()}{words[1:]} from {source} is lost because {target} has crashed."
+        return f"{capitalized(words)} from {source} is lost because {target} has crashed."
     if status is Status.PAUSED:
-        return f"{words[0].upper()}{words[1:]} from {source} arrives at {target}. {target} is paused, so it processes the message later."
+        return f"{capitalized(words)} from {source} arrives at {target}. {target} is paused, so it processes the message later."
     return f"{target} receives {words} from {source}."
 
 
-def _timer(host: Host, cluster: Cluster) -> str:
+def _timer(host: Host, cluster: Cluster) -> Text:
     server, term = host.server, host.server.current_term + 1
     if isinstance(server.role, Leader):
         return f"{name(host.id)}'s heartbeat timer expires. {name(host.id)} sends heartbeats."
@@ -104,9 +105,18 @@ def _timer(host: Host, cluster: Cluster) -> str:
     if not cluster.options.campaign:
         return f"{name(host.id)} times out, but starts no election, because its option “campaign” is off."
     if cluster.options.pre_vote:
-        return f"{name(host.id)} times out and asks who would vote for it in term {term}."
+        return say(
+            "{server} times out and asks who would vote for it[ in <term> {term}].",
+            server=name(host.id),
+            term=term,
+        )
     article = "a new" if isinstance(server.role, Candidate) else "an"
-    return f"{name(host.id)} times out and starts {article} election for term {term}."
+    return say(
+        "{server} times out and starts {article} election[ for <term> {term}].",
+        server=name(host.id),
+        article=article,
+        term=term,
+    )
 
 
 def _batch(host: Host, _: Cluster) -> str:
@@ -132,7 +142,7 @@ class _Kind:
     """A kind of event on a server: its name, its description and the action that runs it."""
 
     name: str
-    sentence: Callable[[Host, Cluster], str]
+    sentence: Callable[[Host, Cluster], Text]
     action: Callable[[int], acts.Action]
 
 

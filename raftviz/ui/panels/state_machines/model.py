@@ -188,7 +188,7 @@ def _row(host: Host, best: Server | None, moment: Moment, index: EventIndex) -> 
         row,
         entry=_entry(server),
         was=_changed(was.replica.values, now.replica.values),
-        changed_by=entries_text(was.last_applied + 1, now.last_applied),
+        changed_by=str(entries_text(was.last_applied + 1, now.last_applied)),
         applied_at=number,
         just_now=number == moment.count - 1,
     )

@@ -10,8 +10,8 @@ from PySide6.QtWidgets import (
     QStyleOptionViewItem,
 )
 
+from raftviz.core.explain.hidden_ideas import shown_story
 from raftviz.core.explain.story import EARLIER, Story, StoryLine
-from raftviz.core.explain.termless_text import story_without_terms
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.session import Session
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
@@ -189,7 +189,7 @@ class StoryView(View):
             self._end, self._visited = moment.count, None
         end = moment_after(moment, min(self._end, moment.known_count))
         is_read = session.milestones.is_near(end.branch, end.count)
-        lines = story_without_terms(story.lines(end), moment) if is_read else []
+        lines = shown_story(story.lines(end), moment) if is_read else []
         self.empty.setText(EMPTY if is_read else READING)
         self.empty.setVisible(not lines)
         self.list.setVisible(bool(lines))

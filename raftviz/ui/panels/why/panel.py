@@ -10,12 +10,12 @@ from PySide6.QtWidgets import QToolButton, QWidget
 from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
 from raftviz.core.explain.causes.field_causes import event_of_field
 from raftviz.core.explain.election_start import is_win, win_of
+from raftviz.core.explain.hidden_ideas import shown_page
 from raftviz.core.explain.pages.message_page import flight_of
 from raftviz.core.explain.pages.navigation import NavigationHistory, breadcrumb_text, subject_at
 from raftviz.core.explain.pages.page import MAX_LINKS_SHOWN, ExplanationPage
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.pages.repetitions import without_repetitions
-from raftviz.core.explain.termless_text import page_without_terms
 from raftviz.core.session.selection import (
     Picked,
     PickedEvent,
@@ -212,7 +212,7 @@ class WhyView(IndexedView[CausalityIndex]):
                 self._most = MAX_LINKS_SHOWN
             self._shown = shown
             page = None if subject is None else build_page(causality, moment, subject, violations)
-            self._show_page(page and page_without_terms(without_repetitions(page), moment))
+            self._show_page(page and shown_page(without_repetitions(page), moment))
         elif self._note.text():
             say(self._note, "" if self.page is not None else NOTHING_YET)
         self._show_breadcrumbs(moment)
@@ -224,7 +224,7 @@ class WhyView(IndexedView[CausalityIndex]):
         for piece in self._pieces:
             piece.setVisible(page is not None)
         if page is not None and self._session is not None:
-            self.answer.say(page.answer)
+            self.answer.say(str(page.answer))
             self._win = _explained_win(self._session.moment, page.subject)
             self._offer.setVisible(self._win is not None)
             self.role.show_steps(page.role_causes, self._most, "")

@@ -10,8 +10,8 @@ from PySide6.QtCore import QEvent, QRect, Qt, Signal
 from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy, QToolButton
 
+from raftviz.core.explain.hidden_ideas import shown_headline
 from raftviz.core.explain.outcomes import moment_headline, silence
-from raftviz.core.explain.termless_text import without_terms
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.history import Moment
 from raftviz.raft.reasons import Explanation
@@ -209,7 +209,7 @@ class ReasonBand(QFrame):
             self._decision, self._silence = None, ""
             self._say(caption)
             return
-        told = without_terms(moment_headline(moment, violations), moment)
+        told = shown_headline(moment_headline(moment, violations), moment)
         self._has_reason = self._has_reason and bool(told.sentence)
         self._mark(is_violation=told.is_violation)
         self._name_section(told.section)

@@ -106,10 +106,10 @@ class StepRow(QFrame):
     def show_step(self, step: PageLink) -> None:
         """Show a cause or an effect in this row."""
         self.step = step
-        say(self._words, step.words)
-        say(self._about, step.about)
+        say(self._words, str(step.words))
+        say(self._about, str(step.about))
         leads = step.target is not None
-        self.setAccessibleName(f"{step.words}. {step.about}" if step.about else step.words)
+        self.setAccessibleName(f"{step.words}. {step.about}" if step.about else str(step.words))
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus if leads else Qt.FocusPolicy.NoFocus)
         self.setProperty("leads", "true" if leads else "false")
         shape = Qt.CursorShape.PointingHandCursor if leads else Qt.CursorShape.ArrowCursor
@@ -204,14 +204,14 @@ class PresentCard(QFrame):
         If the cluster diagram already shows the time right after the explained event, ``here`` is
         True.
         """
-        self.title.say(page.title)
-        say(self._about, page.about)
+        self.title.say(str(page.title))
+        say(self._about, str(page.about))
         self._show_told(page.reasons)
         self.button.setVisible(page.event is not None)
         self.button.setText("This is the current event" if here else "Go to this event")
         set_style_property(self, "broken", page.has_violation)
-        self.setAccessibleName(page.title)
-        self.setAccessibleDescription(" ".join(told.sentence for told in page.reasons))
+        self.setAccessibleName(str(page.title))
+        self.setAccessibleDescription(" ".join(str(told.sentence) for told in page.reasons))
 
     def _show_told(self, told: Iterable[ReasonText]) -> None:
         shown = list(told)
@@ -245,7 +245,7 @@ def _html(told: ReasonText) -> str:
     words = [escape(section) for section in told.sections]
     if told.rule:
         words = [f'<a href="{escape(told.rule)}">{section}</a>' for section in words]
-    sentence = with_words(told.sentence) or "See"
+    sentence = with_words(str(told.sentence)) or "See"
     return f"{sentence}&nbsp; {' · '.join(words)}" if words else sentence
 
 

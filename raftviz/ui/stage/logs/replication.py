@@ -10,6 +10,7 @@ from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.quorum import majority
 from raftviz.raft.rules import RULES, Rules, first_conflict
+from raftviz.raft.sentences import Text, say
 from raftviz.system.immutable import frequent_value
 from raftviz.system.plurals import counted
 
@@ -48,12 +49,23 @@ class ConsistencyCheck:
         """Whether both entries have the same term."""
         return self.found == self.term
 
-    def words(self, naming: Naming) -> str:
+    def words(self, naming: Naming) -> Text:
         """Describe the check in sentences."""
-        leader, follower = naming.name(self.leader), naming.name(self.follower)
-        found = "no such entry" if self.found is None else f"an entry from term {self.found}"
-        asked = f"Consistency check: entry {self.index} of {leader} is from term {self.term}"
-        return f"{asked}, and {follower} had {found}."
+        leader, follower = naming.mention(self.leader), naming.mention(self.follower)
+        found = (
+            "no such entry"
+            if self.found is None
+            else say("an entry[ from <term> {found}]", found=self.found)
+        )
+        asked = say(
+            "Consistency check: {index:entry} of {leader} is[ from <term> {term}]",
+            index=self.index,
+            leader=leader,
+            term=self.term,
+        )
+        return say(
+            "{asked}, and {follower} had {found}.", asked=asked, follower=follower, found=found
+        )
 
 
 @frequent_value
@@ -87,21 +99,45 @@ class CopyTally:
             index -= 1
         return index
 
-    def words(self, index: int, naming: Naming) -> str:
+    def words(self, index: int, naming: Naming) -> Text:
         """Say why an entry is not committed yet."""
-        name, copies = naming.name(self.leader), self.copies(index)
+        name, copies = naming.mention(self.leader), self.copies(index)
         if self.is_old(index):
             rule = "must not" if self.has_bug else "cannot"
-            origin = f"it is from term {self.log.term_at(index)}, not {self.term}"
-            return f"{name} {rule} commit entry {index} by counting copies: {origin}."
+            origin = say(
+                "it is[ from <term> {term_at}], not {term}",
+                term_at=self.log.term_at(index),
+                term=self.term,
+            )
+            return say(
+                "{name} {rule} commit {index:entry} by counting copies: {origin}.",
+                name=name,
+                rule=rule,
+                index=index,
+                origin=origin,
+            )
         needs = "correct Raft needs" if self.has_bug else "needs"
         if len(copies) == 1:
             count = copies[0][0]
             known = f"knows of {counted(count, 'copy')}" if count else "waits for the first copy"
-            return f"{name} {known} of entry {index}, and {needs}\N{NO-BREAK SPACE}{copies[0][1]}."
+            return say(
+                "{name} {known} of {index:entry}, and {needs}{copies}.",
+                name=name,
+                known=known,
+                index=index,
+                needs=needs,
+                copies=copies[0][1],
+            )
         (old, old_needed), (new, new_needed) = copies
         known = f"{old} old and {new} new members with entry {index}"
-        return f"{name} knows of {known}, and {needs} {old_needed} and {new_needed}."
+        return say(
+            "{name} knows of {known}, and {needs} {old_needed} and {new_needed}.",
+            name=name,
+            known=known,
+            needs=needs,
+            old_needed=old_needed,
+            new_needed=new_needed,
+        )
 
 
 def arrival_of(moment: Moment, flight: Flight, host: Host) -> ArrivingEntries | None:

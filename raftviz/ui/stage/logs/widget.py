@@ -13,9 +13,10 @@ from PySide6.QtGui import (
     QWheelEvent,
 )
 
-from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.selection import Picked, PickedEntry, PickedServer, server_of
+from raftviz.raft.sentences import joined
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.qt.hover import show_clickable
@@ -404,7 +405,7 @@ class LogsView(PaintedArea):
         table, grid, frame = self.table, self._grid, self._frame
         if table is None or grid is None or frame is None:
             return []
-        plain, things = partial(text_without_terms, moment=frame.state.moment), []
+        plain, things = partial(shown_text, moment=frame.state.moment), []
         for at in grid.places.visible:
             row = table.rows[at]
             pick = partial(self._pick, PickedServer(row.server))
@@ -438,12 +439,12 @@ class LogsView(PaintedArea):
                 row_words(state, table.rows[at]) if at is not None and x < grid.shape.left else ""
             )
         elif at is None:
-            words = "\n".join(copies_words(table, column.first, state.moment.naming))
+            words = joined("\n", copies_words(table, column.first, state.moment.naming))
         elif column.is_fold and column.first > table.rows[at].body.log.snapshot_index:
             words = f"Entries {column.first} to {column.last} are folded. Scroll to see them."
         else:
             words = cell_words(state, table, table.rows[at], column.first)
-        return self.answers.words(self._found(position), text_without_terms(words, state.moment))
+        return self.answers.words(self._found(position), shown_text(words, state.moment))
 
 
 def _key_of(picked: Picked) -> tuple[int | None, int]:

@@ -6,6 +6,7 @@ from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
+from raftviz.raft.sentences import Phrase, Text, joined, paragraph, say
 from raftviz.raft.state_machine import command_words
 from raftviz.ui.stage.logs.focus import shown_log
 from raftviz.ui.stage.logs.model import LogRow, LogsTable, durable_index, leaders_of, snapshot_state
@@ -27,10 +28,10 @@ def table_words(state: StageState, table: LogsTable) -> str:
         else f"{naming.name(tally.leader)} is an old leader. Its own entry {tally.next_to_commit} is not committed."
         for tally in table.tallies
     ]
-    return " ".join((words, *counts))
+    return str(paragraph(words, *counts))
 
 
-def row_words(state: StageState, row: LogRow) -> str:
+def row_words(state: StageState, row: LogRow) -> Text:
     """Describe a server in one line: its status, its term, and how much of its log is committed."""
     if state.moment.secrecy.viewpoint:
         return item_lines(state.moment, 0, PickedServer(row.server))
@@ -43,17 +44,27 @@ def row_words(state: StageState, row: LogRow) -> str:
     last = value_or_unknown(host, "log", row.body.log.last_index)
     commit = value_or_unknown(host, "commit_index", server.commit_index)
     applied = value_or_unknown(host, "last_applied", server.last_applied)
-    words = f"{row.head.name}: {what}, term {term}, last entry {last}, commit_index {commit}, last_applied {applied}"
+    words = say(
+        "{name}: {what}[, <term> {term}], last {last:entry}, commit_index {commit}, last_applied "
+        "{applied}",
+        name=row.head.name,
+        what=what,
+        term=term,
+        last=last,
+        commit=commit,
+        applied=applied,
+    )
     pointers = dict(row.body.pointers)
     if pointers.keys() - {"commit_index"}:
         match, following = pointers.get("match_index", UNKNOWN), pointers.get("next_index", UNKNOWN)
-        words += (
-            f"\nThe leader stores for {row.head.name}: match_index {match}, next_index {following}"
+        stored = (
+            f"The leader stores for {row.head.name}: match_index {match}, next_index {following}"
         )
+        return joined("\n", (words, stored))
     return words
 
 
-def cell_words(state: StageState, table: LogsTable, row: LogRow, index: int) -> str:
+def cell_words(state: StageState, table: LogsTable, row: LogRow, index: int) -> Text:
     """Describe the place of an index in a row. If nothing is there, return an empty text."""
     if table.you:
         from raftviz.core.explain.viewpoint_text import seen_entry_text  # noqa: PLC0415 - only needed for decisions
@@ -73,19 +84,28 @@ def cell_words(state: StageState, table: LogsTable, row: LogRow, index: int) -> 
     deletion, check = table.focus.deletion, table.focus.check
     if deletion and deletion.server == row.server and index >= deletion.first:
         for entry in deletion.log.slice(index, index):
-            lines.append(f"Just deleted from the log of {name}: {_title(entry, naming)}.")
+            lines.append(
+                say(
+                    "Just deleted from the log of {name}: {title}.",
+                    name=name,
+                    title=_title(entry, naming),
+                )
+            )
     if check and check.index == index and row.server in (check.leader, check.follower):
         lines.append(check.words(naming))
     for arrival in row.arrivals:
-        leader = naming.name(arrival.leader)
+        leader = naming.mention(arrival.leader)
         if 0 < arrival.conflict <= index <= log.last_index:
-            lines.append(f"A request from {leader} will delete this entry.")
+            lines.append(say("A request from {leader} will delete this entry.", leader=leader))
         coming = (entry for entry in arrival.entries if entry.index == index)
-        lines += [f"On its way from {leader}: {_title(entry, naming)}." for entry in coming]
-    return "\n".join((*dict.fromkeys(lines), *copies_words(table, index, naming, row.server)))
+        lines += [
+            say("On its way from {leader}: {title}.", leader=leader, title=_title(entry, naming))
+            for entry in coming
+        ]
+    return joined("\n", (*dict.fromkeys(lines), *copies_words(table, index, naming, row.server)))
 
 
-def copies_words(table: LogsTable, index: int, naming: Naming, leader: int = 0) -> list[str]:
+def copies_words(table: LogsTable, index: int, naming: Naming, leader: int = 0) -> list[Text]:
     """Say what this leader, or each leader, knows about the copies of its entry at ``index``."""
     return [
         tally.words(index, naming)
@@ -94,18 +114,18 @@ def copies_words(table: LogsTable, index: int, naming: Naming, leader: int = 0) 
     ]
 
 
-def entry_words(entry: Entry, naming: Naming) -> str:
+def entry_words(entry: Entry, naming: Naming) -> Phrase:
     """Describe a log entry in a few words, without its index."""
     changes = "" if entry.configuration is None else "members "
     words = command_words(entry.text) if entry.command is not None else entry.text_in(naming)
-    return f"term {entry.term}, {changes}{words}"
+    return say("[<term> {term}, ]{changes}{words}", term=entry.term, changes=changes, words=words)
 
 
-def _title(entry: Entry, naming: Naming) -> str:
-    return f"Entry {entry.index}, {entry_words(entry, naming)}"
+def _title(entry: Entry, naming: Naming) -> Text:
+    return say("{index:Entry}, {entry}", index=entry.index, entry=entry_words(entry, naming))
 
 
-def _entry_lines(state: StageState, host: Host, entry: Entry) -> list[str]:
+def _entry_lines(state: StageState, host: Host, entry: Entry) -> list[Text]:
     naming, index, server = state.moment.naming, entry.index, host.server
     lines, concludes = [_title(entry, naming)], not state.moment.secrecy.shows_only_facts
     if "commits" in state.details:
@@ -120,28 +140,39 @@ def _entry_lines(state: StageState, host: Host, entry: Entry) -> list[str]:
     for leader in leaders_of(state.cluster.hosts)[:1] if concludes else ():
         term = leader.server.log.term_at(index)
         if index > leader.server.log.snapshot_index and term != entry.term:
-            held = "no entry" if term is None else f"an entry from term {term}"
-            lines.append(f"The leader {naming.name(leader.id)} has {held} at this index.")
+            held = "no entry" if term is None else say("an entry[ from <term> {term}]", term=term)
+            lines.append(
+                say(
+                    "The leader {leader} has {held} at this index.",
+                    leader=naming.mention(leader.id),
+                    held=held,
+                )
+            )
     if server.last_applied < index <= server.commit_index and "last_applied" not in host.unknown:
-        lines.append(f"{naming.name(host.id)} has not applied the entry yet.")
+        lines.append(say("{server} has not applied the entry yet.", server=naming.mention(host.id)))
     return lines
 
 
-def _commit_words(state: StageState, host: Host, entry: Entry) -> str:
+def _commit_words(state: StageState, host: Host, entry: Entry) -> Text:
     """Say whether an entry is committed, and which servers know this."""
     hosts, index = state.cluster.hosts.values(), entry.index
-    knowing = ", ".join(
-        state.moment.naming.name(other_host.id)
-        for other_host in hosts
-        if index <= other_host.server.commit_index
-        and shown_log(other_host).slice(index, index) == (entry,)
+    knowing = joined(
+        ", ",
+        (
+            state.moment.naming.mention(other_host.id)
+            for other_host in hosts
+            if index <= other_host.server.commit_index
+            and shown_log(other_host).slice(index, index) == (entry,)
+        ),
     )
     if index <= state.moment.committed.last_index_in(shown_log(host)):
         if knowing:
-            return f"Committed. Servers that know about the commit: {knowing}."
+            return say("Committed. Servers that know about the commit: {knowing}.", knowing=knowing)
         return "Committed, but no running server knows about the commit."
     if knowing:
-        return f"Not committed. Servers that treat the entry as committed: {knowing}."
+        return say(
+            "Not committed. Servers that treat the entry as committed: {knowing}.", knowing=knowing
+        )
     if all("commit_index" not in other_host.unknown for other_host in hosts):
         return "Not committed."
     return "The recording does not show whether the entry is committed."

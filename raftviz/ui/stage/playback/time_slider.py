@@ -5,8 +5,8 @@ from PySide6.QtGui import QColor, QKeyEvent, QMouseEvent, QPainter, QPaintEvent,
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from raftviz.core.explain.facts import is_told
+from raftviz.core.explain.hidden_ideas import shown_headline
 from raftviz.core.explain.outcomes import moment_headline
-from raftviz.core.explain.termless_text import without_terms
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
 from raftviz.core.sim.host import Host
@@ -119,7 +119,7 @@ class TimeSlider(QWidget):
     def _sentence(self, mark: Milestone) -> str:
         session = self._controller.session
         moment = moment_after(session.moment, mark.number + 1)
-        return without_terms(moment_headline(moment, session.known_violations), moment).sentence
+        return shown_headline(moment_headline(moment, session.known_violations), moment).sentence
 
     # Paint
 

@@ -1,11 +1,12 @@
 """The texts of the field in which the user types a request."""
 
-from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.partition import partition_sides
 from raftviz.core.sim.members import cluster_at
+from raftviz.raft.sentences import Text, joined, say
 from raftviz.raft.server import Leader, role_name
 
 BOTH_SIDES = "Clients can reach all servers, on both sides of the partition."
@@ -37,17 +38,22 @@ def target_note(moment: Moment, server: int) -> str:
     for side in () if moment.secrecy.hides_conclusions else sides:
         hosts = {other_server: moment.state.hosts[other_server] for other_server in side.servers}
         if side.can_commit and leader_of(hosts) is None:
-            names = moment.naming.names(side.servers)
+            names = moment.naming.mentions(side.servers)
             sentences.append(
-                f"The side with {names} has no leader yet. Press ▶ to let it elect one."
+                say(
+                    "The side with {names} has no leader yet. Press ▶ to let it elect one.",
+                    names=names,
+                )
             )
-    return text_without_terms(" ".join(sentences), moment)
+    return shown_text(joined(" ", sentences), moment)
 
 
-def _about_server(moment: Moment, host: Host) -> str:
-    name = moment.naming.name(host.id)
+def _about_server(moment: Moment, host: Host) -> Text:
+    name = moment.naming.mention(host.id)
     if not host.is_up:
-        return f"{name} is not running, so the client will try another server."
+        return say("{name} is not running, so the client will try another server.", name=name)
     if isinstance(host.server.role, Leader):
-        return f"{name} is the leader of term {host.server.current_term}."
-    return f"{name} is not a leader. For a write, the client must find the leader."
+        return say(
+            "{name} is the leader[ of <term> {term}].", name=name, term=host.server.current_term
+        )
+    return say("{name} is not a leader. For a write, the client must find the leader.", name=name)

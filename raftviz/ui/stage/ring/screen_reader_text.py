@@ -4,8 +4,8 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from raftviz.core.explain.bug_text import bug_sentence
+from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.outcomes import moment_headline
-from raftviz.core.explain.termless_text import text_without_terms
 from raftviz.core.explain.tooltips import HIDDEN_BUG, item_lines
 from raftviz.core.session.selection import Picked, PickedMessage
 from raftviz.core.sim.history import Moment
@@ -14,6 +14,7 @@ from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.links.partition import side_members_at
 from raftviz.raft.addresses import Naming
 from raftviz.raft.messages import message_name
+from raftviz.raft.sentences import Text, joined, say
 from raftviz.raft.server import role_name
 from raftviz.system.plurals import counted
 from raftviz.ui.base.qt.accessibility import Thing
@@ -29,9 +30,15 @@ def summary(moment: Moment) -> str:
     if viewpoint := moment.secrecy.viewpoint:
         you = f"You are {moment.naming.name(viewpoint.server)}, and see only what it knows."
         return f"{counted(len(hosts), 'server')}. {you} {moment_headline(moment, ()).sentence}"
-    parts = [f"{counted(len(hosts), 'server')}."]
+    parts: list[Text] = [
+        say("{count} <servers>." if len(hosts) > 1 else "{count} server.", count=len(hosts))
+    ]
     parts += [
-        f"{moment.naming.name(host.id)} is the leader of term {host.server.current_term}."
+        say(
+            "{server} is the leader[ of <term> {term}].",
+            server=moment.naming.mention(host.id),
+            term=host.server.current_term,
+        )
         for host in hosts
         if host.is_up and role_name(host.server) == "leader" and "current_term" not in host.unknown
     ]
@@ -40,10 +47,10 @@ def summary(moment: Moment) -> str:
         parts.append(bug_sentence(moment))
     elif moment.hides_bug:
         parts.append(HIDDEN_BUG)
-    return text_without_terms(" ".join(parts), moment)
+    return shown_text(joined(" ", parts), moment)
 
 
-def _state_words(moment: Moment) -> Iterator[str]:
+def _state_words(moment: Moment) -> Iterator[Text]:
     """Yield sentences about servers that do not run or do not vote, and about changing members."""
     hosts, sides = moment.state.hosts, side_members_at(moment)
     members = {server: side.configuration for server, side in sides.items()}
@@ -55,11 +62,19 @@ def _state_words(moment: Moment) -> Iterator[str]:
         ([s for s in members if s not in members[s].members], "is not a member", "are not members"),
     ):
         if those:
-            yield f"{moment.naming.names(those)} {singular if len(those) == 1 else plural}."
+            yield say(
+                "{those} {singular}.",
+                those=moment.naming.mentions(those),
+                singular=singular if len(those) == 1 else plural,
+            )
     changes = [(side.old_voters, side.configuration.voters) for side in sides.values()]
     for old, new in dict.fromkeys(changes):
         if old:
-            yield f"The members change from {moment.naming.names(old)} to {moment.naming.names(new)}."
+            yield say(
+                "The members change from {old} to {new}.",
+                old=moment.naming.mentions(old),
+                new=moment.naming.mentions(new),
+            )
 
 
 def accessible_things(
@@ -98,16 +113,26 @@ def accessible_things(
         sign, picked = signs.get(number), PickedMessage(number)
         _, *rest = item_lines(moment, time_us, picked).split("\n")
         says = sign.way.look.says if sign and not sign.face.is_routine else ""
-        words = "\n".join(
-            [_message_name(flight, moment.naming), *[f"“{says}”"] * bool(says), *rest]
+        words = joined(
+            "\n", [_message_name(flight, moment.naming), *[f"“{says}”"] * bool(says), *rest]
         )
         box = sign.box if sign else Box.around(*picture.plan.center(flight.source), 4, 4)
-        yield thing(picked, text_without_terms(words, moment), box)
+        yield thing(picked, shown_text(words, moment), box)
 
 
-def _message_name(flight: Flight, naming: Naming) -> str:
+def _message_name(flight: Flight, naming: Naming) -> Text:
     held = ", held" if isinstance(flight, HeldFlight) else ""
     term = getattr(flight.message, "term", None)
-    in_term = "" if term is None else f", term {term}"
-    ends = f"from {naming.name(flight.source)} to {naming.name(flight.target)}"
-    return f"{message_name(flight.message)} {ends}{in_term}{held}"
+    in_term = "" if term is None else say("[, <term> {term}]", term=term)
+    ends = say(
+        "from {source} to {target}",
+        source=naming.mention(flight.source),
+        target=naming.mention(flight.target),
+    )
+    return say(
+        "{message_name} {ends}{in_term}{held}",
+        message_name=message_name(flight.message),
+        ends=ends,
+        in_term=in_term,
+        held=held,
+    )

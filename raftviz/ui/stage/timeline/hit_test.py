@@ -12,6 +12,7 @@ from raftviz.core.sim.events import Acted, Lost
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
+from raftviz.raft.sentences import Phrase, Text, joined, say
 from raftviz.system.immutable import value
 from raftviz.ui.base.theme.event_codes import DOWN, ROLE_WORDS, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
@@ -112,7 +113,7 @@ def _distance(some: Arrows, pointer: Pointer) -> np.ndarray[tuple[int], np.dtype
 # Describe messages and events for tooltips
 
 
-def leg_words(index: TimelineIndex, row: int, head_us: int) -> str:
+def leg_words(index: TimelineIndex, row: int, head_us: int) -> Text:
     """Describe a message: its content, sender, receiver, times, and what happened to it."""
     flight = flight_of(index, row)
     ended = index.legs.value(row, "ended")
@@ -122,12 +123,18 @@ def leg_words(index: TimelineIndex, row: int, head_us: int) -> str:
     if "sent_us" not in flight.unknown:
         lines.append(f"Sent{when('at', flight.sent_us)}")
     end = when("at", index.legs.value(row, "end"))
-    receiver = index.history.naming.name(flight.target)
+    receiver = index.history.naming.mention(flight.target)
     match fate:
         case MessageFate.ARRIVED:
             lines.append(f"Received{end}")
         case MessageFate.WAITS:
-            lines.append(f"Arrived{end}. {receiver} is paused and has not read the message yet.")
+            lines.append(
+                say(
+                    "Arrived{end}. {receiver} is paused and has not read the message yet.",
+                    end=end,
+                    receiver=receiver,
+                )
+            )
         case MessageFate.LOST:
             lines.append(f"Lost{end}: {_why_lost(index.branch[ended], receiver)}")
         case MessageFate.UNTOLD:
@@ -137,7 +144,7 @@ def leg_words(index: TimelineIndex, row: int, head_us: int) -> str:
         case MessageFate.FLYING:
             state = "Still held" if index.legs.value(row, "held") else "Not delivered yet"
             lines.append(f"{state}{when('at', head_us)}")
-    return "\n".join(lines)
+    return joined("\n", lines)
 
 
 def _sent_on(index: TimelineIndex, row: int) -> str:
@@ -167,17 +174,18 @@ def flight_of(index: TimelineIndex, row: int) -> Flight:
     return next(flight for flight in record.flights if flight.id == flight_id)
 
 
-def _why_lost(record: Record, receiver: str) -> str:
+def _why_lost(record: Record, receiver: Text) -> Text:
     why = record.event.why if isinstance(record.event, Lost) else ""
-    return {
+    causes: dict[str, Text] = {
         "loss": "the network lost the message",
         "cut": "the link was cut",
-        "crashed": f"{receiver} had crashed",
+        "crashed": say("{receiver} had crashed", receiver=receiver),
         "dropped": "an action dropped the message",
-    }.get(why, why or "unknown reason")
+    }
+    return causes.get(why, why or "unknown reason")
 
 
-def mark_words(index: TimelineIndex, mark: ActionMark) -> str:
+def mark_words(index: TimelineIndex, mark: ActionMark) -> Text:
     """Describe an action and the message that it concerns."""
     record = index.branch[mark.event]
     event = record.event
@@ -192,12 +200,12 @@ def mark_words(index: TimelineIndex, mark: ActionMark) -> str:
     return event_words(event, record.part, naming=index.history.naming)
 
 
-def mark_tip(index: TimelineIndex, mark: ActionMark) -> str:
+def mark_tip(index: TimelineIndex, mark: ActionMark) -> Text:
     """Return the tooltip of an action: what happened, when, and the effect on a server."""
     record = index.branch[mark.event]
-    reasons = [because.sentence for because in record.because]
+    reasons = [because.phrase for because in record.because]
     when = index.history.times.when("at", record.time_us)
-    return "\n".join([f"{mark_words(index, mark)}{when}", *reasons])
+    return joined("\n", [Phrase((mark_words(index, mark), when)), *reasons])
 
 
 def split_words(index: TimelineIndex, split: Split) -> str:
@@ -211,25 +219,44 @@ def _host_of(index: TimelineIndex, band: Band) -> Host:
     return index.history.host_at(index.branch, band.lane, band.event + 1)
 
 
-def band_words(index: TimelineIndex, band: Band) -> str:
+def band_words(index: TimelineIndex, band: Band) -> Text:
     """Describe a part of a server's line: the server's role, term and status, and why this part begins."""
-    who, times = index.history.naming.name(band.lane), index.history.times
+    who, times = index.history.naming.mention(band.lane), index.history.times
     since, at = times.when("since", band.start_us), times.when("at", band.start_us)
     host = _host_of(index, band)
     if band.status in DOWN and "durable" in host.unknown:
-        return f"{who}: {host.status_word}{since if index.history.is_from_logs else at}"
+        return say(
+            "{who}: {status_word}{since}",
+            who=who,
+            status_word=host.status_word,
+            since=since if index.history.is_from_logs else at,
+        )
     if band.status in DOWN:
-        return f"{who}: {host.status_word}{at}. The term on its disk is {band.term}."
+        return say(
+            "{who}: {status_word}{at}. The <term> on its disk is {term}.",
+            who=who,
+            status_word=host.status_word,
+            at=at,
+            term=band.term,
+        )
     if band.status == StatusCode.UNKNOWN:
-        return f"{who}: no data in the recording{since}"
+        return say("{who}: no data in the recording{since}", who=who, since=since)
     role = ROLE_WORDS[RoleCode(band.role)]
     paused = ", paused" if band.status == StatusCode.PAUSED else ""
     term = value_or_unknown(host, "current_term", band.term)
-    title = f"{who}: {role}, term {term}{paused}{',' * bool(since)}{since}"
+    title = say(
+        "{who}: {role}[, <term> {term}]{paused}{comma}{since}",
+        who=who,
+        role=role,
+        term=term,
+        paused=paused,
+        comma="," * bool(since),
+        since=since,
+    )
     if band.event < 0:
         return title
-    reasons = (because.sentence for because in index.branch[band.event].because)
-    return "\n".join([title, *reasons])
+    reasons = (because.phrase for because in index.branch[band.event].because)
+    return joined("\n", [title, *reasons])
 
 
 _MAX_CHARACTERS = 32
@@ -246,9 +273,13 @@ class EarlierAction:
     when: str
 
     @property
-    def tip(self) -> str:
+    def tip(self) -> Text:
         """The tooltip of the label."""
-        return f"{self.words}{self.when}\nClick to go to the time just before this action"
+        return say(
+            "{words}{when}\nClick to go to the time just before this action",
+            words=self.words,
+            when=self.when,
+        )
 
 
 def earlier_action(
@@ -263,7 +294,9 @@ def earlier_action(
     if row < 0 or times[row] <= 0:
         return None
     event, time_us = index.marks.value(row, "event"), index.marks.value(row, "time")
-    words = mark_words(index, ActionMark(scale.x(time_us), index.marks.value(row, "lane"), event))
+    words = str(
+        mark_words(index, ActionMark(scale.x(time_us), index.marks.value(row, "lane"), event))
+    )
     text = f"◀ {shorten(words, _MAX_CHARACTERS, placeholder=' …')}"
     high = min(sizes.height, lanes.strip)
     box = Box(2, lanes.y(0) - high / 2, sizes.measure(text) + 10 * sizes.unit, high)

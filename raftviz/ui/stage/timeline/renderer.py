@@ -13,6 +13,7 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import NEVER
+from raftviz.raft.sentences import Text, joined
 from raftviz.ui.base.theme.chart_style import Style, colored, paint_selection, pen
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
@@ -104,7 +105,9 @@ def placed_labels(
     told |= {earlier.event} if earlier else set()
     marks = [mark for mark in picture.marks if mark.event not in told]
     said = [labels.Saying.of_violation(violation, scale) for violation in violations]
-    said += [labels.Saying(mark.x, mark.lane, hit_test.mark_words(index, mark)) for mark in marks]
+    said += [
+        labels.Saying(mark.x, mark.lane, str(hit_test.mark_words(index, mark))) for mark in marks
+    ]
     sizes = _label_sizes(style.font, style)
     flags = picture.flags.boxes(lanes)
     return pills, labels.placed_words(said, lanes, scale.width, sizes, pills, flags)
@@ -358,7 +361,7 @@ class TimelineRenderer:
             return Spot(time_us)
         return Spot(self.index.branch[event].time_us, event, flight=flight)
 
-    def accessible_items(self, moment: Moment) -> Iterator[tuple[Hashable, str, Box, Found]]:
+    def accessible_items(self, moment: Moment) -> Iterator[tuple[Hashable, Text, Box, Found]]:
         """Yield everything that a screen reader can select.
 
         Each result has a key, a description, a rectangle and the item.
@@ -385,7 +388,7 @@ class TimelineRenderer:
             words = branches_and_bookmarks.track_words(track.other)
             yield ("branch", track.branch.number), words, track.label, track
 
-    def words_at(self, x: float, y: float, moment: Moment) -> str:
+    def words_at(self, x: float, y: float, moment: Moment) -> Text:
         """Return the tooltip for a position. The tooltip describes the item or the server at this position.
 
         In an empty area, return an empty text.
@@ -394,6 +397,7 @@ class TimelineRenderer:
         if found is None and x >= self.style.gutter and y < self.picture.lanes.bottom:
             at = self._pointer(x, y)
             found = hit_test.band_at(self.picture, at) or hit_test.split_at(self.picture, at)
+        words: Text
         match None if self._is_hidden(found, moment) else found:
             case branches_and_bookmarks.FlagSign(marked=marked):
                 words = bookmarks_text(marked, self.picture.times)
@@ -417,6 +421,6 @@ class TimelineRenderer:
         return hit_test.Pointer(x - self.style.gutter, y, 5.0 * self.style.unit)
 
 
-def _told(tip: str, moment: Moment) -> str:
+def _told(tip: Text, moment: Moment) -> Text:
     """Return a tooltip. While a question is asked, omit the reasons, which follow its first line."""
-    return tip.partition("\n")[0] if moment.secrecy.shows_only_facts else tip
+    return joined("\n", [tip]).items[0] if moment.secrecy.shows_only_facts else tip

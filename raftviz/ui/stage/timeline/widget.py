@@ -8,7 +8,7 @@ import attrs
 from PySide6.QtCore import QEvent, QPointF, QRectF, Qt, QTimer, Signal
 from PySide6.QtGui import QColor, QMouseEvent, QPainter, QResizeEvent
 
-from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_index import SLICE, Indexes
@@ -421,7 +421,7 @@ class TimelineView(TimeChart):
         sheet = self._shown()
         if sheet is None or self._moment is None:
             return []
-        plain = partial(text_without_terms, moment=self._moment)
+        plain = partial(shown_text, moment=self._moment)
         return [
             Thing(
                 key,
@@ -438,7 +438,7 @@ class TimelineView(TimeChart):
         if sheet is None or self._moment is None:
             return ""
         words = sheet.words_at(position.x(), position.y(), self._moment)
-        return text_without_terms(words, self._moment)
+        return shown_text(words, self._moment)
 
     def _is_free(self, at: QPointF) -> bool:
         """Return whether there is nothing to select at a position.

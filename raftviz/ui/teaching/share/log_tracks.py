@@ -182,7 +182,7 @@ class LogTracks:
     def _about(self, entry: Entry, state: str) -> str:
         words = entry_words(entry, self._stretch.history.naming)
         has_terms = self._table is not None and "terms" in self._table.details
-        return (words if has_terms else words.partition(", ")[2]) + state
+        return str(words if has_terms else words.without("terms")) + state
 
     def _motion(self, motion: Motion) -> tuple[object, ...]:
         """Return the kind, the start, the distance, and the duration of a flight."""

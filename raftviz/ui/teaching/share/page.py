@@ -17,8 +17,8 @@ import attrs
 from markdown_it.tree import SyntaxTreeNode
 from PySide6.QtGui import QFont
 
+from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.pages.page_builder import violation_page
-from raftviz.core.explain.termless_text import text_without_terms
 from raftviz.core.properties.properties import FIGURE_3, Violation
 from raftviz.core.reference.variant_pages import story_of
 from raftviz.core.session.auto_speed import speed_changes
@@ -287,23 +287,23 @@ def _violation_cards(stretch: Stretch, secrecy: Secrecy) -> Iterator[dict[str, A
         moment = stretch.moment(violation.event + 1)
         page = violation_page(moment, PickedViolation(0), violation)
         causes = [
-            (link.words, *_place(stretch, stretch.moment(link.target.number + 1)))
+            (str(link.words), *_place(stretch, stretch.moment(link.target.number + 1)))
             if isinstance(link.target, PickedEvent) and link.target.number >= stretch.start.count
-            else (link.words,)
+            else (str(link.words),)
             for link in page.causes
             if link.target
         ]
         reasons = [
             f"{reason.sentence} ({', '.join(reason.sections)})"
             if reason.sections
-            else reason.sentence
+            else str(reason.sentence)
             for reason in page.reasons[:2]
         ]
-        title = page.title
+        title = str(page.title)
         if secrecy.hides_terms:
             secret = stretch.moment(moment.count, secrecy)
-            title = title.replace(violation.property.title, secrecy.property_name(title))
-            reasons, causes = [text_without_terms(violation.explanation, secret)], []
+            title = f"{secrecy.property_name(violation.property.title)} is violated"
+            reasons, causes = [shown_text(violation.account, secret)], []
         yield {
             "at": _place(stretch, moment),
             "title": title,

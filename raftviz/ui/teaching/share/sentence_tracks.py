@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 import attrs
 
 from raftviz.core.explain.decision_steps import decision_line
+from raftviz.core.explain.hidden_ideas import shown_headline, shown_text
 from raftviz.core.explain.outcomes import Headline, milestone_headline, moment_headline, silence
 from raftviz.core.explain.story import EARLIER, Story, StoryLine
-from raftviz.core.explain.termless_text import text_without_terms, without_terms
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind
@@ -17,6 +17,7 @@ from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.messages import InstallSnapshotRequest
 from raftviz.raft.reasons import ALREADY_DURABLE, HEAR_HEARTBEAT, NOTHING_NEW, SEND_HEARTBEAT
+from raftviz.raft.sentences import Text, paragraph
 from raftviz.ui.teaching.share.drawings import Table, Track
 
 MOST_DECISIONS = 5_000
@@ -117,16 +118,16 @@ class SentenceTracks:
             told = moment_headline(moment, violated)
         else:
             told = milestone_headline(moment, self._by_count.get(moment.count))
-        details = " ".join([explanation.sentence for explanation in last.because]) if last else ""
+        details: Text = paragraph(*[because.phrase for because in last.because]) if last else ""
         if not secrecy.shows_terms:
-            told, details = without_terms(told, moment), text_without_terms(details, moment)
+            told, details = shown_headline(told, moment), shown_text(details, moment)
             has_steps = False
         level = notability(last) if last else Notability.ROUTINE
         return (
             Notability.VIOLATION if told.is_violation else level,
             number(told.sentence),
             number(told.section),
-            number(details),
+            number(str(details)),
             number(decision_line(moment)) if has_steps and last else 0,
         )
 
@@ -141,9 +142,9 @@ class SentenceTracks:
                 heading = None if secrecy.hides_terms else line
             elif line.number >= stretch.start.count and not line.is_violation:
                 moment = stretch.moment(line.number + 1, secrecy)
-                text = without_terms(Headline(line.text, ""), moment).sentence
+                phrase = shown_headline(Headline(line.phrase, ""), moment).phrase
                 yield from (heading,) if heading else ()
-                yield attrs.evolve(line, text=text)
+                yield attrs.evolve(line, phrase=phrase)
                 heading = None
 
     def _lines(self, moment: Moment) -> list[StoryLine]:

@@ -3,10 +3,11 @@
 from collections.abc import Iterator, Sequence
 from enum import Enum, auto
 
-from raftviz.core.explain.termless_text import text_without_terms
+from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.properties.properties import PROPERTIES
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import US_PER_MS, ms_words
+from raftviz.raft.sentences import say
 from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 from raftviz.tools.futures.outcome import Fate, Outcome
@@ -88,7 +89,9 @@ def followed_words(followed: FollowedEntry | FollowedCommand, moment: Moment) ->
     """Return the name of a followed entry or command."""
     if isinstance(followed, FollowedCommand):
         return f"the command {followed.text}"
-    return text_without_terms(f"entry {followed.index} of term {followed.term}", moment)
+    return shown_text(
+        say("{index:entry}[ of <term> {term}]", index=followed.index, term=followed.term), moment
+    )
 
 
 def sections_of(

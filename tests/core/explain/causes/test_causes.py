@@ -15,7 +15,9 @@ from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Log
 from raftviz.raft.reasons import Reason
+from raftviz.raft.sentences import say
 from raftviz.raft.server import Persistent
+from tests.as_text import as_text
 from tests.core.explain.event_ids import START, event_id
 from tests.core.sim.worlds import a_world, do, led_by, run, wait
 
@@ -40,13 +42,13 @@ def all_of(world: World, reason: Reason) -> list[int]:
 
 def cause_ids(world: World, number: int) -> list[str]:
     """Return the ids of an event's causes, in order: see ``event_id``."""
-    found = causes_of(threads_of(world), number, world.branch[number])
+    found = as_text(causes_of(threads_of(world), number, world.branch[number]))
     return [event_id(world.branch[link.event]) if link.event >= 0 else START for link in found]
 
 
 def counted(world: World, number: int) -> list[str]:
     """Return how many votes or copies each cause counts, and how many are needed: ``2 of 3``."""
-    found = causes_of(threads_of(world), number, world.branch[number])
+    found = as_text(causes_of(threads_of(world), number, world.branch[number]))
     counts = re.findall(r"\(\D*(\d) [^)]*needs (\d)", " ".join(link.words for link in found))
     return [f"{count} of {needed}" for count, needed in counts]
 
@@ -293,16 +295,22 @@ class TestOutcomes:
         wait(world, "leader == S1")
         voted = world.branch[one(world, why.GRANT_VOTE)]
         assert len(voted.because) == 2
-        assert outcome(voted, STANDARD_NAMING).count(f"S{voted.part}") == 1
+        assert str(outcome(voted, STANDARD_NAMING)).count(f"S{voted.part}") == 1
 
     def test_only_clauses_about_the_same_server_are_merged(self) -> None:
-        assert join_clauses(["S1 crashed", "S1 restarted"]) == "S1 crashed and restarted"
+        server = STANDARD_NAMING.mention(1)
+        clauses = [say("{me} crashed", me=server), say("{me} restarted", me=server)]
+        assert str(join_clauses(clauses)) == "S1 crashed and restarted"
         several = ["the message was held", "the link was cut"]
-        assert all(clause in join_clauses(several) for clause in several)
+        assert all(clause in str(join_clauses(several)) for clause in several)
 
     def test_an_action_without_a_result_is_described_as_an_action(self) -> None:
         world = led_by(1, 3)
         loss = do(world, "loss 10%")
-        assert outcome(loss, STANDARD_NAMING) == event_sentence(loss, STANDARD_NAMING).rstrip(".")
+        assert str(outcome(loss, STANDARD_NAMING)) == str(
+            event_sentence(loss, STANDARD_NAMING)
+        ).rstrip(".")
         crash = do(world, "crash S1")
-        assert outcome(crash, STANDARD_NAMING) != event_sentence(crash, STANDARD_NAMING).rstrip(".")
+        assert str(outcome(crash, STANDARD_NAMING)) != str(
+            event_sentence(crash, STANDARD_NAMING)
+        ).rstrip(".")

@@ -20,6 +20,7 @@ from raftviz.raft.cluster import READS, Options
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.messages import PreVoteRequest
 from raftviz.raft.reasons import Reason
+from tests.as_text import as_text
 from tests.core.explain.event_ids import event_id
 from tests.core.sim.worlds import do, run, wait
 from tests.raft.extensions.clusters import cluster_with
@@ -70,7 +71,7 @@ def first(world: World, reason: Reason) -> int:
 def causes(world: World, reason: Reason) -> list[str]:
     """Return the ids of the causes of the first event with a reason."""
     number = first(world, reason)
-    found = causes_of(causality_of(world), number, world.branch[number])
+    found = as_text(causes_of(causality_of(world), number, world.branch[number]))
     return [event_id(world.branch[link.event]) for link in found if link.event >= 0]
 
 
@@ -80,12 +81,12 @@ def test_every_event_and_message_can_be_explained(reads: str) -> None:
     world = eventful(reads)
     causality, moment = causality_of(world), moment_of(world)
     for number, record in enumerate(world.branch.records()):
-        page = build_page(causality, moment, PickedEvent(number))
+        page = as_text(build_page(causality, moment, PickedEvent(number)))
         assert page is not None
         assert "{" not in page.title
         assert 10 < len(headline(record, STANDARD_NAMING).sentence) < 120
         for flight in record.flights:
-            assert build_page(causality, moment, PickedMessage(flight.id)) is not None
+            assert as_text(build_page(causality, moment, PickedMessage(flight.id))) is not None
             assert item_lines(
                 moment_of(world, number + 1), record.time_us, PickedMessage(flight.id)
             )
@@ -99,8 +100,8 @@ def test_an_action_names_the_next_leader_and_not_the_old_one() -> None:
     world = eventful()
     started = world.branch[first(world, why.START_TRANSFER)]
     successor = started.because[0].values["other"]
-    assert f"S{successor}" in event_sentence(started, STANDARD_NAMING)
-    assert f"S{started.part}" not in event_sentence(started, STANDARD_NAMING)
+    assert f"S{successor}" in str(event_sentence(started, STANDARD_NAMING))
+    assert f"S{started.part}" not in str(event_sentence(started, STANDARD_NAMING))
 
 
 def test_a_new_configuration_is_caused_by_the_previous_one() -> None:
@@ -112,7 +113,7 @@ def test_a_new_configuration_is_caused_by_the_previous_one() -> None:
         if number > started
         and any(because.reason is why.APPEND_CONFIGURATION for because in record.because)
     )
-    found = causes_of(causality_of(world), later, world.branch[later])
+    found = as_text(causes_of(causality_of(world), later, world.branch[later]))
     assert started in [link.event for link in found]
 
 
@@ -133,7 +134,7 @@ def test_a_pre_vote_has_a_page_with_its_request_and_its_response() -> None:
     message = event.flight.message
     assert isinstance(message, PreVoteRequest)
     vote = PickedVote(message.candidate_id, event.flight.target, message.term, is_pre_vote=True)
-    page = build_page(causality_of(world), moment_of(world, asked + 1), vote)
+    page = as_text(build_page(causality_of(world), moment_of(world, asked + 1), vote))
     assert page is not None
     assert page.event == asked
 
@@ -143,13 +144,15 @@ def test_the_page_of_an_ignored_vote_request_announces_no_response():
     do(world, "timeout S2")
     run(world, 40)
     vote = PickedVote(2, 3, 2)
-    assert build_page(causality_of(world), moment_of(world), vote).effects == ()
+    assert as_text(build_page(causality_of(world), moment_of(world), vote)).effects == ()
 
 
 def test_an_entry_with_new_members_has_a_page() -> None:
     world = eventful()
     index, members = world.hosts[2].server.log.configurations[0]
     entry = world.hosts[2].server.log[index]
-    page = build_page(causality_of(world), moment_of(world), PickedEntry(2, index, entry.term))
+    page = as_text(
+        build_page(causality_of(world), moment_of(world), PickedEntry(2, index, entry.term))
+    )
     assert page is not None
     assert all(name(member) in page.title for member in members.members)

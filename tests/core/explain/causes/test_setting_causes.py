@@ -10,6 +10,7 @@ from raftviz.core.sim.clients.client import DONE
 from raftviz.core.sim.history import Moment
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions.reasons import DOES_NOT_CAMPAIGN
+from tests.as_text import as_text
 from tests.core.sim.worlds import do, led_by
 
 
@@ -25,7 +26,9 @@ def is_cause(setting, actions, reason):
     for _ in range(500):
         if any(because.reason is reason for because in world.branch[len(world.branch) - 1].because):
             causality = CausalityIndex(world.history, world.branch)
-            page = build_page(causality, moment_of(world), PickedEvent(len(world.branch) - 1))
+            page = as_text(
+                build_page(causality, moment_of(world), PickedEvent(len(world.branch) - 1))
+            )
             return PickedEvent(number) in [cause.target for cause in page.causes]
         world.step()
     raise AssertionError(reason)

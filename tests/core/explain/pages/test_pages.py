@@ -40,6 +40,7 @@ from raftviz.raft.log import Log
 from raftviz.raft.server import Persistent
 from raftviz.raft.variants import variant_rules
 from raftviz.resources import asset_path
+from tests.as_text import as_text
 from tests.core.explain.event_ids import START, linked_events
 from tests.core.recordings.recording_builder import read_bytes, write_recording
 from tests.core.sim.worlds import a_world, do, led_by, run, wait
@@ -54,7 +55,7 @@ def at(world: World, count: int | None = None) -> Moment:
 
 def page_of(world: World, subject: Subject, count: int | None = None) -> ExplanationPage:
     threads = CausalityIndex(world.history, world.branch)
-    page = build_page(threads, at(world, count), subject)
+    page = as_text(build_page(threads, at(world, count), subject))
     assert page is not None
     return page
 
@@ -91,9 +92,11 @@ class TestEvents:
     ) -> None:
         number = event_that(answered, why.LEADER_COMMITS)
         page = page_of(answered, PickedEvent(number))
-        assert page.title == outcome(answered.branch[number], STANDARD_NAMING)
+        assert page.title == str(outcome(answered.branch[number], STANDARD_NAMING))
         assert page.about.startswith(f"Event {number + 1} at ")
-        assert event_sentence(answered.branch[number], STANDARD_NAMING).rstrip(".") in page.about
+        assert (
+            str(event_sentence(answered.branch[number], STANDARD_NAMING)).rstrip(".") in page.about
+        )
 
     def test_each_reason_has_its_sections_and_its_rule(self, answered: World) -> None:
         number = event_that(answered, why.LEADER_COMMITS)
@@ -150,7 +153,7 @@ class TestEvents:
 
     def test_an_event_that_is_not_recorded_has_no_page(self, answered: World) -> None:
         threads = CausalityIndex(answered.history, answered.branch)
-        assert build_page(threads, at(answered), PickedEvent(len(answered.branch))) is None
+        assert as_text(build_page(threads, at(answered), PickedEvent(len(answered.branch)))) is None
 
 
 class TestEntries:
@@ -221,7 +224,7 @@ class TestEntries:
 
     def test_an_entry_that_never_existed_has_no_page(self, answered: World) -> None:
         threads = CausalityIndex(answered.history, answered.branch)
-        assert build_page(threads, at(answered), PickedEntry(2, 9, 1)) is None
+        assert as_text(build_page(threads, at(answered), PickedEntry(2, 9, 1))) is None
 
     def test_an_entry_of_the_start_has_a_page_before_the_first_event(self) -> None:
         world = a_world(3, start={1: Persistent(1, 0, Log.of_terms(1))})
@@ -274,7 +277,7 @@ class TestVotes:
     def test_a_vote_that_was_not_requested_has_no_page(self) -> None:
         world = self.elected()
         threads = CausalityIndex(world.history, world.branch)
-        assert build_page(threads, at(world), PickedVote(1, 2, 7)) is None
+        assert as_text(build_page(threads, at(world), PickedVote(1, 2, 7))) is None
 
 
 class TestMessages:
@@ -319,7 +322,7 @@ class TestMessages:
     def test_a_message_that_does_not_exist_has_no_page(self, answered: World) -> None:
         threads = CausalityIndex(answered.history, answered.branch)
         for flight_id in (-1, 3, 1 << 60):
-            assert build_page(threads, at(answered), PickedMessage(flight_id)) is None
+            assert as_text(build_page(threads, at(answered), PickedMessage(flight_id))) is None
 
 
 class TestViolations:
@@ -340,7 +343,7 @@ class TestViolations:
         )
         violation = checker.violations[place]
         threads = CausalityIndex(history, world.branch)
-        page = build_page(threads, at(world), PickedViolation(place), checker.violations)
+        page = as_text(build_page(threads, at(world), PickedViolation(place), checker.violations))
         assert page is not None
         assert page.has_violation
         assert violation.property.title in page.title
@@ -349,7 +352,9 @@ class TestViolations:
             PickedEvent(violation.event),
         ]
         assert all("election_won" in cause for cause in led(world, page))
-        event = build_page(threads, at(world), PickedEvent(violation.event), checker.violations)
+        event = as_text(
+            build_page(threads, at(world), PickedEvent(violation.event), checker.violations)
+        )
         assert event is not None
         assert event.has_violation
         assert event.effects[0].target == PickedViolation(place)
@@ -371,7 +376,7 @@ class TestRecordings:
             subject = todo.pop()
             if subject not in seen:
                 seen.add(subject)
-                page = build_page(threads, moment, subject, violations)
+                page = as_text(build_page(threads, moment, subject, violations))
                 assert page is not None
                 todo += [s.target for s in (*page.causes, *page.effects) if s.target is not None]
         return len(seen)
@@ -384,7 +389,9 @@ class TestRecordings:
         session = open_recording(str(asset_path("traces") / "two-leaders.jsonl"))
         threads = CausalityIndex(session.history, session.branch)
         session.go_to_end()
-        page = build_page(threads, session.moment, PickedViolation(0), session.checker.violations)
+        page = as_text(
+            build_page(threads, session.moment, PickedViolation(0), session.checker.violations)
+        )
         assert page is not None
         violation = session.checker.violations[0]
         assert [step.target for step in page.causes] == [
@@ -395,7 +402,7 @@ class TestRecordings:
     def test_unknown_values_are_called_unknown(self) -> None:
         session = open_recording(str(asset_path("traces") / "two-leaders.jsonl"))
         threads = CausalityIndex(session.history, session.branch)
-        page = build_page(threads, session.moment, PickedEvent(3))
+        page = as_text(build_page(threads, session.moment, PickedEvent(3)))
         assert page is not None
         assert [link.target for link in page.causes] == [None]
 
@@ -415,7 +422,7 @@ class TestRecordings:
             )
             pages.append(
                 [
-                    build_page(threads, moment, PickedEvent(n))
+                    as_text(build_page(threads, moment, PickedEvent(n)))
                     for n in range(len(either_history.root))
                 ]
             )

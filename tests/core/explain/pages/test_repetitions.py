@@ -7,13 +7,17 @@ from collections.abc import Iterator
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.pages.page import ExplanationPage, PageLink, ReasonText
+from raftviz.core.explain.clauses import join_clauses
+from raftviz.core.explain.pages.page import ExplanationPage, PageLink, ReasonText, details
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.pages.repetitions import without_repetitions
 from raftviz.core.session.selection import PickedEvent, PickedMessage
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.files.scenario_files import read_scenario
+from raftviz.raft.addresses import STANDARD_NAMING
+from raftviz.raft.sentences import say
+from tests.as_text import as_text
 
 
 @pytest.fixture(scope="module", params=["leader-crashes", "lost-entry"])
@@ -41,7 +45,7 @@ def sentences(page: ExplanationPage) -> Iterator[str]:
 @pytest.mark.slow
 def test_no_sentence_is_repeated(pages: list[ExplanationPage]) -> None:
     for page in pages:
-        counts = Counter(sentences(without_repetitions(page)))
+        counts = Counter(sentences(as_text(without_repetitions(page))))
         repeated = [text for text, count in counts.items() if count > 1]
         assert not [text for text in repeated if not text.endswith(" ms")], page.subject
 
@@ -49,7 +53,7 @@ def test_no_sentence_is_repeated(pages: list[ExplanationPage]) -> None:
 @pytest.mark.slow
 def test_the_page_still_leads_to_all_events_and_rules(pages: list[ExplanationPage]) -> None:
     for page in pages:
-        short = without_repetitions(page)
+        short = as_text(without_repetitions(page))
         assert set(short.events) == set(page.events)
         assert {reason.rule for reason in short.reasons} - {""} == {
             reason.rule for reason in page.reasons
@@ -58,21 +62,23 @@ def test_the_page_still_leads_to_all_events_and_rules(pages: list[ExplanationPag
 
 def test_the_clauses_of_a_title_are_not_repeated_in_the_reasons() -> None:
     reasons = (
-        ReasonText("S3 moved to term 2. Its term was 1."),
-        ReasonText("S3 voted for S1."),
-        ReasonText("S3 voted."),
+        ReasonText(say("S3 moved to term 2. Its term was 1.")),
+        ReasonText(say("S3 voted for S1.")),
+        ReasonText(say("S3 voted.")),
     )
-    page = ExplanationPage(
-        PickedEvent(0), "S3 moved to term 2 and voted for S1", "", reasons, (), ()
+    voter = STANDARD_NAMING.mention(3)
+    title = join_clauses(
+        [say("{me} moved to term 2", me=voter), say("{me} voted for S1", me=voter)]
     )
-    assert [reason.sentence for reason in without_repetitions(page).reasons] == [
+    page = ExplanationPage(PickedEvent(0), title, "", reasons, (), ())
+    assert [reason.sentence for reason in as_text(without_repetitions(page)).reasons] == [
         "Its term was 1.",
         "S3 voted.",
     ]
 
 
 def test_a_detail_that_begins_with_the_words_of_its_link_replaces_them() -> None:
-    link = PageLink("S4 waited", "Event 1 · S4 waited, because S2 led", PickedEvent(0))
+    link = PageLink("S4 waited", details("Event 1", "S4 waited, because S2 led"), PickedEvent(0))
     page = ExplanationPage(PickedEvent(1), "S4 timed out", "", (), (link,), ())
-    (cause,) = without_repetitions(page).causes
+    (cause,) = as_text(without_repetitions(page)).causes
     assert (cause.words, cause.about) == ("S4 waited, because S2 led", "Event 1")

@@ -35,7 +35,7 @@ def moment(world: World) -> Moment:
 def sentence(left: World, right: World, *, have_diverged: bool = True) -> str:
     here, there = moment(left), moment(right)
     groups = difference_groups(here, there)
-    return summary(here, there, groups, SIDES, have_diverged=have_diverged)
+    return str(summary(here, there, groups, SIDES, have_diverged=have_diverged))
 
 
 def group(left: World, right: World, title: str) -> list[tuple[str, str, str]]:
@@ -143,7 +143,7 @@ def test_the_summary_begins_with_a_property_that_only_one_branch_violates() -> N
     do(right, "crash S1")
     here, there = moment(left), moment(right)
     groups = difference_groups(here, there)
-    text = summary(here, there, groups, SIDES, ("Log Matching", ""), have_diverged=True)
+    text = str(summary(here, there, groups, SIDES, ("Log Matching", ""), have_diverged=True))
     assert text.startswith("In “main”, Log Matching is violated; ")
 
 
@@ -173,6 +173,6 @@ def test_a_bug_in_one_branch_appears_with_its_title() -> None:
     do(other, "variant-on no_log_check")
     left, right = (Moment(w.history, w.branch, len(w.branch), 0) for w in (world, other))
     sides, groups = Sides.named("main", "other"), difference_groups(left, right)
-    told = summary(left, right, groups, sides, have_diverged=True)
+    told = str(summary(left, right, groups, sides, have_diverged=True))
     assert title_of("no_log_check") in told
     assert "no_log_check" not in told

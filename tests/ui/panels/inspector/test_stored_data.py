@@ -3,13 +3,14 @@
 from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.session.selection import PickedMessage, PickedServer
 from raftviz.ui.panels.inspector.model import inspect
+from tests.as_text import as_text
 from tests.core.properties.forged_records import watched_with_leader
 from tests.core.sim.worlds import do, run
 from tests.ui.worlds import now
 
 
 def rows(world, picked):
-    return {row.title: row.text for row in inspect(now(world), picked).rows}
+    return {row.title: row.text for row in as_text(inspect(now(world), picked)).rows}
 
 
 def compacted():

@@ -43,8 +43,8 @@ def pieces(moment, kind=object, room=ROOM):
 def all_words(moment) -> list[str]:
     """Return the descriptions of all rows, and of their first entries."""
     state, table = stage_state(moment), table_at(moment)
-    return [row_words(state, row) for row in table.rows] + [
-        cell_words(state, table, row, index)
+    return [str(row_words(state, row)) for row in table.rows] + [
+        str(cell_words(state, table, row, index))
         for row in table.rows
         for index in range(1, min(row.body.log.last_index, 20) + 1)
     ]

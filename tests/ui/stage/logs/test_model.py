@@ -28,7 +28,7 @@ def two_leaders():
 
 def words_at(moment, at, index):
     table = table_at(moment)
-    return cell_words(stage_state(moment), table, table.rows[at], index)
+    return str(cell_words(stage_state(moment), table, table.rows[at], index))
 
 
 def test_the_rows_are_in_the_order_of_the_islands():
@@ -205,7 +205,7 @@ def test_the_words_of_a_conflicting_entry_name_the_leader():
 
 def test_the_words_of_a_selected_follower_name_its_indexes():
     moment = now(led_by())
-    words = row_words(stage_state(moment), table_at(moment, 2).rows[1])
+    words = str(row_words(stage_state(moment), table_at(moment, 2).rows[1]))
     assert "match_index 1, next_index 2" in words
 
 

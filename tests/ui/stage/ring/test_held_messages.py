@@ -17,6 +17,7 @@ from raftviz.ui.stage.ring.message_data import MessageSign
 from raftviz.ui.stage.timeline.hit_test import leg_words, mark_words
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.scene import legs_in, timeline_picture
+from tests.as_text import as_text
 from tests.core.sim.worlds import a_world, do, run
 from tests.ui.worlds import now, picture, timeline_index
 
@@ -114,7 +115,7 @@ def test_the_inspector_shows_when_a_message_was_held_and_its_remaining_latency()
     world = world_with_vote_requests()
     do(world, "hold RequestVote S1 -> S2")
     run(world, 50)
-    page = inspect(now(world), PickedMessage(request_to_s2(world).id))
+    page = as_text(inspect(now(world), PickedMessage(request_to_s2(world).id)))
     assert any("4.0 ms" in value and "6.0 ms" in value for value in (row.text for row in page.rows))
 
 
@@ -177,7 +178,9 @@ def test_the_tooltip_of_each_leg_of_a_held_message_shows_its_times() -> None:
     do(world, "release RequestVote S1 -> S2")
     run(world, 6)
     index = index_for(world)
-    last = [leg_words(index, row, world.time_us).splitlines()[-1] for row in legs_of(index, flight)]
+    last = [
+        str(leg_words(index, row, world.time_us)).splitlines()[-1] for row in legs_of(index, flight)
+    ]
     assert [re.findall(r"[\d.]+ ms", words) for words in last] == [
         ["4.00 ms"],
         ["4.00 ms", "12.00 ms"],
@@ -191,7 +194,7 @@ def test_the_timeline_tooltip_says_that_a_message_is_still_held() -> None:
     run(world, 8)
     index = index_for(world)
     row = legs_of(index, request_to_s2(world).id)[-1]
-    assert leg_words(index, row, world.time_us).endswith("Still held at 12.00 ms")
+    assert str(leg_words(index, row, world.time_us)).endswith("Still held at 12.00 ms")
 
 
 def test_the_timeline_names_hold_and_release_actions_with_their_message() -> None:
@@ -200,7 +203,7 @@ def test_the_timeline_names_hold_and_release_actions_with_their_message() -> Non
     index = index_for(world)
     scale = TimeScale(start_us=0, us_per_px=10, width=800)
     marks = timeline_picture(index, scale, LANES, world.time_us).marks
-    words = [mark_words(index, attrs.evolve(marks[-1], event=event)) for event in (1, 2)]
+    words = [str(mark_words(index, attrs.evolve(marks[-1], event=event))) for event in (1, 2)]
     assert words == ["hold RequestVote S1 → S2", "release RequestVote S1 → S2"]
 
 
@@ -219,7 +222,7 @@ def test_an_immediate_delivery_is_a_vertical_line_in_the_timeline() -> None:
     assert shown.y1[first] == pytest.approx(shown.y0[jump])
     assert shown.x0[jump] == shown.x1[jump] == pytest.approx(40.0)
     assert shown.y1[jump] == pytest.approx(LANES.y(2))
-    words = [leg_words(index, row, world.time_us) for row in legs_of(index, flight)]
+    words = [str(leg_words(index, row, world.time_us)) for row in legs_of(index, flight)]
     assert "4.00 ms" in words[0]
 
 
@@ -228,5 +231,5 @@ def test_the_tooltip_of_each_leg_of_a_dropped_message_shows_the_time() -> None:
     flight = request_to_s2(world).id
     do(world, "drop RequestVote S1 -> S2")
     index = index_for(world)
-    words = [leg_words(index, row, world.time_us) for row in legs_of(index, flight)]
+    words = [str(leg_words(index, row, world.time_us)) for row in legs_of(index, flight)]
     assert all("4.00 ms" in text for text in words)

@@ -154,7 +154,7 @@ def test_during_joint_consensus_each_server_shows_whether_it_is_an_old_or_new_vo
     person.window.controller.dispatch(ChangeMembers((1, 2, 3, 4, 5)))
     step_until_voters_change(person)
     assert texts_of(picture(person)) == ["old and new"] * 3 + ["new"] * 2
-    assert "S1, S2, S3, S4 and S5" in summary(person.session.moment)
+    assert "S1, S2, S3, S4 and S5" in str(summary(person.session.moment))
 
 
 def test_adding_a_single_server_shows_no_joint_consensus(person: Person) -> None:

@@ -385,7 +385,7 @@ def test_each_side_of_a_partition_shows_the_members_in_its_own_logs() -> None:
     }
     assert [server.face.role for server in shown.servers[3:]] == ["follower", "follower"]
     assert "learner" not in item_lines(now(seen), seen.time_us, PickedServer(4))
-    assert "learner" not in summary(now(seen))
+    assert "learner" not in str(summary(now(seen)))
 
 
 def test_only_the_side_that_uses_joint_consensus_marks_old_and_new_voters() -> None:
@@ -516,7 +516,7 @@ def test_the_tooltip_of_a_server_shows_its_role_and_term() -> None:
 
 def test_the_text_for_screen_readers_names_the_leader_and_its_term() -> None:
     seen = world(until_ms=1_000)
-    assert summary(now(seen)) == f"5 servers. S{leader(seen)} is the leader of term 1."
+    assert str(summary(now(seen))) == f"5 servers. S{leader(seen)} is the leader of term 1."
 
 
 # Layout

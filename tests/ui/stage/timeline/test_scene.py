@@ -446,7 +446,7 @@ def test_an_action_is_found_and_described() -> None:
     )
 
     assert isinstance(found, ActionMark)
-    assert mark_words(index, found) == f"crash S{found.lane}"
+    assert str(mark_words(index, found)) == f"crash S{found.lane}"
 
 
 def test_the_tooltip_of_a_message_names_its_type() -> None:
@@ -454,8 +454,8 @@ def test_the_tooltip_of_a_message_names_its_type() -> None:
     index = index_for(world)
     row = int(np.flatnonzero(index.legs.column("kind") == Kind.VOTE_REQUEST)[0])
 
-    assert leg_words(index, row, world.time_us).startswith("RequestVote S")
-    assert len(leg_words(index, row, world.time_us).splitlines()) > 1
+    assert str(leg_words(index, row, world.time_us)).startswith("RequestVote S")
+    assert len(str(leg_words(index, row, world.time_us)).splitlines()) > 1
 
 
 def test_the_description_of_a_drop_action_names_the_message() -> None:
@@ -463,7 +463,7 @@ def test_the_description_of_a_drop_action_names_the_message() -> None:
     flight = next(iter(world.flights.values()))
     perform(world, acts.Drop(acts.MessageSelector("message", id=flight.id)))
     index = index_for(world)
-    words = mark_words(index, picture_of(world, index).marks[-1])
+    words = str(mark_words(index, picture_of(world, index).marks[-1]))
 
     assert words.startswith("drop ")
     assert " → " in words
@@ -473,16 +473,16 @@ def test_the_description_of_a_drop_action_names_the_message() -> None:
 def test_actions_are_described_without_the_symbols_of_the_scenario_language(
     kind: type[acts.Action],
 ) -> None:
-    words = event_words(Acted(act_from_text(example_of(kind), 5)), 0, naming=STANDARD_NAMING)
+    words = str(event_words(Acted(act_from_text(example_of(kind), 5)), 0, naming=STANDARD_NAMING))
     assert " " in words
     assert not re.search(r"->|\*|\.\.|\dms|\b\w+-(on|off|disk|write|apply|batch)\b", words)
 
 
 def test_the_description_of_a_crash_of_the_leader_names_the_server() -> None:
-    assert event_words(Acted(acts.Crash("leader")), 3, naming=STANDARD_NAMING) == "crash S3"
+    assert str(event_words(Acted(acts.Crash("leader")), 3, naming=STANDARD_NAMING)) == "crash S3"
 
 
 def test_the_description_of_an_action_without_effect_gives_the_reason() -> None:
-    assert "nothing is cut" in event_words(
-        Acted(acts.Heal(), note="nothing is cut"), 0, naming=STANDARD_NAMING
+    assert "nothing is cut" in str(
+        event_words(Acted(acts.Heal(), note="nothing is cut"), 0, naming=STANDARD_NAMING)
     )

@@ -13,6 +13,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash, Restart
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.units import ms
+from raftviz.raft.sentences import say
 from raftviz.tools.futures.question import FollowedEntry
 from raftviz.ui.panels.compare.difference_summary import difference_groups
 from raftviz.ui.panels.compare.pane import Pane
@@ -145,7 +146,8 @@ def test_the_label_of_the_first_difference_names_no_term(compared, monkeypatch):
     labels = []
     monkeypatch.setattr(Pane, "show_differences", lambda *parts: labels.append(parts[-1]))
     monkeypatch.setattr(
-        "raftviz.ui.panels.compare.page.divergence_label", lambda *_: "S2 received a vote (term 2)"
+        "raftviz.ui.panels.compare.page.divergence_label",
+        lambda *_: say("S2 received a vote[ (<term> 2)]"),
     )
     compared.compare.view.show_differences(compared.controller.comparing.beside)
     assert labels

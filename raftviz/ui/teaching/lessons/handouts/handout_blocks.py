@@ -50,7 +50,7 @@ def messages_html(moment: Moment) -> str:
     moment = attrs.evolve(as_seen(moment), secrecy=OPEN_QUESTION)
     messages = (inspect(moment, PickedMessage(number), ()) for number in moment.state.flights)
     return "".join(
-        f"<p><b>{escape(inspection.title)}</b>: "
+        f"<p><b>{escape(str(inspection.title))}</b>: "
         + escape("; ".join(f"{row.title}: {row.text}" for row in inspection.rows))
         + "</p>"
         for inspection in islice(messages, _MOST_MESSAGES)

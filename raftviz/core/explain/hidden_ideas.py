@@ -1,0 +1,107 @@
+"""Omit from sentences the ideas that a lesson has not introduced yet, such as terms."""
+
+import attrs
+
+from raftviz.core.explain.event_text import event_sentence
+from raftviz.core.explain.outcomes import Headline, violation_sentence
+from raftviz.core.explain.pages.page import ExplanationPage, PageLink
+from raftviz.core.explain.story import StoryLine
+from raftviz.core.sim import fault_reasons
+from raftviz.core.sim.history import Moment, Record
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, as_phrase
+
+_SUBJECTS = frozenset({"other_servers", "roles", "heartbeats"})
+"""A headline with one of these ideas is omitted while the stage hides the detail with the same name."""
+
+LATER_LESSON = "A later lesson explains this event"
+
+_PLAIN = {
+    fault_reasons.CRASH: "{me} crashed.",
+    fault_reasons.RESTART: "{me} restarted with the commands from its disk.",
+}
+
+
+def shown_headline(told: Headline, moment: Moment) -> Headline:
+    """Remove from a headline what the stage hides, such as terms. A lesson also hides the names of properties."""
+    secrecy, phrase = moment.secrecy, told.phrase
+    if told.violation is not None:
+        title = secrecy.property_name(told.violation.property.title)
+        account = told.violation.account
+        account = account if secrecy.shows_terms else _whole_without_terms(account)
+        account = NOTHING_SAID if _has_hidden_subject(account, moment) else account
+        return attrs.evolve(told, phrase=violation_sentence(title, account))
+    if not secrecy.shows_terms and moment.last is not None and "terms" in phrase.ideas:
+        phrase = phrase.without("terms") or _bare_event(moment.last, moment)
+    if "commits" not in secrecy.details:
+        phrase = phrase.without("commits")
+    if _has_hidden_subject(phrase, moment):
+        return Headline(NOTHING_SAID, "")
+    return attrs.evolve(told, phrase=phrase)
+
+
+def _has_hidden_subject(phrase: Phrase, moment: Moment) -> bool:
+    hidden = _SUBJECTS - moment.secrecy.details
+    return bool(hidden and hidden & phrase.ideas)
+
+
+def _whole_without_terms(text: Text) -> Phrase:
+    """Return nothing if a part of a text needs terms, because the other parts build on it."""
+    phrase = as_phrase(text)
+    is_whole = all(item.without("terms") for item in phrase.items)
+    return phrase.without("terms") if is_whole else NOTHING_SAID
+
+
+def _bare_event(record: Record, moment: Moment) -> Phrase:
+    """Say only what happened in an event."""
+    for because in record.because:
+        if because.reason in _PLAIN:
+            return because.say(_PLAIN[because.reason])
+    return event_sentence(record, moment.naming).without("terms")
+
+
+def shown_text(text: Text, moment: Moment) -> str:
+    """Return a phrase as text. If a lesson hides terms or servers, omit the parts that need them."""
+    phrase = as_phrase(text)
+    if "other_servers" not in moment.secrecy.details:
+        phrase = phrase.without("other_servers")
+    return str(phrase.without("terms") if moment.secrecy.hides_terms else phrase)
+
+
+def shown_page(page: ExplanationPage, moment: Moment) -> ExplanationPage:
+    """Return a page of *Why* as text. If a lesson hides terms, omit the parts that need them."""
+    hides_terms = moment.secrecy.hides_terms
+
+    def plain(text: Text) -> str:
+        return shown_text(text, moment) if hides_terms else str(text)
+
+    def whole(text: Text) -> str:
+        return plain(_whole_without_terms(text) if hides_terms else text)
+
+    def links(old: tuple[PageLink, ...]) -> tuple[PageLink, ...]:
+        new = (attrs.evolve(link, words=plain(link.words), about=whole(link.about)) for link in old)
+        return tuple(link for link in new if link.words or not hides_terms)
+
+    reasons = (attrs.evolve(reason, sentence=plain(reason.sentence)) for reason in page.reasons)
+    return attrs.evolve(
+        page,
+        title=plain(page.title) or LATER_LESSON,
+        about=whole(page.about),
+        answer=plain(page.answer),
+        reasons=tuple(reason for reason in reasons if reason.sentence or not hides_terms),
+        causes=links(page.causes),
+        effects=links(page.effects),
+        role_causes=links(page.role_causes),
+    )
+
+
+def shown_story(lines: list[StoryLine], moment: Moment) -> list[StoryLine]:
+    """If a lesson hides terms, remove them from a story. Omit the headings and the lines that need them."""
+    if not moment.secrecy.hides_terms:
+        return lines
+    violated = f"{moment.secrecy.property_name('')} was violated."
+    plain = (
+        attrs.evolve(line, phrase=violated if line.is_violation else line.phrase.without("terms"))
+        for line in lines
+        if not line.is_heading
+    )
+    return [line for line in plain if line.phrase]

@@ -1,0 +1,78 @@
+"""Tests that the marks in templates agree with their words. Only tests read the finished text."""
+
+import re
+from random import Random
+
+import attrs
+import pytest
+
+from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.hidden_ideas import shown_headline, shown_page
+from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.selection import PickedEvent
+from raftviz.core.sim.all_reasons import ALL_REASONS
+from raftviz.core.sim.details import USUAL_DETAILS
+from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy
+from raftviz.raft.sentences import filled
+from tests.core.session.stories import played
+from tests.random_runs import runs
+from tests.tools.consequences.campaign import random_scenario
+
+WORDS = {
+    "terms": r"\bterms?\b",
+    "roles": r"leader|follower|candidate|elect|vote|majority|commit",
+    "heartbeats": r"heartbeat",
+    "other_servers": r"\bS[2-9]|\bservers\b",
+}
+
+each_run = pytest.mark.parametrize("seed", range(runs(8, 300)))
+
+
+def moments(seed, secrecy=NO_SECRETS):
+    end = attrs.evolve(played(random_scenario(Random(seed))).moment, secrecy=secrecy)
+    return [moment_after(end, count + 1) for count in range(end.count)]
+
+
+@pytest.mark.parametrize("reason", ALL_REASONS, ids=lambda reason: reason.id)
+def test_a_reason_marks_its_terms(reason):
+    for template in (reason.sentence, reason.exception, reason.alone, reason.fact):
+        assert not re.search(WORDS["terms"], str(filled(template, len, "").without("terms")))
+
+
+@each_run
+@pytest.mark.parametrize("idea", WORDS)
+def test_no_headline_has_a_word_of_a_hidden_idea(seed, idea):
+    for moment in moments(seed, Secrecy(details=USUAL_DETAILS - {idea})):
+        assert not re.search(
+            WORDS[idea], shown_headline(moment_headline(moment, ()), moment).sentence
+        )
+
+
+@each_run
+def test_a_headline_knows_the_servers_and_clients_in_its_text(seed):
+    for moment in moments(seed):
+        phrase = moment_headline(moment, ()).phrase
+        names = {*map(moment.naming.name, phrase.servers | phrase.clients)}
+        assert names == {*re.findall(r"\b[SC]\d+", str(phrase))}
+
+
+@each_run
+def test_a_headline_knows_the_entries_in_its_text(seed):
+    for moment in moments(seed):
+        phrase = moment_headline(moment, ()).phrase
+        assert phrase.entries >= {*map(int, re.findall(r"entr(?:y|ies) (\d+)", str(phrase)))}, str(
+            phrase
+        )
+
+
+@each_run
+def test_no_page_of_an_event_names_a_hidden_term(seed):
+    *_, end = moments(seed, Secrecy(hides_terms=True))
+    causality = CausalityIndex(end.history, end.branch)
+    for number in range(end.count):
+        page = shown_page(build_page(causality, end, PickedEvent(number)), end)
+        links = (f"{link.words} {link.about}" for link in page.causes)
+        text = " ".join((page.title, page.about, *links, *(why.sentence for why in page.reasons)))
+        assert not re.search(WORDS["terms"], text)
