@@ -1,8 +1,9 @@
 """Tests that ``value`` and ``frequent_value`` work like ``attrs.frozen``."""
 
-import contextlib
 import copy
 import pickle
+import subprocess
+import sys
 
 import attrs
 import pytest
@@ -168,7 +169,7 @@ def test_replace_copies_every_class_that_its_type_accepts() -> None:
 
 @pytest.mark.slow
 def test_mypy_refuses_to_replace_a_field_of_another_class(clone, tmp_path) -> None:
-    mypy = pytest.importorskip("mypy.api")
+    pytest.importorskip("mypy")
     program = """if True:
         from raftviz.system.immutable import replace, value
         @value
@@ -177,8 +178,9 @@ def test_mypy_refuses_to_replace_a_field_of_another_class(clone, tmp_path) -> No
         replace(Point(1), x=2)"""
     options = ["--config-file=", "--follow-imports=silent", f"--cache-dir={tmp_path}"]
 
-    with contextlib.chdir(clone):
-        output, _, _ = mypy.run([*options, "-c", program])
+    # In this process, mypy would raise the recursion limit for all later tests.
+    command = [sys.executable, "-m", "mypy", *options, "-c", program]
+    output = subprocess.run(command, cwd=clone, capture_output=True, text=True, check=False).stdout
 
     assert "<string>:6:" in output
 

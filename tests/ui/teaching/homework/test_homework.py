@@ -149,7 +149,7 @@ def test_a_student_keeps_the_answers_in_a_corrected_assignment(
     corrected = ASSIGNMENT.replace("[x] At", "[ ] At").replace("[ ] Two", "[x] Two")
     editor.slides = [*read_plan(corrected.replace("term have?", "term have ?").encode()).slides]
     editor.save(path)
-    person.answer("save")
+    person.answer("reword")
     person.drop(path)
     assert points(person)[:2] == [2, 3]
 
