@@ -3,6 +3,7 @@
 import platform
 import shutil
 import tarfile
+from collections.abc import Iterator
 from pathlib import Path
 
 from app import AppError
@@ -42,7 +43,22 @@ def unpack(archive: Path, target: Path) -> Path:
         if archive.suffix == ".zip":
             shutil.unpack_archive(archive, target)
         else:
-            shutil.unpack_archive(archive, target, filter="data")
+            with tarfile.open(archive) as tar:
+                # Python before 3.11.4, as on Debian 12, has no filters and ignores this attribute.
+                tar.extraction_filter = getattr(tarfile, "data_filter", None)
+                tar.extractall(target, _checked_files(tar, target.resolve()))
     except (OSError, EOFError, tarfile.TarError) as error:
         raise AppError(f"{archive} cannot be unpacked: {error}") from error
     return target / FOLDER
+
+
+def _checked_files(tar: tarfile.TarFile, target: Path) -> Iterator[tarfile.TarInfo]:
+    """Yield the files of an archive. Raise TarError at a device, or at a path that leaves ``target``."""
+    for file in tar:
+        path = target / file.name
+        linked = (path.parent if file.issym() else target) / file.linkname
+        if file.isdev():
+            raise tarfile.TarError(f"{file.name} is a device or a pipe")
+        if not all(place.resolve().is_relative_to(target) for place in (path, linked)):
+            raise tarfile.TarError(f"{file.name} leads out of the folder")
+        yield file

@@ -1,5 +1,6 @@
 """Tests of the choice of files for the app. The command "python -m app check" tests a built app."""
 
+import tarfile
 from importlib import metadata
 from pathlib import Path
 
@@ -78,6 +79,41 @@ def test_an_archive_unpacks_to_the_same_files(tmp_path: Path, name: str) -> None
     pack(tmp_path / "raftviz", tmp_path / name)
 
     assert (unpack(tmp_path / name, tmp_path / "für Jörg") / "a").read_bytes() == b"1"
+
+
+@pytest.mark.posix("needs file permissions")
+def test_an_archive_keeps_links_and_the_permission_to_run(tmp_path: Path) -> None:
+    folder = tmp_path / "raftviz"
+    (folder / "lib").mkdir(parents=True)
+    (folder / "program").touch(mode=0o755)
+    (folder / "lib" / "link").symlink_to("../program")
+    pack(folder, tmp_path / "app.tar.gz")
+
+    link = unpack(tmp_path / "app.tar.gz", tmp_path / "target") / "lib" / "link"
+
+    assert link.is_symlink()
+    assert link.stat().st_mode & 0o100
+
+
+@pytest.mark.parametrize(
+    ("name", "kind", "linked"),
+    [
+        ("../outside", tarfile.REGTYPE, ""),
+        ("symbolic", tarfile.SYMTYPE, ".."),
+        ("hard", tarfile.LNKTYPE, "../app.tar.gz"),
+        ("fifo", tarfile.FIFOTYPE, ""),
+    ],
+)
+def test_an_archive_unpacks_only_files_inside_its_folder(tmp_path: Path, name, kind, linked):
+    archive, file = tmp_path / "app.tar.gz", tarfile.TarInfo(name)
+    file.type, file.linkname = kind, linked
+    with tarfile.open(archive, "w:gz") as tar:
+        tar.addfile(file)
+
+    with pytest.raises(AppError, match=name):
+        unpack(archive, tmp_path / "target")
+
+    assert [*tmp_path.iterdir()] == [archive]
 
 
 def test_the_licenses_cover_the_packages_of_the_bundled_files(
