@@ -1,7 +1,7 @@
 """Situations that the window must show well. Look at them before a release; tests check them.
 
 ``python -m tests.ui.screenshots.situations FOLDER`` saves each of them in several sizes; with ``--reference``
-instead of a folder, it saves the small pictures that the tests compare with.
+instead of a folder, it saves the texts and the small pictures that the tests compare with.
 """
 
 import argparse
@@ -32,6 +32,7 @@ from raftviz.ui.qapplication import application
 from raftviz.ui.screenshot import still_window
 from raftviz.ui.shell.main_window import MainWindow
 from tests.course import use_sample_course
+from tests.ui.screenshots.window_contents import contents_of
 
 SIZE = (1600, 1000)
 SIZES = (SIZE, (1366, 768), (1280, 720), (1024, 768))
@@ -267,7 +268,14 @@ def enlarge_text(window: MainWindow, scale: float) -> None:
     settle()
 
 
-THEMES = (LIGHT, DARK)
+PICTURES = {
+    "first-start": LIGHT,
+    "partition": LIGHT,
+    "presenter": LIGHT,
+    "lesson-question": LIGHT,
+    "comparison": DARK,
+}
+"""The themes of the reference images, one for each layout. Git keeps each version of an image, so keep them few."""
 
 
 def file_name(name: str, theme: Theme) -> str:
@@ -296,11 +304,12 @@ def save_all(folder: Path, names: Iterable[str]) -> None:
 
 
 def save_references(names: Iterable[str]) -> None:
-    """Save the reference images."""
+    """Save the reference texts and images."""
     application(screen=False)
     for name in names:
         window = window_of(name, LIGHT)
-        for theme in THEMES:
+        (REFERENCE / f"{name}.txt").write_text(contents_of(window), encoding="utf-8", newline="\n")
+        if theme := PICTURES.get(name):
             small_picture(window, theme).save(str(REFERENCE / file_name(name, theme)))
         window.filing.let_go()
         window.close()
@@ -322,7 +331,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description="Save screenshots of all situations.")
     parser.add_argument("folder", type=Path, nargs="?", help="the folder to save them in")
     parser.add_argument("--only", nargs="+", choices=SITUATIONS, default=list(SITUATIONS))
-    parser.add_argument("--reference", action="store_true", help="update the pictures of the tests")
+    parser.add_argument("--reference", action="store_true", help="update the files of the tests")
     given = parser.parse_args()
     if given.reference:
         use_sample_course()

@@ -1,4 +1,4 @@
-"""Tests that nothing overlaps in the window, and that it looks like its reference images."""
+"""Tests that nothing overlaps in the window, and that it matches its reference texts and images."""
 
 from collections.abc import Iterator
 from itertools import combinations
@@ -9,11 +9,13 @@ import pytest
 from PySide6.QtCore import QCoreApplication, QEvent
 from PySide6.QtGui import QImage
 from PySide6.QtWidgets import QApplication
+from pytestqt.qtbot import QtBot
 
 from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
 from raftviz.ui.shell.main_window import MainWindow
 from tests.ui.screenshots.misfits import misfits
 from tests.ui.screenshots.situations import (
+    PICTURES,
     REFERENCE,
     SITUATIONS,
     SIZES,
@@ -23,6 +25,7 @@ from tests.ui.screenshots.situations import (
     small_picture,
     window_of,
 )
+from tests.ui.screenshots.window_contents import contents_of
 
 pytestmark = pytest.mark.usefixtures("shared_plots")
 
@@ -36,10 +39,11 @@ Other fonts change few blocks. A missing or moved panel changes at least a tenth
 
 @attrs.frozen
 class Situation:
-    """A window in a situation, and its images in all themes, which were taken when the window opened."""
+    """A window in a situation, and the contents and images that it had when it opened."""
 
     name: str
     window: MainWindow
+    contents: str
     images: dict[Theme, QImage]
 
 
@@ -49,7 +53,7 @@ def situation(request: pytest.FixtureRequest, qapp: QApplication) -> Iterator[Si
     window.setProperty("shared", True)
     # The next tests use the light theme, so take its image last.
     images = {theme: small_picture(window, theme) for theme in (DARK, LIGHT)}
-    yield Situation(request.param, window, images)
+    yield Situation(request.param, window, contents_of(window), images)
     window.filing.let_go()
     window.close()
     window.deleteLater()
@@ -73,14 +77,29 @@ def test_nothing_overlaps_or_is_cut_off_at_any_size(situation: Situation) -> Non
 
 
 @pytest.mark.slow
-def test_the_window_looks_like_its_reference_image(situation: Situation) -> None:
-    for theme, image in situation.images.items():
-        reference = QImage(str(REFERENCE / file_name(situation.name, theme)))
-        assert not reference.isNull(), (
-            "there is no reference: see tests/ui/screenshots/situations.py"
-        )
-        changed = changed_share(image, reference)
-        assert changed <= _BLOCKS, f"{changed:.0%} of {situation.name} is not as it was"
+def test_the_window_has_the_contents_of_its_reference_text(situation: Situation) -> None:
+    assert situation.contents == (REFERENCE / f"{situation.name}.txt").read_text(encoding="utf-8")
+
+
+@pytest.mark.slow
+def test_the_whole_window_follows_the_theme(situation: Situation) -> None:
+    assert changed_share(situation.images[DARK], situation.images[LIGHT]) >= 1 - _BLOCKS
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", PICTURES)
+def test_the_window_looks_like_its_reference_image(qtbot: QtBot, name: str) -> None:
+    theme = PICTURES[name]
+    window = window_of(name, theme)
+    qtbot.addWidget(window, before_close_func=lambda window: window.filing.let_go())
+    reference = QImage(str(REFERENCE / file_name(name, theme)))
+    assert changed_share(small_picture(window, theme), reference) <= _BLOCKS
+
+
+def test_each_reference_file_belongs_to_a_situation() -> None:
+    images = {file_name(name, theme) for name, theme in PICTURES.items()}
+    texts = {f"{name}.txt" for name in SITUATIONS}
+    assert {path.name for path in REFERENCE.glob("[!.]*")} == images | texts
 
 
 def test_the_tolerance_distinguishes_different_reference_images() -> None:
