@@ -14,7 +14,7 @@ from raftviz.ui.shell.lesson_view.step_height import WINDOW, find_long_steps
 from raftviz.ui.shell.lesson_view.view import LessonView
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from raftviz.ui.teaching.lessons.recap_card import RecapCard
-from tests.random_runs import runs
+from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
 from tests.ui.user import Person
 
@@ -197,30 +197,30 @@ def test_the_end_of_a_lesson_has_the_correct_answer_to_a_mistake_and_leads_back(
 @slow
 @pytest.mark.usefixtures("shared_plots")
 @pytest.mark.usefixtures("shipped")
-def test_all_shipped_steps_fit_as_estimated_and_nothing_moves_between_them(person: Person) -> None:
-    window, corners = person.window, set()
-    for at, found in enumerate(all_lessons()):
-        assert found.lesson is not None
-        assert find_long_steps(found.lesson) == []
-        # The real window confirms the estimate for every fifth lesson, and in a campaign for all.
-        if at % runs(5, 1):
-            continue
-        view_of(person, found.name)
-        panel, stage = window.panels["lessons"].view, window.stage.size()
-        for number in range(len(found.lesson.steps)):
-            window.lessons.steps.begin_at(number)
-            QApplication.processEvents()
-            page, where = panel._page, (found.name, number + 1)
-            assert window.stage.size() == stage, where
-            assert page.verticalScrollBar().value() == 0, where
-            if (card := page.pinned) is not None:
-                last = card.choices[-1] if isinstance(card, PredictCard) and card.choices else card
-                bottom = last.mapTo(page.viewport(), last.rect().bottomLeft()).y()
-                assert bottom < page.viewport().height(), where
-            corners.add(
-                panel.buttons.on.mapTo(window, panel.buttons.on.rect().bottomRight()).toTuple()
-            )
-    assert len(corners) == 1
+@pytest.mark.parametrize("found", shipped_lessons(), ids=lambda found: found.name)
+def test_all_shipped_steps_fit_as_estimated_and_nothing_moves_between_them(person: Person, found):
+    assert find_long_steps(found.lesson) == []
+    window = person.window
+    view_of(person, shipped_lessons()[0].name)
+    corner = corner_of_main_button(person)
+    view_of(person, found.name)
+    panel, stage = window.panels["lessons"].view, window.stage.size()
+    for number, step in enumerate(found.lesson.steps):
+        window.lessons.steps.begin_at(number)
+        QApplication.processEvents()
+        page = panel._page
+        assert window.stage.size() == stage, step.id
+        assert page.verticalScrollBar().value() == 0, step.id
+        if (card := page.pinned) is not None:
+            last = card.choices[-1] if isinstance(card, PredictCard) and card.choices else card
+            bottom = last.mapTo(page.viewport(), last.rect().bottomLeft()).y()
+            assert bottom < page.viewport().height(), step.id
+        assert corner_of_main_button(person) == corner, step.id
+
+
+def corner_of_main_button(person: Person) -> tuple[int, int]:
+    button = person.window.panels["lessons"].view.buttons.on
+    return button.mapTo(person.window, button.rect().bottomRight()).toTuple()
 
 
 @slow

@@ -23,7 +23,6 @@ from raftviz.ui.teaching.lessons.panel import LessonPanel
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from raftviz.ui.tools.experiments.panel import FailoverView
 from tests.course import shipped_lessons
-from tests.random_runs import runs
 from tests.ui.stage.logs.tables import table_at
 from tests.ui.teaching.homework.test_whole_assignment import do_steps
 from tests.ui.user import Person, SharedWindow
@@ -131,9 +130,7 @@ def release(person: Person, *, is_heartbeat: bool = False) -> None:
 
 
 @pytest.mark.usefixtures("shipped", "shared_plots")
-@pytest.mark.parametrize(
-    "name", [lesson_file.name for lesson_file in shipped_lessons()[: 18 : runs(4, 1)]]
-)
+@pytest.mark.parametrize("name", [lesson_file.name for lesson_file in shipped_lessons()])
 def test_a_lesson_is_played_to_its_end(person: Person, name: str) -> None:
     lesson = Student(person, name).run.lesson
     do_steps(person, len(lesson.steps))
