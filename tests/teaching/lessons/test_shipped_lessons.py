@@ -118,6 +118,15 @@ def test_a_solution_reveals_the_answer_when_the_server_is_in_the_correct_term() 
     assert all(value == term for value, term in revealed)
 
 
+@pytest.mark.slow
+def test_no_step_of_the_first_lesson_shows_terms_or_needed_copies() -> None:
+    run = LessonRun(SHIPPED[0].lesson)
+    for step in run.lesson.steps:
+        run.solve(step)
+        assert not {"terms", "commits"} & run.session.moment.secrecy.details, step.id
+        run.next()
+
+
 def test_the_twelve_basic_lessons_take_at_most_137_minutes() -> None:
     assert sum(lesson_file.lesson.minutes for lesson_file in SHIPPED[:12]) <= 137
 

@@ -47,13 +47,14 @@ def test_the_checker_accepts_each_bug(weeks: int) -> None:
 
 @pytest.mark.parametrize("weeks", range(CYCLE))
 @pytest.mark.usefixtures("shipped")
-def test_neither_the_text_nor_another_hunt_names_the_bug(weeks: int) -> None:
+def test_neither_the_text_nor_another_lesson_names_the_bug(weeks: int) -> None:
     bug = lesson_after(weeks).hidden_variant
     text = weekly_bug.weekly_lesson(MONDAY + timedelta(weeks=weeks))
     assert [line for line in text.splitlines() if bug in line] == [f"variant: hidden {bug}"]
     assert VARIANTS[bug].title not in text
-    # The first 18 lessons can remove any rule, to show why Raft needs it.
-    for path in [*catalog.lessons_in(catalog.shipped_folder())][18:]:
+    for path in catalog.lessons_in(catalog.shipped_folder()):
+        if (path.name, bug) == ("16-snapshots.md", "compact_uncommitted"):
+            continue  # This lesson removes the rule, to show why Raft needs it.
         lines = path.read_text(encoding="utf-8").splitlines()
         assert not any(bug in line and line.strip().startswith("variant") for line in lines)
 

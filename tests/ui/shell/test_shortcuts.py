@@ -64,6 +64,14 @@ def test_every_command_with_a_shortcut_shows_one(system: str) -> None:
     assert hidden == [], system
 
 
+def test_only_these_commands_have_no_shortcut() -> None:
+    assert {command.id for command in COMMANDS if not command.keys} == {
+        *("home-page", "cluster-size", "export-dialog", "read-from", "take-over", "exam"),
+        *("lesson-start-again", "lesson-tools", "my-lessons"),
+        *("detail-basic", "detail-normal", "detail-full"),
+    }
+
+
 def test_all_shown_shortcuts_work_on_the_system(system: str) -> None:
     taken = [
         key

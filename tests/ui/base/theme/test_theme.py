@@ -104,6 +104,21 @@ def test_a_leader_differs_from_its_followers_in_gray(theme: Theme) -> None:
 
 
 @themes
+def test_no_term_looks_like_the_accent_of_a_selection(theme: Theme) -> None:
+    for color in theme.terms:
+        assert distance("none", theme.accent, color.solid) > 14 * JUST_TOLD_APART, color
+
+
+@pytest.mark.parametrize("name", [name for name, theme in THEMES.items() if theme.dark])
+def test_no_leader_or_line_is_brown_or_olive_in_a_dark_theme(name: str) -> None:
+    """Brown and olive are dark colors with much yellow. The fills of orange and yellow terms are such colors."""
+    for color in THEMES[name].terms:
+        for shade in (color.solid, color.line, color.on_fill):
+            lightness, _, yellow = seen_with("none", shade)
+            assert lightness > 55 or yellow < 8, shade
+
+
+@themes
 def test_no_term_is_red_green_blue_or_gray(theme: Theme) -> None:
     for color in theme.terms:
         for meaning in (theme.broken, theme.good, theme.accent):
