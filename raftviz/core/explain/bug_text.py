@@ -13,8 +13,10 @@ def title_of(name: str) -> str:
 
 def bug_words(on: tuple[str, ...]) -> str:
     """Return enabled bugs as a part of a sentence: “the bug “The lease of a leader never ends””."""
+    if not on:
+        return "no bug"
     titles = " and ".join(f"“{title_of(variant)}”" for variant in on)
-    return f"the {'bug' if len(on) == 1 else 'bugs'} {titles}" if on else "no bug"
+    return f"the {'bug' if len(on) == 1 else 'bugs'} {titles}"
 
 
 ALL_SERVERS = "all servers"
@@ -37,9 +39,10 @@ def bug_sentence(moment: Moment) -> str:
     for variant in moment.named_variants:
         servers = servers_with(moment, variant)
         groups[servers] = (*groups.get(servers, ()), variant)
-    return " ".join(
-        f"All servers have {bug_words(on)}."
-        if servers == ALL_SERVERS
-        else f"On {servers}, {bug_words(on)} {'is' if len(on) == 1 else 'are'} enabled."
-        for servers, on in groups.items()
-    )
+    return " ".join(_group_sentence(servers, on) for servers, on in groups.items())
+
+
+def _group_sentence(servers: str, on: tuple[str, ...]) -> str:
+    if servers == ALL_SERVERS:
+        return f"All servers have {bug_words(on)}."
+    return f"On {servers}, {bug_words(on)} {'is' if len(on) == 1 else 'are'} enabled."

@@ -135,11 +135,8 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[str, ...]:
         facts.append(_terms_text(me))
     if decision.name == d.LEAD and isinstance(role, Candidate):
         others = role.granted - {me.id}
-        votes = (
-            f" and {'those' if len(others) > 1 else 'that'} of {STANDARD_NAMING.names(others)}"
-            if others
-            else ""
-        )
+        pronoun = "those" if len(others) > 1 else "that"
+        votes = f" and {pronoun} of {STANDARD_NAMING.names(others)}" if others else ""
         facts.append(f"The cluster has {servers} servers. So far, you have your own vote{votes}.")
     if decision.name == d.COMMIT:
         facts.append(f"Your commit index is {me.commit_index}.")

@@ -112,8 +112,10 @@ def _log_words(log: Log) -> Text:
 
 
 def _pairs(values: Mapping[str, str]) -> str:
+    if not values:
+        return "empty"
     shown = [f"{key}={value}" for key, value in sorted(values.items())]
-    return " ".join(shown[:6]) + (" …" if len(shown) > 6 else "") if shown else "empty"
+    return " ".join(shown[:6]) + (" …" if len(shown) > 6 else "")
 
 
 def _words_with_servers(

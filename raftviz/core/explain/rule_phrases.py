@@ -35,7 +35,9 @@ def _detail(text: str, holds: bool | None = None) -> StepPhrase:
 
 
 def _sign(left: int, other: int) -> str:
-    return f"{left} {'<' if left < other else '>' if left > other else '='} {other}"
+    if left == other:
+        return f"{left} = {other}"
+    return f"{left} {'<' if left < other else '>'} {other}"
 
 
 def _at_least(left: int, other: int) -> str:
@@ -96,7 +98,9 @@ class RulePhrases:
         kept = f"keeps its vote for {self.naming.name(result)}"
         if new != old:
             return StepPhrase(f"new term {_sign(new, old)}" + (f", {kept}" if result else ""))
-        return _detail(kept if result else "forgets its vote") if voted_for else None
+        if not voted_for:
+            return None
+        return _detail(kept if result else "forgets its vote")
 
     # Elections
 

@@ -158,7 +158,9 @@ def _needed(suspects: list[Suspect], repeats: _Repeats) -> list[Suspect]:
 
 
 def _cause_sentence(others: Sequence[Suspect], *, is_certain: bool) -> str:
-    return f"The cause {'is' if is_certain else 'can be'} {_names(others)}." if others else ""
+    if not others:
+        return ""
+    return f"The cause {'is' if is_certain else 'can be'} {_names(others)}."
 
 
 def _names(suspects: Sequence[Suspect]) -> str:

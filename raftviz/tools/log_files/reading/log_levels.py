@@ -16,7 +16,7 @@ def more_detailed_than(level: str) -> re.Pattern[bytes] | None:
     return re.compile(forms.encode()) if at else None
 
 
-class Severity(IntEnum):
+class LogLevel(IntEnum):
     """How serious a line is. The most serious level is first."""
 
     ERROR = 0
@@ -31,10 +31,10 @@ _LEVEL = re.compile(
 )
 
 _SEVERITIES = {
-    **dict.fromkeys("CEFP", Severity.ERROR),
-    "W": Severity.WARNING,
-    **dict.fromkeys("IN", Severity.INFO),
-    **dict.fromkeys("DT", Severity.DEBUG),
+    **dict.fromkeys("CEFP", LogLevel.ERROR),
+    "W": LogLevel.WARNING,
+    **dict.fromkeys("IN", LogLevel.INFO),
+    **dict.fromkeys("DT", LogLevel.DEBUG),
 }
 """The severities by the first letter of a level."""
 
@@ -44,7 +44,7 @@ def has_level(line: bytes) -> bool:
     return bool(_LEVEL.search(line[:200].decode("utf-8", "replace")))
 
 
-def severity_of(text: str) -> Severity:
+def severity_of(text: str) -> LogLevel:
     """Return the severity of the first level in a line. A line without a level counts as INFO."""
     found = _LEVEL.search(text)
-    return _SEVERITIES["".join(found.groups(""))[0].upper()] if found else Severity.INFO
+    return _SEVERITIES["".join(found.groups(""))[0].upper()] if found else LogLevel.INFO

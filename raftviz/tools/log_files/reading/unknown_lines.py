@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.system.text_rules import for_display
 from raftviz.tools.log_files.patterns.log_pattern import LogPattern
-from raftviz.tools.log_files.reading.log_levels import Severity, severity_of
+from raftviz.tools.log_files.reading.log_levels import LogLevel, severity_of
 
 _MOST_KINDS = 200
 """The number of kinds that are kept for each severity."""
@@ -28,7 +28,7 @@ class SimilarLines:
 
     text: str
     line: int
-    severity: Severity
+    severity: LogLevel
     count: int = 1
 
     @property
@@ -47,7 +47,7 @@ class SimilarLines:
 class UnknownLines:
     """Lines of one file, by their severity and their words."""
 
-    _kinds: dict[Severity, dict[tuple[str, ...], SimilarLines]] = attrs.Factory(dict)
+    _kinds: dict[LogLevel, dict[tuple[str, ...], SimilarLines]] = attrs.Factory(dict)
 
     def add(self, number: int, line: bytes, pattern: LogPattern) -> None:
         """Keep a line if it is about Raft and is no routine. Raises SlowPatternError."""

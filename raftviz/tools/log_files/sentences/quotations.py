@@ -7,7 +7,7 @@ import attrs
 
 from raftviz.system.plurals import counted
 from raftviz.tools.log_files.reading.log_file import LogFile
-from raftviz.tools.log_files.reading.log_levels import Severity
+from raftviz.tools.log_files.reading.log_levels import LogLevel
 from raftviz.tools.log_files.reading.unknown_lines import SimilarLines, UnknownLines
 
 UNEXPLAINED = "Lines that raftviz does not explain"
@@ -53,7 +53,7 @@ def _kinds(file: LogFile, *, is_explained: bool) -> Iterator[SimilarLines]:
             recognized.add(number, line, file.pattern)
     kinds = [*file.unknown.kinds(), *recognized.kinds()]
     for similar in sorted(kinds, key=lambda similar: similar.line):
-        if is_excerpt or similar.severity < Severity.DEBUG:
+        if is_excerpt or similar.severity < LogLevel.DEBUG:
             yield similar
 
 
