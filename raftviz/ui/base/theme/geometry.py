@@ -22,7 +22,7 @@ class Box(NamedTuple):
         return cls(x - half_w, y - half_h, 2 * half_w, 2 * half_h)
 
     def at(self, across: float, down: float) -> tuple[float, float]:
-        """Return a point of the box, from (0, 0) for its upper left to (1, 1) for its lower right corner."""
+        """Return a point of the box, from (0, 0) at the upper left to (1, 1)."""
         return self.x + across * self.w, self.y + down * self.h
 
     def contains(self, x: float, y: float) -> bool:
