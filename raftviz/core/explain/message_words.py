@@ -5,6 +5,7 @@ A response does not contain its reason. So the words come from the event in whic
 
 from bisect import bisect_left
 from enum import IntEnum
+from functools import lru_cache
 from typing import NamedTuple
 
 from raftviz.core.sim.clients.client import Client
@@ -126,6 +127,7 @@ def _values(message: raft.Message, receiver: Server) -> tuple[ValueLine, ...]:
     return ()
 
 
+@lru_cache(maxsize=16)
 def _entry_line(start: str, index: int, term: int) -> ValueLine:
     return ValueLine(f"{start} #{index} of term {term}", f"{start} #{index}, t{term}")
 

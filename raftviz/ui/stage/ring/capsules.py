@@ -27,6 +27,8 @@ PADDING, MARK, TILE_PADDING = 0.55, 1.15, 0.35
 
 _LONGEST_TILE = 12
 
+_NO_TILE = CapsuleRow("")
+
 _WIDEST_LINE = 13.0
 """A capsule whose line would be wider than this number of text sizes has two lines, if they fit."""
 
@@ -96,10 +98,9 @@ def _wordings(words: MessageWords, fate: str) -> tuple[_Choices, _Choices]:
     prefix = fate or (f"term {words.term}" if words.term else "")
     said = f"“{words.text}”" if fate and words.importance < Importance.ROUTINE else words.text
     text = short_terms(f"{prefix}: {said}" if prefix else said)
-    tile, (*upper, lower) = _tile(words) if fate != "lost" else CapsuleRow(""), halves(text)
+    tile = _NO_TILE if fate == "lost" else _tile(words)
     single_row: tuple[CapsuleRow, ...] = (CapsuleRow(text, *tile[1:]),)
-    two = *map(CapsuleRow, upper), CapsuleRow(lower, *tile[1:])
-    two = (CapsuleRow(text), tile) if tile.tile else two
+    two = (CapsuleRow(text), tile) if tile.tile else tuple(map(CapsuleRow, halves(text)))
     if row_width(single_row[0], 10) > 10 * _WIDEST_LINE:
         single_row, two = two, single_row
     short = single_row, two, *[(CapsuleRow(fate),)] * bool(fate)
@@ -134,7 +135,7 @@ def _asked_capsule(
 
 def _tile(words: MessageWords) -> CapsuleRow:
     if not words.entries:
-        return CapsuleRow("")
+        return _NO_TILE
     texts = [
         "config" if entry.configuration else for_display(entry.text) for entry in words.entries[:3]
     ]

@@ -38,6 +38,8 @@ class DiagramTracks:
         self._size, self._text_scale = size, text_scale
         self.kinds: set[str] = set()
         """The ids of the rows of the legend that explain the symbols so far."""
+        self._inputs: tuple[object, ...] = ()
+        self._plan: RingLayout | None = None
         self._lists = Table()
         self._layers: dict[str, Track] = defaultdict(Track)
         self._shown: dict[str, Hashable] = {}
@@ -59,6 +61,15 @@ class DiagramTracks:
 
     def note(self, count: int, state: StageState, subject: SentenceSubject) -> None:
         """Add the diagram after the first ``count`` events of the page. ``subject`` is that of the last one."""
+        # Most events change only timers and messages.
+        inputs = state.setting, state.islands, state.servers, state.stripes, state.cluster.clients
+        if self._plan is None or inputs != self._inputs:
+            self._inputs, self._plan = inputs, self._note_layers(count, state)
+        self._note_timers(count, state)
+        self._messages.note(count, self._plan, state, subject)
+
+    def _note_layers(self, count: int, state: StageState) -> RingLayout:
+        """Add the symbols that stand still, and return their layout."""
         plan = signs.layout_of(state, self._size, self._text_scale)
         self._note("ground", count, (plan, state.setting, state.islands), self._ground, state)
         self._layers["measures"].note(
@@ -67,12 +78,14 @@ class DiagramTracks:
         self._note("glides", count, (plan, state.setting), self._glide, state)
         self._note("clients", count, (plan, state.clients), self._clients, state)
         self._note("servers", count, (plan, state.servers, state.stripes), self._servers, state)
+        return plan
+
+    def _note_timers(self, count: int, state: StageState) -> None:
         for server, host in state.cluster.hosts.items():
             if self._hosts.get(server) is not host:
                 self._hosts[server], since_us = host, host.timer_from_us
                 timer = since_us - self._start.time_us, host.timer_us - since_us
                 self._timers[server].note(count, timer if has_timer(host, state.details) else None)
-        self._messages.note(count, plan, state, subject)
 
     def _note(
         self,

@@ -81,12 +81,14 @@ class MessageTracks:
             self._standing = ways
 
     def _note_event(self, plan: RingLayout, state: StageState, last: Record) -> None:
-        flights = (flight for flight in last.flights if is_shown(flight, state.details))
-        ways = [
-            message_layout.way_of(plan, state, flight, is_brief=self._is_long) for flight in flights
-        ]
-        for way in message_layout.shown_ways(ways, state):
-            self._begin(way, plan)
+        if last.flights:
+            ways = [
+                message_layout.way_of(plan, state, flight, is_brief=self._is_long)
+                for flight in last.flights
+                if is_shown(flight, state.details)
+            ]
+            for way in message_layout.shown_ways(ways, state):
+                self._begin(way, plan)
         self._end(last.ended)
         if message_layout.is_loss(last, state):
             lost = message_layout.loss_of(plan, state, state.moment.count - 1, last)
@@ -125,19 +127,18 @@ class MessageTracks:
             message += round(way.progress, 3), way.until_us - start.time_us
             self._lost.append(message)
         else:
-            message += [round(way.progress, 3)] * bool(way.progress)
+            if way.progress:
+                message.append(round(way.progress, 3))
             self._flying[way.flight_id] = message
 
     def _look(self, look: MessageLook, plan: RingLayout) -> int:
         """Store the route, the words, the rank and the capsules of a look. Return its number plus 1."""
         key = look.lane, look.token, look.shape, look.target
-        if key not in self._known:
-            self._known[key] = self._routes.number(self._route(look, plan))
-        capsules = (
-            self._capsule(look.short),
-            self._capsule(look.full) * (look.full is not look.short),
-        )
-        row = self._known[key], self._groups.number(look.group), look.rank, *capsules
+        if (route := self._known.get(key)) is None:
+            route = self._known[key] = self._routes.number(self._route(look, plan))
+        short = self._capsule(look.short)
+        full = () if look.full is look.short else self._capsule(look.full)
+        row = route, self._groups.number(look.group), look.rank, short, full
         number = self._known[look] = self._looks.number(row) + 1
         return number
 
