@@ -73,6 +73,13 @@ class Record:
         event = self.event
         return event.flight.id if type(event) is Delivered or type(event) is Lost else None
 
+    def update_flights(self, flying: dict[int, Flight]) -> None:
+        """Change the messages in flight before this event into those after it."""
+        for flight in self.flights:
+            flying[flight.id] = flight
+        if (ended := self.ended) is not None:
+            flying.pop(ended, None)
+
 
 @value
 class State:
@@ -313,10 +320,7 @@ class Branch:
             return noted
         flying = dict(noted)
         for record in branch.records(start, count):
-            for flight in record.flights:
-                flying[flight.id] = flight
-            if (ended := record.ended) is not None:
-                flying.pop(ended, None)
+            record.update_flights(flying)
         if count <= len(branch):
             branch._latest = (count, flying)
         return flying
@@ -513,7 +517,7 @@ _Parts = tuple[Mapping[int, Host], Mapping[Address, Client], Network, Mapping[in
 
 def _parts_after(parts: _Parts, branch: Branch, count: int) -> _Parts:
     """Return the parts after ``count`` events, from the parts before the last of these events."""
-    hosts, clients, network, _ = parts
+    hosts, clients, network, flights = parts
     record = branch[count - 1]
     part, after = record.part, record.after
     if isinstance(after, Host):
@@ -522,7 +526,9 @@ def _parts_after(parts: _Parts, branch: Branch, count: int) -> _Parts:
         network = after
     else:
         clients = dict(sorted({**clients, part: after}.items(), reverse=True))
-    return hosts, clients, network, branch.flights(count)
+    flying = dict(flights)
+    record.update_flights(flying)
+    return hosts, clients, network, flying
 
 
 @value

@@ -61,8 +61,10 @@ def side_members(
     Without a partition, all servers are on the same side. ``initial`` contains the members of the
     cluster at the start.
     """
+    if not (groups := separate_groups(tuple(hosts), network)):
+        return dict.fromkeys(hosts, members_of(hosts.values(), initial))
     found: dict[int, Members] = {}
-    for group in separate_groups(tuple(hosts), network) or (hosts,):
+    for group in groups:
         members = members_of([hosts[server] for server in group], initial)
         found |= dict.fromkeys(group, members)
     return found

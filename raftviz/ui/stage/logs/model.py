@@ -13,7 +13,7 @@ import attrs
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.sim.commit_history import Committed
 from raftviz.core.sim.details import USUAL_DETAILS, Details
-from raftviz.core.sim.host import CRASHED, PAUSED, Host
+from raftviz.core.sim.host import CRASHED, PAUSED, UP, Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.secrecy import Viewpoint
 from raftviz.core.sim.units import NEVER
@@ -252,7 +252,9 @@ def _rows(
     has_same_marks = old.flights == flights and old.pointers == pointers
     for at, row in enumerate(rows):
         server = row.server
-        if old.hosts[server] is not hosts[server] or not (
+        was, host = old.hosts[server], hosts[server]
+        is_same = was is host or (server not in flights and _has_same_row(was, host, state.details))
+        if not is_same or not (
             has_same_marks
             or (old.flights.get(server), old.pointers.get(server))
             == (flights.get(server), pointers.get(server))
@@ -260,6 +262,21 @@ def _rows(
             fresh = _row(state, committed, now, server)
             rows[at] = row if fresh == row else fresh
     return tuple(rows)
+
+
+def _has_same_row(was: Host, host: Host, details: Details) -> bool:
+    """Return whether all that ``_row`` reads of a running server is the same in two of its states."""
+    old, new = was.server, host.server
+    return (
+        old.log is new.log
+        and was.status is host.status is UP
+        and old.snapshot is new.snapshot
+        and type(old.role) is type(new.role)
+        and old.current_term == new.current_term
+        and was.unknown == host.unknown
+        and (was.disk is host.disk or "disks" not in details)
+        and (old.commit_index == new.commit_index or "commit_index" not in details)
+    )
 
 
 def _logs(rows: tuple[LogRow, ...]) -> list[Log]:
@@ -279,7 +296,10 @@ def extent_of(logs: list[Log]) -> Extent:
     """Return how long the logs are, and where they differ."""
     different: list[Log] = []
     for log in sorted(logs, key=_LAST_INDEX, reverse=True):
-        if all(log.last_common_index(longer) < log.last_index for longer in different):
+        for longer in different:
+            if log.last_common_index(longer) >= log.last_index:
+                break
+        else:
             different.append(log)
     conflicts = {log.last_common_index(other) + 1 for log, other in combinations(different, 2)}
     snapshots = [log.snapshot_index for log in logs]

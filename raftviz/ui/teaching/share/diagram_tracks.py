@@ -4,7 +4,7 @@ Everything derives from the ``StageState``: a layer gets a new list of symbols w
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterable
+from collections.abc import Callable, Hashable, Iterable, Mapping
 
 from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
@@ -45,7 +45,7 @@ class DiagramTracks:
         self._shown: dict[str, Hashable] = {}
         self._known: dict[Hashable, int] = {}
         self._timers: dict[int, Track] = defaultdict(Track)
-        self._hosts: dict[int, Host] = {}
+        self._hosts: Mapping[int, Host] = {}
         self._messages = MessageTracks(symbols, stretch, self.kinds)
 
     @property
@@ -65,7 +65,8 @@ class DiagramTracks:
         inputs = state.setting, state.islands, state.servers, state.stripes, state.cluster.clients
         if self._plan is None or inputs != self._inputs:
             self._inputs, self._plan = inputs, self._note_layers(count, state)
-        self._note_timers(count, state)
+        if state.cluster.hosts is not self._hosts:
+            self._note_timers(count, state)
         self._messages.note(count, self._plan, state, subject)
 
     def _note_layers(self, count: int, state: StageState) -> RingLayout:
@@ -81,9 +82,10 @@ class DiagramTracks:
         return plan
 
     def _note_timers(self, count: int, state: StageState) -> None:
-        for server, host in state.cluster.hosts.items():
-            if self._hosts.get(server) is not host:
-                self._hosts[server], since_us = host, host.timer_from_us
+        before, self._hosts = self._hosts, state.cluster.hosts
+        for server, host in self._hosts.items():
+            if before.get(server) is not host:
+                since_us = host.timer_from_us
                 timer = since_us - self._start.time_us, host.timer_us - since_us
                 self._timers[server].note(count, timer if has_timer(host, state.details) else None)
 
