@@ -5,6 +5,7 @@ after the previous event, and rows with equal entries are arranged only once.
 """
 
 from collections import defaultdict
+from collections.abc import Iterable
 from functools import lru_cache
 
 from raftviz.core.explain.subject import SentenceSubject
@@ -33,7 +34,7 @@ _COLUMN = 4
 
 
 class LogTracks:
-    """Collects what the logs show. Call ``note`` for each state, in order.
+    """Collects what the logs show. Pass all states to ``note``, in order.
 
     Each entry also has a track of its own, so that the reader can scroll back to folded entries.
     """
@@ -86,14 +87,23 @@ class LogTracks:
             },
         }
 
-    def note(self, count: int, state: StageState, subject: SentenceSubject) -> None:
-        """Add the logs after the first ``count`` events of the page."""
-        before, tracks = self._table, self._tracks
-        table = self._table = logs_table(state, subject, 0, before)
-        if table is before or table == before:
-            return
-        grid = grid_for(table, self._room)
-        scene = logs_scene(table, grid)
+    def note(self, steps: Iterable[tuple[int, StageState, SentenceSubject]]) -> None:
+        """Add the logs of the next states. Each step begins with its number of events in the page."""
+        # Separate loops are faster, because the code of each one stays in the processor's cache.
+        tables, before = {}, self._table
+        for count, state, subject in steps:
+            table = logs_table(state, subject, 0, before)
+            if table is not before and table != before:
+                tables[count] = table
+            before = table
+        grids = [grid_for(table, self._room) for table in tables.values()]
+        for (count, table), grid in zip(tables.items(), grids, strict=True):
+            self._note_table(count, table, grid)
+        self._table = before
+
+    def _note_table(self, count: int, table: LogsTable, grid: LogGrid) -> None:
+        before, self._table = self._table, table
+        scene, tracks = logs_scene(table, grid), self._tracks
         for name, parts in (("below", scene.below), ("above", scene.above)):
             for at, part in enumerate(parts):
                 if self._changes((name, at), part):

@@ -66,7 +66,7 @@ STAGE, COMPARED_STAGE = (900, 410), (760, 400)
 TEXT_SCALE = 1.2
 """The text size in the ring of one run. With it, the labels are still readable on a phone."""
 
-_AT_A_TIME = 50
+_AT_A_TIME = 250
 """The number of events that the ring, the logs or the sentences read before the window can respond again.
 
 Each of them reads many events in a row, so that its code and its data stay in the processor's cache.
@@ -188,7 +188,7 @@ class PageExport:
             by_count.setdefault(max(start.count, violation.event + 1), []).append(violation)
         moments = run.moments(stretch)
         while batch := [*islice(moments, _AT_A_TIME)]:
-            states = stage.note(batch, by_count)
+            states = yield from stage.noting(batch, by_count)
             yield
             for moment, shown in zip(batch, states, strict=True):
                 violated = by_count.get(moment.count, ())

@@ -1,6 +1,6 @@
 """Lists what the stage of a shared page shows after each event: its subject, its ring and its logs."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Generator, Iterable, Mapping, Sequence
 
 from raftviz.core.explain.subject import SentenceSubject, milestone_subject, subject_of
 from raftviz.core.properties.properties import Violation
@@ -16,7 +16,7 @@ from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 
 
 class StageTracks:
-    """Collects what the stage shows. Pass all moments of the stretch to ``note``, in order.
+    """Collects what the stage shows. Pass all moments of the stretch to ``noting``, in order.
 
     The reader decides which event the sentence is about, so the script adds the halos of its subject. All
     other remarks in the logs are about the last milestone that has a sentence.
@@ -53,9 +53,9 @@ class StageTracks:
             "logs": self._logs.data,
         }
 
-    def note(
+    def noting(
         self, moments: Iterable[Moment], violations: Mapping[int, Sequence[Violation]]
-    ) -> list[StageState]:
+    ) -> Generator[None, None, list[StageState]]:
         """Add the next moments, and return their states. ``violations`` has those of each moment's count."""
         start, steps = self._stretch.start.count, []
         for moment in moments:
@@ -73,10 +73,11 @@ class StageTracks:
                     self._told_subject = subject
             self._subjects.note(count - start, _halos(subject, state))
             steps.append((count - start, state, subject, self._told_subject))
+        yield
         for count, state, subject, _ in steps:
             self.diagram.note(count, state, subject)
-        for count, state, _, subject in steps:
-            self._logs.note(count, state, subject)
+        yield
+        self._logs.note([(count, state, told) for count, state, _, told in steps])
         return [step[1] for step in steps]
 
 

@@ -11,6 +11,7 @@ from raftviz.core.explain.subject import subject_of
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.reasons import ALREADY_DURABLE
+from raftviz.system.generators import result_of
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
@@ -131,7 +132,7 @@ class Keys(Drawings):
 
 def stage_data(stretch, drawings, areas=AREAS):
     tracks = StageTracks(drawings, "", stretch, areas, TEXT_SCALE)
-    tracks.note(stretch.moments(), {})
+    result_of(tracks.noting(stretch.moments(), {}))
     return tracks.data
 
 
