@@ -29,7 +29,7 @@ def start_on_page(start: Start, first: Moment) -> tuple[int, int]:
 
 
 class DiagramTracks:
-    """Collects what the diagram shows. Call ``note`` for each moment, in order."""
+    """Collects what the diagram shows. Pass all states to ``note``, in order."""
 
     def __init__(
         self, symbols: ShapeSymbols, stretch: Stretch, size: tuple[float, float], text_scale: float
@@ -59,15 +59,19 @@ class DiagramTracks:
             **self._messages.data,
         }
 
-    def note(self, count: int, state: StageState, subject: SentenceSubject) -> None:
-        """Add the diagram after the first ``count`` events of the page. ``subject`` is that of the last one."""
-        # Most events change only timers and messages.
-        inputs = state.setting, state.islands, state.servers, state.stripes, state.cluster.clients
-        if self._plan is None or inputs != self._inputs:
-            self._inputs, self._plan = inputs, self._note_layers(count, state)
-        if state.cluster.hosts is not self._hosts:
-            self._note_timers(count, state)
-        self._messages.note(count, self._plan, state, subject)
+    def note(self, steps: Iterable[tuple[int, StageState, SentenceSubject]]) -> None:
+        """Add the next states. A step has its number of events in the page, and the subject of the last one."""
+        planned = []
+        for count, state, subject in steps:
+            # Most events change only timers and messages.
+            cluster = state.cluster
+            inputs = state.setting, state.islands, state.servers, state.stripes, cluster.clients
+            if self._plan is None or inputs != self._inputs:
+                self._inputs, self._plan = inputs, self._note_layers(count, state)
+            if cluster.hosts is not self._hosts:
+                self._note_timers(count, state)
+            planned.append((count, self._plan, state, subject))
+        self._messages.note(planned)
 
     def _note_layers(self, count: int, state: StageState) -> RingLayout:
         """Add the symbols that stand still, and return their layout."""

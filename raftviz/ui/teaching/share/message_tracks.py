@@ -1,6 +1,6 @@
 """Lists the messages of a shared page with their lanes and their capsules, including lost messages."""
 
-from collections.abc import Hashable
+from collections.abc import Hashable, Sequence
 
 import attrs
 
@@ -27,7 +27,7 @@ from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 
 
 class MessageTracks:
-    """Collects the messages. Call ``note`` for each moment, in order."""
+    """Collects the messages. Pass all states to ``note``, in order."""
 
     def __init__(self, symbols: ShapeSymbols, stretch: Stretch, kinds: set[str]) -> None:
         start = stretch.moment(stretch.start.count)
@@ -53,13 +53,32 @@ class MessageTracks:
             "most": (MOST_MOVING, MOST_LANES, WORDED_WIDTH, MOST_STILL, CROSSED),
         }
 
-    def note(
-        self, count: int, plan: RingLayout, state: StageState, subject: SentenceSubject
+    def note(self, steps: Sequence[tuple[int, RingLayout, StageState, SentenceSubject]]) -> None:
+        """Add the messages of the next states. Each step begins with its number of events in the page."""
+        # Separate loops are faster, because the code of each one stays in the processor's cache.
+        begun = [self._new_ways(plan, state) for _, plan, state, _ in steps]
+        for (count, plan, state, subject), ways in zip(steps, begun, strict=True):
+            if not count:
+                self._first_subject = subject.number
+            self._note_state(count, plan, state, ways)
+
+    def _new_ways(self, plan: RingLayout, state: StageState) -> Sequence[Way]:
+        """Return the messages that the last event has sent or lost."""
+        if (last := state.moment.last) is None:
+            return ()
+        ways = [
+            message_layout.way_of(plan, state, flight, is_brief=self._is_long)
+            for flight in last.flights
+            if is_shown(flight, state.details)
+        ]
+        if message_layout.is_loss(last, state):
+            ways.append(message_layout.loss_of(plan, state, state.moment.count - 1, last))
+        return ways and message_layout.shown_ways(ways, state)
+
+    def _note_state(
+        self, count: int, plan: RingLayout, state: StageState, begun: Sequence[Way]
     ) -> None:
-        """Add the messages after the first ``count`` events of the page."""
         self._count, last = count, state.moment.last
-        if not count:
-            self._first_subject = subject.number
         if last is None or self._of != (plan, state.setting):
             self._end_all(count)
             laid = message_layout.trajectories(plan, state, None)
@@ -67,7 +86,7 @@ class MessageTracks:
             for way in (*[way for way in laid.flying if way.flight_id >= 0], *laid.losses):
                 self._begin(way, plan)
         else:
-            self._note_event(plan, state, last)
+            self._note_event(plan, last, begun)
         if not self._is_long:
             self._note_standing(plan, [*message_layout.standing(plan, state)])
 
@@ -80,20 +99,10 @@ class MessageTracks:
                 self._begin(attrs.evolve(way, flight_id=-1 - at), plan)
             self._standing = ways
 
-    def _note_event(self, plan: RingLayout, state: StageState, last: Record) -> None:
-        if last.flights:
-            ways = [
-                message_layout.way_of(plan, state, flight, is_brief=self._is_long)
-                for flight in last.flights
-                if is_shown(flight, state.details)
-            ]
-            for way in message_layout.shown_ways(ways, state):
-                self._begin(way, plan)
+    def _note_event(self, plan: RingLayout, last: Record, begun: Sequence[Way]) -> None:
+        for way in begun:
+            self._begin(way, plan)
         self._end(last.ended)
-        if message_layout.is_loss(last, state):
-            lost = message_layout.loss_of(plan, state, state.moment.count - 1, last)
-            for way in message_layout.shown_ways([lost], state):
-                self._begin(way, plan)
         while self._lost and self._lost[0][-1] <= last.time_us - self._start.time_us:
             self._lost.pop(0)[1] = self._count
 

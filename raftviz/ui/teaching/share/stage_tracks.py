@@ -74,8 +74,7 @@ class StageTracks:
             self._subjects.note(count - start, _halos(subject, state))
             steps.append((count - start, state, subject, self._told_subject))
         yield
-        for count, state, subject, _ in steps:
-            self.diagram.note(count, state, subject)
+        self.diagram.note([(count, state, subject) for count, state, subject, _ in steps])
         yield
         self._logs.note([(count, state, told) for count, state, _, told in steps])
         return [step[1] for step in steps]

@@ -100,6 +100,16 @@ def test_nothing_overlaps_the_band_is_exact_and_no_conflict_is_folded(servers):
             check_picture(detailed, table_at(detailed), random.choice(ROOMS))
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("details", LEVELS)
+def test_a_table_is_the_same_with_and_without_the_previous_one(details):
+    state = table = None
+    for moment in moments(random_run(5, Random(1))):
+        state = stage_state(attrs.evolve(moment, secrecy=Secrecy(details=details)), previous=state)
+        table = logs_table(state, previous=table)
+        assert table == logs_table(state), moment.count
+
+
 def test_a_conflict_and_the_named_entry_stay_visible_in_a_long_log():
     logs = [1] * 80, [1] * 80, [1] * 20 + [2] * 5
     state = stage_state(now(a_world(3, start=starting_with(*logs))))
