@@ -1,0 +1,53 @@
+"""Compares the messages that the script of a page chooses with those that ``message_choice.py`` chooses."""
+
+import random
+
+import pytest
+
+from raftviz.core.sim.units import ms
+from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
+from raftviz.ui.teaching.share.page import TEXT_SCALE
+from tests.browsers.test_pages import (  # noqa: F401 - fixtures
+    EVENTFUL,
+    PARTS,
+    browser,
+    frame_of,
+    started,
+)
+from tests.ui.teaching.share.pages import session_of, whole, write_page
+
+# ruff: noqa: F811 - the arguments of tests name the imported fixtures
+
+RUNS = {
+    "partition": EVENTFUL,
+    "rivals": "cluster 5 seed=8 loss=15%\ntimeout S1\ntimeout S3\nrequests every 40ms\nat 500ms",
+    "crash": "cluster 3 seed=5\ntimeout S2\nrequests every 30ms\nat 150ms crash S2\nat 700ms",
+}
+
+
+def messages_of_window(session) -> list[str]:
+    """Return the descriptions of the capsules and the tokens in the ring."""
+    picture = cluster_picture(frame_of(session), PARTS.ring[2:], TEXT_SCALE)
+    return sorted(
+        f"Says: {sign.face.words}" if sign.face.rows else TITLES[kind_of(sign.way.look)]
+        for sign in (*picture.capsules, *picture.tokens)
+    )
+
+
+def messages_of_page(browser) -> list[str]:
+    lines = browser.texts(".unseen li")
+    return sorted(line for line in lines if line.startswith("Says: ") or line in TITLES.values())
+
+
+@pytest.mark.parametrize("run", RUNS)
+def test_a_paused_page_shows_the_same_messages_as_the_window(browser, qapp, tmp_path, run):
+    session = session_of(RUNS[run])
+    browser.open(write_page(tmp_path / "run.html", whole(session)))
+    in_page, in_window = {}, {}
+    for time_us in random.Random(1).sample(range(ms(500)), 40):
+        browser.go_to(time_us)
+        session.seek(time_us)
+        in_page[time_us] = messages_of_page(browser)
+        in_window[time_us] = messages_of_window(session)
+    assert in_page == in_window
