@@ -96,7 +96,9 @@ def test_each_of_several_bookmarks_has_a_submenu(person: Person) -> None:
 
 def test_every_menu_fits_below_the_menu_bar_of_a_low_screen(person: Person) -> None:
     bar = person.window.menu_bar
-    menus = [action.menu() for action in bar.actions()]
+    # In PySide 6.11, the result of menu() is valid only while Python refers to its action.
+    actions = bar.actions()
+    menus = [action.menu() for action in actions]
     menus += [sub for menu in menus for sub in menu.findChildren(QMenu)]
     for menu in menus:
         assert isinstance(menu, QMenu)
