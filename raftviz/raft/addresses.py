@@ -67,3 +67,5 @@ STANDARD_NAMING = Naming()
 
 name = standard_name
 names = STANDARD_NAMING.names
+mention = STANDARD_NAMING.mention
+mentions = STANDARD_NAMING.mentions

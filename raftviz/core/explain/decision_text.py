@@ -11,27 +11,36 @@ from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft import messages
-from raftviz.raft.addresses import STANDARD_NAMING, name
+from raftviz.raft.addresses import mention, mentions
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest, RequestVoteResponse
+from raftviz.raft.sentences import (
+    Phrase,
+    about_entries,
+    about_message,
+    as_phrase,
+    joined,
+    paragraph,
+    say,
+)
 from raftviz.raft.server import Candidate, Leader, Server, role_name
 from raftviz.raft.state_machine import command_words
 
 _QUESTIONS = {
-    d.VOTE: "Do you vote for {sender}?",
+    d.VOTE: "Do you <vote> for {sender}?",
     d.ACCEPT: "Do you accept the request?",
     d.DELETE: "Where do you start to delete entries?",
-    d.COMMIT: "Up to which entry do you commit?",
-    d.LEAD: "Do you become the leader?",
+    d.COMMIT: "Up to which entry do you <commit>?",
+    d.LEAD: "Do you become the <leader>?",
     d.STEP_DOWN: "Do you step down?",
     d.SAVE: "Must you write to your disk before you respond?",
 }
 
 _NO_AND_YES = {
-    d.VOTE: ("No, I refuse", "Yes, I vote for {sender} in term {term}"),
-    d.ACCEPT: ("No, I reject it", "Yes, I accept it in term {term}"),
-    d.LEAD: ("No, I stay a candidate", "Yes, I lead"),
-    d.STEP_DOWN: ("No, I lead term {term}", "Yes, I become a follower"),
+    d.VOTE: ("No, I refuse", "Yes, I <vote> for {sender} in <term> {term}"),
+    d.ACCEPT: ("No, I reject it", "Yes, I accept it in <term> {term}"),
+    d.LEAD: ("No, I stay a <candidate>", "Yes, I lead"),
+    d.STEP_DOWN: ("No, I lead <term> {term}", "Yes, I become a <follower>"),
     d.SAVE: ("No, I respond at once", "Yes, I write first"),
 }
 
@@ -39,22 +48,30 @@ _MOST_NAMED = 3
 """The most entries of a request that are named one by one."""
 
 
-def question_text(decision: OpenDecision, own_question: str = "") -> str:
+def question_text(decision: OpenDecision, own_question: str = "") -> Phrase:
     """Return the question, such as “Do you vote for S5?”. A lesson can have its ``own_question``."""
-    question = own_question or _QUESTIONS[decision.name].format(sender=name(decision.flight.source))
+    question = as_phrase(own_question) or say(
+        _QUESTIONS[decision.name], sender=mention(decision.flight.source)
+    )
     if decision.name == d.STEP_DOWN:
-        return f"{question} If you stay, you lead term {decision.term}."
+        return paragraph(question, say("If you stay, you lead <term> {term}.", term=decision.term))
     return question
 
 
-def answer_text(decision: OpenDecision, answer: int) -> str:
+def answer_text(decision: OpenDecision, answer: int) -> Phrase:
     """Return the text of an answer, such as “Yes, I vote for S5 in term 2”."""
     if decision.name == d.DELETE:
-        return f"From entry {answer}" if answer else "I delete nothing"
+        return say("From {answer:entry}", answer=answer) if answer else say("I delete nothing")
     if decision.name == d.COMMIT:
-        return f"Up to entry {answer}" if answer > decision.server.commit_index else "Nothing new"
-    return _NO_AND_YES[decision.name][answer].format(
-        sender=name(decision.flight.source), term=decision.term
+        return (
+            say("Up to {answer:entry}", answer=answer)
+            if answer > decision.server.commit_index
+            else say("Nothing new")
+        )
+    return say(
+        _NO_AND_YES[decision.name][answer],
+        sender=mention(decision.flight.source),
+        term=decision.term,
     )
 
 
@@ -67,66 +84,129 @@ def verdict_title(decision: OpenDecision, answer: int) -> str:
     return "Unsafe" if decision.is_unsafe(answer) else "Too careful: also a mistake"
 
 
-def verdict_text(decision: OpenDecision) -> str:
+def verdict_text(decision: OpenDecision) -> Phrase:
     """Return Raft's answer and its reason, with the values of this decision."""
-    return f"Raft would {decision.deed(decision.right)}, because {decision.reason()}."
+    return say(
+        "Raft would {deed}, because {reason}.",
+        deed=decision.deed(decision.right),
+        reason=decision.reason(),
+    )
 
 
-def arrival_text(decision: OpenDecision) -> str:
+def arrival_text(decision: OpenDecision) -> Phrase:
     """Return what the message says, with its values."""
     return message_text(decision.flight, decision.name, decision.server)
 
 
-def message_text(flight: Flight, decision: str, receiver: Server) -> str:
+def message_text(flight: Flight, decision: str, receiver: Server) -> Phrase:
     """Return ``arrival_text`` for the decision with this name. Without a name, it has all values."""
-    sender, message = name(flight.source), flight.message
+    return about_message(_message_sentences(flight, decision, receiver), flight.id)
+
+
+def _message_sentences(flight: Flight, decision: str, receiver: Server) -> Phrase:
+    sender, message = mention(flight.source), flight.message
     match message:
         case AppendEntriesRequest(term=term) if d.has_no_entries(message, receiver):
-            return f"{sender}, the leader of term {term}, sends a heartbeat."
+            return say(
+                "{sender}, the <leader> of <term> {term}, sends a <heartbeat>.",
+                sender=sender,
+                term=term,
+            )
         case RequestVoteRequest(term=term, last_log_index=index, last_log_term=last_term):
-            last = f" Its last entry has index {index} and term {last_term}."
-            log = last if index else " Its log is empty." * bool(receiver.log.last_index)
-            return f"{sender} asks for your vote in term {term}.{log}"
+            request = say(
+                "{sender} asks for your <vote> in <term> {term}.", sender=sender, term=term
+            )
+            last = say(
+                "Its last entry has index {index} and <term> {term}.", index=index, term=last_term
+            )
+            empty = "Its log is empty." * bool(receiver.log.last_index)
+            return paragraph(request, last if index else empty)
         case RequestVoteResponse(term=term, vote_granted=granted):
             role, is_current = receiver.role, granted and term == receiver.current_term
             is_repeated = (
                 is_current and isinstance(role, Candidate) and flight.source in role.granted
             )
-            return f"{sender} {'gives you' if granted else 'refuses you'} its vote{' again' * is_repeated}. The response has term {term}."
+            verb, again = "gives" if granted else "refuses", " again" * is_repeated
+            return say(
+                "{sender} {verb} you its <vote>{again}. The response has <term> {term}.",
+                sender=sender,
+                verb=verb,
+                again=again,
+                term=term,
+            )
         case AppendEntriesRequest():
             return _entries_text(sender, message, names_commit=decision in (d.COMMIT, ""))
         case messages.AppendEntriesResponse(term=term, success=True, match_index=index):
-            stored = f"confirms your log up to entry {index}" if index else "accepts your heartbeat"
-            return f"{sender} {stored}. The response has term {term}."
+            stored = (
+                say("confirms your log up to {index:entry}", index=index)
+                if index
+                else say("accepts your <heartbeat>")
+            )
+            return say(
+                "{sender} {stored}. The response has <term> {term}.",
+                sender=sender,
+                stored=stored,
+                term=term,
+            )
     assert isinstance(message, messages.AppendEntriesResponse)
-    return f"{sender} rejects your request. The response has term {message.term}."
+    return say(
+        "{sender} rejects your request. The response has <term> {term}.",
+        sender=sender,
+        term=message.term,
+    )
 
 
-def _entries_text(sender: str, request: AppendEntriesRequest, *, names_commit: bool) -> str:
+def _entries_text(sender: Phrase, request: AppendEntriesRequest, *, names_commit: bool) -> Phrase:
     entries, index = request.entries, request.prev_log_index
-    what = " and ".join(map(_entry_text, entries)) or "a heartbeat"
+    what = joined(" and ", map(_entry_text, entries)) or say("a <heartbeat>")
     if len(entries) > _MOST_NAMED:
-        what = f"the entries {entries[0].index} to {entries[-1].index}"
-    before = f"The previous entry has index {index} and term {request.prev_log_term}"
-    commit = f" Its commit index is {request.leader_commit}." * names_commit
-    return f"{sender}, the leader of term {request.term}, sends {what}. {before if index else 'No entry comes before'}.{commit}"
+        first, last = entries[0].index, entries[-1].index
+        what = about_entries(f"the entries {first} to {last}", first, last)
+    before = say(
+        "The previous entry has index {index} and <term> {term}.",
+        index=index,
+        term=request.prev_log_term,
+    )
+    commit = say("Its <commit> index is {leader_commit}.", leader_commit=request.leader_commit)
+    return paragraph(
+        say(
+            "{sender}, the <leader> of <term> {term}, sends {what}.",
+            sender=sender,
+            term=request.term,
+            what=what,
+        ),
+        before if index else "No entry comes before.",
+        commit if names_commit else "",
+    )
 
 
-def _entry_text(entry: Entry) -> str:
-    return f"entry {entry.index} ({command_words(entry.text)}, term {entry.term})"
+def _entry_text(entry: Entry) -> Phrase:
+    return say(
+        "{index:entry} ({command}, <term> {term})",
+        index=entry.index,
+        command=command_words(entry.text),
+        term=entry.term,
+    )
 
 
-def known_facts(decision: OpenDecision, servers: int) -> tuple[str, ...]:
+def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
     """Return sentences about the state of the server that the decision can depend on."""
     me, role = decision.server, decision.server.role
     article = "the" if isinstance(role, Leader) else "a"
-    facts = [f"You are {article} {role_name(me)} in term {me.current_term}."]
+    facts = [
+        say(
+            "You are {article} {role} in <term> {term}.",
+            article=article,
+            role=role_name(me),
+            term=me.current_term,
+        )
+    ]
     if decision.name in (d.VOTE, d.SAVE):
-        vote = "yourself" if me.voted_for == me.id else name(me.voted_for)
+        vote = "yourself" if me.voted_for == me.id else mention(me.voted_for)
         facts.append(
-            f"You have voted for {vote} in this term."
+            say("You have <voted> for {vote} in this <term>.", vote=vote)
             if me.voted_for
-            else "You have not voted in this term."
+            else say("You have not <voted> in this <term>.")
         )
     has_entries = not d.has_no_entries(decision.flight.message, me)
     if has_entries and decision.name in (d.VOTE, d.SAVE):
@@ -136,50 +216,73 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[str, ...]:
     if decision.name == d.LEAD and isinstance(role, Candidate):
         others = role.granted - {me.id}
         pronoun = "those" if len(others) > 1 else "that"
-        votes = f" and {pronoun} of {STANDARD_NAMING.names(others)}" if others else ""
-        facts.append(f"The cluster has {servers} servers. So far, you have your own vote{votes}.")
+        votes = (
+            say(" and {pronoun} of {servers}", pronoun=pronoun, servers=mentions(others))
+            if others
+            else ""
+        )
+        facts.append(
+            say(
+                "The cluster has {servers} servers. So far, you have your own <vote>{votes}.",
+                servers=servers,
+                votes=votes,
+            )
+        )
     if decision.name == d.COMMIT:
-        facts.append(f"Your commit index is {me.commit_index}.")
+        facts.append(say("Your <commit> index is {commit_index}.", commit_index=me.commit_index))
     if decision.name == d.COMMIT and isinstance(role, Leader):
-        facts.append(f"The cluster has {servers} servers. {_copies_text(me.id, role)}")
+        facts.append(
+            paragraph(
+                say("The cluster has {servers} servers.", servers=servers),
+                _copies_text(me.id, role),
+            )
+        )
     elif decision.name in (d.DELETE, d.COMMIT):
-        facts.append("You accept the request.")
+        facts.append(say("You accept the request."))
     if decision.name == d.SAVE:
         is_vote = isinstance(decision.flight.message, RequestVoteRequest)
-        facts.append(
-            f"You {'decide about the vote' if is_vote else 'handle the request'} as Raft does."
-        )
+        deed = say("decide about the <vote>") if is_vote else "handle the request"
+        facts.append(say("You {deed} as Raft does.", deed=deed))
     return (*facts,)
 
 
-def _last_entry_text(server: Server) -> str:
+def _last_entry_text(server: Server) -> Phrase:
     log = server.log
     if not log.last_index:
-        return "Your log is empty."
-    return f"Your last entry has index {log.last_index} and term {log.last_term}."
+        return say("Your log is empty.")
+    return say(
+        "Your last entry has index {index} and <term> {term}.",
+        index=log.last_index,
+        term=log.last_term,
+    )
 
 
-def _terms_text(server: Server) -> str:
+def _terms_text(server: Server) -> Phrase:
     """Return the terms of the last entries, such as “entries 1–2 of term 1, entry 3 of term 4”."""
     runs = [[*run] for _, run in groupby(server.log, lambda entry: entry.term)][-_MOST_NAMED:]
     if not runs:
         return _last_entry_text(server)
-    spans = (
-        f"entries {run[0].index}–{run[-1].index}" if run[1:] else f"entry {run[0].index}"
-        for run in runs
+    entries = joined(", ", (_span_text(run[0], run[-1]) for run in runs))
+    return say("Your log has {entries}.", entries=entries)
+
+
+def _span_text(first: Entry, last: Entry) -> Phrase:
+    span = f"entry {first.index}" if first is last else f"entries {first.index}–{last.index}"
+    return about_entries(
+        say("{span} of <term> {term}", span=span, term=first.term), first.index, last.index
     )
-    parts = (f"{span} of term {run[0].term}" for span, run in zip(spans, runs, strict=True))
-    return f"Your log has {', '.join(parts)}."
 
 
-def _copies_text(me: int, role: Leader) -> str:
+def _copies_text(me: int, role: Leader) -> Phrase:
     by_index: dict[int, list[int]] = {}
     for server, index in sorted(role.match_index.items()):
         if server != me and index:
             by_index.setdefault(index, []).append(server)
-    parts = [f"{STANDARD_NAMING.names(by_index[at])} up to entry {at}" for at in sorted(by_index)]
-    return (
-        f"Confirmed so far: {'; '.join(parts)}."
-        if parts
-        else "No follower has confirmed an entry so far."
-    )
+    parts = [
+        say("{servers} up to {at:entry}", servers=mentions(by_index[at]), at=at)
+        for at in sorted(by_index)
+    ]
+    if not parts:
+        return say("No <follower> has confirmed an entry so far.")
+    copies = joined("; ", parts)
+    return say("Confirmed so far: {copies}.", copies=copies)

@@ -171,7 +171,8 @@ class DecisionQuestion(Question):
     message: MessageSelector
     decision_name: str = ""
     """One of ``DECISIONS``, or an empty text for the obvious decision about the message."""
-    has_own_text: bool = False
+    own_question: str = ""
+    """The author's question, which replaces the generated one."""
     decision: OpenDecision | None = attrs.field(default=None, hash=False)
     """The decision in the student's run. It is None before the question is posed."""
     servers: int = 0
@@ -180,10 +181,10 @@ class DecisionQuestion(Question):
 
     def posed(self, decision: OpenDecision, servers: int) -> "DecisionQuestion":
         """Return the question about this decision, in a cluster with this number of servers."""
-        text = decision_text.question_text(decision, self.question if self.has_own_text else "")
+        text = decision_text.question_text(decision, self.own_question)
         because = f"{decision_text.verdict_text(decision)} {self.because}".strip()
         return attrs.evolve(
-            self, question=text, because=because, decision=decision, servers=servers
+            self, question=str(text), because=because, decision=decision, servers=servers
         )
 
     @property
@@ -198,8 +199,8 @@ class DecisionQuestion(Question):
             return ()
         return (
             f"You decide for {STANDARD_NAMING.name(decision.server.id)}.",
-            *decision_text.known_facts(decision, self.servers),
-            decision_text.arrival_text(decision),
+            *map(str, decision_text.known_facts(decision, self.servers)),
+            str(decision_text.arrival_text(decision)),
         )
 
     def answer_in(self, scene: StateView) -> float | None:  # noqa: ARG002
@@ -232,7 +233,7 @@ class DecisionQuestion(Question):
         """Return the text of an answer."""
         if self.decision is None or answer not in self.decision.answers:
             return f"{answer:g}"
-        return decision_text.answer_text(self.decision, int(answer))
+        return str(decision_text.answer_text(self.decision, int(answer)))
 
 
 def message_words(message: MessageSelector) -> str:

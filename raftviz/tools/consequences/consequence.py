@@ -9,6 +9,12 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.decisions import answering
 from raftviz.core.sim.decisions.decision import DELETE, OpenDecision
 from raftviz.core.sim.world import World
+from raftviz.raft.sentences import (
+    NOTHING_SAID,
+    Phrase,
+    paragraph,
+    say,
+)
 from raftviz.system.immutable import value
 from raftviz.tools.consequences import result_text
 from raftviz.tools.consequences.delay import GoalDelay, find_delay
@@ -19,12 +25,12 @@ from raftviz.tools.consequences.scene_text import SceneText
 
 Kind = Literal["harm", "delay", "none"]
 
-NO_HARM_FOUND = (
+NO_HARM_FOUND = say(
     "raftviz found no run in which this answer loses data. "
     "But a server cannot know this, because it does not see the other servers."
 )
 
-NO_DELAY_FOUND = (
+NO_DELAY_FOUND = say(
     "In this run, raftviz measured no delay. "
     "But a server cannot rely on this, because it does not see the other servers."
 )
@@ -34,13 +40,24 @@ NO_DELAY_FOUND = (
 class Continuation:
     """The scenes after a decision, a text for each of them, and a sentence about the result.
 
-    The first scene is the decision itself. ``openings`` name only the action of each scene, without its effects.
+    The first scene is the decision itself. ``openings`` name only the action of each scene,
+    and ``outcomes`` only its effects.
     """
 
     scenes: tuple[Scene, ...]
-    openings: tuple[str, ...]
-    texts: tuple[str, ...]
-    ending: str
+    openings: tuple[Phrase, ...]
+    outcomes: tuple[Phrase, ...]
+    ending: Phrase
+
+    @property
+    def texts(self) -> tuple[Phrase, ...]:
+        """The whole text of each scene. If only time passes, the effects replace the opening."""
+        return tuple(
+            outcome if outcome and scene.act is None else paragraph(opening, outcome)
+            for scene, opening, outcome in zip(
+                self.scenes, self.openings, self.outcomes, strict=True
+            )
+        )
 
     def open(self, checker: Checker, start: Cursor, name: str) -> list[Cursor]:
         """Add the continuation to the history as a new branch. Return the position after each scene."""
@@ -66,7 +83,7 @@ class Consequence:
     kind: Kind
     yours: Continuation
     rafts: Continuation
-    background: str = ""
+    background: Phrase = NOTHING_SAID
     """What the server could not see when it decided, as far as the result depends on it."""
 
 
@@ -80,7 +97,9 @@ def find_consequence(
     teller = _Teller(Future.at(checker, start), decision)
     decided, by_raft = teller.after(answer), teller.after(decision.right)
     if why_harmless := decision.why_harmless(answer):
-        ending = f"{why_harmless} Raft still waits, because this keeps its rule simple."
+        ending = paragraph(
+            why_harmless, say("Raft still waits, because this keeps its rule simple.")
+        )
         return teller.of_no_effect(decided, by_raft, ending)
     is_unsafe = decision.is_unsafe(answer)
     harmed = (yield from find_harm(decided, decision, most)) if is_unsafe else None
@@ -89,7 +108,7 @@ def find_consequence(
     # Among the unsafe answers, only a deletion takes work back.
     can_delay = not is_unsafe or decision.name == DELETE
     if can_delay and (delay := (yield from find_delay(decided, by_raft, decision))):
-        return teller.of_delay(delay, f" {NO_HARM_FOUND}" * is_unsafe)
+        return teller.of_delay(delay, NO_HARM_FOUND if is_unsafe else NOTHING_SAID)
     return teller.of_no_effect(decided, by_raft, NO_HARM_FOUND if is_unsafe else NO_DELAY_FOUND)
 
 
@@ -112,15 +131,15 @@ class _Teller:
         future.begin(answering(self._decision, answer))
         return future
 
-    def told(self, scenes: tuple[Scene, ...], ending: str) -> Continuation:
-        world, openings, texts = self._start.fork().world, [], []
+    def told(self, scenes: tuple[Scene, ...], ending: Phrase) -> Continuation:
+        world, openings, outcomes = self._start.fork().world, [], []
         for scene in scenes:
             first = len(world.branch)
             _play(world, scene)
             records = [*world.branch.records(first)]
             openings.append(self._text.opening(scene.act, records))
-            texts.append(self._text.of_scene(scene.act, records, world))
-        return Continuation(scenes, (*openings,), (*texts,), ending)
+            outcomes.append(self._text.outcome(scene.act, records, world))
+        return Continuation(scenes, (*openings,), (*outcomes,), ending)
 
     def of_harm(self, harmed: Future, by_raft: Future) -> Consequence | None:
         """Return None if the same actions do harm with Raft's answer, too, for example because of a bug."""
@@ -137,20 +156,21 @@ class _Teller:
         results = result_text.of_harm(me, harmed.harm, start, harmed.world, rafts.world)
         return self._consequence("harm", results, harmed, rafts)
 
-    def of_no_effect(self, decided: Future, by_raft: Future, ending: str) -> Consequence:
+    def of_no_effect(self, decided: Future, by_raft: Future, ending: Phrase) -> Consequence:
         decided.settle()
         by_raft.settle()
         yours = self.told(decided.scenes, ending)
-        return Consequence("none", yours, self.told(by_raft.scenes, "This is what Raft does."))
+        return Consequence("none", yours, self.told(by_raft.scenes, say("This is what Raft does.")))
 
-    def of_delay(self, delay: GoalDelay, remark: str) -> Consequence:
+    def of_delay(self, delay: GoalDelay, remark: Phrase) -> Consequence:
         results = result_text.of_delay(self._decision, delay, self._start.world)
-        results = results._replace(yours=results.yours + remark)
+        results = results._replace(yours=paragraph(results.yours, remark))
         return self._consequence("delay", results, delay.yours, delay.rafts)
 
     def _consequence(
         self, kind: Kind, results: Results, yours: Future, rafts: Future
     ) -> Consequence:
-        ending = results.rafts + result_text.of_stale_leaders(self._decision.server.id, rafts.world)
+        stale_leaders = result_text.of_stale_leaders(self._decision.server.id, rafts.world)
+        ending = paragraph(results.rafts, stale_leaders)
         both = self.told(yours.scenes, results.yours), self.told(rafts.scenes, ending)
-        return Consequence(kind, *both, results.background.strip())
+        return Consequence(kind, *both, results.background)

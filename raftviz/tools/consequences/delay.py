@@ -6,12 +6,17 @@ from functools import partial
 from raftviz.core.sim.decisions.decision import ACCEPT, COMMIT, DELETE, SAVE, VOTE, OpenDecision
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.world import World
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import mention
 from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.sentences import (
+    Phrase,
+    say,
+)
 from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import command_words
 from raftviz.system.immutable import value
 from raftviz.tools.consequences.future import Future
+from raftviz.tools.consequences.phrases import the_client
 
 _TIMEOUTS = 3
 """A goal counts as missed after this number of the longest election timeouts."""
@@ -24,8 +29,8 @@ _SHOWN_BEATS = 2
 class ClusterGoal:
     """Something that the cluster works towards. ``words`` say that it is reached, and ``missed`` the opposite."""
 
-    words: str
-    missed: str
+    words: Phrase
+    missed: Phrase
     is_reached: Callable[[World], bool]
     needs_majority: bool = False
     """Whether other servers could make up for the answer."""
@@ -83,28 +88,42 @@ def _goals(by_raft: World, decided: World, decision: OpenDecision) -> Iterator[C
     has_leader = partial(_has_leader, me, by_raft.hosts[me].server.current_term)
     needs_majority = decision.name in (VOTE, ACCEPT, DELETE)
     yield ClusterGoal(
-        "the cluster has a leader", "the cluster has no leader", has_leader, needs_majority
+        say("the cluster has a <leader>"),
+        say("the cluster has no <leader>"),
+        has_leader,
+        needs_majority,
     )
     for client in decided.clients.values():
         if client.operation is not None:
-            what = f"its response for {command_words(client.operation.command.text)}"
+            what = say(
+                "its response for {command}", command=command_words(client.operation.command.text)
+            )
             answered = partial(_is_answered, client.id, client.serial)
             yield ClusterGoal(
-                f"the client gets {what}", f"the client waits for {what}", answered, needs_majority
+                say("{client} gets {what}", client=the_client(client.id), what=what),
+                say("{client} waits for {what}", client=the_client(client.id), what=what),
+                answered,
+                needs_majority,
             )
     for last in message.entries[-1:] if isinstance(message, AppendEntriesRequest) else ():
         stores = partial(_stores, me, last.index, last.term)
-        yield ClusterGoal(f"you store entry {last.index}", f"you lack entry {last.index}", stores)
+        yield ClusterGoal(
+            say("you store {index:entry}", index=last.index),
+            say("you lack {index:entry}", index=last.index),
+            stores,
+        )
     if decision.name == COMMIT:
         yield ClusterGoal(
-            f"you execute entry {decision.right}",
-            f"you have not executed entry {decision.right}",
+            say("you execute {index:entry}", index=decision.right),
+            say("you have not executed {index:entry}", index=decision.right),
             lambda world: world.hosts[me].server.commit_index >= decision.right,
         )
     if decision.name == SAVE:
         responded = partial(_has_responded, me, sender)
         yield ClusterGoal(
-            f"{name(sender)} has your response", f"{name(sender)} waits for you", responded
+            say("{server} has your response", server=mention(sender)),
+            say("{server} waits for you", server=mention(sender)),
+            responded,
         )
 
 

@@ -2,33 +2,47 @@
 
 from collections.abc import Sequence
 
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import mention
 from raftviz.raft.log import Entry
+from raftviz.raft.sentences import (
+    Mention,
+    Phrase,
+    Text,
+    about_entries,
+    enumerated,
+    say,
+)
 from raftviz.raft.state_machine import command_words
-from raftviz.system.word_lists import listed
 
 _MOST_ENTRIES = 3
 
 
-def server_words(me: int, *servers: int) -> str:
+def server_words(me: int, *servers: int) -> Phrase:
     """Return the names of servers, with a mark for the server ``me``: “S1 and S3 (you)”."""
-    ordered = sorted({*servers})
-    return listed(f"{name(server)} (you)" if server == me else name(server) for server in ordered)
+    you = say("{me} (you)", me=mention(me))
+    return enumerated(you if server == me else mention(server) for server in sorted({*servers}))
 
 
-def entries_words(entries: Sequence[Entry]) -> str:
+def the_client(*addresses: int) -> Phrase:
+    """Return “the client”, which names the clients with these addresses."""
+    return Phrase(("the client",), mention=Mention("address", addresses))
+
+
+def entries_words(entries: Sequence[Entry]) -> Phrase:
     """Return the commands of entries, such as “x=1 and y=2”."""
     if len(entries) > _MOST_ENTRIES:
-        return f"the entries {entries[0].index} to {entries[-1].index}"
-    return listed(map(entry_words, entries))
+        first, last = entries[0].index, entries[-1].index
+        return about_entries(f"the entries {first} to {last}", first, last)
+    return enumerated(map(entry_words, entries))
 
 
-def entry_words(entry: Entry, rival: Entry | None = None) -> str:
+def entry_words(entry: Entry, rival: Entry | None = None) -> Phrase:
     """Return the command of an entry. Add its term if the command does not tell it from ``rival``."""
+    words: Text = command_words(entry.text)
     if entry.configuration is not None:
-        return f"the membership change of term {entry.term}"
-    if entry.command is None:
-        return f"the no-op of term {entry.term}"
-    if rival is not None and command_words(rival.text) == command_words(entry.text):
-        return f"{command_words(entry.text)} of term {entry.term}"
-    return command_words(entry.text)
+        words = say("the membership change of <term> {term}", term=entry.term)
+    elif entry.command is None:
+        words = say("the no-op of <term> {term}", term=entry.term)
+    elif rival is not None and command_words(rival.text) == words:
+        words = say("{words} of <term> {term}", words=words, term=entry.term)
+    return about_entries(words, entry.index, entry.index)

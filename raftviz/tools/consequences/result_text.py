@@ -11,21 +11,28 @@ from raftviz.core.sim.world import World
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import ClientRequest, ClientResponse
 from raftviz.raft.quorum import is_quorum
+from raftviz.raft.sentences import (
+    NOTHING_SAID,
+    Phrase,
+    as_phrase,
+    paragraph,
+    say,
+)
 from raftviz.raft.server import Leader, Server
 from raftviz.tools.consequences.delay import GoalDelay
 from raftviz.tools.consequences.phrases import entry_words, server_words
 
 _SECOND_US = 1000 * US_PER_MS
 
-_AGREEMENT = "With Raft's answer, all servers execute the same commands."
+_AGREEMENT = say("With Raft's answer, all servers execute the same commands.")
 
 
 class Results(NamedTuple):
     """What the server could not see, or an empty text, and the ends with each of the two answers."""
 
-    background: str
-    yours: str
-    rafts: str
+    background: Phrase
+    yours: Phrase
+    rafts: Phrase
 
 
 def of_harm(me: int, harm: Violation, start: World, yours: World, rafts: World) -> Results:
@@ -35,16 +42,23 @@ def of_harm(me: int, harm: Violation, start: World, yours: World, rafts: World) 
         branch[harm.event].after,
         branch[harm.earlier].after if harm.earlier >= 0 else None,
     )
-    unknown = Results("", harm.explanation, "With Raft's answer, this does not happen.")
+    unknown = Results(
+        NOTHING_SAID, as_phrase(harm.explanation), say("With Raft's answer, this does not happen.")
+    )
     if not (isinstance(later, Host) and isinstance(earlier, Host)):
         return unknown
     who, was_before = server_words(me, earlier.id), harm.earlier < len(start.branch)
     if harm.property is ELECTION_SAFETY:
         term = later.server.current_term
+        won = say("{who} has already won the <election> of <term> {term}.", who=who, term=term)
         return Results(
-            f"{who} has already won the election of term {term}." * was_before,
-            f"Term {term} has two leaders: {server_words(me, earlier.id, later.id)}.",
-            f"With Raft's answer, term {term} has at most one leader.",
+            won if was_before else NOTHING_SAID,
+            say(
+                "<Term> {term} has two <leaders>: {who}.",
+                term=term,
+                who=server_words(me, earlier.id, later.id),
+            ),
+            say("With Raft's answer, <term> {term} has at most one <leader>.", term=term),
         )
     index = harm.index
     first, second = (
@@ -54,22 +68,44 @@ def of_harm(me: int, harm: Violation, start: World, yours: World, rafts: World) 
         return unknown
     (old,), (new,) = first, second
     old_words, new_words = entry_words(old, new), entry_words(new, old)
-    background = f"{who} has already committed {old_words} as entry {index}. " * was_before
+    committed = say(
+        "{who} has already <committed> {old_words} as {index:entry}.",
+        who=who,
+        old_words=old_words,
+        index=index,
+    )
     holders = _holders(me, start, old, old_words), _holders(me, start, new, new_words)
-    background += " ".join(filter(None, holders))
+    background = paragraph(committed if was_before else "", *holders)
     confirmer = _last_confirmer(yours, old)
     if confirmer and _is_gone(old, later.server, yours):
-        promise = f"{server_words(me, confirmer)} had told a client “ok” for {old_words}"
-        ending = f"A confirmed command is gone: {promise}, but entry {index} is now {new_words}."
+        promise = say(
+            "{who} had told a client “ok” for {old_words}",
+            who=server_words(me, confirmer),
+            old_words=old_words,
+        )
+        ending = say(
+            "A confirmed command is gone: {promise}, but {index:entry} is now {new_words}.",
+            promise=promise,
+            index=index,
+            new_words=new_words,
+        )
         return Results(background, ending, _fate_by_raft(rafts, old, old_words))
     if earlier.id == later.id or old.text == new.text:
-        result = "A committed entry has changed"
+        result = say("A <committed> entry has changed")
     else:
-        result = "The servers disagree"
-    both = (
-        f"{who} executed {old_words}, but {server_words(me, later.id)} later executed {new_words}"
+        result = say("The servers disagree")
+    both = say(
+        "{who} executed {old_words}, but {other} later executed {new_words}",
+        who=who,
+        old_words=old_words,
+        other=server_words(me, later.id),
+        new_words=new_words,
     )
-    return Results(background, f"{result}: as entry {index}, {both}.", _AGREEMENT)
+    return Results(
+        background,
+        say("{result}: as {index:entry}, {both}.", result=result, index=index, both=both),
+        _AGREEMENT,
+    )
 
 
 def _last_confirmer(world: World, entry: Entry) -> int:
@@ -100,22 +136,33 @@ def _is_gone(entry: Entry, server: Server, world: World) -> bool:
     return is_newest and all(other.command != entry.command for other in entries)
 
 
-def _fate_by_raft(world: World, entry: Entry, words: str) -> str:
+def _fate_by_raft(world: World, entry: Entry, words: Phrase) -> Phrase:
     if world.branch.committed(len(world.branch)).event_of(entry.index, entry.term) is not None:
-        return f"With Raft's answer, {words} stays entry {entry.index}."
+        return say(
+            "With Raft's answer, {words} stays {index:entry}.", words=words, index=entry.index
+        )
     if _last_confirmer(world, entry):
         return _AGREEMENT
-    return f"With Raft's answer, no client got “ok” for {words}, so no promise is broken."
+    return say(
+        "With Raft's answer, no client got “ok” for {words}, so no promise is broken.", words=words
+    )
 
 
-def _holders(me: int, world: World, entry: Entry, words: str) -> str:
+def _holders(me: int, world: World, entry: Entry, words: Phrase) -> Phrase:
     logs = {host.id: host.server.log for host in world.hosts.values()}
     holders = [server for server in logs if entry in logs[server].slice(entry.index, entry.index)]
     if not holders or any(log.snapshot_index >= entry.index for log in logs.values()):
-        return ""
+        return NOTHING_SAID
     only = "only " if len(holders) < len(logs) else ""
     verb = "has" if len(holders) == 1 else "have"
-    return f"So far, {only}{server_words(me, *holders)} {verb} {words} as entry {entry.index}."
+    return say(
+        "So far, {only}{who} {verb} {words} as {index:entry}.",
+        only=only,
+        who=server_words(me, *holders),
+        verb=verb,
+        words=words,
+        index=entry.index,
+    )
 
 
 def of_delay(decision: OpenDecision, delay: GoalDelay, start: World) -> Results:
@@ -126,35 +173,47 @@ def of_delay(decision: OpenDecision, delay: GoalDelay, start: World) -> Results:
         for host in start.hosts.values()
         if not host.is_up or (host.id != sender and start.network.is_cut(host.id, sender))
     ]
-    background = ""
+    background = NOTHING_SAID
     reached, members = start.hosts.keys() - away, start.cluster.configuration_of(decision.server)
     is_needed = is_quorum(reached, members) and not is_quorum(reached - {me}, members)
     if away and goal.needs_majority and is_needed:
-        background = f"{server_words(me, *away)} cannot be reached, so the majority depends on you."
+        background = say(
+            "{who} cannot be reached, so the <majority> depends on you.",
+            who=server_words(me, *away),
+        )
     late, soon = _duration(delay.yours_us), delay.rafts.world.time_us - start.time_us
     instead = f" instead of {_duration(soon)}" * bool(soon)
-    if delay.is_missed:
-        with_yours = f"Even after {late}, {goal.missed}."
-    else:
-        with_yours = f"It takes {late}{instead} until {goal.words}."
     when = f"after {_duration(soon)}" if soon else "without any delay"
-    return Results(background, with_yours, f"With Raft's answer, {goal.words} {when}.")
+    if delay.is_missed:
+        yours = say("Even after {late}, {missed}.", late=late, missed=goal.missed)
+    else:
+        yours = say(
+            "It takes {late}{instead} until {words}.", late=late, instead=instead, words=goal.words
+        )
+    return Results(
+        background, yours, say("With Raft's answer, {words} {when}.", words=goal.words, when=when)
+    )
 
 
-def of_stale_leaders(me: int, world: World) -> str:
-    """If a correct run ends with several leaders, return why this is safe, after a space."""
+def of_stale_leaders(me: int, world: World) -> Phrase:
+    """If a correct run ends with several leaders, return why this is safe."""
     running = (host.server for host in world.hosts.values() if host.is_up)
     leaders = sorted(
         (server.current_term, server.id) for server in running if isinstance(server.role, Leader)
     )
     if len(leaders) < 2:
-        return ""
+        return NOTHING_SAID
     term, stale = leaders[0]
     accepting = {host.id for host in world.hosts.values() if host.server.current_term <= term}
     if is_quorum(accepting, world.cluster.configuration_of(world.hosts[stale].server)):
-        return ""
+        return NOTHING_SAID
     who = server_words(me, stale)
-    return f" {who} still leads term {term}. This is safe, because a majority now rejects this old term."
+    return say(
+        "{who} still leads <term> {term}. This is safe, because a <majority> now rejects "
+        "this old <term>.",
+        who=who,
+        term=term,
+    )
 
 
 def _duration(duration_us: int) -> str:

@@ -12,7 +12,7 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.world import World
 from raftviz.raft import reasons as why
-from raftviz.raft.addresses import STANDARD_NAMING, name
+from raftviz.raft.addresses import STANDARD_NAMING, mention
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import (
     AppendEntriesRequest,
@@ -21,9 +21,15 @@ from raftviz.raft.messages import (
     RequestVoteRequest,
 )
 from raftviz.raft.quorum import is_quorum
+from raftviz.raft.sentences import (
+    NOTHING_SAID,
+    Phrase,
+    paragraph,
+    say,
+)
 from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.raft.state_machine import command_words
-from raftviz.tools.consequences.phrases import entries_words, server_words
+from raftviz.tools.consequences.phrases import entries_words, server_words, the_client
 
 _MOST_EFFECTS = 3
 """A scene names only its last effects."""
@@ -39,58 +45,69 @@ class SceneText:
         self._agreed = min(log.last_common_index(logs[0]) for log in logs)
         """All logs were equal up to this index, so nothing about these entries is worth telling."""
 
-    def _names(self, *servers: int) -> str:
+    def _names(self, *servers: int) -> Phrase:
         return server_words(self._me, *servers)
 
-    def opening(self, act: acts.Action | None, records: Sequence[Record]) -> str:
+    def opening(self, act: acts.Action | None, records: Sequence[Record]) -> Phrase:
         """Return what is true of a scene from its start, before its effects have happened."""
-        return "Time passes." if act is None else self._action(act, records[0])
+        return say("Time passes.") if act is None else self._action(act, records[0])
 
-    def of_scene(self, act: acts.Action | None, records: Sequence[Record], world: World) -> str:
-        """Return the text of a scene with these events. ``world`` is the cluster at its end."""
+    def outcome(self, act: acts.Action | None, records: Sequence[Record], world: World) -> Phrase:
+        """Return the effects of a scene with these events, if any. ``world`` is the cluster at its end."""
         effects = [*dict.fromkeys((*self._effects(records), *self._failure(act, records, world)))]
         if act is not None:
-            return " ".join((self._action(act, records[0]), *effects[-_MOST_EFFECTS:]))
+            return paragraph(*effects[-_MOST_EFFECTS:])
         if not effects and self._decision.case is d.ALL_SAVED:
-            return "The response waits until your disk has written what it already had."
+            return say("The response waits until your disk has written what it already had.")
         if not effects:
-            return "Time passes."
+            return NOTHING_SAID
         beats = any(explanation.reason is why.SEND_HEARTBEAT for explanation in records[0].because)
         waits = beats and self._decision.name in (d.ACCEPT, d.DELETE)
-        return "The leader waits for its next heartbeats. " * waits + " ".join(
-            effects[-_MOST_EFFECTS:]
-        )
+        wait = say("The <leader> waits for its next <heartbeats>.") if waits else ""
+        return paragraph(wait, *effects[-_MOST_EFFECTS:])
 
-    def _action(self, act: acts.Action, record: Record) -> str:  # noqa: PLR0911 - one for each action
+    def _action(self, act: acts.Action, record: Record) -> Phrase:  # noqa: PLR0911 - one for each action
         before, after, who = record.before, record.after, self._names(record.part)
         match act:
             case acts.Decide():
-                return f"You {self._decision.deed(act.answer)}."
+                return say("You {deed}.", deed=self._decision.deed(act.answer))
             case acts.Crash() if isinstance(before, Host) and isinstance(after, Host):
-                role = "The leader " * isinstance(before.server.role, Leader)
-                return f"{role}{who} crashes{_loss(before.server, after.server)}."
+                role = say("The <leader> ") if isinstance(before.server.role, Leader) else ""
+                return say(
+                    "{role}{who} crashes{loss}.",
+                    role=role,
+                    who=who,
+                    loss=_loss(before.server, after.server),
+                )
             case acts.Restart() if isinstance(after, Host):
-                return f"{who} restarts."
+                return say("{who} restarts.", who=who)
             case acts.Timeout() if isinstance(before, Host) and isinstance(after, Host):
                 return self._timeout(before.server, after.server)
             case acts.Request(target=int(target)):
-                return f"A client sends {command_words(act.command)} to {self._names(target)}."
+                return say(
+                    "A client sends {command} to {who}.",
+                    command=command_words(act.command),
+                    who=self._names(target),
+                )
             case acts.Heal():
-                return "The network works again."
+                return say("The network works again.")
             case acts.Partition():
-                return f"The network cuts off {self._names(*map(int, act.groups[0]))}."
+                return say("The network cuts off {who}.", who=self._names(*map(int, act.groups[0])))
         assert isinstance(record.event, Acted)
-        return f"Action: {event_words(record.event, record.part, naming=STANDARD_NAMING)}."
+        return say(
+            "Action: {action}.",
+            action=event_words(record.event, record.part, naming=STANDARD_NAMING),
+        )
 
-    def _timeout(self, old: Server, new: Server) -> str:
+    def _timeout(self, old: Server, new: Server) -> Phrase:
         who = self._names(new.id)
         if isinstance(old.role, Leader):
-            return f"{who} is already the leader."
+            return say("{who} is already the <leader>.", who=who)
         if new.current_term == old.current_term:  # PreVote asks before it starts an election.
-            return f"The timer of {who} expires."
-        return f"{who} starts an election in term {new.current_term}."
+            return say("The timer of {who} expires.", who=who)
+        return say("{who} starts an <election> in <term> {term}.", who=who, term=new.current_term)
 
-    def _effects(self, records: Sequence[Record]) -> Iterator[str]:
+    def _effects(self, records: Sequence[Record]) -> Iterator[Phrase]:
         changes = [
             (record, record.before.server, record.after.server)
             for record in records
@@ -108,15 +125,20 @@ class SceneText:
                 yield from self._of_answer(record, old, new)
             elif lost := _lost(old, new):
                 servers = self._names(*losers[new.leader_id, lost[0]])
-                yield f"{self._names(new.leader_id)} overwrites {entries_words(lost[:1])} on {servers}."
+                yield say(
+                    "{who} overwrites {entries} on {servers}.",
+                    who=self._names(new.leader_id),
+                    entries=entries_words(lost[:1]),
+                    servers=servers,
+                )
             yield from self._of_retry(record, old, new)
             yield from self._of_commit(record, old, new)
             if any(explanation.reason is why.SEND_TO_LEADER for explanation in record.because):
-                yield f"{self._names(new.id)} is not the leader, so it refuses."
+                yield say("{who} is not the <leader>, so it refuses.", who=self._names(new.id))
 
     def _failure(
         self, act: acts.Action | None, records: Sequence[Record], world: World
-    ) -> Iterator[str]:
+    ) -> Iterator[Phrase]:
         """If the scene is about an election that has no winner, say this."""
         request, first = self._decision.flight.message, records[0].after if records else None
         if isinstance(act, acts.Timeout) and isinstance(first, Host):
@@ -130,18 +152,22 @@ class SceneText:
         if isinstance(candidate.role, Candidate) and candidate.current_term == term:
             yield from self._missing_votes(candidate, candidate.role.granted, world)
         elif any(record.part == server and _gives_up(record) for record in records):
-            yield f"{self._names(server)} learns of a higher term, and gives up."
+            yield say("{who} learns of a higher <term>, and gives up.", who=self._names(server))
 
     def _missing_votes(
         self, candidate: Server, received: frozenset[int], world: World
-    ) -> Iterator[str]:
+    ) -> Iterator[Phrase]:
         """Name the votes that have arrived. Other votes can be on their way, or lost."""
         if not is_quorum(received, world.cluster.configuration_of(candidate)):
             who, others = self._names(candidate.id), received - {candidate.id}
             if not others:
-                yield f"So far, {who} has only its own vote: no majority."
+                yield say("So far, {who} has only its own <vote>: no majority.", who=who)
             else:
-                yield f"So far, {who} has only the votes of {self._names(*received)}: no majority."
+                yield say(
+                    "So far, {who} has only the <votes> of {other}: no majority.",
+                    who=who,
+                    other=self._names(*received),
+                )
 
     def _is_decision(self, record: Record, *names: str) -> bool:
         """Return whether an event is the decision, and whether it has one of these names, if there are any."""
@@ -149,7 +175,7 @@ class SceneText:
         is_message = isinstance(event, Delivered) and event.flight.id == self._decision.flight.id
         return is_message and (not names or self._decision.name in names)
 
-    def _of_vote(self, record: Record, scene: Sequence[Record]) -> Iterator[str]:
+    def _of_vote(self, record: Record, scene: Sequence[Record]) -> Iterator[Phrase]:
         """Say why servers vote for a candidate whose log is not longer than theirs."""
         request = _granted_for_last_term(record)
         if request is None:
@@ -157,50 +183,83 @@ class SceneText:
         voters = {other.part for other in scene if _granted_for_last_term(other) == request}
         vote, their = ("votes", "its") if len(voters) == 1 else ("vote", "their")
         yield (
-            f"{self._names(*voters)} {vote} for {self._names(request.candidate_id)}, "
-            f"whose last entry has a higher term than {their} own."
+            say(
+                "{who} {vote} for {other}, whose last entry has a higher <term> than {their} own.",
+                who=self._names(*voters),
+                vote=vote,
+                other=self._names(request.candidate_id),
+                their=their,
+            )
         )
 
-    def _of_role(self, record: Record, old: Server, new: Server) -> Iterator[str]:
+    def _of_role(self, record: Record, old: Server, new: Server) -> Iterator[Phrase]:
         who, term, event = self._names(new.id), new.current_term, record.event
         if not isinstance(new.role, Leader):
             if isinstance(old.role, Leader) and not self._is_decision(record, d.STEP_DOWN):
-                cause = f" learns of term {term} and" if term > old.current_term else ""
-                yield f"{who}{cause} steps down."
+                cause = (
+                    say(" learns of <term> {term} and", term=term)
+                    if term > old.current_term
+                    else ""
+                )
+                yield say("{who}{cause} steps down.", who=who, cause=cause)
             elif term > old.current_term and isinstance(event, TimedOut):
-                yield f"The timer of {who} expires, so it starts an election in term {term}."
+                yield say(
+                    "The timer of {who} expires, so it starts an <election> in <term> {term}.",
+                    who=who,
+                    term=term,
+                )
         elif isinstance(old.role, Candidate):
             voters = old.role.granted | (
                 {event.flight.source} if isinstance(event, Delivered) else set()
             )
-            votes = f" with the votes of {self._names(*voters)}" * (not self._is_decision(record))
-            yield f"{who} leads term {term}{votes}."
+            votes = (
+                ""
+                if self._is_decision(record)
+                else say(" with the <votes> of {who}", who=self._names(*voters))
+            )
+            yield say("{who} leads <term> {term}{votes}.", who=who, term=term, votes=votes)
         elif term != old.current_term:
-            yield f"The message moves you to term {term}, so you lead this term without an election."
+            yield say(
+                "The message moves you to <term> {term}, so you lead this term without an <election>.",
+                term=term,
+            )
 
-    def _of_answer(self, record: Record, old: Server, new: Server) -> Iterator[str]:
+    def _of_answer(self, record: Record, old: Server, new: Server) -> Iterator[Phrase]:
         """Say what the decision has done to the log of the server."""
         decision, request, lost = self._decision, self._decision.flight.message, _lost(old, new)
         if not isinstance(request, AppendEntriesRequest):
             return
-        sender, last = name(decision.flight.source), request.last_new_index
+        sender, last = mention(decision.flight.source), request.last_new_index
         if lost:
             was_promised = decision.case is d.NO_CONFLICT and self._had_confirmed(lost[-1])
-            yield f"You lose {entries_words(lost)}{', which you had confirmed before' * was_promised}."
+            promise = ", which you had confirmed before" * was_promised
+            yield say("You lose {entries}{promise}.", entries=entries_words(lost), promise=promise)
         if record.because[0].reason is not DECIDED or not request.entries:
             return
         first = request.entries[0]
         if decision.case is d.ENTRY_MISSING:
             yield (
-                f"A log cannot have a gap, so {entries_words((first,))} lands at index "
-                f"{old.log.last_index + 1}. But you tell {sender} that your logs match up to entry {last}."
+                say(
+                    "A log cannot have a gap, so {entries} lands at index {index}. But you tell "
+                    "{sender} that your logs match up to {last:entry}.",
+                    entries=entries_words((first,)),
+                    index=old.log.last_index + 1,
+                    sender=sender,
+                    last=last,
+                )
             )
         elif decision.case in (d.ENTRY_DIFFERS, d.CONFLICT):
             index = decision.right if decision.case is d.CONFLICT else request.prev_log_index
             if (kept := new.log.slice(index, index)) and kept == old.log.slice(index, index):
                 yield (
-                    f"You keep {entries_words(kept)} as entry {index}, where {sender} has another "
-                    f"entry. But you tell {sender} that your logs match up to entry {last}."
+                    say(
+                        "You keep {entries} as {index:entry}, where {sender} has another entry. But you "
+                        "tell {sender} that your logs match up to {last:entry}.",
+                        entries=entries_words(kept),
+                        index=index,
+                        sender=sender,
+                        last=last,
+                    )
                 )
 
     def _had_confirmed(self, entry: Entry) -> bool:
@@ -219,36 +278,58 @@ class SceneText:
                         return True
         return False
 
-    def _of_retry(self, record: Record, old: Server, new: Server) -> Iterator[str]:
+    def _of_retry(self, record: Record, old: Server, new: Server) -> Iterator[Phrase]:
         is_about_log = self._decision.name in (d.ACCEPT, d.DELETE) and new.id == self._me
         is_sender = new.leader_id == self._decision.flight.source
         request = self._decision.flight.message
         if is_about_log and is_sender and isinstance(request, AppendEntriesRequest):
             for last in () if self._is_decision(record) else request.entries[-1:]:
                 if old.log.term_at(last.index) != last.term == new.log.term_at(last.index):
-                    yield f"{name(new.leader_id)} tries again, and now you store entry {last.index}."
+                    yield say(
+                        "{server} tries again, and now you store {index:entry}.",
+                        server=mention(new.leader_id),
+                        index=last.index,
+                    )
 
-    def _of_commit(self, record: Record, old: Server, new: Server) -> Iterator[str]:
+    def _of_commit(self, record: Record, old: Server, new: Server) -> Iterator[Phrase]:
         is_own = self._is_decision(record, d.COMMIT)
         is_topic = self._decision.name == d.COMMIT and new.id == self._me
         first = old.commit_index if is_topic else max(old.commit_index, self._agreed)
         entries, who = new.log.slice(first + 1, new.commit_index), self._names(new.id)
         if entries and isinstance(new.role, Leader):
-            responds = any(isinstance(flight.message, ClientResponse) for flight in record.flights)
-            deed = (
-                f"{who} commits {entries_words(entries)}{' and tells the client “ok”' * responds}."
+            clients = [
+                flight.target
+                for flight in record.flights
+                if isinstance(flight.message, ClientResponse)
+            ]
+            response = (
+                say(" and tells {client} “ok”", client=the_client(*clients)) if clients else ""
+            )
+            deed = say(
+                "{who} commits {entries}{response}.",
+                who=who,
+                entries=entries_words(entries),
+                response=response,
             )
             holders = [
                 server for server, at in new.role.match_index.items() if at >= new.commit_index
             ]
-            basis = (
-                f"{self._names(*holders or [new.id])} have confirmed entry {new.commit_index}, so "
+            reasoned = say(
+                "{who} have confirmed {index:entry}, so {clause}.",
+                who=self._names(*(holders or [new.id])),
+                index=new.commit_index,
+                clause=deed.clause,
             )
-            yield deed if is_own else basis + deed
+            yield deed if is_own else reasoned
         elif entries and new.id == self._me:
-            cause = "" if is_own else "learn the leader's commit index, and "
+            cause = "" if is_own else say("learn the <leader>'s commit index, and ")
             verb = "execute" if new.last_applied >= new.commit_index else "commit"
-            yield f"You {cause}{verb} {entries_words(entries)}."
+            yield say(
+                "You {cause}{verb} {entries}.",
+                cause=cause,
+                verb=verb,
+                entries=entries_words(entries),
+            )
 
 
 def _granted_for_last_term(record: Record) -> RequestVoteRequest | None:
@@ -276,12 +357,19 @@ def _lost(old: Server, new: Server) -> tuple[Entry, ...]:
     return old.log.slice(old.log.last_common_index(new.log) + 1, old.log.last_index)
 
 
-def _loss(before: Server, after: Server) -> str:
+def _loss(before: Server, after: Server) -> Phrase:
     """Return the words for what a crash has deleted, because it was not on the disk."""
     if lost := _lost(before, after):
         verb = "was" if len(lost) == 1 else "were"
-        return f" and loses {entries_words(lost)}, which {verb} not on its disk yet"
+        return say(
+            " and loses {entries}, which {verb} not on its disk yet",
+            entries=entries_words(lost),
+            verb=verb,
+        )
     votes = {(server.current_term, server.voted_for) for server in (before, after)}
     if before.voted_for and len(votes) == 2:
-        return f" and forgets its vote for {name(before.voted_for)}, which was not on its disk yet"
-    return ""
+        return say(
+            " and forgets its <vote> for {server}, which was not on its disk yet",
+            server=mention(before.voted_for),
+        )
+    return NOTHING_SAID

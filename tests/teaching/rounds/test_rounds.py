@@ -6,6 +6,7 @@ import pytest
 
 from raftviz.core.explain import decision_text
 from raftviz.core.sim.decisions.decision import CASES
+from raftviz.raft.addresses import name
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.teaching.rounds.round_builder import RoundBuilder
 from raftviz.teaching.rounds.topics import TOPICS
@@ -26,7 +27,7 @@ def test_each_reason_has_a_recipe_in_its_topic() -> None:
 def test_a_recipe_leads_to_its_reason_with_different_answers_to_choose(recipe) -> None:
     decision = recipe.prepare(RoundBuilder(Random(1), 5, seed=1))
     assert decision.case is recipe.case
-    texts = {decision_text.answer_text(decision, answer) for answer in decision.answers}
+    texts = {str(decision_text.answer_text(decision, answer)) for answer in decision.answers}
     assert len(texts) == len(decision.answers) > 1
 
 
@@ -39,3 +40,16 @@ def test_each_wrong_answer_has_an_effect_that_a_saved_run_repeats(topic: str) ->
 def test_only_equal_numbers_give_equal_rounds() -> None:
     first, again, other = (draw_round("one-vote", number).scenario for number in (7, 7, 8))
     assert first == again != other
+
+
+@pytest.mark.parametrize("recipe", RECIPES, ids=lambda recipe: recipe.case.id)
+def test_the_sentences_about_a_decision_know_the_servers_that_they_name(recipe) -> None:
+    decision = recipe.prepare(RoundBuilder(Random(1), 5, seed=1))
+    for phrase in (
+        decision_text.question_text(decision),
+        decision_text.arrival_text(decision),
+        decision_text.verdict_text(decision),
+        decision.reason(as_you=False),
+        *decision_text.known_facts(decision, 5),
+    ):
+        assert phrase.servers == {server for server in range(1, 6) if name(server) in str(phrase)}

@@ -16,6 +16,7 @@ from raftviz.raft.messages import (
     NotLeader,
     RequestVoteResponse,
 )
+from raftviz.raft.sentences import Phrase
 from raftviz.raft.server import Candidate, Leader
 from raftviz.raft.state_machine import command_words
 from raftviz.tools.consequences import consequence
@@ -498,8 +499,8 @@ def sentences_of(text):
 FIXED = {
     sentence
     for name, text in vars(consequence).items()
-    if name.isupper() and isinstance(text, str)
-    for sentence in sentences_of(text)
+    if name.isupper() and isinstance(text, Phrase)
+    for sentence in sentences_of(str(text))
 }
 """The sentences that are the same for every run."""
 
@@ -519,7 +520,7 @@ def judged_sentences(checker, start, decision, found):
 
     def judged(text, world, first):
         run = Evidence(world, first, decision)
-        for sentence in sentences_of(text):
+        for sentence in sentences_of(str(text)):
             yield sentence, sentence in deeds or is_true(sentence, run)
 
     yield from judged(found.background, Future.at(checker, start).world, 0)

@@ -28,7 +28,7 @@ def consequence(script: str, answer: int, voter: int = 2, most: int = 150, head:
 def test_a_vote_for_an_outdated_log_loses_the_confirmed_command() -> None:
     _, found = consequence(OUTDATED, YES)
     assert found.kind == "harm"
-    assert "x=1" in found.yours.ending
+    assert "x=1" in str(found.yours.ending)
 
 
 def test_raft_s_answer_gets_the_same_actions() -> None:
@@ -47,7 +47,7 @@ def test_the_search_does_not_change_the_history() -> None:
 
 def test_a_search_without_a_result_says_that_it_found_none() -> None:
     _, found = consequence(OUTDATED, YES, most=1)
-    assert NO_HARM_FOUND in found.yours.ending
+    assert str(NO_HARM_FOUND) in str(found.yours.ending)
 
 
 def test_a_refused_vote_that_was_needed_delays_the_leader_by_a_timeout() -> None:

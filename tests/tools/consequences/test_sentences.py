@@ -19,10 +19,15 @@ def test_each_sentence_about_a_wrong_answer_is_true(make_decision, seed) -> None
 
 def test_two_no_ops_differ_by_their_terms() -> None:
     _, found = consequence(ONLY_NO_OPS, YES, head=HEAD.replace("no_op=off", ""))
-    assert "no-op of term 1" in found.yours.ending
-    assert "no-op of term 2" in found.yours.ending
+    assert "no-op of term 1" in str(found.yours.ending)
+    assert "no-op of term 2" in str(found.yours.ending)
 
 
 def test_a_refused_vote_is_not_among_the_votes_of_the_candidate() -> None:
     _, found = consequence("partition S1 S2\ntimeout S1\nrun 5ms", NO)
-    assert "S2" not in found.yours.texts[0]
+    assert "S2" not in str(found.yours.texts[0])
+
+
+def test_the_ending_knows_the_servers_and_the_entry_that_it_names() -> None:
+    _, found = consequence(ONLY_NO_OPS, YES, head=HEAD.replace("no_op=off", ""))
+    assert (found.yours.ending.servers, found.yours.ending.entries) == ({1, 3}, {1})

@@ -96,7 +96,9 @@ def test_the_capsule_has_its_values_and_covers_no_server(topic) -> None:
 
 
 def test_the_sentence_tells_the_message(person: Person) -> None:
-    assert person.window.why.accessibleDescription() == arrival_text(drawn("conflicts").decision)
+    assert person.window.why.accessibleDescription() == str(
+        arrival_text(drawn("conflicts").decision)
+    )
 
 
 def test_the_timeline_is_covered_until_the_decision(person: Person) -> None:

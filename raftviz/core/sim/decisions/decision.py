@@ -2,8 +2,9 @@
 
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.secrecy import Viewpoint
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import mention
 from raftviz.raft.messages import AppendEntriesRequest, Message, RequestVoteRequest
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, say
 from raftviz.raft.server import Server
 from raftviz.system.immutable import value
 
@@ -20,6 +21,9 @@ YES, NO = 1, 0
 
 NO_ENTRY = 0
 """The answer that deletes nothing."""
+
+YOU, YOUR = say("you"), say("your")
+"""The words for the deciding server in a reason."""
 
 
 @value
@@ -62,13 +66,22 @@ ALL_SAVED = Case("all-saved", "saving", "persist-first")
 
 CASES = {member.id: member for member in [*vars().values()] if isinstance(member, Case)}
 
+_DEEDS = {
+    VOTE: ("refuse the <vote> to {sender}", "<vote> for {sender}"),
+    ACCEPT: ("reject the request of {sender}", "accept the request of {sender}"),
+    LEAD: ("stay a <candidate>", "become the <leader>"),
+    STEP_DOWN: ("stay the <leader>", "step down"),
+    SAVE: ("respond at once", "wait for the disk before responding"),
+}
+"""What a server does with the answers ``NO`` and ``YES``."""
+
 
 @value
 class SafeCommit:
     """A server knows that no leader can replace the entries up to ``index``. ``sentence`` says why."""
 
     index: int
-    sentence: str
+    sentence: Phrase
 
 
 @value
@@ -76,7 +89,7 @@ class OpenDecision:
     """A decision of ``server`` about the message ``flight``, which has not arrived yet.
 
     - ``right`` is Raft's answer. The answers in ``equal`` have the same effect, so they are right, too.
-    - ``clause`` is Raft's reason in the past tense. It contains the fields ``{you}`` and ``{your}``.
+    - ``clause`` is Raft's reason in the past tense. It contains the phrases ``YOU`` and ``YOUR``.
     - ``is_trivial`` is true for routine, such as a heartbeat of the known leader that changes nothing.
     - ``safe_commit`` says how far the server could commit without a risk, even if Raft commits less.
     """
@@ -87,7 +100,7 @@ class OpenDecision:
     answers: tuple[int, ...]
     right: int
     case: Case
-    clause: str
+    clause: Phrase
     is_trivial: bool = False
     equal: tuple[int, ...] = ()
     safe_commit: SafeCommit | None = None
@@ -107,10 +120,10 @@ class OpenDecision:
         """Return whether an answer has the effect of Raft's answer."""
         return answer == self.right or answer in self.equal
 
-    def why_harmless(self, answer: int) -> str:
+    def why_harmless(self, answer: int) -> Phrase:
         """If an answer commits more than Raft does, and is known to be safe, return a sentence that says why."""
         safe = self.safe_commit
-        return safe.sentence if safe and self.right < answer <= safe.index else ""
+        return safe.sentence if safe and self.right < answer <= safe.index else NOTHING_SAID
 
     def is_unsafe(self, answer: int) -> bool:
         """Return whether an answer can break a guarantee. Other wrong answers are harmless or too careful."""
@@ -120,31 +133,36 @@ class OpenDecision:
             return answer == NO
         return self.name == DELETE or answer > self.right
 
-    def reason(self, *, as_you: bool = True) -> str:
+    def reason(self, *, as_you: bool = True) -> Phrase:
         """Return the clause with Raft's reason. It calls the server “you”, or by its name."""
-        me = name(self.server.id)
-        return self.clause.format(you="you" if as_you else me, your="your" if as_you else f"{me}'s")
+        if as_you:
+            return self.clause
+        me, clause = mention(self.server.id), self.clause
+        while pronoun := next((part for part in clause.walk() if part in (YOU, YOUR)), None):
+            clause = clause.replaced(pronoun, me if pronoun == YOU else say("{me}'s", me=me))
+        return clause
 
-    def deed(self, answer: int) -> str:
+    def deed(self, answer: int) -> Phrase:
         """Return what the server does with an answer, such as “vote for S5”."""
-        sender = name(self.flight.source)
+        sender = mention(self.flight.source)
         if self.name == DELETE:
-            return f"delete the entries from index {answer} on" if answer else "delete no entry"
+            return (
+                say("delete the entries from index {answer} on", answer=answer)
+                if answer
+                else say("delete no entry")
+            )
         if self.name == COMMIT:
             is_more = answer > self.server.commit_index
-            return f"commit up to entry {answer}" if is_more else "commit no further entry"
-        deeds = {
-            VOTE: (f"refuse the vote to {sender}", f"vote for {sender}"),
-            ACCEPT: (f"reject the request of {sender}", f"accept the request of {sender}"),
-            LEAD: ("stay a candidate", "become the leader"),
-            STEP_DOWN: ("stay the leader", "step down"),
-            SAVE: ("respond at once", "wait for the disk before responding"),
-        }
-        deed = deeds[self.name][answer]
+            return (
+                say("<commit> up to {answer:entry}", answer=answer)
+                if is_more
+                else say("<commit> no further entry")
+            )
+        deed = say(_DEEDS[self.name][answer], sender=sender)
         if self.case is HIGHER_TERM and answer == NO:
-            return f"change to term {self.term} and {deed}"
+            return say("change to <term> {term} and {deed}", term=self.term, deed=deed)
         if self.case in (STALE_CANDIDATE, STALE_LEADER) and answer == YES:
-            return f"{deed} and respond with the old term {self.term}"
+            return say("{deed} and respond with the old <term> {term}", deed=deed, term=self.term)
         return deed
 
 

@@ -9,19 +9,23 @@ from collections.abc import Callable, Iterator
 import attrs
 
 from raftviz.core.sim.decisions import decision as d
-from raftviz.core.sim.decisions.decision import NO, YES, Case, OpenDecision
+from raftviz.core.sim.decisions.decision import NO, YES, YOU, YOUR, Case, OpenDecision
 from raftviz.core.sim.decisions.safe_commits import safe_for_follower, safe_for_leader
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import VARIANT_ERRORS, World
 from raftviz.raft import messages
 from raftviz.raft import reasons as why
-from raftviz.raft.addresses import STANDARD_NAMING, name
+from raftviz.raft.addresses import mention, mentions
 from raftviz.raft.algorithm import receive
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest, RequestVoteResponse
 from raftviz.raft.quorum import majority_text
 from raftviz.raft.rules import RULES, first_conflict, replicated_index
+from raftviz.raft.sentences import (
+    Phrase,
+    say,
+)
 from raftviz.raft.server import Candidate, Leader
 from raftviz.raft.transition import must_wait
 
@@ -49,7 +53,7 @@ class _Arrival:
 
     def __init__(self, cluster: Cluster, host: Host, flight: Flight, *, heard: bool) -> None:
         self._cluster, self._host, self._flight, self._me = cluster, host, flight, host.server
-        self._sender, self._term = name(flight.source), host.server.current_term
+        self._sender, self._term = mention(flight.source), host.server.current_term
         self._raft = receive(cluster, self._me, flight.source, flight.message, heard_recently=heard)
         self._reasons = {explanation.reason for explanation in self._raft.because}
 
@@ -75,19 +79,29 @@ class _Arrival:
             yield self._save()
 
     def _yes_or_no(
-        self, name: str, right: int, case: Case, clause: str, *, is_trivial: bool = False
+        self, name: str, right: int, case: Case, clause: Phrase, *, is_trivial: bool = False
     ) -> OpenDecision:
         flight, me = self._flight, self._me
         return OpenDecision(name, flight, me, (YES, NO), right, case, clause, is_trivial)
 
-    def _stale(self, what: str, term: int) -> str:
-        return f"the {what} was from term {term}, and {{you}} had already reached term {self._term}"
+    def _stale(self, what: str, term: int) -> Phrase:
+        return say(
+            "the {what} was from <term> {term}, and {you} had already reached term {my_term}",
+            what=what,
+            term=term,
+            you=YOU,
+            my_term=self._term,
+        )
 
     def _step_down(self, term: int, *, is_request: bool) -> OpenDecision:
         is_higher = term > self._term
-        clause = (
-            f"the term {term} in the message was {'' if is_higher else 'not '}higher than "
-            f"{{your}} term {self._term}"
+        comparison = "higher" if is_higher else "not higher"
+        clause = say(
+            "the <term> {term} in the message was {comparison} than {your} term {my_term}",
+            term=term,
+            comparison=comparison,
+            your=YOUR,
+            my_term=self._term,
         )
         case, right = (d.HIGHER_TERM, YES) if is_higher else (d.NO_HIGHER_TERM, NO)
         is_trivial = not (is_higher or is_request)
@@ -101,34 +115,52 @@ class _Arrival:
             )
         if request.term == self._term and me.voted_for:
             is_same = me.voted_for == request.candidate_id
-            clause = (
-                f"{{you}} had already given the vote of term {self._term} to {name(me.voted_for)}"
+            clause = say(
+                "{you} had already given the <vote> of <term> {term} to {server}",
+                you=YOU,
+                term=self._term,
+                server=mention(me.voted_for),
             )
             if not is_same:
                 return self._yes_or_no(d.VOTE, NO, d.ALREADY_VOTED, clause)
             if why.GRANT_VOTE in self._reasons:
-                clause += ", so a repeated answer gives no second vote"
+                clause = say("{clause}, so a repeated answer gives no second <vote>", clause=clause)
                 return self._yes_or_no(d.VOTE, YES, d.SAME_CANDIDATE, clause)
         if not request.last_log_index:
-            logs = f"the log of {sender} was empty"
+            logs = say("the log of {sender} was empty", sender=sender)
         elif not log.last_index:
-            logs = "{your} log was empty"
+            logs = say("{your} log was empty", your=YOUR)
         elif request.last_log_term != log.last_term:
-            logs = (
-                f"the last entry of {sender} had term {request.last_log_term}, and {{your}} last entry "
-                f"had term {log.last_term}. The higher last term wins, whatever the length"
+            logs = say(
+                "the last entry of {sender} had <term> {term}, and {your} last entry had term "
+                "{my_term}. The higher last <term> wins, whatever the length",
+                sender=sender,
+                term=request.last_log_term,
+                your=YOUR,
+                my_term=log.last_term,
             )
         else:
-            logs = (
-                f"the log of {sender} ended at index {request.last_log_index} and {{your}} log at "
-                f"index {log.last_index}, with the same last term"
+            logs = say(
+                "the log of {sender} ended at index {index} and {your} log at index {my_index}, "
+                "with the same last <term>",
+                sender=sender,
+                index=request.last_log_index,
+                your=YOUR,
+                my_index=log.last_index,
             )
         if why.GRANT_VOTE not in self._reasons:
-            clause = f"the log of {sender} was less up-to-date: {logs}"
+            clause = say(
+                "the log of {sender} was less up-to-date: {logs}", sender=sender, logs=logs
+            )
             return self._yes_or_no(d.VOTE, NO, d.LOG_OUTDATED, clause)
-        clause = f"{{you}} had not voted in term {request.term}"
+        clause = say("{you} had not <voted> in <term> {term}", you=YOU, term=request.term)
         if not d.has_no_entries(request, me):
-            clause += f", and the log of {sender} was at least as up-to-date: {logs}"
+            clause = say(
+                "{clause}, and the log of {sender} was at least as up-to-date: {logs}",
+                clause=clause,
+                sender=sender,
+                logs=logs,
+            )
         return self._yes_or_no(d.VOTE, YES, d.LOG_UP_TO_DATE, clause)
 
     def _lead(self, response: RequestVoteResponse, role: Candidate) -> OpenDecision:
@@ -136,14 +168,22 @@ class _Arrival:
             return self._yes_or_no(d.LEAD, NO, d.STALE_VOTE, self._stale("response", response.term))
         granted = role.granted | ({self._flight.source} if response.vote_granted else set())
         needed = majority_text(self._cluster.configuration_of(self._me))
-        voters = STANDARD_NAMING.names(granted)
-        clause = (
-            f"{{you}} had the votes of {voters} in term {self._term}, and a majority is {needed}"
+        voters = mentions(granted)
+        clause = say(
+            "{you} had the <votes> of {voters} in <term> {term}, and a majority is {needed}",
+            you=YOU,
+            voters=voters,
+            term=self._term,
+            needed=needed,
         )
         if why.WIN_ELECTION in self._reasons:
             return self._yes_or_no(d.LEAD, YES, d.ENOUGH_VOTES, clause)
         if response.vote_granted and self._flight.source in role.granted:
-            clause += f". The vote of {self._sender} counts only once"
+            clause = say(
+                "{clause}. The <vote> of {sender} counts only once",
+                clause=clause,
+                sender=self._sender,
+            )
         return self._yes_or_no(d.LEAD, NO, d.TOO_FEW_VOTES, clause)
 
     def _about_entries(self, request: AppendEntriesRequest) -> Iterator[OpenDecision]:
@@ -153,21 +193,40 @@ class _Arrival:
                 d.ACCEPT, NO, d.STALE_LEADER, self._stale("request", request.term)
             )
         elif why.REJECT_MISSING in self._reasons:
-            clause = f"the request followed entry {before}, but {{your}} log ended at index {log.last_index}"
+            clause = say(
+                "the request followed {before:entry}, but {your} log ended at index {index}",
+                before=before,
+                your=YOUR,
+                index=log.last_index,
+            )
             yield self._yes_or_no(d.ACCEPT, NO, d.ENTRY_MISSING, clause)
         elif why.REJECT_MISMATCH in self._reasons:
-            clause = (
-                f"the request followed an entry {before} of term {request.prev_log_term}, but {{your}} "
-                f"entry {before} had term {log.term_at(before)}"
+            clause = say(
+                "the request followed an {before:entry} of <term> {term}, but {your} "
+                "{before:entry} had term {my_term}",
+                before=before,
+                term=request.prev_log_term,
+                your=YOUR,
+                my_term=log.term_at(before),
             )
             yield self._yes_or_no(d.ACCEPT, NO, d.ENTRY_DIFFERS, clause)
         elif why.REJECT_COMMITTED not in self._reasons:
-            match = f"{{you}} had the previous entry (index {before}, term {request.prev_log_term})"
-            clause = f"the term {request.term} of {self._sender} was not lower than {{your}} term {self._term}"
+            match = say(
+                "{you} had the previous entry (index {before}, <term> {term})",
+                you=YOU,
+                before=before,
+                term=request.prev_log_term,
+            )
+            clause = say(
+                "the <term> {term} of {sender} was not lower than {your} term {my_term}",
+                term=request.term,
+                sender=self._sender,
+                your=YOUR,
+                my_term=self._term,
+            )
             if not d.has_no_entries(request, self._me):
-                clause += (
-                    f", and {match if before else 'the request began at the start of the log'}"
-                )
+                start = match if before else "the request began at the start of the log"
+                clause = say("{clause}, and {start}", clause=clause, start=start)
             is_trivial = not request.entries
             yield self._yes_or_no(d.ACCEPT, YES, d.LOGS_MATCH, clause, is_trivial=is_trivial)
             if request.entries:
@@ -181,15 +240,23 @@ class _Arrival:
         # An entry that the request contains can be deleted, because it is appended again.
         if conflict is None:
             case = d.NO_CONFLICT
-            clause = "no entry of the request had another term than {your} entry at the same index"
+            clause = say(
+                "no entry of the request had another <term> than {your} entry at the same index",
+                your=YOUR,
+            )
             equal = [
                 at for at in indexes if at >= first and log.last_index <= request.last_new_index
             ]
         else:
             case, theirs = d.CONFLICT, request.entries[conflict - first].term
-            clause = (
-                f"the first conflict was at index {conflict}: {{your}} entry had term "
-                f"{log.term_at(conflict)}, and the entry of {self._sender} had term {theirs}"
+            clause = say(
+                "the first conflict was at index {conflict}: {your} entry had <term> {my_term}, "
+                "and the entry of {sender} had term {theirs}",
+                conflict=conflict,
+                your=YOUR,
+                my_term=log.term_at(conflict),
+                sender=self._sender,
+                theirs=theirs,
             )
             equal = [at for at in indexes if first <= at < conflict]
         answers, is_trivial = (*indexes, d.NO_ENTRY), log.last_index < first
@@ -198,7 +265,7 @@ class _Arrival:
             d.DELETE, self._flight, self._me, answers, right, case, clause, is_trivial, (*equal,)
         )
 
-    def _commit(self, case: Case, clause: str, *, is_trivial: bool) -> OpenDecision:
+    def _commit(self, case: Case, clause: Phrase, *, is_trivial: bool) -> OpenDecision:
         known, after = self._me.commit_index, self._raft.server
         answers = (*range(known + 1, after.log.last_index + 1), known)
         right, is_trivial = after.commit_index, is_trivial or len(answers) == 1
@@ -214,11 +281,18 @@ class _Arrival:
     def _follower_commit(self, request: AppendEntriesRequest) -> OpenDecision:
         told, checked = request.leader_commit, request.last_new_index
         is_trivial = told <= self._me.commit_index
-        clause = f"the commit index of {self._sender} was {told}"
+        clause = say("the <commit> index of {sender} was {told}", sender=self._sender, told=told)
         if told <= checked:
-            clause += ", and a follower commits as far as its leader, but no further"
+            clause = say(
+                "{clause}, and a <follower> commits as far as its leader, but no further",
+                clause=clause,
+            )
             return self._commit(d.LEADER_COMMIT, clause, is_trivial=is_trivial)
-        clause += f", but the request showed only that the logs match up to index {checked}"
+        clause = say(
+            "{clause}, but the request showed only that the logs match up to index {checked}",
+            clause=clause,
+            checked=checked,
+        )
         return self._commit(d.LAST_CHECKED, clause, is_trivial=is_trivial)
 
     def _leader_commit(self) -> OpenDecision:
@@ -226,41 +300,56 @@ class _Arrival:
         configuration = self._cluster.configuration_of(after)
         stored = replicated_index(after.as_leader, configuration)
         matches = sorted(after.as_leader.match_index.items())
-        holders: Callable[[int], str] = lambda index: STANDARD_NAMING.names(  # noqa: E731
+        holders: Callable[[int], Phrase] = lambda index: mentions(  # noqa: E731
             [server for server, match in matches if match >= index]
         )
         if stored <= known:
             case = d.TOO_FEW_COPIES
-            clause = (
-                f"{{you}} knew of entry {known + 1} only on {holders(known + 1) or 'no disk'}, and a "
-                f"majority is {majority_text(configuration)}"
+            clause = say(
+                "{you} knew of {index:entry} only on {holders}, and a <majority> is {majority}",
+                you=YOU,
+                index=known + 1,
+                holders=holders(known + 1),
+                majority=majority_text(configuration),
             )
         elif after.commit_index == known:
             case = d.EARLIER_TERM
-            clause = (
-                f"entry {stored} was from the earlier term {after.log.term_at(stored)}. A leader counts "
-                f"copies only for entries of its own term, which was {self._term}"
+            clause = say(
+                "{stored:entry} was from the earlier <term> {my_term}. A <leader> counts copies "
+                "only for entries of its own <term>, which was {term}",
+                stored=stored,
+                my_term=after.log.term_at(stored),
+                term=self._term,
             )
         else:
             has_older = after.log.term_at(known + 1) != self._term
             case = d.OWN_TERM_ON_TOP if has_older else d.ENOUGH_COPIES
-            clause = (
-                f"entry {stored} was the last entry on a majority ({holders(stored)}), and it was from "
-                f"{{your}} own term {self._term}"
+            clause = say(
+                "{stored:entry} was the last entry on a <majority> ({holders}), and it was from "
+                "{your} own <term> {term}",
+                stored=stored,
+                holders=holders(stored),
+                your=YOUR,
+                term=self._term,
             )
-            clause += ". This also commits all earlier entries" * has_older
+            if has_older:
+                clause = say("{clause}. This also commits all earlier entries", clause=clause)
         return self._commit(case, clause, is_trivial=False)
 
     def _save(self) -> OpenDecision:
         after, durable = self._raft.server, self._host.disk.durable
         if not any(must_wait(after, *sent, durable) for sent in self._raft.messages):
-            clause = "everything that the response confirms was already on {your} disk"
+            clause = say(
+                "everything that the response confirms was already on {your} disk", your=YOUR
+            )
             return self._yes_or_no(d.SAVE, NO, d.ALL_SAVED, clause, is_trivial=True)
         if why.GRANT_VOTE in self._reasons:
-            what = f"the vote for {self._sender}"
+            what = say("the <vote> for {sender}", sender=self._sender)
         elif after.log is not durable.log and after.log.last_index:
-            what = f"entry {after.log.last_index}"
+            what = say("{index:entry}", index=after.log.last_index)
         else:
-            what = f"the term {after.current_term}"
-        clause = f"the response confirms {what}, which was not on {{your}} disk yet"
+            what = say("the <term> {term}", term=after.current_term)
+        clause = say(
+            "the response confirms {what}, which was not on {your} disk yet", what=what, your=YOUR
+        )
         return self._yes_or_no(d.SAVE, YES, d.UNSAVED, clause)

@@ -48,7 +48,7 @@ def mistake(decision: OpenDecision, answer: int) -> Because:
         return ()
     did, raft = decision.deed(answer), decision.deed(decision.right)
     reason = decision.reason(as_you=False)
-    return explain(DECIDED, decision.server.id, did=did, raft=raft, why=reason)
+    return explain(DECIDED, decision.server.id, did=str(did), raft=str(raft), why=str(reason))
 
 
 def deliver_with_answer(world: World, decision: OpenDecision, answer: int) -> None:

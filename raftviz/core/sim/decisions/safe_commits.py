@@ -7,6 +7,7 @@ from raftviz.core.sim.decisions.decision import SafeCommit
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.rules import replicated_index
+from raftviz.raft.sentences import say
 from raftviz.raft.server import Server
 
 
@@ -25,11 +26,20 @@ def safe_for_leader(cluster: Cluster, leader: Server) -> SafeCommit:
     if on_majority > on_all and leader.log.term_at(on_majority) == term - 1:
         return SafeCommit(
             on_majority,
-            f"A majority has confirmed entry {on_majority}, and no term lies between its term "
-            f"{term - 1} and your term {term}. So no server without this entry can win an election.",
+            say(
+                "A <majority> has confirmed {on_majority:entry}, and no <term> lies between its "
+                "term {previous} and your term {term}. So no server without this entry can win an <election>.",
+                on_majority=on_majority,
+                previous=term - 1,
+                term=term,
+            ),
         )
     return SafeCommit(
-        on_all, f"Every server has confirmed entry {on_all}, so every later leader has it (§5.4.2)."
+        on_all,
+        say(
+            "Every server has confirmed {on_all:entry}, so every later <leader> has it (§5.4.2).",
+            on_all=on_all,
+        ),
     )
 
 
@@ -40,6 +50,10 @@ def safe_for_follower(follower: Server, request: AppendEntriesRequest) -> SafeCo
     index = min(request.leader_commit, follower.log.last_index)
     return SafeCommit(
         index,
-        f"Your last entry is from the leader's term {request.term}, so the leader has all your "
-        f"entries (§5.3). It has committed entry {index}.",
+        say(
+            "Your last entry is from the <leader>'s <term> {term}, so the leader has all "
+            "your entries (§5.3). It has <committed> {index:entry}.",
+            term=request.term,
+            index=index,
+        ),
     )

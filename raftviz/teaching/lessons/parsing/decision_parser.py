@@ -57,7 +57,7 @@ def parse_decision(
         message=message,
         decision_name=name,
         own_because=because,
-        has_own_text=bool(directive.sentence),
+        own_question=directive.sentence,
     )
 
 

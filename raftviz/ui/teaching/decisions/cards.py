@@ -42,10 +42,11 @@ class DecisionCard(QWidget):
         self._controller, self.decision, self._on_answer = controller, decision, on_answer
         title, question = (
             f"You are {name(decision.server.id)}",
-            question or words.question_text(decision),
+            question or str(words.question_text(decision)),
         )
-        facts = " ".join(words.known_facts(decision, len(controller.session.history.start.hosts)))
-        arrival = words.arrival_text(decision)
+        servers = len(controller.session.history.start.hosts)
+        facts = " ".join(map(str, words.known_facts(decision, servers)))
+        arrival = str(words.arrival_text(decision))
         self.setAccessibleName(title)
         is_long = len(decision.answers) > _MOST_BUTTONS
         listed = decision.answers[-1:] if is_long else decision.answers
@@ -65,7 +66,7 @@ class DecisionCard(QWidget):
         self.destroyed.connect(partial(_withdraw_soon, controller, self._asked))
 
     def _button(self, answer: int) -> WrappingButton:
-        button = WrappingButton(words.answer_text(self.decision, answer))
+        button = WrappingButton(str(words.answer_text(self.decision, answer)))
         button.setProperty("answer", "large" if len(self.decision.answers) <= 3 else "small")
         button.clicked.connect(partial(self.answer, answer))
         return button
@@ -123,10 +124,10 @@ def picture_question(decision: OpenDecision, on_answer: Callable[[int], object])
         lambda picked: on_answer(entries[picked]),
         reach="from" if decision.name == DELETE else "up to",
         buttons=tuple(
-            PictureButton(words.answer_text(decision, answer), partial(on_answer, answer))
+            PictureButton(str(words.answer_text(decision, answer)), partial(on_answer, answer))
             for answer in (decision.answers if len(indexes) == 1 else (nothing,))
         ),
-        describe=lambda picked: decision.deed(entries[picked]).capitalize(),
+        describe=lambda picked: str(decision.deed(entries[picked])).capitalize(),
     )
 
 

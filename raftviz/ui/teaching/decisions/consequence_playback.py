@@ -75,8 +75,7 @@ class ContinuationSession(Session):
     def _frames_of(self, number: int) -> Iterator[_Frame]:
         """Yield the frames of a scene. No wait between two events takes longer than a message."""
         (begin_s, count, time_us), end = self._frames[-1], self._ends[number]
-        told = self.continuation
-        words = len(told.texts[number].removeprefix(told.openings[number]).split())
+        words = len(str(self.continuation.outcomes[number]).split())
         moving_s = min(max(_SHORTEST_S, (end.count - count) * _EVENT_S), _LONGEST_S)
         length_s = moving_s + _RESULT_S + words * _WORD_S
         counts = [*range(count, end.count + 1), end.count]
@@ -103,7 +102,7 @@ class ContinuationSession(Session):
         at, told = self.scene, self.continuation
         if at < 0:
             return ""
-        return told.texts[at] if self.count >= self._ends[at].count else told.openings[at]
+        return str(told.texts[at] if self.count >= self._ends[at].count else told.openings[at])
 
     @property
     def is_over(self) -> bool:

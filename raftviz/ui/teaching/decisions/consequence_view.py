@@ -132,18 +132,18 @@ class ConsequenceView(QWidget):
             for row in self.rows:
                 row.hide()
                 row.deleteLater()
-            self.rows = [SceneListItem(at, text) for at, text in enumerate(told.texts, 1)]
+            self.rows = [SceneListItem(at, str(text)) for at, text in enumerate(told.texts, 1)]
             for at, row in enumerate(self.rows):
                 row.chosen.connect(partial(review.play, by_raft=by_raft, scene=at))
                 self._list.addWidget(row)
         for at, row in enumerate(self.rows):
             is_here = run is not None and at == run.scene
-            row.text.setText(run.scene_text if run and is_here else told.texts[at])
+            row.text.setText(run.scene_text if run and is_here else str(told.texts[at]))
             row.setVisible(self._is_running and at <= seen)
             set_style_property(row, "here", is_here)
-        self.background.setText(found.background)
+        self.background.setText(str(found.background))
         self.heading.setText("With Raft's answer" if by_raft else "With your answer")
-        self.ending.setText(told.ending)
+        self.ending.setText(str(told.ending))
         self.ending.setVisible(review.is_explained and seen >= len(self.rows))
         if by_raft:
             tone = "good"
@@ -165,7 +165,9 @@ class ConsequenceView(QWidget):
             text = f"Play {'the same actions' if found.kind == 'harm' else 'it'} with Raft's answer"
         self.main.setText(text)
         self.main.setAccessibleName(text)
-        self.main.setAccessibleDescription(self.ending.text() if has_begun else found.background)
+        self.main.setAccessibleDescription(
+            self.ending.text() if has_begun else str(found.background)
+        )
         set_style_property(self.main, "primary", is_open or review.seen[False] < 0)
         self.pause.setText("Pause" if review.is_playing else "Play")
         shown = {

@@ -7,6 +7,7 @@ from PySide6.QtCore import QObject, Signal
 
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
+from raftviz.raft.sentences import NOTHING_SAID
 from raftviz.tools.consequences.consequence import Consequence, Continuation, find_consequence
 from raftviz.tools.consequences.future import Scene
 from raftviz.ui.base.session.app_context import AppContext
@@ -134,7 +135,8 @@ class DecisionReview(QObject):
             self._open(by_raft=False)
             return
         # The open session can already contain Raft's answer, which the student has not given.
-        still = Continuation((Scene(None, int(self._start.time_us)),), ("",), ("",), "")
+        scene = Scene(None, int(self._start.time_us))
+        still = Continuation((scene,), (NOTHING_SAID,), (NOTHING_SAID,), NOTHING_SAID)
         me = self.decision.server.id
         self._waiting = ContinuationSession(self._home, self._start, still, "your answer", me)
         self._controller.show_caption(_UNCOVERED)
@@ -200,6 +202,6 @@ class DecisionReview(QObject):
         self._told, at = told, run.scene + run.is_over
         self.seen[self.shows_raft] = max(self.seen[self.shows_raft], at)
         before = _UNCOVERED if self.seen[False] < 0 else "Back at your decision."
-        text = run.continuation.ending if run.is_over else run.scene_text
+        text = str(run.continuation.ending) if run.is_over else run.scene_text
         self._controller.show_caption(text or before)
         self.changed.emit()

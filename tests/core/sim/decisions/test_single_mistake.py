@@ -70,10 +70,10 @@ def test_a_session_that_was_saved_without_the_second_check_keeps_its_events() ->
 
 def test_staying_the_leader_names_the_higher_term() -> None:
     decision = decision_of(played(TWO_LEADERS + "timeout S2"), 2, 1, "step-down")
-    assert "8" in question_text(decision)
-    assert "8" in question_text(decision, "Do you give up?")
-    assert "8" in answer_text(decision, NO)
-    assert "8" in decision.deed(NO)
+    assert "8" in str(question_text(decision))
+    assert "8" in str(question_text(decision, "Do you give up?"))
+    assert "8" in str(answer_text(decision, NO))
+    assert "8" in str(decision.deed(NO))
 
 
 @pytest.mark.parametrize(
@@ -81,8 +81,8 @@ def test_staying_the_leader_names_the_higher_term() -> None:
 )
 def test_agreeing_to_a_stale_request_names_the_term_of_the_response(script: str, name: str) -> None:
     decision = decision_of(played(script + "timeout S1\nrun 1ms"), 1, 3, name)
-    assert "7" in answer_text(decision, YES)
-    assert "7" in decision.deed(YES)
+    assert "7" in str(answer_text(decision, YES))
+    assert "7" in str(decision.deed(YES))
 
 
 def with_old_entry(leader_term: int, then: str = "") -> Session:
@@ -97,7 +97,7 @@ def test_committing_an_old_entry_that_all_servers_confirmed_is_wrong_but_safe() 
     assert not decision.is_right(1)
     assert not decision.is_unsafe(1)
     found = result_of(find_consequence(session.checker, session.cursor, decision, 1))
-    assert decision.why_harmless(1) in found.yours.ending
+    assert str(decision.why_harmless(1)) in str(found.yours.ending)
 
 
 @pytest.mark.parametrize(("leader_term", "is_unsafe"), [(3, False), (4, True)])

@@ -123,9 +123,9 @@ def test_a_scene_names_its_effects_only_when_they_have_happened(person: Person) 
     watch_wrong_vote(person)
     told, controller = person.session.continuation, person.window.controller
     person.wait(0.8, frames=8)
-    assert controller.caption == told.openings[0] != told.texts[0]
+    assert controller.caption == str(told.openings[0]) != str(told.texts[0])
     controller.travel(lambda: person.session.finish(0))
-    assert controller.caption == told.texts[0]
+    assert controller.caption == str(told.texts[0])
 
 
 def test_a_click_on_a_scene_plays_only_this_scene(person: Person) -> None:
