@@ -36,7 +36,7 @@ LANGUAGE: dict[str, list[tuple[str, ...]]] = {
         (f"MESSAGE.{word}", field.meaning) for word, field in MESSAGE_FIELDS.items()
     ],
     "Functions in conditions": [
-        tuple(function.meaning.split(": ", 1)) for function in FUNCTIONS.values()
+        (function.example, function.meaning) for function in FUNCTIONS.values()
     ],
     "Properties": [
         (raft_property.name, f"{raft_property.statement} ({raft_property.section})")

@@ -9,12 +9,13 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.system.packed_files import DAMAGED_FILE, DamageError
 from raftviz.tools.log_files.patterns.known_programs import KnownProgram
 from raftviz.tools.log_files.patterns.log_pattern import LogPattern, shipped_patterns
+from raftviz.tools.log_files.reading.file_notes import FileNote, file_note
 from raftviz.tools.log_files.reading.log_file import LogFile, UnknownLogError, find_pattern
 from raftviz.tools.log_files.reading.log_source import LogSource
 from raftviz.tools.log_files.reading.source_names import inputs_title, set_stems, some_names
 from raftviz.tools.log_files.reading.source_search import SourceSearch
 
-CUT_FILE = "The end of {} is missing. The report uses only the lines before it."
+CUT_FILE = "The end of {file} is missing. The report uses only the lines before it."
 SKIPPED_FILE = "A file was skipped: {}."
 QUIET_FILES = "Skipped, because no line about Raft was recognized: {}."
 UNEXPLAINED_LINE = "raftviz does not explain {}, {}"
@@ -85,7 +86,7 @@ class LogChoice:
     def useful(self, files: Sequence[LogFile]) -> list[LogFile]:
         """Return the files in which lines were recognized."""
         self._quiet += [file.source for file in files if not file.recognized]
-        self._causes += [note for file in files if not file.recognized for note in file.notes]
+        self._causes += [str(note) for file in files if not file.recognized for note in file.notes]
         for file in files:
             if not (file.recognized or self._pattern) and file.pattern.fetch:
                 self._programs[file.source.name] = KnownProgram(file.pattern, [file.pattern.fetch])
@@ -95,9 +96,9 @@ class LogChoice:
         set_stems({file.source: self._search.places[file.source] for file in files})
         return files
 
-    def notes(self) -> list[str]:
+    def notes(self) -> list[FileNote | str]:
         """Return sentences about the files that were skipped, or whose end is missing."""
-        notes = [CUT_FILE.format(name) for name in self._cut()]
+        notes: list[FileNote | str] = [file_note(CUT_FILE, name) for name in self._cut()]
         reasons = self._reasons()
         notes += [SKIPPED_FILE.format(reason) for reason in reasons[:_MOST_REASONS]]
         if len(reasons) > _MOST_REASONS:
@@ -109,7 +110,7 @@ class LogChoice:
             for name, program in self._programs.items()
             for quote in program.quotes
         ]
-        return notes + quotes[:_MOST_REASONS] + self._causes[:_MOST_REASONS]
+        return [*notes, *quotes[:_MOST_REASONS], *self._causes[:_MOST_REASONS]]
 
     def _cut(self) -> list[str]:
         return [

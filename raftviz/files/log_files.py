@@ -14,6 +14,7 @@ from raftviz.tools.log_files.cluster_log import clusters_in
 from raftviz.tools.log_files.log_recording import QuotingEvents, recording_of
 from raftviz.tools.log_files.log_report import LogReport
 from raftviz.tools.log_files.patterns.log_pattern import LogPattern
+from raftviz.tools.log_files.reading.file_notes import FileNote
 from raftviz.tools.log_files.reading.log_file import LogFile, align_days, note_zones
 from raftviz.tools.log_files.reading.log_reader import read_logs
 from raftviz.tools.log_files.reading.source_names import inputs_title
@@ -49,7 +50,7 @@ class LogOpening:
         """
         self._has_events = has_events
         self.names, self.title = names, inputs_title(names)
-        self.notes: list[str] = []
+        self.notes: list[FileNote | str] = []
         """Sentences about files that were skipped, or whose end is missing."""
         self._pattern = pattern
         self.progress = 0.0

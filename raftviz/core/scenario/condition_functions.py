@@ -460,6 +460,7 @@ class Function:
     """
 
     call: Callable[..., Value]
+    example: str
     meaning: str
     result: ValueType = NUMBER
     arguments: tuple[ValueType | None, ...] = (SERVER,)
@@ -469,75 +470,87 @@ class Function:
 
 
 FUNCTIONS: dict[str, Function] = {
-    "crashed": Function(_status_is(Status.CRASHED), "crashed(S1): whether S1 is crashed", SWITCH),
-    "paused": Function(_status_is(Status.PAUSED), "paused(S1): whether S1 is paused", SWITCH),
-    "up": Function(_status_is(Status.UP), "up(S1): whether S1 is running", SWITCH),
-    "votes": Function(_votes, "votes(S3): the number of votes that the candidate S3 has received"),
+    "crashed": Function(_status_is(Status.CRASHED), "crashed(S1)", "whether S1 is crashed", SWITCH),
+    "paused": Function(_status_is(Status.PAUSED), "paused(S1)", "whether S1 is paused", SWITCH),
+    "up": Function(_status_is(Status.UP), "up(S1)", "whether S1 is running", SWITCH),
+    "votes": Function(
+        _votes, "votes(S3)", "the number of votes that the candidate S3 has received"
+    ),
     "voted": Function(
         _voted,
-        "voted(S2, S3): whether S2 voted for S3 in its current term",
+        "voted(S2, S3)",
+        "whether S2 voted for S3 in its current term",
         SWITCH,
         (SERVER, SERVER),
     ),
     "up_to_date": Function(
         facts.is_up_to_date,
-        "up_to_date(S2, S3): whether the log of S2 is at least as up-to-date as the log of S3",
+        "up_to_date(S2, S3)",
+        "whether the log of S2 is at least as up-to-date as the log of S3",
         SWITCH,
         (SERVER, SERVER),
     ),
     "would_vote": Function(
         facts.would_vote,
-        "would_vote(S2, S3): whether S3 would receive the vote of S2 in a new term; both must run "
-        "and reach each other",
+        "would_vote(S2, S3)",
+        "whether S3 would receive the vote of S2 in a new term; both must run and reach each other",
         SWITCH,
         (SERVER, SERVER),
     ),
     "can_win": Function(
-        facts.can_win, "can_win(S3): whether a majority would vote for S3 in a new term", SWITCH
+        facts.can_win, "can_win(S3)", "whether a majority would vote for S3 in a new term", SWITCH
     ),
     "reaches_majority": Function(
         facts.reaches_majority,
-        "reaches_majority(S1): whether S1 and the running servers that it reaches are a majority",
+        "reaches_majority(S1)",
+        "whether S1 and the running servers that it reaches are a majority",
         SWITCH,
     ),
     "can_commit": Function(
         facts.can_commit,
-        "can_commit(S1): whether S1 is a leader, and a majority would accept its entries",
+        "can_commit(S1)",
+        "whether S1 is a leader, and a majority would accept its entries",
         SWITCH,
     ),
     "entry": Function(
         facts.entry_at,
-        "entry(S2, 3): entry 3 in the log of S2, if the log contains it",
+        "entry(S2, 3)",
+        "entry 3 in the log of S2, if the log contains it",
         ENTRY,
         (SERVER, NUMBER),
     ),
     "committed": Function(
         _committed,
-        'committed("x=1"): whether an entry with this command is committed',
+        'committed("x=1")',
+        "whether an entry with this command is committed",
         SWITCH,
         (COMMAND,),
     ),
     "copies": Function(
         _holders,
-        'copies("x=1"): the number of servers that have this command in their log',
+        'copies("x=1")',
+        "the number of servers that have this command in their log",
         arguments=(COMMAND,),
         needs_cache=True,
     ),
     "has": Function(
         _has,
-        'has(S2, "x=1"): whether this command is in the log of S2',
+        'has(S2, "x=1")',
+        "whether this command is in the log of S2",
         SWITCH,
         (SERVER, COMMAND),
         needs_cache=True,
     ),
     "term_at": Function(
         _log_term,
-        "term_at(S2, 3): the term of entry 3 in the log of S2",
+        "term_at(S2, 3)",
+        "the term of entry 3 in the log of S2",
         arguments=(SERVER, NUMBER),
     ),
     "value": Function(
         _holds_value,
-        'value(S2, "x"): the value of x in the state machine of S2, as text such as "1"',
+        'value(S2, "x")',
+        'the value of x in the state machine of S2, as text such as "1"',
         TEXT,
         (SERVER, None),
     ),
@@ -545,82 +558,97 @@ FUNCTIONS: dict[str, Function] = {
         lambda scene, text: any(
             client.last_result == str(text) for client in scene.clients.values()
         ),
-        'received("15"): whether this text is the last result that a client has received',
+        'received("15")',
+        "whether this text is the last result that a client has received",
         SWITCH,
         (None,),
     ),
     "next_index": Function(
         _seen_by_leader("next_index"),
-        "next_index(S2): the index of the next entry that the leader sends to S2",
+        "next_index(S2)",
+        "the index of the next entry that the leader sends to S2",
     ),
     "prev_index": Function(
         _prev_index,
-        "prev_index(S2): the index of the previous entry in the leader's next request to S2",
+        "prev_index(S2)",
+        "the index of the previous entry in the leader's next request to S2",
     ),
     "match_index": Function(
         _seen_by_leader("match_index"),
-        "match_index(S2): the index of the last entry that S2 has in common with the leader, as far "
+        "match_index(S2)",
+        "the index of the last entry that S2 has in common with the leader, as far "
         "as the leader knows",
     ),
     "acknowledged": Function(
         _acknowledged,
-        "acknowledged(3): the number of followers that have confirmed entry 3 to the leader",
+        "acknowledged(3)",
+        "the number of followers that have confirmed entry 3 to the leader",
         arguments=(NUMBER,),
     ),
     "durable": Function(
-        _durable, "durable(S1): whether the term, vote and log of S1 are on its disk", SWITCH
+        _durable, "durable(S1)", "whether the term, vote and log of S1 are on its disk", SWITCH
     ),
     "disk_time": Function(
-        _disk_time, "disk_time(S1): the longest time in ms that a write takes on the disk of S1"
+        _disk_time, "disk_time(S1)", "the longest time in ms that a write takes on the disk of S1"
     ),
     "clock_speed": Function(
-        _clock_speed, "clock_speed(S1): the speed of the clock of S1 in percent, without its drift"
+        _clock_speed,
+        "clock_speed(S1)",
+        "the speed of the clock of S1 in percent, without its drift",
     ),
     "overwritten": Function(
         _overwritten,
-        "overwritten(3): the number of commands that were on at least 3 disks at the same time, but "
+        "overwritten(3)",
+        "the number of commands that were on at least 3 disks at the same time, but "
         "are now on fewer than 3",
         arguments=(NUMBER,),
         needs_cache=True,
     ),
     "reaches": Function(
         _reaches,
-        "reaches(S1, S2): whether the network can deliver messages from S1 to S2",
+        "reaches(S1, S2)",
+        "whether the network can deliver messages from S1 to S2",
         SWITCH,
         (SERVER, SERVER),
     ),
     "in_flight": Function(
         _in_flight,
-        "in_flight(RequestVote): the number of messages of this type in flight",
+        "in_flight(RequestVote)",
+        "the number of messages of this type in flight",
         takes=MESSAGE_KINDS,
     ),
     "did": Function(
         _was_done,
-        "did(crash): how often this action was performed; in a lesson, since the step began",
+        "did(crash)",
+        "how often this action was performed; in a lesson, since the step began",
         takes=tuple(BY_WORD),
         needs_cache=True,
     ),
     "time_since": Function(
         _time_since,
-        "time_since(crash): the time in ms since this action was performed for the last time",
+        "time_since(crash)",
+        "the time in ms since this action was performed for the last time",
         takes=tuple(BY_WORD),
         needs_cache=True,
     ),
     "violated": Function(
         _violated,
-        "violated(election_safety): whether this property was violated; in a lesson, since the step began",
+        "violated(election_safety)",
+        "whether this property was violated; in a lesson, since the step began",
         SWITCH,
         takes=tuple(raft_property.name for raft_property in PROPERTIES),
     ),
     "plays": Function(
         lambda scene, variant: variant in scene.network.all_variants,
-        "plays(no_sessions): whether at least one server runs the algorithm with this bug",
+        "plays(no_sessions)",
+        "whether at least one server runs the algorithm with this bug",
         SWITCH,
         takes=tuple(VARIANTS),
     ),
     "option": Function(
         _option,
-        'option(pre_vote): the current value of this option for all servers, such as True, or "lease" for reads',
+        "option(pre_vote)",
+        'the current value of this option for all servers, such as True, or "lease" for reads',
         takes=tuple(CHANGEABLE),
         results={
             "pre_vote": SWITCH,

@@ -319,9 +319,8 @@ class _Compiler:
         function = FUNCTIONS[called]
         call = partial(function.call, self.cache) if function.needs_cache else function.call
         if len(node.args) != len(function.arguments) or node.keywords:
-            example = function.meaning.partition(": ")[0]
             expected = counted(len(function.arguments), "argument")
-            raise ScriptError(f"“{called}” needs {expected}, such as {example}")
+            raise ScriptError(f"“{called}” needs {expected}, such as {function.example}")
         if function.takes:
             word = _word_of(node.args[0], called, function.takes)
             return lambda scene: call(scene, word)

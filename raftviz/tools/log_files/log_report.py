@@ -1,7 +1,6 @@
 """Put the statements about the logs of a cluster in the order in which people need them."""
 
 import re
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import Any
@@ -13,7 +12,7 @@ from raftviz.tools.log_files.conclusions.evidence import Statement
 from raftviz.tools.log_files.conclusions.outages import Outage
 from raftviz.tools.log_files.conclusions.proofs import Contradiction
 from raftviz.tools.log_files.log_recording import QuotingEvents
-from raftviz.tools.log_files.reading.source_names import some_names
+from raftviz.tools.log_files.reading.file_notes import FileNote, joined_notes
 from raftviz.tools.log_files.report_json import JsonWriter, lines_json
 from raftviz.tools.log_files.sentences.advice import advice
 from raftviz.tools.log_files.sentences.circumstance_sentences import circumstances
@@ -74,7 +73,7 @@ class LogReport:
     def __init__(
         self,
         story: ClusterStory,
-        notes: Sequence[str] = (),
+        notes: Sequence[FileNote | str] = (),
         earlier: "Sequence[LogReport]" = (),
         events: QuotingEvents | None = None,
     ) -> None:
@@ -82,7 +81,7 @@ class LogReport:
         self.story, self.earlier, self.events = story, earlier, events or {}
         files = (note for file in story.log.files for note in file.notes)
         names = [file.source.name for file in story.log.files]
-        self.notes = _once([*notes, *files, *story.log.notes], names)
+        self.notes = joined_notes([*notes, *files, *story.log.notes], names)
         self.violations = [
             finding for report in (self, *earlier) for finding in report.story.violations
         ]
@@ -350,19 +349,6 @@ class LogReport:
             "explanation": finding.explanation,
             "lines": lines_json([first, second]),
         }
-
-
-def _once(notes: Sequence[str], files: Sequence[str]) -> list[str]:
-    """Join the notes that differ only in the name of their file."""
-    groups: dict[tuple[str, str], list[str]] = defaultdict(list)
-    for note in dict.fromkeys(notes):
-        name = max((file for file in files if f" {file}" in note), key=len, default="")
-        before, found, after = note.partition(f" {name}") if name else (note, "", "")
-        groups[before, after].append(found[1:])
-    return [
-        f"{before} {some_names(names)}{after}" if any(names) else before
-        for (before, after), names in groups.items()
-    ]
 
 
 def _with_lines(statement: Statement) -> str:

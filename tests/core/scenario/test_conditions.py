@@ -174,7 +174,7 @@ def test_each_name_can_be_used_in_a_condition(world: World, name: str) -> None:
 
 @pytest.mark.parametrize("name", FUNCTIONS)
 def test_the_example_of_each_function_is_a_valid_condition(world: World, name: str) -> None:
-    text = FUNCTIONS[name].meaning.partition(":")[0]
+    text = FUNCTIONS[name].example
     assert text.startswith(f"{name}(")
     parse_condition(text, 5).holds(world)
 

@@ -17,9 +17,10 @@ from raftviz.tools.log_files.attribution.own_logs import OwnLog
 from raftviz.tools.log_files.attribution.server_names import UNNAMED, ServerNames
 from raftviz.tools.log_files.attribution.unproven_lines import UnprovenLines
 from raftviz.tools.log_files.observations import Writer
+from raftviz.tools.log_files.reading.file_notes import FileNote, file_note
 
 MIXED = (
-    "Several servers wrote {}, and some lines do not name their server. These lines prove nothing. To use "
+    "Several servers wrote {file}, and some lines do not name their server. These lines prove nothing. To use "
     "them, put a heading with its name above the log of each server."
 )
 
@@ -34,7 +35,7 @@ OVERLAPPING = (
 )
 
 UNPROVEN = (
-    "Some lines in {} do not name their server, so statements about them are guesses. To avoid this, give "
+    "Some lines in {file} do not name their server, so statements about them are guesses. To avoid this, give "
     "each server a file or a heading with its name."
 )
 
@@ -63,7 +64,7 @@ class Writers:
         """The lines whose server is unknown."""
         self.is_mixed = False
         """Whether the servers of a whole stream cannot be told apart, so that all its lines are left out."""
-        self.notes: list[str] = []
+        self.notes: list[FileNote | str] = []
 
     def finding(self) -> Generator[None, None, None]:
         """Find the writers, in small steps. Raises ScriptError: see ``_leave_out``."""
@@ -87,10 +88,10 @@ class Writers:
         self.parts = [part for part in divided if part.server]
         self.left_out = [part for part in divided if not part.server]
         doubtful = (part for part in divided if not part.is_certain and _has_state(part))
-        self.notes += map(MIXED.format, dict.fromkeys(part.log.source.name for part in doubtful))
+        self.notes += dict.fromkeys(file_note(MIXED, part.log.source.name) for part in doubtful)
         unproven = UnprovenLines(self._streams, self.names)
         for log in self.logs:
-            note = UNPROVEN.format(log.parts[0].log.source.name)
+            note = file_note(UNPROVEN, log.parts[0].log.source.name)
             if (yield from unproven.marking(log)) and note not in self.notes:
                 self.notes.append(note)
             for part in log.parts:

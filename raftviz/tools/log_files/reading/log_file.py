@@ -19,6 +19,7 @@ from raftviz.tools.log_files.patterns.log_pattern import (
     shipped_patterns,
 )
 from raftviz.tools.log_files.patterns.required_texts import texts_of
+from raftviz.tools.log_files.reading.file_notes import FileNote, file_note
 from raftviz.tools.log_files.reading.line_matching import ReadLine, facts_of, plain_text, read_lines
 from raftviz.tools.log_files.reading.log_blocks import blocks_of
 from raftviz.tools.log_files.reading.log_levels import has_level, more_detailed_than
@@ -134,7 +135,7 @@ class LogFile:
     """The lines that stand for lines that were left out, such as “...”."""
     prose: "array[int]" = attrs.Factory(lambda: array("Q"))
     """The lines with words but without a time, which a person can have written."""
-    notes: list[str] = attrs.Factory(list)
+    notes: list[FileNote | str] = attrs.Factory(list)
     """Sentences about what could not be read, or had to be corrected."""
     quotes: dict[int, bytes] = attrs.Factory(dict)
     """The first recognized lines, by their numbers."""
@@ -372,7 +373,7 @@ class _LineReader:
 
     def _note(self, form: str, **values: float | str) -> None:
         """Add a sentence about the file."""
-        self._file.notes.append(form.format(file=self._file.source.name, **values))
+        self._file.notes.append(file_note(form, self._file.source.name, **values))
 
     def finish(self, *, has_times: bool) -> Iterator[None]:
         """Set the times, in steps. Without ``has_times``, the times show only the order."""

@@ -11,6 +11,7 @@ from typing import IO, TYPE_CHECKING, NamedTuple
 
 from raftviz.system.input_errors import ScriptError
 from raftviz.tools.log_files.observations import Writer
+from raftviz.tools.log_files.reading.file_notes import FileNote, file_note
 from raftviz.tools.log_files.reading.json_lines import objects_in
 from raftviz.tools.log_files.reading.log_blocks import (
     BLOCK,
@@ -113,9 +114,9 @@ class LogLines:
             else:
                 yield from self._batches(self._chosen_lines(block, unwrapper))
 
-    def losses(self, name: str) -> list[str]:
+    def losses(self, name: str) -> list[FileNote]:
         """Return sentences about the text that could not be read. ``name`` is the name of the log."""
-        return [form.format(file=name, line=line) for form, line in self._losses.items()]
+        return [file_note(form, name, line=line) for form, line in self._losses.items()]
 
     def _unwrapped(self, number: int, record: bytes, unwrapper: Unwrapper) -> Iterator[RawLine]:
         for text in objects_in(record):

@@ -9,6 +9,7 @@ from raftviz.files.log_files import LogOpening
 from raftviz.system.input_errors import ScriptError
 from raftviz.tools.log_files.attribution.writers import MIXED, NO_WRITERS, OVERLAPPING
 from raftviz.tools.log_files.patterns.log_pattern import read_pattern
+from raftviz.tools.log_files.reading.file_notes import file_note
 from tests.tools.log_files.sample_logs import ETCD, IDS, START, cluster_logs, etcd_lines, report
 
 NAMES = ["n1", "n2", "n3"]
@@ -93,7 +94,7 @@ def test_a_line_without_a_name_among_several_servers_is_never_certain(tmp_path):
     text = hclog(*campaign(1, "a:1", 2), timeout, follower(3, "b:1"), *campaign(4, "b:1", 3))
     (log,) = cluster_logs(tmp_path, all=text)
     assert [sight.is_certain for sight in log.sights(frozenset({"event"}))] == [False]
-    assert (winners(log), log.notes) == ([(2, "a:1"), (3, "b:1")], [MIXED.format("all.log")])
+    assert (winners(log), log.notes) == ([(2, "a:1"), (3, "b:1")], [file_note(MIXED, "all.log")])
 
 
 def test_the_timeout_just_before_a_campaign_is_that_of_the_candidate(tmp_path):

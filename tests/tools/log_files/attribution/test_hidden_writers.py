@@ -3,6 +3,7 @@
 import pytest
 
 from raftviz.tools.log_files.attribution.writers import UNPROVEN
+from raftviz.tools.log_files.reading.file_notes import file_note
 from tests.tools.log_files.attribution.test_attribution import (
     campaign,
     follower,
@@ -27,7 +28,7 @@ def certainties(log):
 def test_a_line_after_the_last_name_needs_a_file_of_one_server(tmp_path, file, is_certain):
     (log,) = cluster_logs(tmp_path, **{file: hclog(*campaign(1, "a:1", 2), STEP_DOWN)})
     assert certainties(log) == [is_certain]
-    assert log.notes == ([] if is_certain else [UNPROVEN.format("all.log")])
+    assert log.notes == ([] if is_certain else [file_note(UNPROVEN, "all.log")])
 
 
 def test_a_line_between_two_lines_that_name_the_server_is_certain(tmp_path):

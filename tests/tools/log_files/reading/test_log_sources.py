@@ -30,6 +30,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.system.platforms import IS_WINDOWS
 from raftviz.tools.log_files.patterns.log_pattern import shipped_patterns
 from raftviz.tools.log_files.reading import log_source, source_search
+from raftviz.tools.log_files.reading.file_notes import file_note
 from raftviz.tools.log_files.reading.log_source import LogSource
 from raftviz.tools.log_files.reading.source_names import LogOrigin, set_stems
 from raftviz.tools.log_files.reading.source_search import SourceSearch
@@ -250,14 +251,14 @@ def test_a_cut_file_is_read_up_to_its_last_whole_line(tmp_path):
     )
     (path,) = write(tmp_path, {"n2.log.gz": data[: data.index(b"term 45") + len("term 4")]})
     assert texts_in(path) == {"n2.log.gz": LOGS["n2.log"]}
-    assert opened(path).notes == [log_choice.CUT_FILE.format("n2.log.gz")]
+    assert opened(path).notes == [file_note(log_choice.CUT_FILE, "n2.log.gz")]
 
 
 def test_a_cut_archive_gives_its_readable_logs(tmp_path):
     data = ARCHIVES["tar"]
     opening = opened(*write(tmp_path, {"a.tar": data[: data.index(b"n3.log") + 9]}))
     assert leaders_in(opening.report.as_json()) == LEADERS
-    assert opening.notes == [log_choice.CUT_FILE.format("a.tar")]
+    assert opening.notes == [file_note(log_choice.CUT_FILE, "a.tar")]
 
 
 def test_a_damaged_log_among_others_is_skipped(tmp_path):

@@ -13,6 +13,7 @@ from raftviz.files.scenario_files import UnreadableError
 from raftviz.tools.log_files.observations import Writer
 from raftviz.tools.log_files.patterns.log_pattern import read_pattern
 from raftviz.tools.log_files.reading import log_blocks, log_lines
+from raftviz.tools.log_files.reading.file_notes import file_note
 from raftviz.tools.log_files.reading.log_lines import CUT_LINES, HIDDEN_LINES, LONG_LINES
 from tests.tools.log_files.sample_logs import etcd_lines, opened, read_file, read_text
 
@@ -228,12 +229,12 @@ def test_lines_that_journalctl_hides_are_named(tmp_path: Path) -> None:
     file = read_text(
         tmp_path, f"{HCLOG}May 06 07:08:09 h vault[1]: [99B blob data]\n", "hashicorp-raft"
     )
-    assert file.notes == [HIDDEN_LINES.format(file="x.log", line=4)]
+    assert file.notes == [file_note(HIDDEN_LINES, "x.log", line=4)]
 
 
 def test_a_number_that_a_pager_has_cut_is_not_used(tmp_path: Path) -> None:
     file = read_text(tmp_path, "May 06 07:08:09 h etcd[1]: a1 became leader at term 1>\n", "etcd")
-    assert (file.recognized, file.notes) == (0, [CUT_LINES.format(file="x.log", line=1)])
+    assert (file.recognized, file.notes) == (0, [file_note(CUT_LINES, "x.log", line=1)])
 
 
 def test_the_refusal_of_a_log_names_its_hidden_lines(tmp_path: Path) -> None:
@@ -258,5 +259,5 @@ def test_a_line_beyond_the_limit_is_skipped_with_little_memory(tmp_path: Path) -
     _, most = tracemalloc.get_traced_memory()
     tracemalloc.stop()
     assert sorted(file.observations.numbers()) == [1, 2, 3, 5, 6, 7]
-    assert file.notes == [LONG_LINES.format(file="x.log", line=4)]
+    assert file.notes == [file_note(LONG_LINES, "x.log", line=4)]
     assert most < 8 * log_blocks.LONGEST_LINE

@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from raftviz.tools.log_files.patterns.log_pattern import read_pattern
+from raftviz.tools.log_files.reading.file_notes import file_note
 from raftviz.tools.log_files.reading.log_file import NO_TIMES, SOME_TIMES, align_days
 from raftviz.tools.log_files.times import line_order
 from raftviz.tools.log_files.times.log_times import read_time
@@ -120,13 +121,13 @@ def test_time_continues_if_the_clock_wraps(tmp_path: Path, times, step: int) -> 
 
 def test_the_end_of_summer_time_is_named(tmp_path: Path) -> None:
     file = log(tmp_path, "2026-10-25 02:59:59.5", "2026-10-25 02:00:00.7")
-    assert file.notes == [line_order.SUMMER_TIME_ENDS.format(file="x.log", line=2)]
+    assert file.notes == [file_note(line_order.SUMMER_TIME_ENDS, "x.log", line=2)]
 
 
 def test_a_clock_that_is_set_back_keeps_the_order(tmp_path: Path) -> None:
     file = log(tmp_path, "10:00:00.0", "10:00:09.0", "10:00:04.0", "10:00:10.0")
     assert seconds(file) == [0, 9, None, 10]
-    assert file.notes == [line_order.CLOCK_WENT_BACK.format(file="x.log", line=3, seconds=5)]
+    assert file.notes == [file_note(line_order.CLOCK_WENT_BACK, "x.log", line=3, seconds=5)]
 
 
 def test_another_log_begins_a_section(tmp_path: Path) -> None:
@@ -154,12 +155,12 @@ def test_a_time_that_cannot_be_used_is_unknown(tmp_path: Path, bad: str) -> None
         tmp_path, "2026-03-04 10:00:00.0", bad, "2026-03-04 10:00:02.0", "2026-03-04 10:00:03.0"
     )
     assert seconds(file) == [0, None, 2, 3]
-    assert file.notes == [SOME_TIMES.format(file="x.log", count=1, line=2)]
+    assert file.notes == [file_note(SOME_TIMES, "x.log", count=1, line=2)]
 
 
 def test_a_log_without_times_says_so(tmp_path: Path) -> None:
     file = log(tmp_path, "soon", "later")
-    assert (file.time_kind, file.notes) == ("none", [NO_TIMES.format(file="x.log")])
+    assert (file.time_kind, file.notes) == ("none", [file_note(NO_TIMES, "x.log")])
     assert [(observation.line, observation.is_timed) for observation in file.observations] == [
         (1, False),
         (2, False),
