@@ -132,7 +132,7 @@ def _working_leader(values: Values) -> Text:
             "it had recently received a message from the <leader> {leader}",
             leader=values.name("leader"),
         )
-    return say("it had recently reset its <election> timer, so a leader could still be working")
+    return say("it had recently reset its <election> <timer>, so a leader could still be working")
 
 
 # Entries

@@ -171,12 +171,12 @@ START_ELECTION = Reason(
     "election_started",
     "§5.2",
     "{me} started an <election>[ in <term> {term}], <because> it received no <heartbeat> in time. "
-    "When its election timeout expired, it became a candidate and voted for itself.",
+    "When its election <timeout> expired, it became a candidate and voted for itself.",
     rule="start-election",
     notable=True,
     exception="{me} started an <election>[ in <term> {term}], <because> you or a scenario made its election "
-    "timer expire early. So it became a candidate and voted for itself.",
-    alone="{me} started an <election>[ in <term> {term}], <because> its election timeout expired. It is "
+    "<timer> expire early. So it became a candidate and voted for itself.",
+    alone="{me} started an <election>[ in <term> {term}], <because> its election <timeout> expired. It is "
     "the only server, so it needs only its own vote.",
 )
 GRANT_VOTE = Reason(
@@ -225,7 +225,7 @@ NOTE_REFUSAL = Reason(
     "vote_not_received",
     "§5.2",
     "{other} did not <vote> for {me}[ in <term> {term}]. If no candidate gets a majority, a new "
-    "election starts after an election timeout.",
+    "election starts after an election <timeout>.",
     rule="count-votes",
 )
 
@@ -325,7 +325,7 @@ FOLLOW_LEADER = Reason(
     "leader_recognized",
     "§5.2",
     "{me} recognized {leader} as the <leader>. It received a message from {leader}, the leader[ of "
-    "<term> {term}]. So it is a follower of {leader} now, and reset its election timer.",
+    "<term> {term}]. So it is a follower of {leader} now, and reset its election <timer>.",
     rule="follow-leader",
     notable=True,
 )
@@ -415,7 +415,7 @@ SEND_HEARTBEAT = Reason(
 HEAR_HEARTBEAT = Reason(
     "heartbeat_received",
     "§5.2",
-    "{me} reset its <election> timer, <because> it received a message from {leader}, the leader[ of "
+    "{me} reset its <election> <timer>, <because> it received a message from {leader}, the leader[ of "
     "<term> {term}].",
     rule="hear-leader",
 )
@@ -441,7 +441,7 @@ IGNORE_LATE_ANSWER = Reason(
 SEND_TO_LEADER = Reason(
     "not_leader",
     "§8",
-    "{me} rejected the request of a client, <because> it was not the <leader>. {known_leader}.",
+    "{me} rejected the request of a <client>, <because> it was not the <leader>. {known_leader}.",
     rule="name-leader",
 )
 ALREADY_DURABLE = Reason(
@@ -454,7 +454,7 @@ ALREADY_DURABLE = Reason(
 FIRED_TOO_LATE = Reason(
     "leader_has_no_timeout",
     "§5.2",
-    "{me} ignored the <election> timeout, <because> it was the leader.",
+    "{me} ignored the <election> <timeout>, <because> it was the leader.",
     rule="heartbeat",
 )
 SEND_BATCH = Reason(
@@ -474,7 +474,7 @@ NOTHING_GATHERED = Reason(
 APPLY_LATE = Reason(
     "entries_applied",
     "§5.3",
-    "{me} applied {up_to} to its slow state machine. Until now, responses to clients and reads had to wait "
+    "{me} applied {up_to} to its slow state machine. Until now, responses to <clients> and reads had to wait "
     "for it.",
     rule="apply",
     exception="{me} could not apply {index:entry} yet, and will try again.",

@@ -22,8 +22,10 @@ import attrs
 
 from raftviz.system.word_lists import with_joints
 
-Idea = Literal["terms", "roles", "commits", "heartbeats", "other_servers", "subclause"]
-"""What a lesson can hide, and the point of grammar that matters when clauses are joined."""
+Idea = Literal[
+    "terms", "roles", "commits", "heartbeats", "other_servers", "timers", "clients", "subclause"
+]
+"""What a lesson or an exported picture can hide, and the point of grammar that matters when clauses are joined."""
 
 _WORDS_OF_IDEAS: dict[Idea, str] = {
     "terms": "term terms current_term",
@@ -32,6 +34,8 @@ _WORDS_OF_IDEAS: dict[Idea, str] = {
     "commits": "can_commit",
     "heartbeats": "heartbeat heartbeats",
     "other_servers": "servers",
+    "timers": "timer timers timeout timeouts",
+    "clients": "client clients",
     "subclause": "because that",
 }
 

@@ -222,21 +222,21 @@ def _received_words(flight: Flight, naming: Naming) -> Text:
 def timer_words(before: object) -> Text:
     """Return the name of a server's timer: “heartbeat timer” for a leader, otherwise “election timer”."""
     if not isinstance(before, Host) or "role" in before.unknown:
-        return "timer"
+        return say("<timer>")
     return (
-        say("<heartbeat> timer")
+        say("<heartbeat> <timer>")
         if isinstance(before.server.role, Leader)
-        else say("<election> timer")
+        else say("<election> <timer>")
     )
 
 
 def _client_timer_words(client: Address, before: object, naming: Naming) -> Phrase:
     if not isinstance(before, Client) or before.alarm_us >= NEVER:
         # A recording does not say which timer expired.
-        return say("The timer of {client} expired.", client=naming.mention(client))
+        return say("The <timer> of {client} expired.", client=naming.mention(client))
     if before.wake_us <= before.next_us:
-        return say("{client}'s retry timer expired.", client=naming.mention(client))
-    return say("{client}'s timer for the next request expired.", client=naming.mention(client))
+        return say("{client}'s retry <timer> expired.", client=naming.mention(client))
+    return say("{client}'s <timer> for the next request expired.", client=naming.mention(client))
 
 
 def flight_title(flight: Flight, naming: Naming) -> Text:

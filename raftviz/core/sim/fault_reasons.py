@@ -266,9 +266,9 @@ SET_OPTION = Reason(
 SET_TIMING = Reason(
     "timing_changed",
     "§5.6",
-    "All <servers> use the setting “{why}” from now on. Running timers and disk writes end as "
+    "All <servers> use the setting “{why}” from now on. Running <timers> and disk writes end as "
     "planned.",
-    exception="{me} uses the setting “{why}” from now on. Running timers and disk writes end as planned.",
+    exception="{me} uses the setting “{why}” from now on. Running <timers> and disk writes end as planned.",
 )
 BAD_TIMING = Reason(
     "timing_requirement_broken",
@@ -278,6 +278,6 @@ BAD_TIMING = Reason(
 END_LEASE = Reason(
     "lease_ended_by_timers",
     "dissertation §6.4",
-    "{me} gave up its lease, <because> it had calculated the lease from its previous timers. It gets "
+    "{me} gave up its lease, <because> it had calculated the lease from its previous <timers>. It gets "
     "a new lease with its next heartbeats.",
 )

@@ -88,7 +88,7 @@ CONTINUE_CHANGE = Reason(
 LEARNER_CAUGHT_UP = Reason(
     "learner_caught_up",
     "dissertation §4.2.1",
-    "{learners} received the latest entries in less than an <election> timeout. This was fast "
+    "{learners} received the latest entries in less than an <election> <timeout>. This was fast "
     "enough, so {me} adds {learners} to the voting members.",
     rule="catch-up",
 )
@@ -96,7 +96,7 @@ NEXT_ROUND = Reason(
     "learner_next_round",
     "dissertation §4.2.1",
     "{learners} cannot <vote> yet, <because> the missing entries took longer than an election "
-    "timeout. {me} now sends the entries that it has appended in the meantime.",
+    "<timeout>. {me} now sends the entries that it has appended in the meantime.",
     rule="catch-up",
 )
 IGNORE_REMOVED = Reason(
@@ -124,7 +124,7 @@ LOSE_QUORUM = Reason(
     "quorum_lost",
     "dissertation §6.2",
     "{me} is no longer the <leader>, <because> it did not receive responses from a majority. It "
-    "waited for them for a whole election timeout, and then became a follower.",
+    "waited for them for a whole election <timeout>, and then became a follower.",
     rule="check-quorum",
     notable=True,
 )
@@ -144,7 +144,7 @@ ASK_PRE_VOTES = Reason(
     rule="ask-pre-votes",
     notable=True,
     exception="{me} asked the other <servers> whether they would <vote> for it. You or a scenario made the "
-    "election timer of {me} expire early. If a majority answers yes, {me} starts an election[ in "
+    "election <timer> of {me} expire early. If a majority answers yes, {me} starts an election[ in "
     "<term> {term}].",
 )
 GRANT_PRE_VOTE = Reason(
@@ -240,7 +240,7 @@ TRANSFER_FAILED = Reason(
     "transfer_failed",
     "dissertation §3.10",
     "{me} remains the <leader>, <because> {other} did not take over the leadership in time. {me} "
-    "waited for an election timeout. Now it accepts commands again.",
+    "waited for an election <timeout>. Now it accepts commands again.",
     rule="end-transfer",
     notable=True,
 )
@@ -290,7 +290,7 @@ IGNORE_TIMEOUT_NOW = Reason(
 ANSWER_READS = Reason(
     "reads_answered",
     "dissertation §6.4",
-    "{me} answered {reads}. Before this, it had to apply all entries that were committed when the clients "
+    "{me} answered {reads}. Before this, it had to apply all entries that were committed when the <clients> "
     "asked.",
     rule="read-index",
 )

@@ -25,7 +25,7 @@ def server_words(me: int, *servers: int) -> Phrase:
 
 def the_client(*addresses: int) -> Phrase:
     """Return “the client”, which names the clients with these addresses."""
-    return Phrase(("the client",), mention=Mention("address", addresses))
+    return Phrase(("the client",), mention=Mention("address", addresses), idea="clients")
 
 
 def entries_words(entries: Sequence[Entry]) -> Phrase:

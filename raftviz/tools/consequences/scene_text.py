@@ -85,7 +85,7 @@ class SceneText:
                 return self._timeout(before.server, after.server)
             case acts.Request(target=int(target)):
                 return say(
-                    "A client sends {command} to {who}.",
+                    "A <client> sends {command} to {who}.",
                     command=command_words(act.command),
                     who=self._names(target),
                 )
@@ -104,7 +104,7 @@ class SceneText:
         if isinstance(old.role, Leader):
             return say("{who} is already the <leader>.", who=who)
         if new.current_term == old.current_term:  # PreVote asks before it starts an election.
-            return say("The timer of {who} expires.", who=who)
+            return say("The <timer> of {who} expires.", who=who)
         return say("{who} starts an <election> in <term> {term}.", who=who, term=new.current_term)
 
     def _effects(self, records: Sequence[Record]) -> Iterator[Phrase]:
@@ -204,7 +204,7 @@ class SceneText:
                 yield say("{who}{cause} steps down.", who=who, cause=cause)
             elif term > old.current_term and isinstance(event, TimedOut):
                 yield say(
-                    "The timer of {who} expires, so it starts an <election> in <term> {term}.",
+                    "The <timer> of {who} expires, so it starts an <election> in <term> {term}.",
                     who=who,
                     term=term,
                 )

@@ -66,4 +66,5 @@ def _servers_of(question: Question, servers: int) -> frozenset[int]:
 
 @lru_cache(maxsize=64)
 def _named_in(text: str) -> frozenset[int]:
+    """Return the servers that a text of a lesson file names."""
     return frozenset(map(int, re.findall(r"\bS(\d)\b", text)))

@@ -11,6 +11,7 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
+from raftviz.raft.sentences import Phrase, as_phrase
 from raftviz.teaching.lessons.sharing.shared_run import sides_of
 
 
@@ -20,10 +21,15 @@ class PictureSide:
 
     moment: Moment
     violations: Sequence[Violation]
-    sentence: str
+    phrase: Phrase = attrs.field(converter=as_phrase)
     is_violation: bool
     subject: SentenceSubject = NO_SUBJECT
     is_logs_only: bool = False
+
+    @property
+    def sentence(self) -> str:
+        """The text of the sentence."""
+        return str(self.phrase)
 
 
 PicturePage = tuple[PictureSide, ...]
@@ -44,4 +50,4 @@ def _side(cursor: HistoryCursor) -> PictureSide:
     explained, violations = cursor.told_moment, cursor.violations
     told = shown_headline(moment_headline(explained, violations), explained)
     subject = subject_of(explained, violations)
-    return PictureSide(cursor.moment, violations, told.sentence, told.is_violation, subject)
+    return PictureSide(cursor.moment, violations, told.phrase, told.is_violation, subject)

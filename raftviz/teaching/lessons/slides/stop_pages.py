@@ -13,6 +13,7 @@ import attrs
 
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.sim.units import NEVER
+from raftviz.raft.sentences import capitalized
 from raftviz.raft.server import Leader
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.blocks import Block, LessonAction, Prose, Task
@@ -29,14 +30,9 @@ from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_page
+from raftviz.teaching.lessons.slides import page_topics
+from raftviz.teaching.lessons.slides.page_topics import PageTopic
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, Stop
-
-_ABOUT_MESSAGES = re.compile(
-    r"message|request|respon|heartbeat|acknowledg|\b(?:asks?|sends?|vote for)\b|→",
-    re.IGNORECASE,
-)
-_ABOUT_LOGS = re.compile(r"\b(?:entry|entries|tiles?|logs?|committed)\b")
-_ABOUT_TIMERS = re.compile(r"\btime(?:r|out)")
 
 
 @attrs.frozen
@@ -57,6 +53,19 @@ class StopPage:
     labels: tuple[str, ...] = ()
     """The words before the rows of a figure."""
     shows_logs: bool = True
+    paragraph_topics: PageTopic = PageTopic.NONE
+    question_topics: PageTopic = PageTopic.NONE
+    because_topics: PageTopic = PageTopic.NONE
+
+    @property
+    def topics(self) -> PageTopic:
+        """What the texts are about."""
+        return self.paragraph_topics | self.question_topics | self.because_topics
+
+    def with_prose(self, *paragraphs: str) -> "StopPage":
+        """Return the page with these paragraphs of an author."""
+        topics = page_topics.of_prose(*paragraphs)
+        return attrs.evolve(self, paragraphs=paragraphs, paragraph_topics=topics)
 
     @property
     def text(self) -> str:
@@ -68,13 +77,13 @@ class StopPage:
         """Whether the page is about a message. Otherwise, messages would only distract."""
         side = self.sides[0]
         is_event = side.subject.number >= 0 and not self.question
-        is_named = _ABOUT_MESSAGES.search(" ".join((self.text, *self.choices))) is not None
+        is_named = PageTopic.MESSAGES in self.topics
         return is_named or is_event or side.moment.secrecy.viewpoint is not None
 
     @property
     def shows_timers(self) -> bool:
         """Whether the page is about timers."""
-        return _ABOUT_TIMERS.search(self.text) is not None
+        return PageTopic.TIMERS in self.topics
 
     @property
     def without_ring(self) -> "StopPage":
@@ -140,11 +149,13 @@ def pages_by_stop(
         if stop.sentence:
             first = own[0] if own else page
             shown = first.sides if first.answer and slide.text else _unmarked(sides)
-            own[:1] = [attrs.evolve(first, paragraphs=(stop.sentence,), sides=shown)]
+            own[:1] = [attrs.evolve(first.with_prose(stop.sentence), sides=shown)]
         if slide.text:
             own = [*map(_with_fitting_picture, own)]
-        events = () if len(sides) != 1 or (slide.text and stop.is_main) else (sides[0].sentence,)
-        found.append((stop, own or [attrs.evolve(page, paragraphs=events)]))
+        if len(sides) == 1 and not (own or (slide.text and stop.is_main)):
+            topics = page_topics.of_event(sides[0])
+            own = [attrs.evolve(page, paragraphs=(sides[0].sentence,), paragraph_topics=topics)]
+        found.append((stop, own or [page]))
         yield
     return found
 
@@ -154,11 +165,12 @@ def _with_fitting_picture(page: StopPage) -> StopPage:
     if len(page.sides) != 1 or page.sides[0].moment.secrecy.viewpoint:
         return page
     logs = [host.server.log for host in page.sides[0].moment.state.hosts.values()]
-    if any(log.last_index for log in logs) and _ABOUT_LOGS.search(page.question or page.text):
+    main_topics = page.question_topics if page.question else page.topics
+    if any(log.last_index for log in logs) and PageTopic.ENTRIES in main_topics:
         return page.without_ring
     differ = any(log != logs[0] for log in logs)
-    are_needed = differ and (not page.answer or re.search(r"\blog|last (?:term|entry)", page.text))
-    return attrs.evolve(page, shows_logs=bool(are_needed) or "=" in page.text)
+    are_needed = differ and (not page.answer or PageTopic.LOG_ENDS in page.topics)
+    return attrs.evolve(page, shows_logs=are_needed or PageTopic.COMMANDS in page.topics)
 
 
 def _unmarked(sides: PicturePage) -> PicturePage:
@@ -191,14 +203,30 @@ def _of_step(page: StopPage, step: StepProgress, told: int, servers: int) -> Ite
             texts = texts if question else ()
     page = attrs.evolve(page, sides=_unmarked(page.sides))
     if question is not None:
-        choices = tuple(map(without_markup, lettered_choices(question, servers).values()))
-        facts = texts or question.facts[-1:]
-        if _ABOUT_TIMERS.search(question.because):
-            facts = (*facts, *_timers(page.sides))
-        yield attrs.evolve(page, paragraphs=facts, question=_asked(question), choices=choices)
+        yield _question_page(page, question, servers, texts)
     elif texts and not step.step.all(Task):
         has_run = step.step.has_work or step.step.all(LessonAction)
-        yield attrs.evolve(page, paragraphs=texts, sides=page.sides if has_run else ())
+        yield attrs.evolve(page.with_prose(*texts), sides=page.sides if has_run else ())
+
+
+def _question_page(
+    page: StopPage, question: Question, servers: int, texts: Sequence[str]
+) -> StopPage:
+    facts = [*(texts or question.facts[-1:])]
+    topics = page_topics.of_prose(*texts) if texts else page_topics.of_arrival(question)
+    if PageTopic.TIMERS in page_topics.of_explanation(question):
+        for sentence in _timers(page.sides):
+            facts.append(sentence)
+            topics |= PageTopic.TIMERS
+    return attrs.evolve(
+        page,
+        paragraphs=tuple(facts),
+        paragraph_topics=topics,
+        question=_asked(question),
+        question_topics=page_topics.of_question(question)
+        | page_topics.of_choices(question, servers),
+        choices=tuple(map(without_markup, lettered_choices(question, servers).values())),
+    )
 
 
 def _timers(sides: PicturePage) -> Iterator[str]:
@@ -245,12 +273,17 @@ def _answer_page(
             sides = (attrs.evolve(sides[0], subject=SentenceSubject(actors=actors)),)
         # The answer already says what Raft would do.
         you = f"You are {sides[0].moment.naming.name(actors[0])}."
-        because = re.sub(
-            r"^Raft would .*?, because (.)", lambda found: f"{you} {found[1].upper()}", because
-        )
+        reason = capitalized(question.decision.reason())
+        because = f"{you} {reason}. {without_markup(question.own_because)}".strip()
     because = " ".join((because, *texts)).strip()
     return attrs.evolve(
-        page, sides=sides, question=_asked(question), answer=without_markup(words), because=because
+        page,
+        sides=sides,
+        question=_asked(question),
+        answer=without_markup(words),
+        because=because,
+        question_topics=page_topics.of_question(question),
+        because_topics=page_topics.of_explanation(question) | page_topics.of_prose(*texts),
     )
 
 

@@ -3,7 +3,6 @@
 The title is at the top, the ring or the figure at the left, and the logs and the texts at the right.
 """
 
-import re
 from collections.abc import Generator, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
@@ -14,6 +13,7 @@ from PySide6.QtGui import QColor, QFont, QPainter, QPixmap
 
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.immutable import replace
+from raftviz.teaching.lessons.slides.page_topics import PageTopic
 from raftviz.teaching.lessons.slides.stop_pages import StopPage
 from raftviz.ui.base.qt.pdf_pages import PdfPages
 from raftviz.ui.base.theme.chart_style import Style
@@ -91,10 +91,10 @@ def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: Tex
     rows = len(table.rows)
     if table.you:  # The logs that the deciding server does not know would only take room.
         known = [row for row in table.rows if "log" not in row.body.unknown]
-        if not re.search("index|commit", page.text):
+        if PageTopic.INDEXES not in page.topics:
             known = [attrs.evolve(row, body=attrs.evolve(row.body, pointers=())) for row in known]
         table = attrs.evolve(table, rows=tuple(known))
-    has_logs = page.shows_logs and (table.last_index or re.search(r"\blogs\b", page.text))
+    has_logs = page.shows_logs and (table.last_index or PageTopic.ALL_LOGS in page.topics)
     if page.picture == "logs":
         left = QRectF(area.x(), area.y(), 0, area.height())
         left.setWidth(min(340 + 110 * table.last_index, 0.6 * area.width()))
@@ -140,7 +140,7 @@ def _ring(page: StopPage, frame: StageFrame, size: tuple[float, float]) -> Clust
     )
     own = [sign.way.look.lane for sign in capsules]
     lanes = [at for at, sign in enumerate(ring.lanes) if sign.has_words and sign.lane in own]
-    has_clients = "client" in page.text or any(
+    has_clients = PageTopic.CLIENTS in page.topics or any(
         min(sign.way.look.source, sign.way.look.target) <= 0 for sign in capsules
     )
     timeless = tuple(attrs.evolve(sign, timer=None) for sign in ring.servers)
