@@ -148,7 +148,7 @@ class RunSource:
         if self.kind is DocumentKind.LOG:
             opening = open_logs(self.names, self.pattern, has_events=True)
             for note in opening.notes:
-                warn(note)
+                warn(str(note))
             return opening.session
         if self.kind not in LESSONS:
             return open_session(self.file)

@@ -259,7 +259,7 @@ def find_pattern(source: LogSource) -> Generator[None, None, LogPattern]:
     if program and program.pattern.name in panics:
         return program.pattern
     if program or not counts[best.name]:
-        raise UnknownLogError(source.name, lines.losses(source.name), program)
+        raise UnknownLogError(source.name, [*map(str, lines.losses(source.name))], program)
     return best
 
 
