@@ -5,11 +5,12 @@ then receives the values of the event, such as the servers and the term, and ret
 Recordings of earlier versions do not contain all values, so some functions also work without a value.
 """
 
+import re
 from collections.abc import Callable, Mapping
 from typing import Any
 
 from raftviz.raft.addresses import Naming
-from raftviz.raft.sentences import Phrase, Text, about_entries, say
+from raftviz.raft.sentences import Idea, Mention, Phrase, Text, about_entries, say
 from raftviz.raft.state_machine import command_words, session_limit
 from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed
@@ -62,6 +63,13 @@ def members_words(text: str) -> str:
     if old:
         words = f"the old members ({listed(old.split(' '))}) and the new members ({words})"
     return f"{words}, plus {listed(learners.split(' '))} without a vote" if learners else words
+
+
+def members_phrase(text: str) -> Phrase:
+    """Return ``members_words`` for the notation in which events and recordings store members."""
+    servers = tuple(int(number) for number in re.findall(r"\bS(\d{1,9})\b", text))
+    idea: Idea | None = "roles" if " + learner " in text else None
+    return Phrase((members_words(text),), mention=Mention("address", servers), idea=idea)
 
 
 # Elections
@@ -198,7 +206,7 @@ def _deleted_change(values: Values) -> Text:
         "The deleted entries contained a change of the members. So {me} now uses these members: "
         "{members}",
         me=values.name("me"),
-        members=members_words(values["members"]),
+        members=members_phrase(values["members"]),
     )
 
 

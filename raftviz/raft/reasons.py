@@ -8,7 +8,7 @@ are displayed.
 from collections.abc import Mapping
 
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
-from raftviz.raft.phrases import PHRASES, Values, members_words
+from raftviz.raft.phrases import PHRASES, Values, members_phrase
 from raftviz.raft.sentences import Phrase, filled
 from raftviz.system.immutable import frequent_value, value
 
@@ -144,7 +144,7 @@ def _value_text(key: str, value: object, naming: Naming) -> object:
     if isinstance(value, (frozenset, tuple)):
         return naming.mentions(value)
     if key == "members" and isinstance(value, str):
-        return members_words(value)
+        return members_phrase(value)
     return value
 
 

@@ -59,7 +59,7 @@ def _all_lines(moment: Moment, time_us: float, picked: selection.Picked) -> Text
         case selection.PickedLink(source=source, target=target):
             return joined("\n", _link_lines(state.network, source, target, moment.naming))
         case selection.PickedVote():
-            return _vote_line(moment, picked)
+            return joined(": ", vote_parts(moment, picked))
     return ""
 
 
@@ -73,7 +73,8 @@ def _seen_lines(moment: Moment, picked: selection.Picked) -> Text:
     return seen_server_text(moment, server) if server else ""
 
 
-def _vote_line(moment: Moment, vote: selection.PickedVote) -> Text:
+def vote_parts(moment: Moment, vote: selection.PickedVote) -> list[Text]:
+    """Return the title of a vote and, during its election, its state."""
     state = moment.state
     candidate = state.hosts[vote.candidate]
     title = say(
@@ -82,12 +83,8 @@ def _vote_line(moment: Moment, vote: selection.PickedVote) -> Text:
         term=vote.term,
     )
     if vote not in votes_for(candidate.server, moment.history.settings.cluster):
-        return title
-    return say(
-        "{title}: {vote_states}",
-        title=title,
-        vote_states=VOTE_STATES[Votes.of(state).of_voter(candidate, vote.voter)],
-    )
+        return [title]
+    return [title, VOTE_STATES[Votes.of(state).of_voter(candidate, vote.voter)]]
 
 
 def rules_lines(moment: Moment) -> Iterator[str]:

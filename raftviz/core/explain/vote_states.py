@@ -9,6 +9,7 @@ from raftviz.core.sim.host import Host, Status
 from raftviz.raft import messages
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.cluster import Cluster
+from raftviz.raft.sentences import Phrase, say
 from raftviz.raft.server import Candidate, PreCandidate, Server
 from raftviz.system.immutable import value
 
@@ -32,10 +33,13 @@ VOTE_STATES: dict[VoteState, str] = {
 }
 
 
-def vote_title(vote: PickedVote, naming: Naming) -> str:
+def vote_title(vote: PickedVote, naming: Naming) -> Phrase:
     """Return a short title for a vote, such as “S2's vote for S1”."""
-    whom = "itself" if vote.voter == vote.candidate else naming.name(vote.candidate)
-    return f"{naming.name(vote.voter)}'s {'pre-vote' if vote.is_pre_vote else 'vote'} for {whom}"
+    whom = "itself" if vote.voter == vote.candidate else naming.mention(vote.candidate)
+    noun = "pre-vote" if vote.is_pre_vote else "vote"
+    return say(
+        "{voter}'s {noun} for {whom}", voter=naming.mention(vote.voter), noun=noun, whom=whom
+    )
 
 
 def votes_of(server: Server) -> Candidate | PreCandidate | None:

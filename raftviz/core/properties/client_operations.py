@@ -23,6 +23,7 @@ from raftviz.core.sim.history import Branch, History, Record
 from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientResponse
+from raftviz.raft.sentences import Phrase, joined, paragraph, say
 from raftviz.raft.state_machine import SESSION_EXPIRED, session_limit
 from raftviz.system.immutable import value
 
@@ -223,35 +224,46 @@ def _breach(check: KeyCheck, end: Return, server: int, naming: Naming) -> Breach
     order = longest_order(check)
     call = end.call
     key = key_of_command(check.machine, call.text)
-    text = f"{naming.name(call.client)} received {_shown(end.result)} from {naming.name(server)} for {call.text}"
     known = [
         step for step in order if isinstance(step, Return) and step.result is not None
         and step.event < call.event
     ]  # fmt: skip
-    if known:
-        text += f", although {_confirmed(known[-1], naming)}"
-    text += f". No order of the operations{f' on {key}' if key else ''} that respects their times explains this response."
+    account = say(
+        "{client} received {result} from {server} for {command}{although}. "
+        "No order of the operations{on_key} that respects their times explains this response.",
+        client=naming.mention(call.client),
+        result=_shown(end.result),
+        server=naming.mention(server),
+        command=call.text,
+        although=_although(known[-1], naming) if known else "",
+        on_key=f" on {key}" if key else "",
+    )
     if order:
-        steps = ", ".join(_step(operation, naming) for operation in order[-LONGEST_ORDER:])
-        start = "…, " if len(order) > LONGEST_ORDER else ""
-        text += f" All other responses fit this order: {start}{steps}."
+        start = "…" if len(order) > LONGEST_ORDER else ""
+        steps = joined(", ", [start, *(_step(step, naming) for step in order[-LONGEST_ORDER:])])
+        account = paragraph(
+            account, say("All other responses fit this order: {steps}.", steps=steps)
+        )
     earlier = known[-1].event if known else -1
-    return Breach(text, frozenset({server}), earlier, key=(call.client, call.event))
+    return Breach(account, frozenset({server}), earlier, key=(call.client, call.event))
 
 
-def _confirmed(end: Return, naming: Naming) -> str:
+def _although(end: Return, naming: Naming) -> Phrase:
+    template = ", although {client} had already received {result} for {command}"
     if end.result == "ok":
-        return f"{end.call.text} was already confirmed to {naming.name(end.call.client)}"
-    return f"{naming.name(end.call.client)} had already received {_shown(end.result)} for {end.call.text}"
+        template = ", although {command} was already confirmed to {client}"
+    client = naming.mention(end.call.client)
+    return say(template, client=client, result=_shown(end.result), command=end.call.text)
 
 
 def _shown(result: str | None) -> str:
     return f"“{result}”" if result else "an empty response"
 
 
-def _step(step: Call | Return, naming: Naming) -> str:
-    """Return an operation as text, such as “C2: get x → 1”."""
-    if isinstance(step, Call) or step.result in (None, "ok"):
-        call = step if isinstance(step, Call) else step.call
-        return f"{naming.name(call.client)}: {call.text}"
-    return f"{naming.name(step.call.client)}: {step.call.text} → {step.result or 'empty'}"
+def _step(step: Call | Return, naming: Naming) -> Phrase:
+    """Describe an operation, as in “C2: get x → 1”."""
+    call = step if isinstance(step, Call) else step.call
+    operation = call.text
+    if isinstance(step, Return) and step.result not in (None, "ok"):
+        operation += f" → {step.result or 'empty'}"
+    return say("{client}: {operation}", client=naming.mention(call.client), operation=operation)

@@ -18,6 +18,7 @@ from raftviz.core.sim.links.network import REORDER_FACTOR
 from raftviz.core.sim.units import duration_text
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import Address
+from raftviz.raft.sentences import say
 from raftviz.raft.server import Leader, Server
 
 _ELECTIONS = 5
@@ -72,13 +73,14 @@ def check_client_progress(world: World) -> Violation | None:
             return None
     if not _still_leads(world, leader):
         return None
-    return liveness_violation(
-        world,
-        f"{naming.names(missing())} received no response for {duration_text(world.time_us - began_us)}, although "
-        f"the leader {naming.name(leader.id)} was reachable and committed other commands.",
-        [leader.id],
-        began,
+    explanation = say(
+        "{clients} received no response for {duration}, although the <leader> {leader} was reachable "
+        "and committed other commands.",
+        clients=naming.mentions(missing()),
+        duration=duration_text(world.time_us - began_us),
+        leader=naming.mention(leader.id),
     )
+    return liveness_violation(world, explanation, [leader.id], began)
 
 
 def _run_until(world: World, is_done: Callable[[], bool], within_us: int) -> bool:

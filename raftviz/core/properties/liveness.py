@@ -32,12 +32,13 @@ from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import Naming
 from raftviz.raft.rules import RULES, log_is_up_to_date
+from raftviz.raft.sentences import Text, say
 from raftviz.raft.server import Leader, Server
 from raftviz.system.plurals import counted
 
-MACHINES_DIFFER = "the state machines of {} were different"
+MACHINES_DIFFER = "the state machines of {servers} were different"
 
-LOGS_DIFFER = "the logs of {} were different"
+LOGS_DIFFER = "the logs of {servers} were different"
 
 NO_LEADER = "no server was the leader"
 
@@ -87,15 +88,18 @@ def check_liveness(world: World, election_timeouts: int = ELECTION_TIMEOUTS) -> 
     ):
         return None
     explanation, servers = missing
+    waited = counted(election_timeouts, "election timeout")
     return liveness_violation(
         world,
-        f"Even after {counted(election_timeouts, 'election timeout')} without faults, {explanation}.",
+        say("Even after {time} without faults, {fact}.", time=waited, fact=explanation),
         servers,
         began,
     )
 
 
-def liveness_violation(world: World, explanation: str, servers: list[int], began: int) -> Violation:
+def liveness_violation(
+    world: World, explanation: Text, servers: list[int], began: int
+) -> Violation:
     """Return a violation of liveness at the end of the branch. The check began after event ``began``."""
     last, now_us = len(world.branch) - 1, world.time_us
     violation = Violation(
@@ -106,7 +110,7 @@ def liveness_violation(world: World, explanation: str, servers: list[int], began
 
 def _wait_for_progress(
     world: World, running: list[int], election_timeouts: int, events: int = NEVER
-) -> tuple[str, list[int]] | None:
+) -> tuple[Text, list[int]] | None:
     """Send a command, and simulate until the time limit or for ``events`` events. Return what is missing."""
     if not _can_have_leader(world, running):
         return None
@@ -188,18 +192,19 @@ def waits_for_new_command(world: World) -> bool:
     )
 
 
-def _missing_progress(world: World) -> tuple[str, list[int]] | None:
+def _missing_progress(world: World) -> tuple[Text, list[int]] | None:
     """Return what is still wrong, such as “no server was the leader”, and the servers concerned.
 
     Return None if the cluster has made progress.
     """
+    naming = world.history.naming
     running = [host for host in world.hosts.values() if host.is_up]
     leaders = [host for host in running if isinstance(host.server.role, Leader)]
     if len(leaders) != 1:
         ids = [host.id for host in leaders]
         if not ids:
             return NO_LEADER, ids
-        return f"{world.history.naming.names(ids)} were leaders at the same time", ids
+        return say("{servers} were <leaders> at the same time", servers=naming.mentions(ids)), ids
     leader = leaders[0]
     members = world.cluster.configuration_of(leader.server).members
     running = [host for host in running if host.id in members]
@@ -209,20 +214,24 @@ def _missing_progress(world: World) -> tuple[str, list[int]] | None:
         if h.server.leader_id != leader.id or h.server.current_term != leader.server.current_term
     ]
     if strays:
-        return (
-            f"{world.history.naming.names(strays)} did not follow the leader {world.history.naming.name(leader.id)}",
-            [leader.id, *strays],
+        fact = say(
+            "{servers} did not follow the <leader> {leader}",
+            servers=naming.mentions(strays),
+            leader=naming.mention(leader.id),
         )
+        return fact, [leader.id, *strays]
     waiting = [client.id for client in world.clients.values() if client.operation is not None]
     if waiting:
-        return (
-            f"{world.history.naming.names(waiting)} received no response from the leader {world.history.naming.name(leader.id)}",
-            [leader.id],
+        fact = say(
+            "{clients} received no response from the <leader> {leader}",
+            clients=naming.mentions(waiting),
+            leader=naming.mention(leader.id),
         )
-    return _differing(running, leader, world.history.naming)
+        return fact, [leader.id]
+    return _differing(running, leader, naming)
 
 
-def _differing(running: list[Host], leader: Host, naming: Naming) -> tuple[str, list[int]] | None:
+def _differing(running: list[Host], leader: Host, naming: Naming) -> tuple[Text, list[int]] | None:
     log = leader.server.log
     for host in running:
         other = host.server
@@ -231,12 +240,13 @@ def _differing(running: list[Host], leader: Host, naming: Naming) -> tuple[str, 
             other.log.last_index != log.last_index
             or other.log.last_common_index(log) != log.last_index
         ):
-            return LOGS_DIFFER.format(naming.names(both)), both
+            return say(LOGS_DIFFER, servers=naming.mentions(both)), both
         if other.last_applied != log.last_index:
-            entries = counted(log.last_index, "entry")
-            return f"{naming.name(host.id)} had applied only {other.last_applied} of {entries}", [
-                host.id
-            ]
+            share = f"{other.last_applied} of {counted(log.last_index, 'entry')}"
+            fact = say(
+                "{server} had applied only {share}", server=naming.mention(host.id), share=share
+            )
+            return fact, [host.id]
         if not same_state(other.replica, leader.server.replica):
-            return MACHINES_DIFFER.format(naming.names(both)), both
+            return say(MACHINES_DIFFER, servers=naming.mentions(both)), both
     return None

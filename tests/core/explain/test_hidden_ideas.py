@@ -12,9 +12,13 @@ from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import PickedEvent
+from raftviz.core.session.session import Session
 from raftviz.core.sim.all_reasons import ALL_REASONS
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy
+from raftviz.files.scenario_files import read_scenario
+from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
+from raftviz.raft.reasons import explain
 from raftviz.raft.sentences import filled
 from tests.core.session.stories import played
 from tests.random_runs import runs
@@ -76,3 +80,19 @@ def test_no_page_of_an_event_names_a_hidden_term(seed):
         links = (f"{link.words} {link.about}" for link in page.causes)
         text = " ".join((page.title, page.about, *links, *(why.sentence for why in page.reasons)))
         assert not re.search(WORDS["terms"], text)
+
+
+def test_a_change_of_members_knows_the_members():
+    (because,) = explain(APPEND_CONFIGURATION, 1, index=2, members="S1 S2 + learner S4")
+    assert because.title.servers == {1, 2, 4}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["stale-read", "lost-entry"])
+def test_a_violation_knows_the_servers_and_clients_in_its_text(name):
+    session = Session.of_scenario(read_scenario(name))
+    accounts = [violation.account for violation in session.checker.violations]
+    assert accounts
+    for account in accounts:
+        names = {*map(session.history.naming.name, account.servers | account.clients)}
+        assert names == {*re.findall(r"\b[SC]\d+", str(account))}

@@ -204,7 +204,7 @@ def test_different_state_machines_are_reported() -> None:
 
     assert dead is not None
     assert dead.servers == {1, 3}
-    assert MACHINES_DIFFER.format("S1 and S3") in dead.explanation
+    assert MACHINES_DIFFER.format(servers="S1 and S3") in dead.explanation
 
 
 def test_different_logs_are_reported() -> None:
@@ -215,7 +215,7 @@ def test_different_logs_are_reported() -> None:
 
     assert dead is not None
     assert dead.servers == {1, 3}
-    assert LOGS_DIFFER.format("S1 and S3") in dead.explanation
+    assert LOGS_DIFFER.format(servers="S1 and S3") in dead.explanation
 
 
 @pytest.mark.parametrize(

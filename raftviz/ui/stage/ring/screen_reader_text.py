@@ -6,7 +6,7 @@ from functools import partial
 from raftviz.core.explain.bug_text import bug_sentence
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.outcomes import moment_headline
-from raftviz.core.explain.tooltips import HIDDEN_BUG, item_lines
+from raftviz.core.explain.tooltips import HIDDEN_BUG, item_lines, vote_parts
 from raftviz.core.session.selection import Picked, PickedMessage
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Status
@@ -101,8 +101,8 @@ def accessible_things(
         yield thing(server.picked, lines, server.box)
     candidates = () if moment.secrecy.viewpoint else picture.servers
     for vote in (vote for server in candidates for vote in server.vote_signs):
-        lines = item_lines(moment, time_us, vote.picked)
-        yield thing(vote.picked, lines.replace(": ", "\n", 1), vote.box)
+        lines = shown_text(joined("\n", vote_parts(moment, vote.picked)), moment)
+        yield thing(vote.picked, lines, vote.box)
     for client in picture.clients:
         yield thing(client.picked, item_lines(moment, time_us, client.picked), client.box)
     signs = {sign.id: sign for sign in picture.messages}
