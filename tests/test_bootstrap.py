@@ -256,7 +256,7 @@ def test_the_processes_of_the_tests_store_their_bytecode(
     assert "PYTHONDONTWRITEBYTECODE" not in os.environ
 
 
-def test_requirements_are_read_by_name_and_pinned_version() -> None:
+def test_requirements_are_read_by_name_with_the_pinned_and_the_lowest_version() -> None:
     lines = [
         "attrs>=23.2",
         "pytest-qt >=4.5,<5",
@@ -267,11 +267,11 @@ def test_requirements_are_read_by_name_and_pinned_version() -> None:
     ]
 
     assert list(system_facts._distributions(lines)) == [
-        ("attrs", ""),
-        ("pytest-qt", ""),
-        ("numpy", ""),
-        ("thing", ""),
-        ("exactly", "1.2"),
+        ("attrs", "", "23.2"),
+        ("pytest-qt", "", "4.5"),
+        ("numpy", "", ""),
+        ("thing", "", "1"),
+        ("exactly", "1.2", ""),
     ]
 
 
@@ -281,6 +281,17 @@ def test_an_interpreter_needs_the_pinned_version_of_each_dependency(
 ) -> None:
     (tmp_path / "pyproject.toml").write_text(
         f"[project]\nname = 'pytest'\ndependencies = ['pytest=={version}']\n"
+    )
+
+    assert system_facts.has_everything(tmp_path, Goal.COMMAND) == suffices
+
+
+@pytest.mark.parametrize(
+    ("lowest", "suffices"), [("7.10", True), (pytest.__version__, True), ("100", False)]
+)
+def test_an_interpreter_needs_the_lowest_version_of_each_dependency(tmp_path, lowest, suffices):
+    (tmp_path / "pyproject.toml").write_text(
+        f"[project]\nname = 'pytest'\ndependencies = ['pytest>={lowest}']\n"
     )
 
     assert system_facts.has_everything(tmp_path, Goal.COMMAND) == suffices

@@ -5,6 +5,7 @@ import shutil
 import sys
 from collections.abc import Iterator, Mapping, Sequence
 from importlib.util import find_spec
+from itertools import takewhile
 from pathlib import Path
 
 from raftviz.bootstrap.plan import (
@@ -113,18 +114,24 @@ def has_everything(clone: Path, goal: Goal) -> bool:
     if goal is Goal.TEST:
         requirements += project["optional-dependencies"]["test"]
     try:
-        for name, pinned in [(project["name"], ""), *_distributions(requirements)]:
+        for name, pinned, lowest in _distributions([project["name"], *requirements]):
             version = distribution(name).version
-            if pinned and version != pinned:
+            if (pinned and version != pinned) or _release(version) < _release(lowest):
                 return False
     except PackageNotFoundError:
         return False
     return True
 
 
-def _distributions(requirements: Sequence[str]) -> Iterator[tuple[str, str]]:
-    """Yield the name of each required package, and the version if the requirement allows only one."""
+def _distributions(requirements: Sequence[str]) -> Iterator[tuple[str, str, str]]:
+    """Yield the name of each required package, its only allowed version, and its lowest one."""
     for requirement in requirements:
         if ";" not in requirement:
             name, _, pinned = requirement.partition("==")
-            yield name.partition("[")[0].rstrip("<>=!~.,0123456789 "), pinned
+            lowest = requirement.partition(">=")[2].partition(",")[0]
+            yield name.partition("[")[0].rstrip("<>=!~.,0123456789 "), pinned, lowest
+
+
+def _release(version: str) -> list[int]:
+    """Return the numbers at the start of a version. The package ``packaging`` may not be installed yet."""
+    return [int(part) for part in takewhile(str.isdecimal, version.split("."))]
