@@ -10,7 +10,14 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from raftviz.raft.addresses import Naming
-from raftviz.raft.sentences import Idea, Mention, Phrase, Text, about_entries, say
+from raftviz.raft.sentences import (
+    Phrase,
+    Text,
+    about_entries,
+    about_servers,
+    needing,
+    say,
+)
 from raftviz.raft.state_machine import command_words, session_limit
 from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed
@@ -67,9 +74,8 @@ def members_words(text: str) -> str:
 
 def members_phrase(text: str) -> Phrase:
     """Return ``members_words`` for the notation in which events and recordings store members."""
-    servers = tuple(int(number) for number in re.findall(r"\bS(\d{1,9})\b", text))
-    idea: Idea | None = "roles" if " + learner " in text else None
-    return Phrase((members_words(text),), mention=Mention("address", servers), idea=idea)
+    phrase = about_servers(members_words(text), map(int, re.findall(r"\bS(\d{1,9})\b", text)))
+    return needing("roles", phrase) if " + learner " in text else phrase
 
 
 # Elections

@@ -191,6 +191,11 @@ def needing(idea: Idea, words: Text) -> Phrase:
     return Phrase((words,), idea=idea)
 
 
+def about_servers(words: Text, servers: Iterable[int]) -> Phrase:
+    """Return words that name these servers."""
+    return Phrase((words,), mention=Mention("address", tuple(servers)))
+
+
 def about_entries(words: Text, first: int, last: int) -> Phrase:
     """Return words that name the entries with the indexes from ``first`` to ``last``."""
     return Phrase((words,), mention=Mention("entry", range(first, last + 1)))

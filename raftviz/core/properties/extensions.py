@@ -13,7 +13,7 @@ from raftviz.core.sim.server_settings import with_timers
 from raftviz.core.sim.units import whole_ms_text
 from raftviz.raft.messages import ClientResponse, PreVoteResponse, TimeoutNowRequest
 from raftviz.raft.quorum import is_quorum, majorities_overlap
-from raftviz.raft.sentences import say
+from raftviz.raft.sentences import about_servers, say
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 
 
@@ -64,8 +64,8 @@ def overlapping_majorities(context: CheckContext) -> Breach | None:
                     "{server} changed the members from {old_members} to {new_members}. These configurations have "
                     "majorities without a common server.",
                     server=context.naming.mention(context.new.id),
-                    old_members=old.text_in(context.naming),
-                    new_members=new.text_in(context.naming),
+                    old_members=about_servers(old.text_in(context.naming), old.members),
+                    new_members=about_servers(new.text_in(context.naming), new.members),
                 ),
                 frozenset({context.new.id}),
                 context.last_change(context.new.id, "server.log"),
