@@ -67,9 +67,8 @@
   }
 
   function paintPart(context, [style, shape, x, y, width], numbers) {
-    const { fill, dashes, matrix, font, ...line } = data.styles[style];
+    const { fill, dashes, font, ...line } = data.styles[style];
     context.save();
-    context.transform(...matrix);
     Object.assign(context, line).setLineDash(dashes);
     if (typeof shape === "string") {
       // The reader's font can differ from the font with which raftviz has placed the text.

@@ -8,7 +8,7 @@ from raftviz.ui.stage.layout import StageLayout
 from raftviz.ui.stage.logs.painter import logs_room, paint_logs
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.ring.scene import cluster_picture
-from raftviz.ui.stage.ring.shapes import paint_diagram
+from raftviz.ui.stage.ring.shape_painter import paint_diagram
 
 _FONT_PX = 13
 

@@ -24,7 +24,7 @@ from raftviz.ui.base.theme.theme import LIGHT, PROJECTOR, Theme
 from raftviz.ui.stage import drawing
 from raftviz.ui.stage.logs import painter as logs_painter
 from raftviz.ui.stage.logs.pieces import BlockLook
-from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring import shape_painter
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.teaching.share.picture import PicturePainter
 from tests.ui.stage.random_runs import every_moment, random_run
@@ -53,7 +53,7 @@ class Recorder(QPainter):
         super().__init__(self.image)
         self.texts, self.tiles, self.owner = list[Text](), list[Box](), None
         side = PictureSide(moment, (), "A sentence.", False, subject_of(moment))
-        draw_look, paint_placed = logs_painter.draw_look, shapes.paint_placed
+        draw_look, paint_placed = logs_painter.draw_look, shape_painter.paint_placed
 
         def look(look, box, *rest):
             self.owner = self.in_picture(QRectF(*box))
@@ -67,12 +67,12 @@ class Recorder(QPainter):
 
         def diagram(p, picture, *rest):
             self.diagram = picture
-            shapes.paint_diagram(p, picture, *rest)
+            shape_painter.paint_diagram(p, picture, *rest)
 
         with (
             self,
             patch.object(logs_painter, "draw_look", look),
-            patch.object(shapes, "paint_placed", placed),
+            patch.object(shape_painter, "paint_placed", placed),
             patch.object(drawing, "paint_diagram", diagram),
         ):
             PicturePainter(theme, SIZE).paint(self, (side,), QRect(0, 0, *SIZE))

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from PySide6.QtCore import QPointF, QRectF, Qt
+from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import (
     QBrush,
     QColor,
@@ -11,9 +11,7 @@ from PySide6.QtGui import (
     QFontInfo,
     QFontMetricsF,
     QPainter,
-    QPainterPath,
     QPen,
-    QTransform,
 )
 
 from raftviz.system.immutable import value
@@ -169,36 +167,3 @@ def write(
     painter.setFont(font)
     painter.setPen(QColor(color))
     painter.drawText(box, align, text)
-
-
-def paint_not_durable(painter: QPainter, corner: QPointF, side: float, theme: Theme) -> None:
-    """Paint a small triangle on an object whose data is not on disk yet.
-
-    ``corner`` is the upper right corner of the object.
-    """
-    points = [corner + QPointF(-side, 0), corner, corner + QPointF(0, side)]
-    colored(painter, QPen(QColor(theme.surface), 1.0), theme.text).drawPolygon(points)
-
-
-def paint_stripes(painter: QPainter, area: QPainterPath, pattern: int, color: str) -> None:
-    """Paint the stripes of a term whose color a higher term has, too. ``stripes_of`` gives the pattern."""
-    if not pattern:
-        return
-    box, stripes = area.boundingRect(), QPainterPath()
-    reach = box.width() + box.height()
-    for at in range(-round(reach), round(reach), 9):
-        stripes.addRect(at, -reach, 3, 2 * reach)
-    place = QTransform.fromTranslate(box.center().x(), box.center().y())
-    # Clipping would be simpler, but pages and SVG files need plain paths.
-    turned = place.rotate((45, -45, 90, 0)[(pattern - 1) % 4]).map(stripes)
-    colored(painter, None, color).drawPath(turned.intersected(area))
-
-
-def paint_selection(painter: QPainter, box: QRectF, theme: Theme, *, round_ends: bool) -> None:
-    """Paint a frame around a selected object. ``box`` is the outline of the object."""
-    painter.setBrush(Qt.BrushStyle.NoBrush)
-    for gap, color, width in ((1.5, theme.surface, 3.0), (3.5, theme.text, 2.0)):
-        ring = box.adjusted(-gap, -gap, gap, gap)
-        corner = min(ring.width(), ring.height()) / 2 if round_ends else 4 + gap
-        painter.setPen(QPen(QColor(color), width * (theme.stroke if color == theme.text else 1)))
-        painter.drawRoundedRect(ring, corner, corner)

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 from functools import lru_cache
 from math import inf
 
-from PySide6.QtCore import QPointF, Qt
+from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import (
     QBrush,
     QColor,
@@ -19,7 +19,16 @@ from PySide6.QtGui import (
 
 from raftviz.system.immutable import value
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.theme.primitives import Contour, Drawing, Figure, Hatch, Label, Point, Stroke
+from raftviz.ui.base.theme.primitives import (
+    Cap,
+    Contour,
+    Drawing,
+    Figure,
+    Hatch,
+    Label,
+    Point,
+    Stroke,
+)
 
 _STEPS: Mapping[str, Callable[..., None]] = {
     "move": QPainterPath.moveTo,
@@ -31,7 +40,7 @@ _STEPS: Mapping[str, Callable[..., None]] = {
     "oval": QPainterPath.addEllipse,
     "close": QPainterPath.closeSubpath,
 }
-CAPS = {
+CAPS: Mapping[Cap, Qt.PenCapStyle] = {
     "butt": Qt.PenCapStyle.FlatCap,
     "round": Qt.PenCapStyle.RoundCap,
     "square": Qt.PenCapStyle.SquareCap,
@@ -96,6 +105,11 @@ def _brush(fill: str | None, opacity: float, hatch: Hatch) -> QBrush:
     color = QColor(fill)
     color.setAlphaF(opacity)
     return QBrush(color, HATCHES[hatch])
+
+
+def box_of(rectangle: QRectF) -> Box:
+    """Return a rectangle of Qt as a box."""
+    return Box(rectangle.x(), rectangle.y(), rectangle.width(), rectangle.height())
 
 
 def _font(family: str, size: float, *, bold: bool) -> QFont:

@@ -12,6 +12,8 @@ from raftviz.system.immutable import frequent_value
 from raftviz.ui.base.theme.geometry import Box
 
 Point = tuple[float, float]
+Cap = Literal["butt", "round", "square"]
+Hatch = Literal["solid", "diagonal", "dotted"]
 
 Contour = tuple[tuple[str, *tuple[float, ...]], ...]
 """The steps that trace a figure, each with its name and its numbers. Join contours with ``+``."""
@@ -24,11 +26,8 @@ class Stroke:
     color: str
     width: float = 1.0
     dashes: tuple[float, ...] = ()
-    cap: Literal["butt", "round", "square"] = "butt"
+    cap: Cap = "butt"
     dash_offset: float = 0.0
-
-
-Hatch = Literal["solid", "diagonal", "dotted"]
 
 
 @frequent_value

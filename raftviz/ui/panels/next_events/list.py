@@ -2,8 +2,8 @@
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import QEvent, QPointF, QRect, QRectF, QSignalBlocker, QSize, Qt, Signal
-from PySide6.QtGui import QColor, QFocusEvent, QFont, QFontMetrics, QKeyEvent, QPainter
+from PySide6.QtCore import QEvent, QRect, QRectF, QSignalBlocker, QSize, Qt, Signal
+from PySide6.QtGui import QFocusEvent, QFont, QFontMetrics, QKeyEvent, QPainter
 from PySide6.QtWidgets import QStyleOptionViewItem
 
 from raftviz.core.sim.links.network import HeldFlight
@@ -11,7 +11,18 @@ from raftviz.core.sim.pending_events import PendingEvent, PendingEventKind
 from raftviz.raft.addresses import name
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import write
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.message_symbols import shape_of
+from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
+from raftviz.ui.base.theme.primitives import (
+    Drawing,
+    Figure,
+    Typeface,
+    arc,
+    circle,
+    round_stroke,
+    rounded,
+)
 from raftviz.ui.base.widgets.row_list import ROW, AnyIndex, RowDelegate, RowList, RowModel
 from raftviz.ui.panels.next_events.model import Next, about, due_words, sentence
 from raftviz.ui.stage.model.state import ClientState
@@ -91,7 +102,7 @@ class NextDelegate(RowDelegate):
         high = rect.height()
         painter.save()
         painter.translate(rect.left() + 8 + 0.55 * high, rect.center().y() + 0.5)
-        self._paint_sign(painter, row, 0.19 * high)
+        paint_primitives(painter, self._sign(row, 0.19 * high))
         painter.restore()
         left = rect.left() + 12 + round(1.1 * high)
         self._paint_words(
@@ -99,42 +110,33 @@ class NextDelegate(RowDelegate):
         )
         painter.restore()
 
-    def _paint_sign(self, painter: QPainter, row: PendingEvent, size: float) -> None:
-        """Paint the symbol of the message, server or client that the event concerns."""
-        theme, family = self.theme, self._list.font().family()
+    def _sign(self, row: PendingEvent, size: float) -> Drawing:
+        """Draw the symbol of the message, server or client that the event concerns."""
+        theme, typeface = self.theme, QtTypeface(self._list.font().family())
         if row.flight is not None:
             sent, held = row.flight.message, isinstance(row.flight, HeldFlight)
             shape, term = shape_of(sent), getattr(sent, "term", 0)
             face = token_face(shape, term, size, is_routine=shape == "dot", fate="held" * held)
-            message(painter, face, theme)
-        elif row.address < 0:
+            return message(face, theme, typeface)
+        if row.address < 0:
             client = ClientState(row.address, name(row.address))
             sign = ClientSign(client, 0, 0, (2.1 * size, 1.5 * size), 1.6 * size)
-            signs.client(painter, sign, theme, family)
-        else:
-            self._paint_server(painter, row, 1.7 * size)
+            return signs.client(sign, theme, typeface)
+        return self._server(row, 1.7 * size, typeface)
 
-    def _paint_server(self, painter: QPainter, row: PendingEvent, radius: float) -> None:
-        theme = self.theme
-        painter.setPen(signs.pen(theme.muted, 1.2))
-        painter.setBrush(QColor(theme.surface))
-        painter.drawEllipse(QPointF(0, 0), radius, radius)
-        font = signs.font_of(self._list.font().family(), 0.8 * radius, bold=True)
-        signs.words(painter, name(row.address), 0, 0, font, theme.text)
-        if row.kind is PendingEventKind.TIMER:  # Paint the arc of the timer.
-            painter.setBrush(Qt.BrushStyle.NoBrush)
-            painter.setPen(signs.pen(theme.timer, 2.2))
-            out = radius + 3
-            painter.drawArc(QRectF(-out, -out, 2 * out, 2 * out), 90 * 16, -100 * 16)
-            return
-        painter.translate(0.85 * radius, 0.7 * radius)
-        painter.setBrush(QColor(theme.surface))
-        painter.setPen(signs.pen(theme.text, 1.2))
-        if row.kind is PendingEventKind.WRITE:
-            signs.disk(painter, 0.42 * radius)
-        else:  # Paint a stack of commands for a batch.
-            for at in (1, 0):
-                painter.drawRoundedRect(QRectF(2.5 * at - 5, -3 - 2.5 * at, 9, 7), 1.5, 1.5)
+    def _server(self, row: PendingEvent, radius: float, typeface: Typeface) -> Drawing:
+        theme, x, y = self.theme, 0.85 * radius, 0.7 * radius
+        yield Figure(circle(0, 0, radius), round_stroke(theme.muted, 1.2), theme.surface)
+        yield typeface.around(name(row.address), (0, 0), 0.8 * radius, theme.text, bold=True)
+        colors = round_stroke(theme.text, 1.2), theme.surface
+        if row.kind is PendingEventKind.TIMER:
+            rim = Box.around(0, 0, radius + 3, radius + 3)
+            yield Figure(arc(rim, 90, -100), round_stroke(theme.timer, 2.2))
+        elif row.kind is PendingEventKind.WRITE:
+            yield from (Figure(contour, *colors) for contour in signs.disk(x, y, 0.42 * radius))
+        else:  # Draw a stack of commands for a batch.
+            for offset in (2.5, 0):
+                yield Figure(rounded(Box(x + offset - 5, y - offset - 3, 9, 7), 1.5), *colors)
 
     def _paint_words(self, painter: QPainter, room: QRect, index: AnyIndex) -> None:
         font, theme, row = self._list.font(), self.theme, index.data(ROW)

@@ -8,8 +8,7 @@ from PySide6.QtGui import QPainter
 from raftviz.ui.base.theme.chart_style import (
     Style,
 )
-from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
+from raftviz.ui.base.theme.primitive_painter import QtTypeface, box_of, paint_primitives
 from raftviz.ui.base.widgets.pixmap_cache import NoCache, PixmapCache
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
@@ -47,8 +46,7 @@ def paint_pieces(
     painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=True)
 
     def paint(painter: QPainter, box: QRectF) -> None:
-        place = Box(box.x(), box.y(), box.width(), box.height())
-        paint_primitives(painter, draw_look(piece.look, place, theme, typeface))
+        paint_primitives(painter, draw_look(piece.look, box_of(box), theme, typeface))
 
     for piece in pieces:
         motion, box = piece.motion, QRectF(*piece.box)

@@ -9,9 +9,11 @@ from math import ceil
 from PySide6.QtCore import QPointF, QRect, QRectF
 from PySide6.QtGui import QColor, QPainter, QPixmap
 
+from raftviz.ui.base.theme.primitive_painter import paint_primitives, qt_pen
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import message_glyphs, shapes
 from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.shape_painter import paint_placed
 
 _STEP = 7.0
 """The solid part of a lane grows in steps of this many pixels. The message hides them."""
@@ -67,7 +69,7 @@ class GroundLayer:
         self._below.fill(self._surface)
         with _painter(self._below) as p:
             for placed in shapes.ground(picture):
-                shapes.paint_placed(p, placed, self._theme, self._family)
+                paint_placed(p, placed, self._theme, self._family)
                 shape, x, y = placed
                 self._used_below |= _area(
                     x - shape.wide / 2, y - shape.high / 2, shape.wide, shape.high
@@ -83,7 +85,7 @@ class GroundLayer:
         with _painter(self._pixmap) as p:
             self._copy(p, self._below, self._used)
             for sign in lanes:
-                message_glyphs.lane_ahead(p, sign, self._theme)
+                paint_primitives(p, message_glyphs.lane_ahead(sign, self._theme))
                 used |= _area(*sign.lane.box.grown(sign.size, sign.size))
         self._used, self._lanes = used & whole, lanes
         # The margins overlap the used part. Otherwise, a scale factor such as 1.5 can leave gaps.
@@ -91,7 +93,7 @@ class GroundLayer:
             _around(self._used.adjusted(2, 2, -2, -2), whole) if used.isValid() else [whole]
         )
         self._steps = [ceil(sign.lane.length / _STEP) + 1 for sign in lanes]
-        self._pens = [message_glyphs.lane_pens(sign, self._theme)[0] for sign in lanes]
+        self._pens = [qt_pen(message_glyphs.lane_pens(sign, self._theme)[0]) for sign in lanes]
         self._reached = [0] * len(lanes)
 
     def _extend(self, picture: ClusterPicture, reached: list[int]) -> None:

@@ -17,6 +17,7 @@ from PySide6.QtGui import QPainter, QPixmap
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.message_data import MessageFace, Tokens, Way
+from raftviz.ui.stage.ring.shape_painter import paint_placed
 from raftviz.ui.stage.ring.shapes import Shape
 from raftviz.ui.stage.ring.symbol_data import ServerSign
 
@@ -72,7 +73,7 @@ class Atlas:
             wide, high = (2 * ceil(side * self.ratio / 2) for side in (shape.wide, shape.high))
             cell = self._cells[shape.key] = self._place(wide, high)
             with self._painter(cell) as p:
-                shape.paint(p, self.theme, self.family)
+                paint_placed(p, (shape, 0, 0), self.theme, self.family)
         return cell
 
     def _place(self, w: int, h: int) -> Cell:

@@ -4,7 +4,7 @@ from functools import partial
 from typing import cast
 
 from PySide6 import QtGui
-from PySide6.QtCore import QEvent, QLineF, QPoint, QPointF, QRectF, QSize, Qt, Signal
+from PySide6.QtCore import QEvent, QPoint, QPointF, QSize, Qt, Signal
 
 from raftviz.core.explain.tooltips import item_lines, rules_lines
 from raftviz.core.session.selection import (
@@ -15,10 +15,15 @@ from raftviz.core.session.selection import (
 from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.qt_guard import guarded
-from raftviz.ui.base.theme.chart_style import colored
-from raftviz.ui.base.theme.geometry import LineSegment
+from raftviz.ui.base.theme.geometry import Box, LineSegment
+from raftviz.ui.base.theme.primitive_painter import paint_primitives
+from raftviz.ui.base.theme.primitives import (
+    Figure,
+    round_stroke,
+    rounded,
+    segment,
+)
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.stage.ring import glyphs as signs
 from raftviz.ui.stage.ring.display import RingDisplay
 from raftviz.ui.stage.ring.screen_reader_text import accessible_things
 from raftviz.ui.stage.ring.symbol_data import ServerSign
@@ -248,11 +253,11 @@ _STEPS |= dict.fromkeys((Qt.Key.Key_Left, Qt.Key.Key_Up), -1)
 def paint_stroke(p: QtGui.QPainter, stroke: LineSegment, theme: Theme) -> None:
     """Paint the line with which the user separates two groups of servers."""
     p.setRenderHint(QtGui.QPainter.RenderHint.Antialiasing)
-    p.setPen(signs.pen(theme.accent, 3.2, 3, 2.2))
-    p.drawLine(QLineF(*stroke))
+    dashed = round_stroke(theme.accent, 3.2, 3, 2.2)
+    paint_primitives(p, [Figure(segment(stroke[:2], stroke[2:]), dashed)])
 
 
 def paint_focus(p: QtGui.QPainter, size: QSize, theme: Theme) -> None:
     """Paint a frame that shows that the diagram has the keyboard focus."""
-    frame = QRectF(2, 2, size.width() - 4, size.height() - 4)
-    colored(p, signs.pen(theme.accent, 2)).drawRoundedRect(frame, 8, 8)
+    frame = Box(2, 2, size.width() - 4, size.height() - 4)
+    paint_primitives(p, [Figure(rounded(frame, 8), round_stroke(theme.accent, 2))])

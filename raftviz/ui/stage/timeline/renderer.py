@@ -14,8 +14,10 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.sentences import Text, joined
-from raftviz.ui.base.theme.chart_style import Style, colored, paint_selection, pen
+from raftviz.ui.base.theme.chart_style import Style, colored, pen
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitive_painter import box_of, paint_primitives
+from raftviz.ui.base.theme.selection_frame import selection_frame
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.stage.timeline import branches_and_bookmarks, hit_test, labels, marker_painter
@@ -295,8 +297,8 @@ class TimelineRenderer:
         names = server_names(self.picture.lanes, self.style, self.index.history.naming)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=True)
         for name in names[server - 1 : server]:
-            frame = name.box.adjusted(-3, 0, 3, 0)
-            paint_selection(painter, frame, self.style.theme, round_ends=False)
+            frame = box_of(name.box).grown(3, 0)
+            paint_primitives(painter, selection_frame(frame, self.style.theme, round_ends=False))
 
     @property
     def hint(self) -> str:

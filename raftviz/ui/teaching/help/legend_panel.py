@@ -21,12 +21,12 @@ from raftviz.ui.stage.logs.painter import paint_pieces
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.scene import cluster_picture
-from raftviz.ui.stage.ring.shapes import paint_diagram
+from raftviz.ui.stage.ring.shape_painter import paint_diagram
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.marker_painter import paint_signs, paint_strips
 from raftviz.ui.stage.timeline.scene import TimelinePicture
 from raftviz.ui.teaching.help.legend_model import LegendRow, rows_for
-from raftviz.ui.teaching.help.legend_samples import LogsSample, Sample
+from raftviz.ui.teaching.help.legend_samples import Sample
 from raftviz.ui.teaching.help.ring_samples import HEIGHT, WIDTH
 
 _GAP = 12
@@ -59,23 +59,19 @@ class SamplePainter:
                 painter.setClipRect(QRectF(0, 0, WIDTH, HEIGHT))
                 if isinstance(sample, ClusterPicture):
                     paint_diagram(painter, sample, self._theme, self._style.font.family())
+                elif isinstance(sample, TimelinePicture):
+                    paint_timeline_sample(painter, sample, self._style)
                 else:
-                    painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-                    paint_chart_sample(painter, sample, self._style, self._kept)
+                    paint_pieces(painter, sample, self._style, self._kept)
             self._pixmaps[id(sample)] = kept
         return kept
 
 
-def paint_chart_sample(
-    painter: QPainter, sample: LogsSample | TimelinePicture, style: Style, kept: PixmapCache
-) -> None:
-    """Paint a part of the timeline, or some pieces of the logs."""
-    if isinstance(sample, TimelinePicture):
-        paint_chart(painter, sample, style)
-        paint_strips(painter, sample, style)
-        paint_signs(painter, sample, style, ())
-        return
-    paint_pieces(painter, sample, style, kept)
+def paint_timeline_sample(painter: QPainter, sample: TimelinePicture, style: Style) -> None:
+    """Paint a part of the timeline."""
+    paint_chart(painter, sample, style)
+    paint_strips(painter, sample, style)
+    paint_signs(painter, sample, style, ())
 
 
 class _Model(RowModel):

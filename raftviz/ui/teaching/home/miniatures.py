@@ -19,6 +19,10 @@ from raftviz.files.startup_document import FIRST_CLUSTER
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives, qt_pen
+from raftviz.ui.base.theme.primitives import (
+    round_stroke,
+)
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.state import StageState, stage_state
@@ -109,7 +113,7 @@ def paint_miniature(p: QPainter, area: QRectF, picture: ClusterPicture, theme: T
         p.drawRoundedRect(island, radius, radius)
     for leader in (sign for sign in picture.servers if sign.face.has_crown):
         color = blend(theme.surface, theme.term(leader.face.color).line, 0.4)
-        p.setPen(glyphs.pen(color, 1.2 / scale))
+        p.setPen(qt_pen(round_stroke(color, 1.2 / scale)))
         for sign in picture.servers:
             is_near = plan.island_of(sign.id) == plan.island_of(leader.id)
             if is_near and sign.face.color == leader.face.color and sign.face.status is Status.UP:
@@ -121,9 +125,9 @@ def paint_miniature(p: QPainter, area: QRectF, picture: ClusterPicture, theme: T
         )
         p.save()
         p.translate(sign.x, sign.y)
-        glyphs.server(p, face, thick, p.font().family())
+        paint_primitives(p, glyphs.server(face, thick, QtTypeface(p.font().family())))
         if face.has_crown:
-            glyphs.crown(p, face, theme)
+            paint_primitives(p, glyphs.crown(face, theme))
         p.restore()
 
 

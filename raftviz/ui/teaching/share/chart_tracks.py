@@ -13,6 +13,9 @@ from raftviz.core.sim.units import NEVER
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import (
+    Drawing,
+)
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
@@ -23,6 +26,7 @@ from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
 from raftviz.ui.stage.timeline.scene import TimelinePicture, arrows, legs_in
 from raftviz.ui.stage.timeline.shown_messages import shown_at, shown_rows
+from raftviz.ui.teaching.share.chart_recorder import recorded
 from raftviz.ui.teaching.share.drawings import THEMES, Drawings
 
 _WIDTHS = (350, 620, 1200)
@@ -41,8 +45,8 @@ class ChartSymbols:
     def number(self, key: object, box: Box, paint: Callable[[QPainter, Style], object]) -> int:
         """Return the number of a symbol, as ``Drawings.symbol`` does."""
 
-        def themed(painter: QPainter, theme: Theme) -> None:
-            paint(painter, self._styles[theme.name])
+        def themed(theme: Theme) -> Drawing:
+            return recorded(lambda painter: paint(painter, self._styles[theme.name]))
 
         return self.drawings.symbol(key, box, themed)
 

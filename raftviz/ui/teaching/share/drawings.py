@@ -1,41 +1,40 @@
-"""Converts what the window's code paints to drawings that the script of a shared page can paint.
+"""Stores drawing primitives as the paths and texts that the script of a shared page paints.
 
-Qt writes each symbol as SVG. This module keeps the paths and texts of the SVG with their styles, and
-stores equal parts only once. So a page needs no images, which its security policy forbids.
+Equal parts are stored only once. A page needs no images, which its security policy forbids.
 """
 
 import re
 from collections.abc import Callable, Hashable, Iterator
-from functools import cache
-from html import unescape
+from functools import cache, lru_cache
 from operator import attrgetter
 from typing import Any, NamedTuple, cast
 
-from PySide6.QtCore import QBuffer
-from PySide6.QtGui import QFont, QFontMetricsF, QPainter
-from PySide6.QtSvg import QSvgGenerator
-
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitive_painter import qt_path
+from raftviz.ui.base.theme.primitives import (
+    Contour,
+    Drawing,
+    Hatch,
+    Label,
+    Primitive,
+    Stroke,
+)
 from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
 
 THEMES = (LIGHT, DARK)
 """A page uses the theme that the reader's system prefers."""
 
-Paint = Callable[[QPainter, Theme], object]
-
-Part = tuple[object, ...]
-"""A style with a path, or a style with a text, its position and its width."""
-
-_ELEMENT = re.compile(r"<(\w+) ([^>]*)>([^<]*)")
-_ATTRIBUTE = re.compile(r'([\w-]+)="([^"]*)"')
-_DEFINITION = re.compile(r"<(mask|pattern) ([^>]*)>(.*?)</\1>", re.DOTALL)
+ThemedDrawing = Callable[[Theme], Drawing]
 
 _NUMBER = re.compile(r"([0-9]+)")
 _STUB = re.compile(r"([0-9]*)…([0-9]*)")
 _ZEROS = str.maketrans("123456789", "0" * 9)
 
-_ELLIPSE = "M{right},{cy}A{rx},{ry} 0 1 1 {left},{cy}A{rx},{ry} 0 1 1 {right},{cy}Z"
-"""An ellipse that begins on the right and runs clockwise, so that its dashes are where Qt paints them."""
+_HATCH_PIXELS = {
+    "diagonal": [(7 - y, y) for y in range(8)],
+    "dotted": [(x - y % 4, y) for y in (0, 2, 4, 6) for x in (3, 7)],
+}
+"""The colored pixels of each hatch, in a tile of 8 by 8 pixels."""
 
 
 class Table:
@@ -140,11 +139,8 @@ class Drawings:
         self._symbols: list[tuple[Any, ...]] = [()]
         self._by_key: dict[Hashable, int] = {}
         self._styles, self._paths, self._parts = Table(), Table(), Table()
-        self._known: dict[tuple[str, ...], Part] = {}
-        """Each part, by its text in the SVG."""
         self._samples: dict[Hashable, _Sample] = {}
-        self._dark_parts: dict[Hashable, list[Part]] = {}
-        self._groups: dict[tuple[str, str], tuple[int, QFontMetricsF]] = {}
+        self._part = lru_cache(maxsize=4096)(self._new_part)
 
     def __len__(self) -> int:
         return len(self._symbols)
@@ -154,7 +150,7 @@ class Drawings:
         return self._by_key.get(key, 0)
 
     def symbol(
-        self, key: Hashable, box: Box, paint: Paint, about: str = "", look: Hashable = None
+        self, key: Hashable, box: Box, draw: ThemedDrawing, about: str = "", look: Hashable = None
     ) -> int:
         """Return the number of a symbol. If its key is new, paint it.
 
@@ -169,14 +165,16 @@ class Drawings:
             sample = self._samples.get(pattern)
             changes = sample.changes(numbers) if sample else None
             if sample is None or changes is None:
-                sample = self._samples[pattern] = self._painted(paint, numbers, pattern, box)
+                sample = self._samples[pattern] = self._painted(draw, numbers, pattern, box)
             self._symbols.append((*sample.box, about, *sample.looks, changes))
         return number
 
-    def _painted(self, paint: Paint, numbers: list[str], pattern: object, box: Box) -> _Sample:
-        light = self._parts_of(_svg(paint, LIGHT))
-        looks = [[*map(self._parts.number, parts)] for parts in (light, self._dark(light, paint))]
-        written = " ".join([str(part[1]) for part in light if len(part) > 2])
+    def _painted(
+        self, draw: ThemedDrawing, numbers: list[str], pattern: object, box: Box
+    ) -> _Sample:
+        drawings = [[*filter(_is_visible, draw(theme))] for theme in THEMES]
+        looks = [[*map(self._part, drawing)] for drawing in drawings]
+        written = " ".join([label.text for label in drawings[0] if type(label) is Label])
         fixed = frozenset(_whole_numbers(pattern) if numbers else ())
         edges = [round(at, 2) for at in box]
         return _Sample(
@@ -186,115 +184,49 @@ class Drawings:
     @property
     def data(self) -> dict[str, object]:
         """The symbols, as the script of the page reads them."""
-        styles = [dict(style) for style in self._styles.rows]
+        styles = [_canvas_style(*style) for style in self._styles.rows]
         tables = {"styles": styles, "paths": self._paths.rows, "parts": self._parts.rows}
         return {**tables, "symbols": self._symbols}
 
-    def _dark(self, light: list[Part], paint: Paint) -> list[Part]:
-        """Return the parts of a symbol in the dark theme.
-
-        Many symbols differ only in their texts. Paint only the first of them, to save time.
-        """
-        key = tuple(part if len(part) == 2 else part[0] for part in light)
-        if dark := self._dark_parts.get(key):
-            return [
-                was if len(was) == 2 else (was[0], *part[1:])
-                for was, part in zip(dark, light, strict=True)
-            ]
-        dark = self._parts_of(_svg(paint, DARK))
-        if [*map(len, dark)] == [*map(len, light)]:
-            self._dark_parts[key] = dark
-        return dark
-
-    def _parts_of(self, svg: str) -> list[Part]:
-        head, _, body = svg.partition("</defs>")
-        definitions, group, parts = head.partition("<defs>")[2].strip(), "", []
-        for tag, attributes, text in _ELEMENT.findall(body):
-            if tag == "g":
-                group = attributes
-                continue
-            key = (definitions if "url(" in group else "", group, tag, attributes, text)
-            if key not in self._known:
-                self._known[key] = self._part(*key)
-            parts.append(self._known[key])
-        return parts
-
-    def _part(self, definitions: str, group: str, tag: str, attributes: str, text: str) -> Part:
-        if (definitions, group) not in self._groups:
-            look = dict(_ATTRIBUTE.findall(group))
-            font = QFont(look["font-family"].split(","))
-            font.setPixelSize(round(float(look["font-size"])))
-            font.setBold(int(look["font-weight"]) > 500)
-            style = self._styles.number(_style(look, definitions))
-            self._groups[definitions, group] = style, QFontMetricsF(font)
-        style, metrics = self._groups[definitions, group]
-        told = dict(_ATTRIBUTE.findall(attributes))
-        if tag == "text":
-            text = unescape(text)
-            place = float(told["x"]), float(told["y"]), metrics.horizontalAdvance(text)
-            return style, text, *(round(value, 1) for value in place)
-        return style, self._paths.number(_path(tag, told))
+    def _new_part(self, primitive: Primitive) -> int:
+        """Add a style with a text, its position and its width, or a style with a path."""
+        if isinstance(primitive, Label):
+            font = f"{700 if primitive.bold else 400} {primitive.size}px"
+            style = self._styles.number((font, Stroke(primitive.color), None, 1.0, "solid"))
+            place = round(primitive.x, 1), round(primitive.y, 1), round(primitive.width, 1)
+            return self._parts.number((style, primitive.text, *place))
+        look = "", primitive.stroke, primitive.fill, primitive.opacity, primitive.hatch
+        path = self._paths.number(_path_text(primitive.contour, primitive.stripes))
+        return self._parts.number((self._styles.number(look), path))
 
 
-def _svg(paint: Paint, theme: Theme) -> str:
-    buffer, generator = QBuffer(), QSvgGenerator()
-    generator.setOutputDevice(buffer)
-    generator.setResolution(96)
-    with QPainter(generator) as painter:
-        paint(painter, theme)
-    return bytes(buffer.data().data()).decode()
+def _is_visible(primitive: Primitive) -> bool:
+    return type(primitive) is not Label or bool(primitive.text)
 
 
-def _path(tag: str, told: dict[str, str]) -> str:
-    """Return the outline of an SVG element as the text of a path."""
-    match tag:
-        case "path":
-            return told["d"]
-        case "polyline" | "polygon":
-            return f"M{told['points']}{'Z' if tag == 'polygon' else ''}"
-        case "rect":
-            return "M{x},{y}h{width}v{height}h-{width}Z".format_map(told)
-        case "circle" | "ellipse":
-            x, rx, ry = float(told["cx"]), *(told.get(key) or told["r"] for key in ("rx", "ry"))
-            left, right = (f"{x + side * float(rx):.3f}" for side in (-1, 1))
-            return _ELLIPSE.format(left=left, right=right, cy=told["cy"], rx=rx, ry=ry)
-    raise NotImplementedError(f"a page cannot show the SVG element {tag}")
+@lru_cache(maxsize=1024)
+def _path_text(contour: Contour, stripes: int) -> str:
+    """Return a contour as the text of a path, with the same curves as in the window."""
+    path, text = qt_path(contour, stripes), ""
+    for step in map(path.elementAt, range(path.elementCount())):
+        text += f"{'MLC '[step.type.value]}{round(step.x, 2):g},{round(step.y, 2):g}"
+    return f"{text}Z" if contour[-1] == ("close",) else text
 
 
-def _style(look: dict[str, str], definitions: str) -> tuple[tuple[str, object], ...]:
-    """Return the attributes of an SVG group with the names and values of a canvas."""
-    style = {
-        "fill": _brush(look["fill"], look.get("fill-opacity", "1"), definitions),
-        "strokeStyle": _brush(look["stroke"], look.get("stroke-opacity", "1"), definitions),
-        "lineWidth": float(look.get("stroke-width", 1)),
-        "lineCap": look.get("stroke-linecap", "butt"),
-        "lineJoin": look.get("stroke-linejoin", "bevel"),
-        "lineDashOffset": float(look.get("stroke-dashoffset", 0)),
-        "globalAlpha": float(look.get("opacity", 1)),
-        "dashes": _numbers(look.get("stroke-dasharray", "")),
-        "matrix": _numbers(look["transform"]),
-        "font": f"{look['font-weight']} {look['font-size']}px",
-    }
-    return tuple(style.items())
-
-
-def _brush(color: str, opacity: str, definitions: str) -> object:
-    """Return None, a color, or the color and the path of a pattern."""
-    if not color.startswith("url"):
-        return None if color == "none" else f"{color}{round(255 * float(opacity)):02x}"
-
-    def parts_of(link: str) -> list[dict[str, str]]:
-        for _, attributes, inner in _DEFINITION.findall(definitions):
-            if f"url(#{dict(_ATTRIBUTE.findall(attributes))['id']})" == link:
-                return [
-                    dict(_ATTRIBUTE.findall(attributes))
-                    for _, attributes, _ in _ELEMENT.findall(inner)
-                ]
-        raise NotImplementedError(f"a page cannot show the brush {link}")
-
-    tile = parts_of(color)[0]
-    return tile["fill"], "".join(_path("rect", dot) for dot in parts_of(tile["mask"]))
-
-
-def _numbers(text: str) -> tuple[float, ...]:
-    return tuple(map(float, re.findall(r"-?[\d.]+(?:e[-+]?\d+)?", text)))
+def _canvas_style(
+    font: str, stroke: Stroke | None, fill: str | None, opacity: float, hatch: Hatch
+) -> dict[str, object]:
+    """Return the look of a part with the names and values of a canvas."""
+    style: dict[str, object] = {"font": font, "fill": fill, "globalAlpha": opacity, "dashes": ()}
+    if pixels := _HATCH_PIXELS.get(hatch):
+        style["fill"] = fill, "".join(f"M{x},{y}h1v1h-1Z" for x, y in pixels)
+    if stroke:
+        style |= {
+            "strokeStyle": stroke.color,
+            "lineWidth": round(stroke.width, 3),
+            "lineCap": stroke.cap,
+            "lineJoin": "round" if stroke.cap == "round" else "bevel",
+            "lineDashOffset": round(stroke.dash_offset * stroke.width, 3),
+            "dashes": [round(dash * stroke.width, 3) for dash in stroke.dashes],
+        }
+    return style

@@ -14,7 +14,7 @@ from raftviz.raft.log import Entry, Log
 from raftviz.system.immutable import replace
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
+from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.logs.glyphs import band_color, draw_look
 from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom, grid_for
@@ -42,7 +42,7 @@ class LogTracks:
     def __init__(
         self, drawings: Drawings, family: str, stretch: Stretch, size: tuple[float, float]
     ) -> None:
-        self._drawings, self._family, self._stretch = drawings, family, stretch
+        self._drawings, self._typeface, self._stretch = drawings, QtTypeface(family), stretch
         servers, self._start = stretch.history.start.hosts, stretch.moment(stretch.start.count)
         self._room = LogsRoom(size[0], max(size[1], 20 * len(servers) + 60))
         self._table: LogsTable | None = None
@@ -205,9 +205,7 @@ class LogTracks:
         return self._drawings.known(key) or self._drawings.symbol(
             key,
             Box(-2, -2, wide + 4, high + 4),
-            lambda p, theme: paint_primitives(
-                p, draw_look(look, Box(0, 0, wide, high), theme, QtTypeface(self._family))
-            ),
+            lambda theme: draw_look(look, Box(0, 0, wide, high), theme, self._typeface),
             about,
             # The tiles of all terms with the same color can share a drawing.
             (replace(look, term=first_with_color(look.term)), str(look.term))

@@ -173,7 +173,7 @@ class MessageTracks:
             self._symbols.number(shape),
             token.is_routine and not token.is_held,
             None if token.outline == "lost" else self._symbols.spot(shapes.arrowhead(sign)),
-            *(tuple([(pen.color().name(), round(pen.widthF(), 2)) for pen in two]) for two in pens),
+            *(tuple([(pen.color, round(pen.width, 2)) for pen in two]) for two in pens),
             (look.source, look.target, look.shape, ASKERS.get(look.shape), look.lane.length),
             (token.is_held, look.is_cut, look.is_news),
             tuple([nose_color(token, theme) for theme in THEMES]),

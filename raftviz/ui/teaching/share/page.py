@@ -42,15 +42,20 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.parsing.markdown import markdown, without_markup
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, ShareError
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.widgets.pixmap_cache import NoCache
+from raftviz.ui.base.theme.primitive_painter import QtTypeface
+from raftviz.ui.base.theme.primitives import (
+    Drawing,
+)
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.layout import stage_layout
+from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.model.motion import REST_MS
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.scene import TimelinePicture
 from raftviz.ui.teaching.help import legend_samples, ring_samples
 from raftviz.ui.teaching.help.legend_model import LEGEND, LegendRow
-from raftviz.ui.teaching.help.legend_panel import paint_chart_sample
+from raftviz.ui.teaching.help.legend_panel import paint_timeline_sample
 from raftviz.ui.teaching.share.chart_tracks import ChartSymbols, timelines
 from raftviz.ui.teaching.share.drawings import THEMES, Drawings, Table
 from raftviz.ui.teaching.share.sentence_tracks import SentenceTracks
@@ -242,9 +247,17 @@ class PageExport:
                 yield row.title, row.words, spots, box[2:]
 
     def _chart_sample(self, sample: legend_samples.LogsSample | TimelinePicture, box: Box) -> int:
-        return self._charts.number(
-            id(sample), box, lambda p, style: paint_chart_sample(p, sample, style, NoCache())
-        )
+        if isinstance(sample, TimelinePicture):
+            return self._charts.number(
+                id(sample), box, lambda p, style: paint_timeline_sample(p, sample, style)
+            )
+        typeface = QtTypeface(self._charts.style.font.family())
+
+        def draw(theme: Theme) -> Drawing:
+            for piece in sample:
+                yield from draw_look(piece.look, piece.box, theme, typeface)
+
+        return self._drawings.symbol(id(sample), box, draw)
 
 
 def _session(run: SharedRun) -> Session:

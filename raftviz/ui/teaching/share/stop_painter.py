@@ -29,7 +29,7 @@ from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.ring.message_data import Tokens
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.scene import cluster_picture
-from raftviz.ui.stage.ring.shapes import paint_diagram
+from raftviz.ui.stage.ring.shape_painter import paint_diagram
 from raftviz.ui.teaching.share.figure_painter import paint_figure_and_texts
 from raftviz.ui.teaching.share.slide_text_column import TextColumn, TextPart
 

@@ -20,6 +20,7 @@ from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring import sprites as atlas
 from raftviz.ui.stage.ring.painter import Painter
 from raftviz.ui.stage.ring.picture import Marks
+from raftviz.ui.stage.ring.shape_painter import paint_placed
 from raftviz.ui.stage.ring.sprites import Arcs, Atlas, TokenLayer, draw_fragments
 from raftviz.ui.stage.ring.symbol_data import ServerFace, ServerSign
 from tests.ui.worlds import candidate, election_world, picture, quiet_world, step_until, world
@@ -163,7 +164,7 @@ def test_a_long_name_stays_on_its_server(radius: int) -> None:
     face = ServerFace("raft-node-europe-west-12", 1, "follower", Status.UP, radius, 13)
     image = new_image(300, 100, 1.0)
     with QPainter(image) as p:
-        shapes.paint_placed(p, shapes.server(ServerSign(1, face, 150, 50)), LIGHT, "")
+        paint_placed(p, shapes.server(ServerSign(1, face, 150, 50)), LIGHT, "")
     columns = np.flatnonzero(red_green_difference(image, new_image(300, 100, 1.0)).any(axis=0))
     assert columns[-1] - columns[0] <= 2 * radius + 4
 
@@ -187,7 +188,7 @@ def test_a_timer_arc_made_of_sprites_equals_an_arc_drawn_by_qt(left: float, rati
         draw_fragments(p, array("d", values), used.pixmap)
     with QPainter(drawn) as p:
         p.setRenderHint(QPainter.RenderHint.Antialiasing)
-        shapes.paint_placed(p, (shapes.timer(face, left)[1], 80, 80), LIGHT, "")
+        paint_placed(p, (shapes.timer(face, left)[1], 80, 80), LIGHT, "")
     # Ignore both ends of the arc: the start is round, and a disc covers the end.
     turn = 2 * pi * left
     ends = [(80 + ARC_RADIUS * sin(turn), 80 - ARC_RADIUS * cos(turn)), (80, 80 - ARC_RADIUS)]

@@ -8,7 +8,6 @@ from pathlib import Path
 import attrs
 import numpy as np
 import pytest
-from PySide6.QtCore import QPointF
 from PySide6.QtGui import QGuiApplication, QImage
 from PySide6.QtWidgets import QApplication
 
@@ -25,6 +24,7 @@ from raftviz.resources import asset_path
 from raftviz.teaching.lessons.blocks import Notes
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.sharing import shared_run
+from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.stage.ring import glyphs
 from raftviz.ui.teaching.share import saving
 from raftviz.ui.teaching.share.dialog import ExportDialog
@@ -146,7 +146,8 @@ class TestContents:
 
     @pytest.mark.slow
     def test_a_symbol_that_changes_in_the_window_changes_in_the_page(self, out, monkeypatch):
-        monkeypatch.setattr(glyphs, "server", lambda p, *_: p.drawText(QPointF(), "new symbol"))
+        label = QtTypeface("").around("new symbol", (0, 0), 12, "#000000")
+        monkeypatch.setattr(glyphs, "server", lambda *_: [label])
         assert "new symbol" in everything_in(write_page(out, whole(crash(), 0, ms(20))))
 
     @pytest.mark.parametrize("name", ["page.js", "page.css"])

@@ -13,6 +13,9 @@ from raftviz.files.startup_document import open_session
 from raftviz.raft.reasons import ALREADY_DURABLE
 from raftviz.system.generators import result_of
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import (
+    Label,
+)
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.model import logs_table
@@ -130,6 +133,10 @@ class Keys(Drawings):
         return len(self.keys) - 1
 
 
+def labeled(text: str) -> list[Label]:
+    return [Label(text, 0, 0, 9, "#000000", "", 12, bold=False)]
+
+
 def stage_data(stretch, drawings, areas=AREAS):
     tracks = StageTracks(drawings, "", stretch, areas, TEXT_SCALE)
     result_of(tracks.noting(stretch.moments(), {}))
@@ -170,7 +177,10 @@ def ring_of_window(frame):
         lane = tuple(round(at, 1) for at in look.lane)
         messages.append(((lane, look.token, *faces), way.part(time_us)))
     return (
-        [(shape.key, round(x, 1), round(y, 1)) for shape, x, y in placed],
+        [
+            (shape.key, round(x - shape.center[0], 1), round(y - shape.center[1], 1))
+            for shape, x, y in placed
+        ],
         pytest.approx([sign.timer for sign in picture.servers]),
         [(look, pytest.approx(part, abs=0.002)) for look, part in sorted(messages, key=repr)],
     )
@@ -219,7 +229,7 @@ def test_symbols_that_differ_only_in_digits_are_painted_once(words, is_shared):
         drawings.symbol(
             text,
             Box(0, 0, 9, 9),
-            lambda p, _, text=text: (painted.add(text), p.drawText(0, 0, text)),
+            lambda _, text=text: painted.add(text) or labeled(text),
         )
     assert (words not in painted) == is_shared
     assert drawings.data["symbols"][-1][-1] == ({"12": "34"} if is_shared else None)
@@ -229,9 +239,7 @@ def test_symbols_that_differ_only_in_digits_are_painted_once(words, is_shared):
 def test_shortened_texts_share_a_drawing_if_their_visible_digits_are_equal(words, is_shared):
     drawings = Drawings()
     for text in ("x=112", words):
-        drawings.symbol(
-            text, Box(0, 0, 9, 9), lambda p, _, text=text: p.drawText(0, 0, f"{text[:3]}…")
-        )
+        drawings.symbol(text, Box(0, 0, 9, 9), lambda _, text=text: labeled(f"{text[:3]}…"))
     assert (drawings.data["symbols"][-1][-1] is not None) == is_shared
     assert written(drawings, 2) == [f"{words[:3]}…"]
 
@@ -239,16 +247,14 @@ def test_shortened_texts_share_a_drawing_if_their_visible_digits_are_equal(words
 def test_a_symbol_is_painted_again_if_a_number_has_two_meanings():
     drawings = Drawings()
     for text in ("x=2", "x=3"):
-        drawings.symbol(
-            text, Box(0, 0, 9, 9), lambda p, _, text=text: p.drawText(0, 0, f"t2 {text}")
-        )
+        drawings.symbol(text, Box(0, 0, 9, 9), lambda _, text=text: labeled(f"t2 {text}"))
     assert "t2 x=3" in str(drawings.data["parts"])
 
 
 def test_a_number_that_is_not_painted_does_not_replace_an_equal_term():
     drawings = Drawings()
     for command in ("x=1", "x=2", "x=3"):
-        drawings.symbol((1, command), Box(0, 0, 9, 9), lambda p, _: p.drawText(0, 0, "t1"))
+        drawings.symbol((1, command), Box(0, 0, 9, 9), lambda _: labeled("t1"))
     assert all("1" not in (symbol[-1] or {}) for symbol in drawings.data["symbols"][1:])
 
 

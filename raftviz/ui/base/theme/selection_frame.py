@@ -1,0 +1,18 @@
+"""Draws the frame around a selected object."""
+
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitives import (
+    Drawing,
+    Figure,
+    Stroke,
+    rounded,
+)
+from raftviz.ui.base.theme.theme import Theme
+
+
+def selection_frame(box: Box, theme: Theme, *, round_ends: bool) -> Drawing:
+    """Draw the frame. ``box`` is the outline of the object."""
+    for gap, color, width in ((1.5, theme.surface, 3.0), (3.5, theme.text, 2.0 * theme.stroke)):
+        ring = box.grown(gap, gap)
+        corner = min(ring.w, ring.h) / 2 if round_ends else 4 + gap
+        yield Figure(rounded(ring, corner), Stroke(color, width))
