@@ -12,7 +12,7 @@ import numpy as np
 import pytest
 from PIL import Image, ImageFilter
 from PySide6.QtCore import QBuffer
-from PySide6.QtGui import QImage
+from PySide6.QtGui import QFont, QImage
 from selenium.webdriver import ActionChains, Keys
 from selenium.webdriver.common.actions.action_builder import ActionBuilder
 from selenium.webdriver.common.actions.pointer_input import PointerInput
@@ -55,6 +55,15 @@ at 1000ms pause S2
 at 1100ms restart S4
 at 1200ms
 """
+
+
+@pytest.fixture(scope="module", autouse=True)
+def font_of_pages(qapp) -> Iterator[None]:
+    """Give the window the font that pages prefer, so that their letters can be compared."""
+    usual = qapp.font()
+    qapp.setFont(QFont("DejaVu Sans", usual.pointSize()))
+    yield
+    qapp.setFont(usual)
 
 
 @pytest.fixture(scope="module", params=BROWSERS)
@@ -188,8 +197,7 @@ def different_pixels(*images: Image.Image) -> int:
 def shows(browser: Browser, frame: StageFrame, theme=LIGHT) -> tuple[bool, bool]:
     """Return whether the ring and the logs of the page look like those of the window."""
     ring, table = (different_pixels(*both(browser, frame, theme)) for both in (diagrams, logs))
-    # The logs have far more letters, and each program places them in its own way.
-    return ring < 20, table < 150
+    return ring == 0, table == 0
 
 
 @pytest.mark.parametrize("theme", [LIGHT, DARK], ids=["light", "dark"])
