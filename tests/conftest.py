@@ -4,6 +4,7 @@ import ctypes
 import gc
 import multiprocessing
 import os
+import shutil
 from collections.abc import Iterator
 from contextlib import chdir
 from itertools import count
@@ -28,6 +29,7 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 from shiboken6 import Shiboken
 
+from raftviz.resources import DATA_VARIABLE, asset_path
 from raftviz.system import process_context
 from raftviz.system.platforms import IS_WINDOWS
 from raftviz.ui.qapplication import prepare_fonts
@@ -159,6 +161,19 @@ def shipped() -> Iterator[None]:
     """Let the test see the lessons that come with raftviz instead of the sample course."""
     with shipped_course():
         yield
+
+
+@pytest.fixture(scope="session")
+def first_edition_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = tmp_path_factory.mktemp("first-edition")
+    shutil.unpack_archive(asset_path("progress", "first-edition.zip"), folder)
+    return folder
+
+
+@pytest.fixture
+def first_edition_course(first_edition_folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let the test see the lessons on which students of the first releases have worked."""
+    monkeypatch.setenv(DATA_VARIABLE, os.fspath(first_edition_folder))
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -1,14 +1,13 @@
 """The lessons that tests see.
 
-Many tests use a lesson only as material, and know its steps and answers. So raftviz sees a sample course, which has
-fixed texts for the lessons 1 to 18 and for the class plan. These are the texts of an earlier release. Tests of what
-students really get use the fixture ``shipped``, and must not depend on a certain step.
+Many tests use a lesson only as material, and know its steps and answers. So raftviz sees a sample course, in which
+the small files in ``SAMPLES`` replace those with the same names. Tests of what students really get use the fixture
+``shipped``, and must not name a step of the lessons 1 to 18.
 """
 
 import atexit
 import os
 import shutil
-import zipfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import cache
@@ -20,7 +19,7 @@ import pytest
 from raftviz.resources import DATA_VARIABLE
 from raftviz.teaching.lessons.catalog import LessonFile, all_lessons
 
-SAMPLES = Path(__file__).parent / "files" / "sample-course.zip"
+SAMPLES = Path(__file__).parent / "files" / "sample-course"
 
 _CLONE = Path(__file__).resolve().parent.parent
 
@@ -30,8 +29,7 @@ def use_sample_course() -> None:
     folder = Path(mkdtemp(prefix="raftviz-course-")).resolve()
     atexit.register(shutil.rmtree, folder, ignore_errors=True)
     shutil.copytree(_CLONE / "lessons", folder / "lessons")
-    with zipfile.ZipFile(SAMPLES) as archive:
-        archive.extractall(folder / "lessons")
+    shutil.copytree(SAMPLES, folder / "lessons", dirs_exist_ok=True)
     os.environ[DATA_VARIABLE] = str(folder)
 
 

@@ -11,8 +11,8 @@ from tests.ui.teaching.share.pages import write_page
 # ruff: noqa: F811 - the arguments of tests name the imported fixtures
 
 
-def test_a_deciding_reader_sees_neither_the_past_nor_the_network(qapp, shipped, browser, tmp_path):
-    lesson = read_file(find_lesson("replicating-a-command"))
+def test_a_deciding_reader_sees_neither_the_past_nor_the_network(qapp, browser, tmp_path):
+    lesson = read_file(find_lesson("a-leader-falls"))
     at = next(at for at, step in enumerate(lesson.steps) if [*step.all(DecisionQuestion)])
     browser.open(write_page(tmp_path / "page.html", shared_step(lesson, at)))
     browser.press(Keys.END)

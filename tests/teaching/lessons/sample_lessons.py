@@ -29,6 +29,18 @@ def start_lesson(body: str, head: str = HEAD) -> LessonRun:
     return LessonRun(lesson(body, head))
 
 
+def lesson_file(folder: Path, body: str, head: str = HEAD) -> str:
+    """Write a lesson with these steps, and return the path by which a window opens it."""
+    path = folder / "test.md"
+    path.write_text(head + body, encoding="utf-8")
+    return str(path)
+
+
+def watching(settings: str) -> str:
+    """Return a step that has only a sentence and a ``{watch}`` with these settings."""
+    return f"\n# Look\n\nLook at the cluster.\n\n```{{watch}}\n{settings}\n```\n"
+
+
 def shipped_ids(name: str) -> LessonIds:
     """Return the ids of an included lesson, without its questions."""
     return next(glance.ids for glance in shipped_summaries() if glance.name == name)

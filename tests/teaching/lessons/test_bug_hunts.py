@@ -1,6 +1,7 @@
 """Lessons in which each student must find one of several bugs."""
 
 from collections import Counter
+from functools import cache
 
 import pytest
 
@@ -19,7 +20,8 @@ from raftviz.raft.rules import RULES
 from raftviz.raft.server import Persistent, Server
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.checker import NEEDS_NO_BUG, check_lesson
-from raftviz.teaching.lessons.catalog import LessonFile, all_lessons
+from raftviz.teaching.lessons.catalog import LessonFile
+from raftviz.teaching.lessons.editions import archived_text
 from raftviz.teaching.lessons.hidden_variants import (
     draw_number,
     explained_variants,
@@ -32,6 +34,7 @@ from raftviz.teaching.lessons.running.replays import REPAIRED
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.source import read_bytes
 from tests.as_text import as_text
+from tests.course import shipped_lessons
 
 HEAD = """---
 title: Two leaders
@@ -116,8 +119,14 @@ def solved(draw: int = 0) -> LessonRun:
     return run
 
 
-SHIPPED = [found for found in all_lessons() if found.lesson and found.lesson.candidates]
-EXPLAINED = explained_variants(found.lesson for found in all_lessons() if found.lesson)
+SHIPPED = [found for found in shipped_lessons() if found.lesson and found.lesson.candidates]
+
+
+@cache
+def explained_bugs() -> frozenset[str]:
+    """Return the bugs that the first edition explains. It leaves each hunt an unexplained bug."""
+    texts = {found.name: archived_text("first", found.name) for found in shipped_lessons()}
+    return explained_variants(read_lesson(text, name) for name, text in texts.items() if text)
 
 
 class TestDraws:
@@ -138,7 +147,8 @@ class TestDraws:
         assert hunt(draw_number("Ada", lesson, found)).hidden_variant == found[0]
 
     def test_guided_lessons_and_challenges_explain_bugs(self) -> None:
-        assert {"no_sessions", "last_index_off_by_one", "votes_counted_not_set"} <= EXPLAINED
+        explained = explained_variants(found.lesson for found in shipped_lessons())
+        assert {"no_sessions", "last_index_off_by_one", "votes_counted_not_set"} <= explained
         assert explained_variants([hunt()]) == frozenset()
 
     def test_a_student_gets_a_bug_even_if_all_bugs_are_explained(self) -> None:
@@ -148,13 +158,15 @@ class TestDraws:
     def test_every_student_gets_the_unexplained_bugs_first(self, file: LessonFile) -> None:
         assert file.lesson is not None
         bugs = file.lesson.candidates
-        unexplained = {*bugs} - EXPLAINED
+        unexplained = {*bugs} - explained_bugs()
         assert unexplained
         first = Counter[str]()
         for student in range(200):
             found: list[str] = []
             for _ in bugs:
-                found.append(bugs[draw_number(f"student {student}", file.lesson, found, EXPLAINED)])
+                found.append(
+                    bugs[draw_number(f"student {student}", file.lesson, found, explained_bugs())]
+                )
             assert {*found[: len(unexplained)]} == unexplained
             assert {*found} == {*bugs}
             first[found[0]] += 1

@@ -18,10 +18,48 @@ from raftviz.raft.reasons import HOLD_COMMIT
 from raftviz.teaching.lessons.catalog import LessonFile, find_lesson, read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
+from tests.teaching.lessons.sample_lessons import start_lesson
+
+LATE_FOLLOWER_HEAD = """---
+title: A follower returns
+servers: 5
+seed: 3
+cluster: no_op=off heartbeat=100ms client_timeout=10s
+start: |
+  crash S4
+  crash S5
+  timeout S1
+  until leader == S1 within 1s
+  request x=1 to S1
+  run 300ms
+  timeout S2
+  until leader == S2 and following == 2 and messages == 0 within 1s
+  latency 60ms on S2 <-> S1
+  latency 60ms on S2 <-> S3
+---
+"""
+
+LATE_FOLLOWER = """
+# S4 returns
+
+```{do}
+restart S4
+request w=4 to S2 from C1
+deliver ClientRequest C1 -> S2
+```
+
+```{until} Let S4 store w=4.
+has(S4, "w=4")
+```
+
+```{solution}
+until has(S4, "w=4") within 1s
+```
+"""
 
 
 def step_of(name: str, step: str) -> LessonRun:
-    """Return a shipped lesson at the beginning of the step with this id."""
+    """Return a lesson at the beginning of the step with this id."""
     run = LessonRun(read_file(find_lesson(name, step=step)))
     run.go(run.lesson.ids.steps.index(step))
     return run
@@ -108,7 +146,7 @@ def test_the_sentence_does_not_deny_the_commit_of_an_earlier_leader(
 
 
 def test_a_late_response_names_its_command() -> None:
-    run = step_of("what-is-committed", "the-rule")
+    run = step_of("what-is-committed", "a-new-command")
     run.solve(run.current.step)
     moment = run.session.moment
     words = [message_words(moment, flight) for flight in moment.state.flights.values()]
@@ -132,7 +170,7 @@ def test_a_read_is_stale_only_if_a_condition_is_missing(step: str, written: str,
 
 
 def test_the_sentence_tells_that_a_follower_rejects_the_own_command_and_then_catches_up() -> None:
-    run = step_of("replicating-a-command", "all-the-same-in-the-end")
+    run = start_lesson(LATE_FOLLOWER, LATE_FOLLOWER_HEAD)
     run.solve(run.current.step)
     session = run.session
     told = session.milestones.told_between(session.branch, 0, session.count)

@@ -17,6 +17,7 @@ from raftviz.ui.shell.docks import resize_docks, save_state
 from raftviz.ui.shell.layout_repair import MOVED_PANELS
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.shell.window_parts import first_size
+from tests.teaching.lessons.sample_lessons import CRASH, FIVE, lesson_file, watching
 from tests.ui.user import Person
 
 SCREENS = [(1600, 1000), (1366, 768), (1280, 720), (1024, 768)]
@@ -336,14 +337,14 @@ def test_the_stage_has_half_of_the_window_in_a_lesson_with_all_tools(
 
 
 @pytest.mark.slow
-def test_the_state_machines_of_five_servers_fit_below_the_stage_in_a_lesson(person: Person) -> None:
+def test_the_state_machines_of_five_servers_fit_below_the_stage_in_a_lesson(
+    person: Person, tmp_path: Path
+) -> None:
     window = person.window
     window.resize(1280, 720)
-    assert window.lessons.open("changing-members")
-    for step in range(len(window.lessons.run.lesson.ids.steps)):
-        window.lessons.steps.go(step)
-        if "state-machines" in shown_sizes(window):
-            break
+    steps = CRASH + "```{do}\nrequest x=1\nrun 2s\n```\n" + watching("panels: state-machines")
+    assert window.lessons.open(lesson_file(tmp_path, steps, FIVE))
+    window.lessons.steps.go(1)
     person.wait(1)
     settle()
     table = window.docks["state-machines"].findChild(QTableView)

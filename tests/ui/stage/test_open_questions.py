@@ -18,7 +18,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.system.generators import result_of
 from raftviz.teaching.homework.own_question import question_lesson
 from raftviz.teaching.lessons.blocks import ViewDirective
-from raftviz.teaching.lessons.catalog import find_lesson, read_file
+from raftviz.teaching.lessons.catalog import read_file
 from raftviz.teaching.lessons.final_test.generator import final_test
 from raftviz.teaching.lessons.final_test.question import RoundQuestion
 from raftviz.teaching.lessons.model import Lesson
@@ -42,6 +42,7 @@ from raftviz.ui.stage.ring.screen_reader_text import summary
 from tests.core.session.stories import shipped as played
 from tests.course import shipped_lessons
 from tests.random_runs import runs
+from tests.teaching.lessons.sample_lessons import start_lesson, watching
 from tests.ui.teaching.share.pages import block_of, write_page
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped", "qapp")]
@@ -66,6 +67,26 @@ title: Figure 8
   - [x] No
   ```
 """
+
+KNOWN_COMMIT = """
+# A commit
+
+```{do}
+request x=1 to S1
+until committed("x=1") within 1s
+```
+
+```{watch}
+show: commits
+```
+
+```{point} Click every server that has executed x=1.
+servers: all
+where: value(it, "x") == "1"
+```
+"""
+
+ONE_SERVER = "hide: other_servers, terms, votes, commits, roles, timers, heartbeats"
 
 CONCLUSION = re.compile(
     r"\bcommit(ted|s)?\b(?! index)|majority|violat|overwr|deleted|\b(cannot|will|safe)\b|would (be )?los"
@@ -246,15 +267,13 @@ def test_the_conclusions_return_with_the_answer() -> None:
 
 
 def test_a_step_can_keep_the_commits_for_its_question() -> None:
-    lesson = read_file(find_lesson("replicating-a-command"))
-    run = LessonRun(lesson)
-    run.go(lesson.ids.step_index("committed"))
+    run = start_lesson(KNOWN_COMMIT)
     assert run.secrecy.shows_only_facts
     assert any(isinstance(piece.look, BandLook) for piece in drawn_logs(run.session.moment))
 
 
 def test_no_text_names_a_server_that_the_stage_hides() -> None:
-    moment = LessonRun(read_file(find_lesson("why-agree"))).session.moment
+    moment = start_lesson(watching(ONE_SERVER)).session.moment
     assert "other_servers" not in moment.secrecy.details
     with_terms = attrs.evolve(moment, secrecy=attrs.evolve(moment.secrecy, hides_terms=False))
     texts = [

@@ -101,6 +101,7 @@ def test_an_untouched_test_has_the_chosen_number_of_questions():
     ("topic", "chapters"),
     [("elections", 1), ("terms", 1), ("replication", 2), ("commit", 3), ("persistence", 3)],
 )
+@pytest.mark.usefixtures("shipped")
 def test_a_topic_needs_no_lesson_of_a_later_chapter(topic, chapters, is_practice):
     chapter_of = {lesson.name: lesson.part for lesson in shipped_summaries()}
     number = new_selection((topic,), 8, is_practice=is_practice).numbers[0]

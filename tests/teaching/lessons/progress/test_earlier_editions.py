@@ -1,7 +1,6 @@
 """Links, progress and answers from earlier releases fit the lessons that come with raftviz today."""
 
 import json
-import zipfile
 from functools import cache
 from pathlib import Path
 
@@ -11,9 +10,9 @@ from raftviz.resources import asset_path
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.lessons.catalog import find_lesson, names_of, read_file
-from raftviz.teaching.lessons.editions import first_edition, first_steps
+from raftviz.teaching.lessons.editions import ARCHIVED, archived_text, first_steps
 from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.parsing.outline import lesson_summary, name_of
+from raftviz.teaching.lessons.parsing.outline import lesson_summary
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.class_report import class_report
 from raftviz.teaching.lessons.progress.evidence import LessonMove
@@ -24,7 +23,7 @@ from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.practice.schedule import standings
 from raftviz.ui.teaching.home.course import Course, CourseItem
-from tests.course import SAMPLES, shipped_lessons
+from tests.course import shipped_lessons
 
 pytestmark = pytest.mark.usefixtures("shipped")
 
@@ -32,19 +31,15 @@ TODAY = {
     lesson_file.name: lesson_file.lesson for lesson_file in shipped_lessons() if lesson_file.lesson
 }
 
-TEXTS = {
-    name_of(Path(file.name)): file.read_text(encoding="utf-8")
-    for file in zipfile.Path(SAMPLES).iterdir()
-    if file.name[0].isdigit()
-}
-"""The lessons 1 to 18 of a release after the first edition."""
+TEXTS = {name: archived_text("first", name) for name in [*TODAY][:18]}
+"""The first edition of the lessons 1 to 18."""
 
 STEPS = {name: lesson_summary(Path(name), text).ids.steps for name, text in TEXTS.items()}
 
 
 @cache
 def earlier(name: str) -> list[Lesson]:
-    return [read_lesson(text, name) for text in (first_edition(name)[1], TEXTS[name])]
+    return [read_lesson(archived_text(edition, name), name) for edition in ARCHIVED]
 
 
 def questions(lesson: Lesson) -> dict[str, Question]:
@@ -68,9 +63,7 @@ def test_each_earlier_id_of_a_step_leads_to_a_step() -> None:
     """If a step is gone, add its id to the heading of another step."""
     version_2 = json.loads(asset_path("progress", "version-2.json").read_text(encoding="utf-8"))
     links = {f"{name}#{step}" for name, rows in version_2.items() for step, *_ in rows if step}
-    links |= {
-        f"{name}#{step}" for name in TODAY for step in (*first_steps(name), *STEPS.get(name, ()))
-    }
+    links |= {f"{name}#{step}" for name in TODAY for step in first_steps(name)}
     assert links - names_of(shipped_lessons()) == set()
 
 

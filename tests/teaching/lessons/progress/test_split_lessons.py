@@ -12,6 +12,8 @@ from raftviz.teaching.lessons.progress.student_progress import LessonProgress, P
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.slides import preparing
 
+pytestmark = pytest.mark.usefixtures("first_edition_course")
+
 LESSONS = {
     "reads": ("reads-with-read-index", "reads-with-leases"),
     "could-these-logs-exist": ("which-logs-can-exist", "build-the-logs"),

@@ -15,13 +15,14 @@ from raftviz.teaching.lessons.parsing.outline import LessonIds
 from raftviz.teaching.lessons.progress.evidence import Forfeit
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore, StudentNameError
+from tests.course import shipped_lessons
 from tests.system.test_text_rules import NAMES
 from tests.teaching.lessons.sample_lessons import make_version_4
 
 TERMS = LessonIds("terms", (), ("one", "two", "three"), {"first": (0, 12), "second": (0, 30)})
 VOTES = LessonIds("votes", (), ("one", "two"))
 
-LESSONS = [found.lesson.ids for found in all_lessons() if found.lesson is not None]
+LESSONS = [found.lesson.ids for found in shipped_lessons() if found.lesson is not None]
 VERSION_2 = json.loads(asset_path("progress", "version-2.json").read_text(encoding="utf-8"))
 LESSONS_OF_VERSION_2 = [
     lesson
@@ -197,10 +198,12 @@ class TestOlderFiles:
         assert others
         assert not any(ada.standing(lesson).steps for lesson in others)
 
+    @pytest.mark.slow
+    @pytest.mark.usefixtures("first_edition_course")
     def test_single_steps_of_old_files_keep_their_progress(self, old: Path) -> None:
         """In the old file, Bea has completed the first two steps of one lesson."""
         bea = ProgressStore(old, "Bea")
-        found = {lesson.name: bea.standing(lesson).steps for lesson in LESSONS}
+        found = {file.name: bea.standing(file.lesson.ids).steps for file in all_lessons()}
         first = VERSION_2["a-leader-falls"][:2]
         assert {name: steps for name, steps in found.items() if steps} == {
             "a-leader-falls": {step for step, *_ in first if step is not None}

@@ -67,9 +67,9 @@ def test_impossible_stops_are_refused(lines: tuple[str, ...]) -> None:
 
 @pytest.mark.slow
 def test_the_task_of_a_lesson_has_a_page_only_with_the_sentence_of_the_teacher() -> None:
-    slide = Slide(1, "", lesson="why-agree#does-anybody-notice")
+    slide = Slide(1, "", lesson="why-agree#the-leader-crashes")
     assert all(page.question for page in result(stop_pages("", prepared(slide))))
-    own = StopChoices(sentences={"does-anybody-notice 1": "Mine."}).directive
+    own = StopChoices(sentences={"the-leader-crashes 1": "Mine."}).directive
     assert (
         result(stop_pages("", prepared(attrs.evolve(slide, stops=own))))[0].text.strip() == "Mine."
     )

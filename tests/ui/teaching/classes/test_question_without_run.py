@@ -48,7 +48,7 @@ def test_the_projector_shows_the_stage_again_on_the_next_slide(
 ) -> None:
     plan = (
         ASSIGNMENT.replace("Week 3", "My class")
-        .replace("split-votes#two-and-two", "partitions")
+        .replace("split-votes#two-and-two", "a-leader-falls")
         .replace(" points:", " min:")
     )
     (tmp_path / "class.plan.md").write_text(plan.partition("- 5 min")[0], "utf-8")

@@ -32,8 +32,8 @@ def test_a_new_student_starts_with_the_first_lesson() -> None:
 @pytest.mark.parametrize("last_opened", ["", "mine.raft", "gone.md", "\0.md"])
 def test_a_begun_lesson_continues_after_other_files(last_opened: str) -> None:
     store = ProgressStore()
-    complete_steps(store, "partitions", 3)
-    assert suggested(store, last_opened) == ("partitions", 3)
+    complete_steps(store, "what-is-committed", 3)
+    assert suggested(store, last_opened) == ("what-is-committed", 3)
 
 
 def test_after_a_finished_lesson_the_next_one_follows() -> None:

@@ -22,7 +22,8 @@ from tests.ui.teaching.homework.test_homework import identify, open_item, shown
 from tests.ui.teaching.lessons.test_shipped_lessons import Student
 from tests.ui.user import Person, open_window
 
-pytestmark = pytest.mark.slow
+# The assignment embeds no lesson. So the catalog has its lessons only in the first edition.
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("first_edition_course")]
 
 ASSIGNMENT = """---
 title: Week 3

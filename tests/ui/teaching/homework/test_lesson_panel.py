@@ -9,7 +9,8 @@ from tests.ui.teaching.homework.test_homework import answer, click_show_me, open
 from tests.ui.teaching.lessons.test_shipped_lessons import Student
 from tests.ui.user import Person
 
-pytestmark = pytest.mark.slow
+# The assignment embeds no lesson. So the catalog has its lessons only in the first edition.
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("first_edition_course")]
 
 __all__ = ["person"]
 

@@ -12,17 +12,18 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.raft.variants import VARIANTS
-from raftviz.teaching.lessons.catalog import LessonFile, all_lessons
+from raftviz.teaching.lessons.catalog import LessonFile
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.question_card import PredictCard
+from tests.course import shipped_lessons
 from tests.teaching.lessons.progress.test_progress_in_hunts import guided_progress
-from tests.teaching.lessons.test_bug_hunts import BUGS, EXPLAINED, HEAD, QUESTIONS, TASK
+from tests.teaching.lessons.test_bug_hunts import BUGS, HEAD, QUESTIONS, TASK, explained_bugs
 from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow
 
-HUNTS = [found for found in all_lessons() if found.lesson and found.lesson.candidates]
+HUNTS = [found for found in shipped_lessons() if found.lesson and found.lesson.candidates]
 
 
 def told(person: Person) -> str:
@@ -53,6 +54,7 @@ def told(person: Person) -> str:
 
 
 @pytest.mark.parametrize("found", HUNTS, ids=[found.name for found in HUNTS])
+@pytest.mark.usefixtures("shipped")
 def test_nothing_names_the_bug_before_the_student_has_repaired_it(
     found: LessonFile, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -75,13 +77,14 @@ def test_nothing_names_the_bug_before_the_student_has_repaired_it(
             assert bug in told(person)
 
 
+@pytest.mark.usefixtures("first_edition_course")
 def test_the_window_first_hides_a_bug_that_no_lesson_explains(qtbot: QtBot) -> None:
     with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
         progress = person.window.lessons.progress
         for student in range(10):
             progress.store = ProgressStore(student=f"student {student}")
             for lesson in (found.lesson for found in HUNTS if found.lesson):
-                assert lesson.candidates[progress.draw_number(lesson)] not in EXPLAINED
+                assert lesson.candidates[progress.draw_number(lesson)] not in explained_bugs()
 
 
 def test_progress_from_a_guided_version_does_not_skip_the_hunt(qtbot: QtBot) -> None:

@@ -25,7 +25,14 @@ from raftviz.ui.teaching.lessons.handouts.handout import handout
 from raftviz.ui.teaching.lessons.panel import LessonPanel
 from raftviz.ui.teaching.lessons.question_card import YOUR_ANSWER, PredictCard
 from raftviz.ui.teaching.lessons.step_navigation import ALL_LESSONS
-from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
+from tests.teaching.lessons.sample_lessons import (
+    CRASH,
+    FIVE,
+    HEAD,
+    PREDICTION,
+    lesson_file,
+    watching,
+)
 from tests.ui.user import Person, SharedWindow, open_window
 
 pytestmark = pytest.mark.slow
@@ -752,14 +759,13 @@ def test_a_lesson_shows_the_logs_of_nine_servers_at_once(qtbot: QtBot, file: Pat
 
 @pytest.mark.parametrize("size", [(1600, 1000), (1280, 720)])
 def test_a_step_scrolls_the_logs_to_the_server_that_it_describes(
-    person: Person, size: tuple[int, int]
+    person: Person, tmp_path: Path, size: tuple[int, int]
 ) -> None:
     window = person.window
     window.resize(*size)
-    assert window.lessons.open("repairing-a-follower")
-    run = window.lessons.run
-    assert run is not None
-    window.lessons.steps.go(run.lesson.ids.steps.index("the-odd-one"))  # about S5, the last row
+    steps = CRASH + watching("panels: logs\nhighlight: S1, S5")
+    assert window.lessons.open(lesson_file(tmp_path, steps, FIVE))
+    window.lessons.steps.go(1)  # about S5, the last row
     QApplication.processEvents()
     grid = window.logs.grid
     assert 4 in grid.places.visible

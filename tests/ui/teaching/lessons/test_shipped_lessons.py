@@ -171,7 +171,6 @@ def test_next_waits_for_the_whole_measurement_of_the_right_graph(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     student = Student(person, "election-timeouts")
-    student.go_to("measure-many-elections")
     panel = person.window.panels["election-timeouts"].view
     assert isinstance(panel, FailoverView)
     monkeypatch.setattr(panel.job, "_begin", lambda ask: Measurement((ask[0], 1), InlinePool()))
@@ -213,36 +212,8 @@ def test_a_link_to_a_step_of_a_split_lesson_opens_this_step(person: Person) -> N
     assert Student(person).run.current.step.id == "clocks-that-drift"
 
 
-def test_a_step_about_next_index_selects_the_leader(person: Person) -> None:
-    student = Student(person, "repairing-a-follower")
-    student.go_to("the-arrow-goes-back")
-    assert person.window.controller.selected_server == person.leader().id
-    student.go_to("equal-up-to-there")
-    assert not person.window.controller.selected_server
-
-
-def test_playback_pauses_at_the_failed_election_before_the_next_leader(person: Person) -> None:
-    student = Student(person, "replicating-a-command")
-    student.go_to("committed")
-    assert student.answer(1) == 0
-    assert not student.run.current.is_done
-    student.wait()
-    assert student.run.current.is_done
-
-
-def test_playback_pauses_at_the_consistency_check_between_two_tasks(person: Person) -> None:
-    student = Student(person, "replicating-a-command")
-    student.go_to("patience")
-    student.press("3", "R")
-    student.wait()
-    assert person.state.hosts[3].server.log.last_index == 3
-    assert not student.run.current.is_done
-    student.wait()
-    assert student.run.current.is_done
-
-
 def test_the_stage_of_the_first_lesson_shows_no_terms_and_no_indexes(person: Person) -> None:
-    Student(person, "why-agree").go_to("three-servers-one-table")
+    Student(person, "why-agree").go_to("three-copies")
     person.press("C")
     while person.state.hosts[2].server.log.last_index < 2:
         person.press("Right")
@@ -254,19 +225,3 @@ def test_the_stage_of_the_first_lesson_shows_no_terms_and_no_indexes(person: Per
     assert "terms" not in table.details
     assert not any(row.body.pointers for row in table.rows)
     assert table.focus.check is None
-
-
-def test_playback_pauses_at_an_answer_although_a_task_follows(person: Person) -> None:
-    student = Student(person, "reads-with-read-index")
-    student.go_to("a-stale-read")
-    student.answer(0)
-    assert not person.session.playback.playing
-    assert not student.run.current.is_done
-
-
-def test_the_balance_is_the_first_column_of_the_state_machines(person: Person) -> None:
-    Student(person, "clients").go_to("a-lost-response")
-    person.wait(0.1)
-    table = person.window.panels["state-machines"].view.table
-    first = table.horizontalHeader().logicalIndex(0)
-    assert table.model().headerData(first, Qt.Orientation.Horizontal) == "count"

@@ -96,7 +96,7 @@ def test_each_student_has_a_standing_of_their_own(person: Person) -> None:
 
 
 def test_the_class_report_quotes_wrong_answers(person: Person) -> None:
-    lesson = read_file(find_lesson("partitions"))
+    lesson = read_file(find_lesson("split-votes"))
     question = lesson.steps[0].predictions[0]
     progress(person).answered(lesson.name, question.id, right=False, chosen="The third server")
     person.press("Ctrl+Alt+I")

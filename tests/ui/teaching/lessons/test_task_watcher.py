@@ -1,5 +1,7 @@
 """Tests of tasks that play by themselves, and of dead ends, in the window."""
 
+from pathlib import Path
+
 import pytest
 from PySide6.QtWidgets import QApplication
 
@@ -7,10 +9,28 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Partition
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.teaching.lessons.cards import TaskCard
+from tests.teaching.lessons.sample_lessons import FIVE, lesson_file
 from tests.ui.teaching.lessons.test_shipped_lessons import Student
 from tests.ui.user import SharedWindow
 
 pytestmark = pytest.mark.slow
+
+TWO_LEADERS = """
+# Two leaders
+
+```{until} Partition the network.
+partitioned
+```
+
+```{until} Let the servers elect a second leader.
+partitioned and leaders == 2
+```
+
+```{solution}
+partition leader
+until leaders == 2 within 5s
+```
+"""
 
 
 def at_step(window: SharedWindow, lesson: str, step: str) -> Student:
@@ -26,22 +46,24 @@ def look_ahead(student: Student) -> None:
 
 
 def test_the_main_button_plays_a_task_that_only_needs_time(shared_window: SharedWindow) -> None:
-    student = at_step(shared_window, "repairing-a-follower", "the-arrow-goes-back")
+    student = at_step(shared_window, "a-leader-falls", "a-candidate")
     student.place.buttons.on.click()
     student.person.wait(10)
     assert student.run.current.is_done
 
 
-def test_a_dead_end_is_undone_and_a_good_action_plays_on(shared_window: SharedWindow) -> None:
-    student = at_step(shared_window, "partitions", "create-two-leaders-yourself")
+def test_a_dead_end_is_undone_and_a_good_action_plays_on(
+    shared_window: SharedWindow, tmp_path: Path
+) -> None:
+    student = at_step(shared_window, lesson_file(tmp_path, TWO_LEADERS, FIVE), "two-leaders")
     controller = student.person.window.controller
-    controller.dispatch(Partition(((1,),)))
+    controller.dispatch(Partition(((2,),)))
     look_ahead(student)
     undo = student.place.findChildren(TaskCard)[-1].undo
     assert undo is not None
     student.person.wait(10)
     assert not controller.session.playback.playing
     undo.click()
-    controller.dispatch(Partition(((4,),)))
+    controller.dispatch(Partition(((1,),)))
     look_ahead(student)
     assert controller.session.playback.playing

@@ -46,7 +46,7 @@ def plain(page: str) -> str:
     return unescape(re.sub(r"<[^>]*>", "", page))
 
 
-def shipped(name: str) -> Lesson:
+def sample(name: str) -> Lesson:
     return read_file(find_lesson(name))
 
 
@@ -111,9 +111,9 @@ class TestThePage:
 
     @pytest.mark.slow
     def test_it_asks_for_numbers_and_servers_as_well(self) -> None:
-        read = shipped("repairing-a-follower")
+        read = sample("split-votes")
         assert "Your answer: ___" in handout(read)
-        assert "Correct answer: 8." in handout(read, answers=True)
+        assert "Correct answer: 2." in handout(read, answers=True)
 
     def test_links_are_words_and_strangers_words_are_no_markup(self) -> None:
         read = lesson("\n# <b>S</b>\n\nA [word](word:leader) & <script>x</script>.\n")
@@ -132,9 +132,9 @@ class TestThePage:
         assert "[none]" in page
 
     @pytest.mark.slow
-    @pytest.mark.parametrize("name", ["why-agree", "what-is-committed", "partitions"])
-    def test_each_question_of_a_shipped_lesson_has_an_answer(self, name: str) -> None:
-        read = shipped(name)
+    @pytest.mark.parametrize("name", ["why-agree", "what-is-committed", "split-votes"])
+    def test_each_question_of_a_lesson_has_an_answer(self, name: str) -> None:
+        read = sample(name)
         asked = sum(len(step.predictions) for step in read.steps)
         page = handout(read, answers=True)
         assert page.count("Correct answer:") == asked
@@ -219,7 +219,7 @@ class TestPictures:
     ) -> None:
         signs = []
         monkeypatch.setattr(drawing, "paint_diagram", lambda _, it, *__: signs.extend(it.islands))
-        handout(shipped("partitions"))
+        handout(sample("why-agree"))
         assert {sign.island.can_commit for sign in signs} == {None}
 
 
@@ -245,7 +245,7 @@ class TestAClassPlan:
         assert "overlap" in solutions
 
     def test_a_run_is_shown_where_its_question_is_asked(self, tmp_path: Path) -> None:
-        run = shared_step(shipped("a-leader-falls"), 1)
+        run = shared_step(sample("a-leader-falls"), 1)
         sheet, _ = self.written(tmp_path, HandoutPart("Run", run))
         assert "S1 has crashed" in sheet
 
