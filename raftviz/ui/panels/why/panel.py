@@ -111,8 +111,9 @@ class WhyView(IndexedView[CausalityIndex]):
         self.present.word_wanted.connect(self.word_wanted)
 
     def _fill(self) -> None:
-        self._back = _button("◀", "Back to the previous explanation", "Alt+Left", self.back)
-        self._forward = _button("▶", "Forward to the next explanation", "Alt+Right", self.forward)
+        back_key, forward_key = native_keys("Alt+Left"), native_keys("Alt+Right")
+        self._back = _button("◀", "Back to the previous explanation", back_key, self.back)
+        self._forward = _button("▶", "Forward to the next explanation", forward_key, self.forward)
         self.crumbs = linked_text()
         self.crumbs.setAccessibleName("Previous explanations")
         self.crumbs.linkActivated.connect(lambda place: self._go_to_place(int(place)))
@@ -439,6 +440,6 @@ def _flight(branch: Branch, subject: Subject) -> Flight | None:
 
 
 def _button(text: str, name: str, key: str, run: Callable[[], None]) -> QToolButton:
-    button = tool_button(text, tip=f"{name}   {native_keys(key)}", name=name)
+    button = tool_button(text, tip=f"{name}   {key}", name=name)
     button.clicked.connect(run)
     return button

@@ -1,10 +1,11 @@
 """The tile that shows a log entry."""
 
 import pytest
-from PySide6.QtCore import QRectF
 from PySide6.QtGui import QImage, QPainter
 
-from raftviz.ui.base.theme.entry_tile import TileLook, paint_tile
+from raftviz.ui.base.theme.entry_tile import TileLook, tile
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
 from raftviz.ui.base.theme.theme import LIGHT
 
 SIZES = [(46, 24), (32, 32), (52, 46)]
@@ -15,8 +16,8 @@ def painted(look, size):
     image = QImage(size[0] + 20, size[1] + 20, QImage.Format.Format_ARGB32)
     image.fill(0)
     with QPainter(image) as painter:
-        box = QRectF(10, 10, *size)
-        paint_tile(painter, box, look, LIGHT, painter.font().family())
+        typeface = QtTypeface(painter.font().family())
+        paint_primitives(painter, tile(Box(10, 10, *size), look, LIGHT, typeface))
     return image
 
 

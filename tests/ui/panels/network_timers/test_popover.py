@@ -252,7 +252,7 @@ def test_a_server_that_differs_has_a_badge_and_a_row_in_the_inspector(person):
     (note,) = person.window.canvas.picture.notes
     assert note.server == 2
     assert any("500" in line.text for line in note.lines)
-    assert any("500" in row.text for row in inspect_server(person.session.moment, 2).rows)
+    assert any("500" in str(row.text) for row in inspect_server(person.session.moment, 2).rows)
 
 
 def test_a_cluster_with_a_short_election_timeout_hardly_has_a_leader(person, popover):

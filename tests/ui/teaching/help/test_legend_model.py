@@ -23,7 +23,7 @@ KINDS = {kind for row in ROWS for kind in row.kinds}
 
 # Fields that are not symbols: ids, positions and texts.
 PLAIN = {
-    ServerFace: {"name", "radius", "font", "lines"},
+    ServerFace: {"name", "radius", "font", "lines", "shows_word"},
     ServerSign: {"id", "face", "x", "y", "words", "votes"},
     ClientSign: {"x", "y", "half", "font"},
     MessageFace: {"half_w", "half_h", "rows", "font"},
