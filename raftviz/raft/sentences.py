@@ -18,7 +18,8 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import lru_cache
 from typing import Literal, NamedTuple
 
-import attrs
+import msgspec
+from msgspec.structs import replace
 
 from raftviz.system.word_lists import with_joints
 
@@ -53,8 +54,8 @@ class Mention(NamedTuple):
     numbers: range | tuple[int, ...]
 
 
-@attrs.define(unsafe_hash=True)  # Phrases never change, but a frozen class takes longer to create.
-class Phrase:
+# A page creates phrases for each event. ``frequent_value`` cannot define a class that contains itself.
+class Phrase(msgspec.Struct, frozen=True, gc=False):
     """Words, a sentence, or several sentences. ``str`` returns the text.
 
     ``kind`` is the id of a reason or a milestone, or else the template. A phrase with an ``end`` is a sentence.
@@ -79,7 +80,7 @@ class Phrase:
         """Yield this phrase and all phrases inside it, in the order of the text."""
         yield self
         for part in self.parts:
-            if isinstance(part, Phrase):
+            if not isinstance(part, str):
                 yield from part.walk()
 
     def _named(self, kind: str) -> set[int]:
@@ -129,12 +130,12 @@ class Phrase:
         """This phrase without its last full stop, as a part of another sentence."""
         last = self.parts[-1] if self.parts else ""
         if self.end or isinstance(last, str):
-            return attrs.evolve(self, end="")
-        return attrs.evolve(self, parts=(*self.parts[:-1], last.clause))
+            return replace(self, end="")
+        return replace(self, parts=(*self.parts[:-1], last.clause))
 
     def of_kind(self, kind: str) -> "Phrase":
         """Return the same words with this ``kind``."""
-        return attrs.evolve(self, kind=kind)
+        return replace(self, kind=kind)
 
     def without(self, idea: Idea) -> "Phrase":
         """Omit an idea: each optional part that needs it, or else the sentence or the item of a list."""
@@ -147,14 +148,14 @@ class Phrase:
         is_lost = any(omitted) and (all(omitted) or not self.joint)
         if self.idea == idea or is_lost:
             return NOTHING_SAID if self.is_optional else None
-        return attrs.evolve(self, parts=tuple(filter(None, parts)))
+        return replace(self, parts=tuple(filter(None, parts)))
 
     def replaced(self, old: "Phrase", new: "Text") -> "Phrase":
         """Return this phrase with ``new`` in place of ``old``, which is a result of ``walk``."""
         if self is old:
             return as_phrase(new)
         parts = (part if isinstance(part, str) else part.replaced(old, new) for part in self.parts)
-        return attrs.evolve(self, parts=tuple(parts))
+        return replace(self, parts=tuple(parts))
 
 
 Text = str | Phrase
@@ -213,7 +214,7 @@ def capitalized(text: Text) -> Text:
     if not text or text.subject:
         return text
     first, *rest = filter(None, text.parts)
-    return attrs.evolve(text, parts=(capitalized(first), *rest))
+    return replace(text, parts=(capitalized(first), *rest))
 
 
 # Templates

@@ -2,14 +2,13 @@
 
 from collections.abc import Sequence
 
-import attrs
+from msgspec.structs import replace
 
 from raftviz.raft.addresses import standard_name
 from raftviz.raft.sentences import NAME, Phrase, Text, as_phrase
 
 
-@attrs.define(unsafe_hash=True)
-class JoinedClauses(Phrase):
+class JoinedClauses(Phrase, frozen=True):
     """A title that says the same as these complete ``clauses``."""
 
     clauses: tuple[Phrase, ...] = ()
@@ -47,4 +46,4 @@ def _predicate(clause: Phrase) -> Phrase:
     first, *rest = clause.parts
     assert isinstance(first, Phrase)
     parts = rest if first.kind == NAME else [_predicate(first), *rest]
-    return attrs.evolve(clause, parts=tuple(parts))
+    return replace(clause, parts=tuple(parts))
