@@ -21,9 +21,9 @@ TEXT = "raft 1\ncluster 3\n"
 ENDLESS_PROGRAM = """
 import sys
 from pathlib import Path
-from raftviz.files.backups import Backup
+from raftviz.files.backups import SessionBackup
 
-copies = Backup(Path(sys.argv[1]))
+copies = SessionBackup(Path(sys.argv[1]))
 number = 0
 while True:
     number += 1
@@ -35,7 +35,7 @@ while True:
 KILLED_PROGRAM = """
 import os, sys
 from pathlib import Path
-from raftviz.files.backups import Backup
+from raftviz.files.backups import SessionBackup
 
 left = int(sys.argv[2])
 
@@ -46,7 +46,7 @@ def watch(event, arguments):
         if not left:
             os.kill(os.getpid(), 9)
 
-copies = Backup(Path(sys.argv[1]))
+copies = SessionBackup(Path(sys.argv[1]))
 sys.addaudithook(watch)
 for number in (1, 2):
     copies.keep(f"raft 1\\n{number}\\nend\\n", Path("/somewhere/mine.raft"))

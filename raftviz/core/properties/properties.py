@@ -232,7 +232,7 @@ class Violation:
     branch: int
     event: int
     time_us: int
-    account: Phrase = attrs.field(converter=as_phrase)
+    account: Phrase = attrs.field(converter=as_phrase, eq=str)
     servers: frozenset[int]
     earlier: int = -1
     index: int = 0
