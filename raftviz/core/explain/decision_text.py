@@ -241,13 +241,19 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
                 _copies_text(me.id, role),
             )
         )
-    elif decision.name in (d.DELETE, d.COMMIT):
-        facts.append(say("You accept the request."))
+    return *facts, *premises(decision)
+
+
+def premises(decision: OpenDecision) -> tuple[Phrase, ...]:
+    """Return what the server has already decided about the message. No picture shows this."""
+    is_leader = isinstance(decision.server.role, Leader)
+    if decision.name == d.DELETE or (decision.name == d.COMMIT and not is_leader):
+        return (say("You accept the request."),)
     if decision.name == d.SAVE:
         is_vote = isinstance(decision.flight.message, RequestVoteRequest)
         deed = say("decide about the <vote>") if is_vote else "handle the request"
-        facts.append(say("You {deed} as Raft does.", deed=deed))
-    return (*facts,)
+        return (say("You {deed} as Raft does.", deed=deed),)
+    return ()
 
 
 def _last_entry_text(server: Server) -> Phrase:

@@ -38,7 +38,9 @@ def as_seen(moment: Moment) -> Moment:
         # The message waits for the decision in the middle of its lane.
         ends = flight.source, flight.target
         flights[flight.id] = Flight(flight.id, *ends, flight.message, -1, now, NEVER, progress=0.5)
-    start = State(now, hosts, {}, Network(moment.history.start.network.quality), flights)
+    quality = moment.history.start.network.quality
+    network = Network(quality, is_whiteboard=moment.network.is_whiteboard)
+    start = State(now, hosts, {}, network, flights)
     history = History(moment.history.settings, start, commits=CommitHistory([me]))
     history.root.begin_with(flights)
     details = USUAL_DETAILS | (secrecy.details & {"disks", "snapshots"})

@@ -1,6 +1,7 @@
 """The widget that shows the ring of servers and their logs side by side."""
 
 from collections.abc import Iterable
+from typing import TYPE_CHECKING
 
 import attrs
 from PySide6.QtCore import QRectF, QSize, QVariantAnimation
@@ -28,6 +29,9 @@ from raftviz.ui.stage.model.state import StageState, stage_state
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 from raftviz.ui.stage.switch_glide import SwitchGlide
 
+if TYPE_CHECKING:
+    from raftviz.ui.stage.answer_buttons import AnswerButtons
+
 
 class Stage(QWidget):
     """Shows the servers, the messages and the logs of one branch at one time."""
@@ -53,7 +57,7 @@ class Stage(QWidget):
         self._rest = QVariantAnimation(self, startValue=0.0, endValue=1.0, duration=REST_MS)
         self._rest.valueChanged.connect(self._show_frame)
         self._rest.finished.connect(self._settle)
-        self.answer_buttons: QWidget | None = None
+        self.answer_buttons: AnswerButtons | None = None
         self.canvas, self.logs = ClusterCanvas(), LogsView()
         for part in (self.canvas, self.logs):
             part.setParent(self)
@@ -155,6 +159,8 @@ class Stage(QWidget):
             )
         self.canvas.show_frame(frame)
         self.logs.show_frame(frame)
+        if self.logs.answers.question and (before is None or before.state is not frame.state):
+            self._place_parts()
 
     def _switch(self, frame: StageFrame, *, glides: bool) -> None:
         """Change between the ring with its logs and the whiteboard."""
@@ -208,11 +214,12 @@ class Stage(QWidget):
     def set_question(self, question: PictureQuestion | None) -> None:
         """Let clicks and keys answer a question. After None, they select objects again."""
         if question and question.buttons and self.answer_buttons is None:
-            from raftviz.ui.stage.ring.touch.answer_buttons import AnswerButtons  # noqa: PLC0415 - only needed for decisions
+            from raftviz.ui.stage.answer_buttons import AnswerButtons  # noqa: PLC0415 - only needed for decisions
 
-            self.answer_buttons = AnswerButtons(self.canvas)
+            self.answer_buttons = AnswerButtons(self, self.canvas, self.logs)
         self.canvas.answers.ask(question)
         self.logs.answers.ask(question)
+        self._place_parts()
 
     def set_highlighted(self, highlighted: frozenset[Picked], by: str = "") -> None:
         """Highlight objects. See ``ClusterCanvas.set_highlighted``."""
@@ -257,3 +264,5 @@ class Stage(QWidget):
             logs = Box(0, 0, *areas.size)
         for part, box in ((self.canvas, areas.ring), (self.logs, logs)):
             part.setGeometry(QRectF(box.x, box.y, box.w, box.h).toRect())
+        if self.answer_buttons and self._frame:
+            self.answer_buttons.place(self._frame.state)

@@ -6,10 +6,12 @@ correct answer, and the position from which the lesson continues, do not depend 
 """
 
 from raftviz.core.session.milestones import MilestoneKind, milestone_at
+from raftviz.core.session.moves import end_of_move, rests
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.decisions.decision import VOTE, OpenDecision
 from raftviz.core.sim.events import Acted, Delivered
-from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, History
+from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, History, Moment
 from raftviz.raft.reasons import BACK_OFF
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.running.step_progress import Answer
@@ -29,8 +31,19 @@ def stop_of(history: History, answer: Answer) -> int | None:
     if answer.correct.future is None or not answer.correct.events:
         return None
     if answer.decision is not None:
-        return answer.count
+        return _stop_of_decision(history, answer, answer.decision)
     return named_stop(history, answer) or deciding_event(history, answer) or answer.count
+
+
+def _stop_of_decision(history: History, answer: Answer, decision: OpenDecision) -> int:
+    """Return the position after the message has arrived. On the whiteboard, a vote also reaches its candidate."""
+    branch, count = answer.branch, answer.count
+    if decision.name != VOTE or count > len(branch):
+        return count
+    if not history.network_at(branch, count).is_whiteboard:
+        return count
+    end = end_of_move(branch, count)
+    return end if rests(Moment(history, branch, end, branch.time_at(end))) else count
 
 
 def stop_position(history: History, answer: Answer) -> Cursor | None:

@@ -22,6 +22,14 @@ def open_questions(progress: StepProgress) -> dict[int, Question]:
     }
 
 
+def _own_server(progress: StepProgress) -> int:
+    """Return the server for which the student has given the last answer, or 0. In a task, the student is none."""
+    if not progress.answers or progress.step.tasks:
+        return 0
+    answer = progress.answers[max(progress.answers)]
+    return answer.decision.server.id if answer.decision else answer.question.own_server
+
+
 def secrecy_of(progress: StepProgress, servers: int, level: Details) -> Secrecy:
     """Return what must not be shown. A question is open until the lesson shows its correct answer.
 
@@ -37,6 +45,7 @@ def secrecy_of(progress: StepProgress, servers: int, level: Details) -> Secrecy:
         details=change.applied_to(level),
         given=frozenset(detail for directive in directives for detail in directive.details.shown),
         decided_count=progress.decided_count,
+        own_server=_own_server(progress),
     )
     if not questions:
         return secrecy

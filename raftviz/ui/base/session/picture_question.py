@@ -31,7 +31,7 @@ class PictureQuestion:
     - ``marked``: the objects that the user has chosen.
     - ``reach``: whether an entry also stands for all later entries of its log, or for all earlier ones.
     - ``correct``: after the answer, the right objects. Then the marks show verdicts, and clicks do nothing.
-    - ``buttons``: answers that appear beside the server of the ``Viewpoint``, if they have room.
+    - ``buttons``: answers that appear beside the server of the ``Viewpoint``, below the ``heading``.
     - ``describe``: a function that says what a click on a candidate does, for tooltips and screen readers.
     - ``next_index_of``: a follower whose next_index can be dragged to the column of a candidate, or 0.
     """
@@ -44,6 +44,7 @@ class PictureQuestion:
     buttons: tuple[PictureButton, ...] = ()
     describe: Callable[[Picked], str] = lambda _: ""
     next_index_of: int = 0
+    heading: str = ""
 
     def can_choose(self, picked: Picked | None) -> bool:
         """Return whether a click on an object answers or changes a mark."""

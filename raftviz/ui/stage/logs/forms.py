@@ -8,6 +8,7 @@ from raftviz.ui.stage.logs.scene import LogsScene, logs_pieces, logs_scene
 from raftviz.ui.stage.logs.whiteboard.layout import whiteboard_grid
 from raftviz.ui.stage.logs.whiteboard.model import WhiteboardTable, whiteboard_table
 from raftviz.ui.stage.logs.whiteboard.scene import whiteboard_scene
+from raftviz.ui.stage.logs.whiteboard.seen_table import seen_table
 from raftviz.ui.stage.model.state import StageState
 
 
@@ -19,7 +20,11 @@ def table_of(
 ) -> LogsTable:
     """Return what the logs show. The arguments are those of ``logs_table``."""
     if state.is_whiteboard:
-        return whiteboard_table(state, subject)
+        return (
+            seen_table(state)
+            if state.moment.secrecy.viewpoint
+            else whiteboard_table(state, subject)
+        )
     return logs_table(state, subject, selected, previous)
 
 

@@ -89,11 +89,12 @@ class ServerLook:
     is_crashed: bool = False
     sizes: tuple[int, int] = (12, 12)
     is_broken: bool = False
+    is_unknown: bool = False
 
 
 @value
 class CapsuleLook:
-    """One or two lines of text, with the outline of their ``kind``. A message has the color of its ``term``."""
+    """A few lines of text, with the outline of their ``kind``. A message has the color of its ``term``."""
 
     lines: tuple[str, ...]
     kind: Literal[

@@ -17,12 +17,13 @@ from raftviz.core.explain.vote_states import Votes
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Moment, State
-from raftviz.core.sim.host import Host
+from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.links.partition import partition_sides, side_members
 from raftviz.core.sim.members import Members, cluster_at
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.viewpoint import as_seen
+from raftviz.raft.log import Log
 from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 from raftviz.ui.base.theme.theme import Stripes, first_with_color, stripes_of
@@ -84,6 +85,8 @@ class StageState:
     harm: Harm
     violations: Sequence[Violation]
     client_count: int
+    whole_logs: tuple[Log, ...] = ()
+    """The logs that a viewpoint hides. They only set the widths of columns, so that an answer moves nothing."""
 
     @property
     def details(self) -> Details:
@@ -92,8 +95,8 @@ class StageState:
 
     @property
     def is_whiteboard(self) -> bool:
-        """Whether rows fill the stage. To decide for a server or to plan a partition, the user gets the ring."""
-        return self.setting.network.is_whiteboard and not self.moment.secrecy.viewpoint
+        """Whether rows fill the stage. To plan a partition, the user gets the ring."""
+        return self.setting.network.is_whiteboard
 
 
 def stage_state(
@@ -109,7 +112,9 @@ def stage_state(
     """
     whole = moment.state
     client_count = len(whole.clients)
+    whole_logs: tuple[Log, ...] = ()
     if moment.secrecy.viewpoint:
+        whole_logs = tuple(map(shown_log, whole.hosts.values()))
         moment, preview = as_seen(moment), None
         whole = moment.state
     harm = _harm(moment, violations, previous) if violations else NO_HARM
@@ -146,6 +151,7 @@ def stage_state(
         harm,
         violations,
         client_count,
+        whole_logs,
     )
 
 

@@ -10,7 +10,7 @@ from shiboken6 import isValid
 from raftviz.core.explain import decision_text as words
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.session.selection import Picked, PickedEntry
-from raftviz.core.sim.decisions.decision import BY_INDEX, COMMIT, DELETE, NO, YES, OpenDecision
+from raftviz.core.sim.decisions.decision import BY_INDEX, COMMIT, DELETE, OpenDecision
 from raftviz.raft.addresses import name
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.teaching.rounds.other_answer import other_answer
@@ -26,12 +26,15 @@ from raftviz.ui.base.widgets.number_input import NumberInput
 _MOST_BUTTONS = 6
 """If a decision has more answers, the student enters an index."""
 
+_MOST_STAGE_BUTTONS = 10
+"""If a decision has more answers, the tiles on the stage stand for those with an index."""
+
 
 class DecisionCard(QWidget):
     """Shows what the server knows, the message, the question and the answers.
 
     The student can also answer on the stage, until the card is answered, withdrawn or deleted.
-    ``question`` replaces the usual question. The capsule on the stage has the values of the message,
+    ``question`` replaces the usual question. The stage shows the server and the message,
     so a card that ``is_brief`` puts them into words only on request.
     """
 
@@ -58,8 +61,8 @@ class DecisionCard(QWidget):
         listed = decision.answers[-1:] if is_long else decision.answers
         self.buttons = {answer: self._button(answer) for answer in listed}
         """The buttons, by their answers."""
-        self.arrival = text_label(arrival)
-        texts = text_label(title, scale=1.3, bold=True), text_label(facts), self.arrival
+        self.facts, self.arrival = text_label(facts), text_label(arrival)
+        texts = text_label(title, scale=1.3, bold=True), self.facts, self.arrival
         asked = text_label(question, scale=1.12, bold=True)
         answers = [self._index_row()] if is_long else []
         column = column_layout(
@@ -67,7 +70,10 @@ class DecisionCard(QWidget):
         )
         if is_brief:
             self.arrival.hide()
-            link = link_button("Show the message in words", self.arrival.show)
+            self.facts.setText(" ".join(map(str, words.premises(decision))))
+            if not self.facts.text():
+                self.facts.hide()
+            link = link_button("Describe the diagram in words", partial(self._describe, facts))
             link.clicked.connect(link.hide)
             column.addWidget(FlowRow(link))
         first = self.findChild(NumberInput) or self.buttons[listed[0]]
@@ -77,6 +83,11 @@ class DecisionCard(QWidget):
         controller.ask_on_picture(self._asked)
         controller.show_caption(DECISION_CAPTION)
         self.destroyed.connect(partial(_withdraw_soon, controller, self._asked))
+
+    def _describe(self, facts: str) -> None:
+        self.facts.setText(facts)
+        self.facts.show()
+        self.arrival.show()
 
     def _button(self, answer: int) -> WrappingButton:
         button = WrappingButton(str(words.answer_text(self.decision, answer)))
@@ -125,9 +136,13 @@ def _withdraw_soon(controller: SessionController, asked: PictureQuestion, *_: ob
 
 def picture_question(decision: OpenDecision, on_answer: Callable[[int], object]) -> PictureQuestion:
     """Return how the student answers on the stage: with a button, or with a click on an entry."""
+    buttons = tuple(
+        PictureButton(str(words.answer_text(decision, answer)), partial(on_answer, answer))
+        for answer in decision.answers
+    )
     if decision.name not in BY_INDEX:
-        yes, no = (partial(on_answer, answer) for answer in (YES, NO))
-        return PictureQuestion(buttons=(PictureButton("Yes", yes), PictureButton("No", no)))
+        return PictureQuestion(buttons=buttons)
+    is_long = len(buttons) > _MOST_STAGE_BUTTONS
     indexes = decision.answers[:-1]
     me, message = decision.server, decision.flight.message
     terms = {entry.index: entry.term for entry in me.log if entry.index in indexes}
@@ -138,10 +153,8 @@ def picture_question(decision: OpenDecision, on_answer: Callable[[int], object])
         frozenset(entries),
         lambda picked: on_answer(entries[picked]),
         reach="from" if decision.name == DELETE else "up to",
-        buttons=tuple(
-            PictureButton(str(words.answer_text(decision, answer)), partial(on_answer, answer))
-            for answer in decision.answers
-        ),
+        buttons=buttons[-1:] if is_long else buttons,
+        heading="Click one of your entries, or:" if is_long else "",
         describe=lambda picked: str(decision.deed(entries[picked])).capitalize(),
     )
 

@@ -29,6 +29,8 @@ def draw_server(look: ServerLook, box: Box, theme: Theme, typeface: Typeface) ->
     elif look.is_crashed:
         fill, ink = theme.surface, theme.muted
         outline = Stroke(theme.muted, 1.6 * theme.stroke, (1, 1.6))
+    elif look.is_unknown:
+        fill, ink, outline = theme.surface, theme.muted, Stroke(theme.edge, theme.stroke)
     if look.is_broken:
         outline = Stroke(theme.broken, 4 * theme.stroke)
     yield Figure(rounded(box.grown(-1, -1), min(box.h / 2 - 1, 1.3 * size)), outline, fill)
@@ -53,7 +55,7 @@ def draw_server(look: ServerLook, box: Box, theme: Theme, typeface: Typeface) ->
 
 
 def draw_capsule(look: CapsuleLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw one or two lines of text, with the outline of their kind."""
+    """Draw a few lines of text, with the outline of their kind."""
     term = theme.term(look.term)
     line, fill, ink = {
         "plain": ("", "", theme.text),

@@ -72,8 +72,9 @@ def whiteboard_grid(
     table: WhiteboardTable, room: LogsRoom, reach: int, scroll: tuple[int | None, int]
 ) -> LogGrid:
     """Return the largest grid that fits. The arguments are those of ``grid_for``."""
+    extent = table.whole_extent or table.extent
     # A leader's next entry needs a column, too.
-    last = max(table.last_index + (not table.is_figure), reach, 1, *table.harmed_indexes)
+    last = max(extent.last_index + (not table.is_figure), reach, 1, *table.harmed_indexes)
     size = next(
         (size for size in range(_LARGEST_PX, room.least, -1) if _fits(table, room, size, last)),
         room.least,
@@ -84,14 +85,17 @@ def whiteboard_grid(
     free = max(free, NARROW * size)
     if table.is_figure:
         free = min(free, last * _narrow(size))
-    fold = (6.4 if table.extent.has_snapshot else 2.9) * size
+    fold = (6.4 if extent.has_snapshot else 2.9) * size
     # A column must also be wide enough for its receipt, which has the small text size.
     across = ColumnRoom(
         left, free, max(size, round(small / _SMALL)), min(fold, free / 3), NARROW * size
     )
     places = _places(table, room, size, scroll[1])
     high = min(round(0.8 * places.pitch), round(3.6 * size))
-    shape = RowShape(_columns(table, across, last, scroll[0]), left, high, size, small)
+    columns = _columns(table, across, last, scroll[0])
+    if table.you:  # Further columns would tell the length of a hidden log.
+        columns = tuple(column for column in columns if column.first <= table.last_index + 1)
+    shape = RowShape(columns, left, high, size, small)
     values = Column(0, 0, room.width - margins.buttons - margins.values, margins.values)
     return LogGrid(
         room, shape, places, margins.note + 2, across.capacity, values if values.w else None
@@ -126,7 +130,7 @@ def _fits(table: WhiteboardTable, room: LogsRoom, size: int, last: int) -> bool:
 def _columns(
     table: WhiteboardTable, across: ColumnRoom, last: int, scrolled: int | None
 ) -> tuple[Column, ...]:
-    extent = table.extent
+    extent = table.whole_extent or table.extent
     shown: range | tuple[int, ...] = range(1, last + 1)
     if scrolled is not None:
         shown = range(scrolled + 1, min(last, scrolled + across.capacity) + 1)
@@ -135,7 +139,7 @@ def _columns(
             across,
             extent.logs,
             last,
-            extent.conflicts,
+            table.extent.conflicts,
             important_indexes(table),
             table.named_indexes,
         )
@@ -169,6 +173,12 @@ def server_box(grid: LogGrid, at: int) -> Box:
 def lane_width(grid: LogGrid) -> int:
     """Return the width of the arrow between two servers."""
     return round(_LANE * grid.shape.small)
+
+
+def asked_box(grid: LogGrid, at: int, lines: int) -> Box:
+    """Return the rectangle of the message about which a student decides. It can be higher than its row."""
+    box, high = note_box(grid, at), round((0.8 + 1.2 * lines) * grid.shape.small)
+    return box._replace(y=min(box.y + (box.h - high) // 2, grid.room.height - high), h=high)
 
 
 def note_box(grid: LogGrid, at: int, lines: int = 2) -> Box:

@@ -24,7 +24,14 @@ from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.server import Leader
 from raftviz.system.immutable import value
 from raftviz.ui.stage.logs.focus import LogsFocus
-from raftviz.ui.stage.logs.model import LogRow, LogsTable, Pointers, durable_index, logs_table
+from raftviz.ui.stage.logs.model import (
+    Extent,
+    LogRow,
+    LogsTable,
+    Pointers,
+    durable_index,
+    logs_table,
+)
 from raftviz.ui.stage.logs.pieces import CapsuleLook, ServerLook
 from raftviz.ui.stage.logs.replication import check_in
 from raftviz.ui.stage.logs.words import partition_words
@@ -74,6 +81,10 @@ class WhiteboardTable(LogsTable):
     """The partition, the cut links and the enabled bugs, in one line."""
     is_figure: bool = False
     labels: tuple[str, ...] = ()
+    own_server: int = 0
+    """The server with the label “you”, or 0."""
+    whole_extent: Extent | None = None
+    """The extent that sets the widths of the columns, if a viewpoint hides some logs."""
 
 
 def whiteboard_table(state: StageState, subject: SentenceSubject = NO_SUBJECT) -> WhiteboardTable:
@@ -102,7 +113,7 @@ def whiteboard_table(state: StageState, subject: SentenceSubject = NO_SUBJECT) -
         shows_repeats=table.shows_repeats,
         facts=tuple(
             RowFacts(
-                _server(state, host),
+                server_look(state, host),
                 next(_notes(state, host, election, fallen), None),
                 _disk_words(state, host),
             )
@@ -112,6 +123,7 @@ def whiteboard_table(state: StageState, subject: SentenceSubject = NO_SUBJECT) -
         message=_message(state) if running else None,
         fallen=fallen,
         election=election,
+        own_server=moment.secrecy.own_server,
         faults="   ·   ".join(_faults(state)),
     )
 
@@ -132,6 +144,7 @@ def figure_table(state: StageState, labels: Sequence[str]) -> WhiteboardTable:
         facts=tuple(RowFacts(facts.server) for facts in table.facts),
         harm=attrs.evolve(table.harm, receipts=()),
         is_figure=True,
+        own_server=table.own_server,
         labels=tuple(labels),
     )
 
@@ -154,7 +167,10 @@ def _row(state: StageState, row: LogRow, running: PlayedMove | None) -> LogRow:
     return attrs.evolve(row, body=body)
 
 
-def _server(state: StageState, host: Host) -> ServerLook:
+def server_look(state: StageState, host: Host) -> ServerLook:
+    """Return the name, role, term and vote of a server."""
+    if host.unknown and state.moment.secrecy.viewpoint:
+        return _other_server(state, host)
     server, naming = host.server, state.moment.naming
     members = state.setting.around.cluster.configuration_of(server)
     role = role_in_cluster(host, members) if "roles" in state.details else ""
@@ -169,6 +185,16 @@ def _server(state: StageState, host: Host) -> ServerLook:
         is_crashed=host.status is CRASHED,
         is_broken=host.id in state.harm.servers,
     )
+
+
+def _other_server(state: StageState, host: Host) -> ServerLook:
+    """Return a server as a deciding server sees it. Only a message tells its term."""
+    name, term = state.moment.naming.name(host.id), host.server.current_term
+    if "current_term" in host.unknown:
+        return ServerLook(name, "", 0, ("?", ""), is_unknown=True)
+    is_leader = isinstance(host.server.role, Leader)
+    stored = f"term {term}" if "terms" in state.details else "", ""
+    return ServerLook(name, "leader" if is_leader else "", term, stored, is_leader)
 
 
 def _disk_words(state: StageState, host: Host) -> str:

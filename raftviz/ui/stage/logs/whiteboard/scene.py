@@ -1,6 +1,6 @@
 """Arranges the picture of the whiteboard, from the same pieces as the logs beside the ring."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 import attrs
 
@@ -100,23 +100,29 @@ def _key(table: WhiteboardTable, grid: LogGrid) -> Iterator[Piece]:
             x += wide + 2 * size
 
 
-def _passed_rows(table: WhiteboardTable) -> range:
-    """Return the rows whose notes the capsule of the moving message would cover."""
+def _passed_rows(table: WhiteboardTable, grid: LogGrid) -> Sequence[int]:
+    """Return the rows whose notes the capsule of the message would cover."""
     if table.message is None:
         return range(0)
-    flight = table.message[0]
+    flight, look = table.message
+    if table.you:
+        box = layout.asked_box(grid, table.place_of(table.you), len(look.lines))
+        return [at for at in grid.places.visible if box.touches(layout.note_box(grid, at))]
     places = [table.place_of(end) for end in (flight.source, flight.target) if end > 0]
     return range(min(places), max(places) + 1)
 
 
 def _beside_logs(table: WhiteboardTable, grid: LogGrid) -> Iterator[Piece]:
-    small, passed = grid.shape.small, _passed_rows(table)
+    small, passed = grid.shape.small, _passed_rows(table, grid)
     for at in grid.places.visible:
         facts, y = table.facts[at], grid.places.tops[at]
         if facts.note and at not in passed:
             yield Piece(attrs.evolve(facts.note, size=small), layout.note_box(grid, at))
         elif facts.disk and at not in passed:
             yield Piece(CapsuleLook((facts.disk,), "plain", small), layout.note_box(grid, at, 1))
+        if table.rows[at].server == table.own_server:
+            corner = Box.around(grid.names_x + 1.6 * small, y - 1, 1.5 * small, 0.7 * small)
+            yield Piece(CapsuleLook(("you",), "offer", small), corner)
         if at < len(table.labels):
             box = Box(0, y, grid.names_x, grid.shape.high)
             yield Piece(TextLook(table.labels[at], small, align=-1), box)
@@ -157,6 +163,10 @@ def _message(
     lane = Box(grid.names_x - wide, min(source, target), wide - 2, abs(target - source))
     is_lost = flight.lost_us is not None
     yield Piece(ArrowLook(look.term, target > source, is_lost), lane.grown(0, margin))
+    if table.you:
+        box = layout.asked_box(grid, table.place_of(table.you), len(look.lines))
+        yield Piece(attrs.evolve(look, size=grid.shape.small), box)
+        return
     box = layout.note_box(grid, 0, len(look.lines))
     travel = Motion("travel", Start(0, flight.time_of(0)), source - target, flight.arrives_us)
     yield Piece(

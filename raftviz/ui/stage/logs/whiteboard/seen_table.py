@@ -1,0 +1,74 @@
+"""The whiteboard while a student decides for a server: its row, one message, and what it knows of the others."""
+
+import attrs
+
+from raftviz.core.explain.message_words import stage_words
+from raftviz.core.explain.vote_states import votes_of
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.viewpoint import asked_flight, has_confirmed
+from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest, RequestVoteResponse
+from raftviz.raft.server import Server
+from raftviz.ui.stage.logs.focus import LogsFocus
+from raftviz.ui.stage.logs.model import extent_of, logs_table
+from raftviz.ui.stage.logs.pieces import CapsuleLook, ServerLook
+from raftviz.ui.stage.logs.whiteboard.model import RowFacts, WhiteboardTable, server_look
+from raftviz.ui.stage.model.state import StageState
+
+
+def seen_table(state: StageState) -> WhiteboardTable:
+    """Return what the whiteboard shows of a state that has a viewpoint."""
+    table, flight, hosts = logs_table(state), asked_flight(state.moment), state.cluster.hosts
+    me = hosts[table.you]
+    return WhiteboardTable(
+        table.rows,
+        table.extent,
+        focus=LogsFocus((me.id,)),
+        details=table.details,
+        stripes=table.stripes,
+        you=me.id,
+        facts=tuple(
+            RowFacts(_own_server(state, me, flight))
+            if host is me
+            else RowFacts(server_look(state, host), _response_note(me.server, host))
+            for host in hosts.values()
+        ),
+        message=(flight, _capsule(state, flight)) if flight else None,
+        own_server=me.id,
+        whole_extent=extent_of([*state.whole_logs, *table.extent.logs]),
+    )
+
+
+def _own_server(state: StageState, host: Host, flight: Flight | None) -> ServerLook:
+    look = server_look(state, host)
+    if flight and isinstance(flight.message, RequestVoteRequest) and not host.server.voted_for:
+        return attrs.evolve(look, stored=(look.stored[0], "no vote"))
+    return look
+
+
+def _response_note(me: Server, other: Host) -> CapsuleLook | None:
+    """Return what the responses of a server have told."""
+    if role := votes_of(me):
+        if other.id in role.granted:
+            return CapsuleLook(("✓ voted for you", "earlier in this term"))
+        if other.id in role.refused:
+            return CapsuleLook(("✗ refused", "earlier in this term"))
+    if has_confirmed(other):
+        index = other.server.log.last_index
+        is_new = index > me.as_leader.match_index.get(other.id, 0)
+        return CapsuleLook(("confirms now" if is_new else "has confirmed", f"up to #{index}"))
+    return None
+
+
+def _capsule(state: StageState, flight: Flight) -> CapsuleLook:
+    words = stage_words(state.moment, flight, has_terms="terms" in state.details)
+    sender = f"from {state.moment.naming.name(flight.source)}"
+    if words.term:
+        sender += f", term {words.term}"
+    text, message = words.text, flight.message
+    if isinstance(message, RequestVoteResponse):
+        text = f"vote: {text}"
+    elif isinstance(message, AppendEntriesResponse) and not message.success:
+        text = "no: rejected"
+    lines = text, sender, *(line.brief for line in words.values)
+    return CapsuleLook(lines, "message", term=words.term)
