@@ -7,7 +7,8 @@ the network or another server. As in a recording, the set ``unknown`` of a host 
 import attrs
 
 from raftviz.core.sim.commit_history import CommitHistory
-from raftviz.core.sim.details import USUAL_DETAILS
+from raftviz.core.sim.decisions.decision import ACCEPT, DELETE, LEAD, STEP_DOWN, VOTE
+from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.history import History, Moment, State
 from raftviz.core.sim.host import Disk, Host
 from raftviz.core.sim.links.network import Flight, Network
@@ -20,6 +21,12 @@ from raftviz.system.immutable import replace
 
 LAST, PREVIOUS = Command("last"), Command("…")
 """They stand for the command of an entry of which a request tells only the index and the term."""
+
+_NEEDLESS: dict[str, Details] = {
+    **dict.fromkeys((ACCEPT, DELETE, STEP_DOWN), frozenset({"commits", "votes"})),
+    **dict.fromkeys((VOTE, LEAD), frozenset({"commits"})),
+}
+"""The details on which each decision does not depend. They stay hidden if the lesson hides them."""
 
 
 def as_seen(moment: Moment) -> Moment:
@@ -44,6 +51,7 @@ def as_seen(moment: Moment) -> Moment:
     history = History(moment.history.settings, start, commits=CommitHistory([me]))
     history.root.begin_with(flights)
     details = USUAL_DETAILS | (secrecy.details & {"disks", "snapshots"})
+    details -= secrecy.withheld & _NEEDLESS.get(secrecy.viewpoint.decision, frozenset())
     if not secrecy.viewpoint.decision:
         details |= secrecy.details & secrecy.given
     return Moment(history, history.root, 0, now, attrs.evolve(secrecy, details=details))

@@ -258,6 +258,17 @@ class SceneText:
                     who=who,
                     term=term,
                 )
+            elif (
+                new.id == self._me
+                and isinstance(old.role, Candidate)
+                and new.leader_id
+                and not self._is_decision(record)
+            ):
+                yield say(
+                    "Then {who} hears from the <leader> {leader}, and becomes a <follower>.",
+                    who=who,
+                    leader=mention(new.leader_id),
+                )
         elif isinstance(old.role, Candidate):
             voters = old.role.granted | (
                 {event.flight.source} if isinstance(event, Delivered) else set()

@@ -9,17 +9,23 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.explain.decision_text import arrival_text
+from raftviz.core.explain.subject import NO_SUBJECT
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.viewpoint import as_seen
 from raftviz.teaching.lessons.rounds import round_lesson
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.teaching.lessons.source import LessonText
+from raftviz.teaching.rounds.frozen.drawing import draw_frozen_round
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.ui.base.session.picture_question import PictureButton, PictureQuestion
+from raftviz.ui.stage.logs.forms import grid_of, table_of
+from raftviz.ui.stage.logs.layout import LogsRoom
 from raftviz.ui.stage.logs.model import logs_table
+from raftviz.ui.stage.logs.scene import answer_marks
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.teaching.decisions.cards import DecisionCard
 from tests.teaching.rounds.campaign import session_of
 from tests.ui.user import Person
 
@@ -32,6 +38,10 @@ def deciding(topic):
     session, decision = session_of(drawn(topic)), drawn(topic).decision
     session.spoilers.viewpoint = decision.viewpoint
     return session, decision
+
+
+def table_at(session):
+    return table_of(still_frame(session.moment).state, NO_SUBJECT)
 
 
 @pytest.fixture
@@ -151,6 +161,59 @@ def test_a_button_beside_the_server_answers(person: Person) -> None:
     assert button.isVisible()
     button.click()
     assert answers == [1]
+
+
+@pytest.mark.parametrize("is_whiteboard", [True, False])
+@pytest.mark.parametrize("text", ["Up to entry 1", "An answer that is too wide for any free place"])
+def test_all_answers_are_on_the_stage(person: Person, shared_window, is_whiteboard, text) -> None:
+    controller, stage = person.window.controller, person.window.stage
+    if not is_whiteboard:
+        on_clock = draw_frozen_round("conflicts", 1, 5)
+        shared_window.open(session_of(on_clock))
+        person.session.spoilers.viewpoint = on_clock.decision.viewpoint
+        controller.refresh()
+    controller.ask_on_picture(PictureQuestion(buttons=(PictureButton(text, list),) * 7))
+    assert sum(button.isVisible() for button in stage.answer_buttons.buttons) == 7
+    assert stage.rect().contains(stage.answer_buttons.geometry())
+
+
+@pytest.mark.parametrize("topic", ["up-to-date", "conflicts", "leader-commit"])
+def test_rows_and_columns_keep_their_places_during_a_decision(topic) -> None:
+    seen, whole = (
+        grid_of(table_at(session), LogsRoom(800, 520, 13, 12))
+        for session in (deciding(topic)[0], session_of(drawn(topic)))
+    )
+    assert seen.places == whole.places
+    assert {*seen.shape.columns} <= {*whole.shape.columns}
+
+
+def test_the_whiteboard_hides_all_servers_but_the_sender_and_the_receiver() -> None:
+    session, decision = deciding("conflicts")
+    facts = enumerate(table_at(session).facts, 1)
+    known = {server for server, row in facts if not row.server.is_unknown}
+    assert known == {decision.flight.source, decision.flight.target}
+
+
+def test_the_ring_around_an_uncommitted_answer_is_dashed() -> None:
+    session, decision = deciding("leader-commit")
+    table, me = table_at(session), decision.server
+    marks = {PickedEntry(me.id, me.log.last_index, me.log.last_term): "candidate"}
+    (ring,) = answer_marks(table, grid_of(table, LogsRoom(800, 520, 13, 12)), marks)
+    assert ring.look.is_dashed
+
+
+@pytest.mark.parametrize(("topic", "is_shown"), [("consistency", False), ("leader-commit", True)])
+def test_hidden_commits_appear_only_if_the_decision_needs_them(topic, is_shown) -> None:
+    moment = deciding(topic)[0].moment
+    secrecy = attrs.evolve(moment.secrecy, withheld=frozenset({"commits"}))
+    assert ("commits" in as_seen(attrs.evolve(moment, secrecy=secrecy)).secrecy.details) == is_shown
+
+
+def test_the_card_of_a_round_says_only_what_the_stage_cannot_show(person: Person) -> None:
+    card = DecisionCard(person.window.controller, drawn("conflicts").decision, str, is_brief=True)
+    card.setParent(person.window)
+    card.deleteLater()
+    assert card.facts.text() == "You accept the request."
 
 
 def test_after_the_answer_the_marks_are_verdicts() -> None:

@@ -9,9 +9,10 @@ from raftviz.core.session.milestones import MilestoneKind, milestone_at
 from raftviz.core.session.moves import end_of_move, rests
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.decisions.decision import VOTE, OpenDecision
+from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, History, Moment
+from raftviz.raft.messages import RequestVoteRequest
 from raftviz.raft.reasons import BACK_OFF
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.running.step_progress import Answer
@@ -38,7 +39,7 @@ def stop_of(history: History, answer: Answer) -> int | None:
 def _stop_of_decision(history: History, answer: Answer, decision: OpenDecision) -> int:
     """Return the position after the message has arrived. On the whiteboard, a vote also reaches its candidate."""
     branch, count = answer.branch, answer.count
-    if decision.name != VOTE or count > len(branch):
+    if not isinstance(decision.flight.message, RequestVoteRequest) or count > len(branch):
         return count
     if not history.network_at(branch, count).is_whiteboard:
         return count

@@ -23,8 +23,8 @@ def open_questions(progress: StepProgress) -> dict[int, Question]:
 
 
 def _own_server(progress: StepProgress) -> int:
-    """Return the server for which the student has given the last answer, or 0. In a task, the student is none."""
-    if not progress.answers or progress.step.tasks:
+    """Return the server for which the student has given the last answer, or 0."""
+    if not progress.answers:
         return 0
     answer = progress.answers[max(progress.answers)]
     return answer.decision.server.id if answer.decision else answer.question.own_server

@@ -62,10 +62,12 @@ def draw_look(look: Look, box: Box, theme: Theme, typeface: Typeface) -> Drawing
             yield typeface.in_box(text, box, size, getattr(theme, ink), bold=bold, align=align)
         case FrameLook(ink, line):
             yield Figure(rounded(box, _CORNER), Stroke(getattr(theme, ink), line * theme.stroke))
-        case AnswerLook(mark):
+        case AnswerLook(mark, is_dashed):
             inset = BADGE + 0.65 * theme.stroke  # The ring covers the outline of the tile.
             inner = box.grown(-inset, -inset)
-            yield from answer_ring(inner, mark, theme, min(inner.w, inner.h) / 7)
+            yield from answer_ring(
+                inner, mark, theme, min(inner.w, inner.h) / 7, is_dashed=is_dashed
+            )
         case BandLook():
             outline = Stroke(theme.muted, 1.25 * theme.stroke) if theme.stroke > 1 else None
             yield Figure(rounded(box, box.h / 6), outline, band_color(theme))

@@ -240,6 +240,8 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     you = viewpoint.server
     hosts, flights, rows = state.cluster.hosts, _requests(state).get(you, ()), []
     me, has_indexes = hosts[you].server, "indexes" in state.details
+    has_commits = "commits" in state.details
+    committed = me.commit_index if has_commits else NEVER
     is_asked = not viewpoint.decision and "indexes" in state.moment.secrecy.given
     next_index = me.role.next_index if is_asked and isinstance(me.role, Leader) else {}
     for server, host in hosts.items():
@@ -252,7 +254,7 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
             durable = durable_index(host) if "disks" in state.details else NEVER
             body = RowBody(
                 log,
-                me.commit_index,
+                committed,
                 durable,
                 expected,
                 names_terms=True,
@@ -265,9 +267,9 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
             if has_indexes and server in next_index:
                 pointers += (("next_index", next_index[server]),)
             body = RowBody(
-                log, me.commit_index, pointers=pointers, unknown=host.unknown, names_terms=True
+                log, committed, pointers=pointers, unknown=host.unknown, names_terms=True
             )
-        has_band = server == you and viewpoint.decision != "vote"
+        has_band = server == you and has_commits and viewpoint.decision != "vote"
         rows.append(LogRow(server, _head(state, host), body, me.commit_index if has_band else None))
     # If the logs are long, the columns around the end of each known part stay visible.
     logs = _logs(tuple(rows))

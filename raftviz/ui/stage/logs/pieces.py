@@ -75,6 +75,7 @@ class AnswerLook:
     """The ring around an entry that can answer a question. Its box has a margin for the sign on the ring."""
 
     mark: AnswerMark
+    is_dashed: bool = False
 
 
 @value

@@ -183,7 +183,9 @@ def answer_marks(
             for entry in table.rows[at].body.expected:
                 if (entry.index, entry.term) == (picked.index, picked.term):
                     yield Piece(TileLook(entry.term, tile_text(entry), sizes, is_dashed=True), box)
-            rings.append(Piece(AnswerLook(mark), box.grown(BADGE, BADGE)))
+            # With a solid ring, an entry would seem to be committed.
+            is_dashed = mark == "candidate" and picked.index > table.rows[at].body.committed
+            rings.append(Piece(AnswerLook(mark, is_dashed), box.grown(BADGE, BADGE)))
     # The sign on a ring reaches into the next column.
     yield from sorted(rings, key=lambda ring: (-ring.box.x, ring.box.y))
 

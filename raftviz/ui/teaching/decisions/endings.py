@@ -39,7 +39,11 @@ def ending_tables(*runs: ContinuationSession, is_about_roles: bool) -> list[Logs
     for run in runs:
         network = attrs.evolve(run.moment.network, is_whiteboard=is_about_roles)
         state = stage_state(run.moment, run.violations, preview=network)
-        tables.append(figure_table(state, ()) if is_about_roles else table_of(state, NO_SUBJECT))
+        me = run.moment.secrecy.own_server
+        labels = ["you" if server == me else "" for server in state.cluster.hosts]
+        tables.append(
+            figure_table(state, labels) if is_about_roles else table_of(state, NO_SUBJECT)
+        )
     return tables
 
 

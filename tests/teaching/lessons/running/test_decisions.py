@@ -4,6 +4,7 @@ import pytest
 
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.decisions.decision import NO, YES
+from raftviz.raft.server import role_name
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.checker import check_lesson
@@ -25,6 +26,7 @@ from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.teaching.rounds.frozen.drawing import draw_frozen_round
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.teaching.rounds.topics import TOPICS
+from raftviz.tools.consequences.consequence import find_consequence
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD, lesson
 
 LESSON = lesson(REPAIR, REPAIR_HEAD)
@@ -41,6 +43,39 @@ def answered(*values: int) -> LessonRun:
     for value in values:
         run.questions.answer(value)
     return run
+
+
+def deciding_after(statements: str, message: str) -> LessonRun:
+    body = f"# Decide\nText.\n```{{do}}\n{statements}\n```\n```{{decide}}\nmessage: {message}\n```"
+    return LessonRun(lesson(body, "---\ntitle: Five\nservers: 5\ncluster: no_op=off\n---\n"))
+
+
+def test_on_the_whiteboard_the_deciding_vote_reaches_its_candidate():
+    run = deciding_after("whiteboard on\nelect S1 with S2 S3", "RequestVote S1 -> S3")
+    run.reveals.show_stop(run.questions.answer(YES))
+    assert role_name(run.session.moment.state.hosts[1].server) == "leader"
+
+
+def test_the_picture_of_an_answer_omits_a_later_commit_of_the_same_move():
+    moves = "whiteboard on\nelect S1 with S2 S3\nrequest x=1 to S1\ncopy S1 -> S2 S3"
+    run = deciding_after(moves, "AppendEntriesResponse S2 -> S1")
+    run.reveals.show_stop(run.questions.answer(0))
+    assert run.session.moment.state.hosts[1].server.commit_index == 0
+
+
+def test_the_server_keeps_its_label_after_the_answer():
+    assert answered(*RAFTS).secrecy.own_server == 1
+
+
+@pytest.mark.slow
+def test_an_ending_says_why_the_candidate_is_a_follower():
+    actions = (
+        "latency 10ms\ntimeout S1\nrun 5ms\npartition S1 S2 S3 | S4 S5\ntimeout S5\nrun 12ms\nheal"
+    )
+    run = deciding_after(actions, "RequestVoteResponse S4 -> S5")
+    session = run.session
+    found = result_of(find_consequence(session.checker, session.cursor, run.shown_decision, YES))
+    assert "becomes a follower" in " ".join(map(str, found.rafts.texts))
 
 
 def test_the_lesson_shows_the_message_from_the_viewpoint_of_its_receiver():

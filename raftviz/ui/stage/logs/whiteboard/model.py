@@ -144,7 +144,6 @@ def figure_table(state: StageState, labels: Sequence[str]) -> WhiteboardTable:
         facts=tuple(RowFacts(facts.server) for facts in table.facts),
         harm=attrs.evolve(table.harm, receipts=()),
         is_figure=True,
-        own_server=table.own_server,
         labels=tuple(labels),
     )
 

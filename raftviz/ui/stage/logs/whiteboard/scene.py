@@ -163,6 +163,11 @@ def _message(
     lane = Box(grid.names_x - wide, min(source, target), wide - 2, abs(target - source))
     is_lost = flight.lost_us is not None
     yield Piece(ArrowLook(look.term, target > source, is_lost), lane.grown(0, margin))
+    if flight.target < 0:
+        label = layout.note_box(grid, 0, 1)
+        yield Piece(
+            TextLook("client", grid.shape.small, align=1), label._replace(y=target - label.h / 2)
+        )
     if table.you:
         box = layout.asked_box(grid, table.place_of(table.you), len(look.lines))
         yield Piece(attrs.evolve(look, size=grid.shape.small), box)

@@ -30,7 +30,7 @@ def seen_table(state: StageState) -> WhiteboardTable:
         facts=tuple(
             RowFacts(_own_server(state, me, flight))
             if host is me
-            else RowFacts(server_look(state, host), _response_note(me.server, host))
+            else RowFacts(server_look(state, host), _response_note(me.server, host, flight))
             for host in hosts.values()
         ),
         message=(flight, _capsule(state, flight)) if flight else None,
@@ -46,17 +46,18 @@ def _own_server(state: StageState, host: Host, flight: Flight | None) -> ServerL
     return look
 
 
-def _response_note(me: Server, other: Host) -> CapsuleLook | None:
+def _response_note(me: Server, other: Host, flight: Flight | None) -> CapsuleLook | None:
     """Return what the responses of a server have told."""
-    if role := votes_of(me):
+    counts_votes = flight is None or isinstance(flight.message, RequestVoteResponse)
+    if counts_votes and (role := votes_of(me)):
         if other.id in role.granted:
-            return CapsuleLook(("✓ voted for you", "earlier in this term"))
+            return CapsuleLook(("✓ voted for you", f"in term {me.current_term}"))
         if other.id in role.refused:
-            return CapsuleLook(("✗ refused", "earlier in this term"))
+            return CapsuleLook(("✗ refused", f"in term {me.current_term}"))
     if has_confirmed(other):
         index = other.server.log.last_index
         is_new = index > me.as_leader.match_index.get(other.id, 0)
-        return CapsuleLook(("confirms now" if is_new else "has confirmed", f"up to #{index}"))
+        return CapsuleLook(("confirms now" if is_new else "has stored", f"up to #{index}"))
     return None
 
 
@@ -70,5 +71,5 @@ def _capsule(state: StageState, flight: Flight) -> CapsuleLook:
         text = f"vote: {text}"
     elif isinstance(message, AppendEntriesResponse) and not message.success:
         text = "no: rejected"
-    lines = text, sender, *(line.brief for line in words.values)
+    lines = text, *(line.brief for line in words.values), sender
     return CapsuleLook(lines, "message", term=words.term)
