@@ -1,4 +1,4 @@
-"""Draws a log entry as a tile. A text that does not fit is shortened, but never made smaller."""
+"""Draws a log entry as a tile. A text that does not fit gets the size of the term, and is then shortened."""
 
 from functools import lru_cache
 
@@ -147,7 +147,8 @@ def _content(room: Box, look: TileLook, typeface: Typeface, ink: str) -> Drawing
         Box(room.x, top + sum(heights[:at]), room.w, high) for at, high in enumerate(heights)
     )
     yield typeface.in_box(term, upper, small, ink)
-    yield typeface.in_box(text, middle, size, ink)
+    is_too_wide = typeface.width(text, size) > room.w
+    yield typeface.in_box(text, middle, min(size, small) if is_too_wide else size, ink)
     if look.is_no_op and not text:
         x, y = middle.at(0.5, 0.5)
         dash = segment((x - 0.25 * size, y), (x + 0.25 * size, y))

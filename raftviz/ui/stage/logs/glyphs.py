@@ -50,7 +50,7 @@ _STROKES = {
 
 def band_color(theme: Theme) -> str:
     """Return the color of the band of committed entries."""
-    return blend(theme.surface, theme.muted, 0.32 if theme.dark else 0.26)
+    return blend(theme.surface, theme.muted, 0.42 if theme.dark else 0.36)
 
 
 def draw_look(look: Look, box: Box, theme: Theme, typeface: Typeface) -> Drawing:  # noqa: C901 - one case for each look
@@ -106,12 +106,15 @@ def _block(look: BlockLook, box: Box, theme: Theme, typeface: Typeface) -> Drawi
             yield Figure(circle(x + at * step, y, step / 4), fill=theme.muted)
 
 
-def _sign(look: SignLook, box: Box, theme: Theme) -> Drawing:
+def _sign(look: SignLook, box: Box, theme: Theme) -> Drawing:  # noqa: C901 - one case for each sign
     shape, line, edge, ink = look.shape, 1.3 * theme.stroke, Stroke(theme.surface), theme.text
     match shape:
         case "halo" | "row":
             color = blend(theme.accent_soft, theme.accent, 0.16 if shape == "halo" else 0.02)
             yield Figure(rounded(box, 10), fill=color)
+        case "entry_halo":  # A filled halo would hide the band, or look like one.
+            outline = Stroke(blend(theme.accent_soft, theme.accent, 0.65), 1.5 * theme.stroke)
+            yield Figure(rounded(box.grown(-0.75, -0.75), min(box.w, box.h) / 6), outline)
         case "slot":
             dots = Stroke(theme.term(look.term).line, line, (1, 2.2))
             yield Figure(rounded_from_top(box.grown(-1, -1), min(box.w, box.h) / 7), dots)

@@ -57,7 +57,8 @@ def ground_and_marks(
 
 def _bands(grid: LogGrid, bands: Sequence[_Band]) -> Iterator[Piece]:
     shape = grid.shape
-    margin = min((grid.places.pitch - shape.high - 1) / 2, round(0.36 * shape.small))
+    gap = grid.places.pitch - shape.high
+    margin = min((gap - 1) / 2, max(round(0.36 * shape.small), gap // 3), round(0.75 * shape.small))
     for y, end, rivals, commit in bands:
         known = [column for column in shape.columns if column.first <= end]
         for is_rival, run in groupby(known, lambda column: column.first in rivals):  # noqa: B023 - used at once

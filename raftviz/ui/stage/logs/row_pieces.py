@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.partial_state import LATER_ENTRIES, UNKNOWN_COMMAND
+from raftviz.core.sim.units import NEVER
 from raftviz.ui.base.theme.entry_tile import TileLook, serial_text, tile_text
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.short_terms import short_terms
@@ -71,6 +72,10 @@ def body_pieces(
             has_terms, is_rival = "terms" in details, index in marks.rivals
             text = "" if has_terms and box.w < 2.4 * shape.size else tile_text(entry)
             is_open, is_compared = index > body.committed or is_rival, index in marks.compared
+            # The border tells what the server believes, even if a bug has misled it.
+            is_dashed = is_open
+            if marks.known < NEVER and "commits" in details:
+                is_dashed = index > marks.known
             # Otherwise, an entry shows its term only at the beginning of a run of this term.
             needs_term = is_open or is_compared or not text or body.names_terms
             look = TileLook(
@@ -80,7 +85,7 @@ def body_pieces(
                 entry.configuration,
                 has_term=has_terms and (needs_term or entry.term != term_before),
                 is_no_op=entry.content is None,
-                is_dashed=is_open or (index > marks.known and "commits" in details),
+                is_dashed=is_dashed,
                 is_struck=index >= body.struck,
                 is_in_memory=index > body.durable,
                 stripes=patterns.get(entry.term, 0),

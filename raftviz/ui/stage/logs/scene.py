@@ -102,10 +102,11 @@ def logs_pieces(table: LogsTable, grid: LogGrid, scene: LogsScene | None = None)
     scene = scene or logs_scene(table, grid)
     pieces = [piece for part in scene.below for piece in part.arrange(*part.arguments)]
     for at, row in zip(grid.places.visible, scene.rows, strict=True):
-        boxes = [*_halos(table, grid, at, row.server)]
         if row.server in table.focus.servers:
-            boxes.insert(0, scene.name_halo.moved(0, row.y))
-        pieces += [Piece(SignLook("halo"), box) for box in boxes]
+            pieces.append(Piece(SignLook("halo"), scene.name_halo.moved(0, row.y)))
+        pieces += [
+            Piece(SignLook("entry_halo"), box) for box in _halos(table, grid, at, row.server)
+        ]
     pieces += [
         replace(piece, box=piece.box.moved(0, row.y))
         for row in scene.rows

@@ -10,7 +10,7 @@ from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
 from raftviz.raft.sentences import Phrase, Text, joined, paragraph, say
 from raftviz.raft.state_machine import command_words
-from raftviz.ui.stage.logs.knowledge import shows_knowledge
+from raftviz.ui.stage.logs.knowledge import known_commit, shows_knowledge
 from raftviz.ui.stage.logs.model import LogRow, LogsTable, durable_index, leaders_of, snapshot_state
 from raftviz.ui.stage.logs.tile_marks import has_rival, is_repeated
 from raftviz.ui.stage.model.islands import Groups
@@ -143,9 +143,12 @@ def _entry_lines(state: StageState, host: Host, entry: Entry) -> list[Text]:
     first = state.moment.committed.first_entry_at(index) if "commits" in state.details else None
     if first and first.term and has_rival(shown_log(host), first):
         other = entry_words(first, naming)
-        lines.append(
-            say("Not committed. Another entry was committed at this index: {other}.", other=other)
-        )
+        template = "Not committed. Another entry was committed at this index: {other}."
+        if index <= (known_commit(state, host) or 0):
+            template = (
+                "{me} treats it as committed, but another entry was committed first: {other}."
+            )
+        lines.append(say(template, me=naming.mention(host.id), other=other))
     elif "commits" in state.details:
         lines.append(_commit_words(state, host, entry))
     if concludes and is_repeated(shown_log(host), entry):

@@ -42,7 +42,9 @@ def ending_tables(*runs: ContinuationSession, is_about_roles: bool) -> list[Logs
         me = run.moment.secrecy.own_server
         labels = ["you" if server == me else "" for server in state.cluster.hosts]
         tables.append(
-            figure_table(state, labels) if is_about_roles else table_of(state, NO_SUBJECT)
+            figure_table(state, labels, has_dashes=True)
+            if is_about_roles
+            else table_of(state, NO_SUBJECT)
         )
     return tables
 

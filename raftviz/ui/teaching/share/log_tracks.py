@@ -156,7 +156,7 @@ class LogTracks:
 
     def _view(self, grid: LogGrid, name: Box) -> int:
         """Return the last index, the name's halo with its place, and the index, x and halo of each column."""
-        shape, halo = grid.shape, SignLook("halo")
+        shape, halo = grid.shape, SignLook("entry_halo")
         columns = [
             (
                 column.first,
@@ -167,7 +167,7 @@ class LogTracks:
             if not column.is_fold
         ]
         last = shape.columns[-1].last if shape.columns else 0
-        head = self._symbol(halo, name.w, name.h), name.x, name.y
+        head = self._symbol(SignLook("halo"), name.w, name.h), name.x, name.y
         return self._lists.number((last, grid.places.pitch, head, *columns))
 
     def _note_cells(self, count: int, server: int, log: Log) -> None:

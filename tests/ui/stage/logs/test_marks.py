@@ -7,6 +7,7 @@ from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.ui.base.theme.entry_tile import TileLook
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.forms import grid_of, pieces_of
@@ -63,14 +64,40 @@ def test_a_question_that_builds_on_a_commit_does_not_show_who_knows_it(form):
 
 
 @both_forms
-def test_the_entry_that_replaced_a_committed_one_never_looks_committed(form):
+def test_the_entry_that_replaced_a_committed_one_is_never_on_a_band(form):
     table = after(form, REPLACED, BUG)
     bands = [band.box for band in drawn(table, BandLook)]
     rivals = [tile for tile in drawn(table, TileLook) if tile.entry and tile.look.text == "x=B"]
-    assert [tile.look.is_dashed and not any(map(tile.box.touches, bands)) for tile in rivals] == [
-        True
-    ] * 3
+    assert [any(map(tile.box.touches, bands)) for tile in rivals] == [False] * 3
     assert [bar.look.text for bar in drawn(table, CommitLook)] == ["t1 x=A"]
+
+
+@both_forms
+def test_a_conflicting_entry_is_solid_only_on_the_server_that_executed_it(form):
+    tiles = drawn(after(form, REPLACED, BUG), TileLook)
+    rivals = [tile.look for tile in tiles if tile.entry and tile.look.text == "x=B"]
+    assert [look.is_dashed for look in rivals] == [True, True, False]
+
+
+@both_forms
+@pytest.mark.usefixtures("qapp")
+def test_the_halo_of_an_entry_leaves_the_band_visible(form):
+    state = still_frame(board(COMMITTED).moment).state
+    subject = SentenceSubject(entries=(state.cluster.hosts[1].server.log[1],), copies=((1, 1),))
+    halo = drawn(form(state, subject), SignLook)[0]
+    assert not any(figure.fill for figure in draw_look(halo.look, halo.box, LIGHT, QtTypeface("")))
+
+
+@pytest.mark.usefixtures("qapp")
+def test_a_command_gets_smaller_before_it_is_shortened():
+    typeface, look = QtTypeface(""), TileLook(4, "new=4", (24, 12))
+    box = Box(0, 0, typeface.width("new=4", 18), 80)
+    assert [*draw_look(look, box, LIGHT, typeface)][-1].text == "new=4"
+
+
+def test_a_figure_can_keep_the_dashes_of_the_whiteboard():
+    table = figure_table(still_frame(board(COMMITTED).moment).state, (), has_dashes=True)
+    assert [tile.look.is_dashed for tile in drawn(table, TileLook)] == [False, True, True]
 
 
 @both_forms
@@ -92,7 +119,7 @@ def test_the_subject_is_marked_in_a_long_log(form):
     table = form(
         state, SentenceSubject(actors=(1,), entries=(state.cluster.hosts[1].server.log[9],))
     )
-    assert [sign.look.shape for sign in drawn(table, SignLook)] == ["halo", "halo"]
+    assert [sign.look.shape for sign in drawn(table, SignLook)] == ["halo", "entry_halo"]
 
 
 @pytest.mark.usefixtures("qapp")

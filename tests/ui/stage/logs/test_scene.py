@@ -136,7 +136,10 @@ def test_the_subject_has_halos_around_its_name_and_its_entry():
     world = led_by()
     do(world, "request x=5 to S1")
     wait(world, "S1.last_log_index == 2")
-    assert sum(piece.look.shape == "halo" for piece in pieces(now(world), SignLook)) == 2
+    assert (
+        sum(piece.look.shape in ("halo", "entry_halo") for piece in pieces(now(world), SignLook))
+        == 2
+    )
 
 
 def test_logs_alone_are_centered():

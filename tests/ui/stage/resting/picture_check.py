@@ -109,7 +109,8 @@ class SeenPicture:
         )
 
     def has_halo(self, box: Box) -> bool:
-        halos = (piece.box for piece in self.pieces if piece.look == SignLook("halo"))
+        looks = SignLook("halo"), SignLook("entry_halo")
+        halos = (piece.box for piece in self.pieces if piece.look in looks)
         return any(halo.contains(*box.at(0.5, 0.5)) for halo in halos)
 
 

@@ -202,7 +202,7 @@ def logs_of_window(frame):
     return {
         (piece.look, round(piece.box.x, 1), round(piece.box.y, 1))
         for piece in logs_pieces(table, grid_for(table, LogsRoom(*AREAS.logs[2:])))
-        if piece.look != SignLook("halo")
+        if piece.look not in (SignLook("halo"), SignLook("entry_halo"))
     }
 
 

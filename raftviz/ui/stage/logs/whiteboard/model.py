@@ -80,6 +80,8 @@ class WhiteboardTable(LogsTable):
     faults: str = ""
     """The partition, the cut links and the enabled bugs, in one line."""
     is_figure: bool = False
+    has_dashes: bool = True
+    """Whether the entries after a server's commit index are dashed."""
     labels: tuple[str, ...] = ()
     own_server: int = 0
     """The server with the label “you”, or 0."""
@@ -128,7 +130,9 @@ def whiteboard_table(state: StageState, subject: SentenceSubject = NO_SUBJECT) -
     )
 
 
-def figure_table(state: StageState, labels: Sequence[str]) -> WhiteboardTable:
+def figure_table(
+    state: StageState, labels: Sequence[str], *, has_dashes: bool = False
+) -> WhiteboardTable:
     """Return the rows of the whiteboard as a figure, without messages, clients and the network."""
     table = whiteboard_table(state)
     rows = (
@@ -144,6 +148,7 @@ def figure_table(state: StageState, labels: Sequence[str]) -> WhiteboardTable:
         facts=tuple(RowFacts(facts.server) for facts in table.facts),
         harm=attrs.evolve(table.harm, receipts=()),
         is_figure=True,
+        has_dashes=has_dashes,
         labels=tuple(labels),
     )
 

@@ -66,8 +66,8 @@ def _log(table: WhiteboardTable, grid: LogGrid, row: LogRow, marks: TileMarks) -
             continue
         if table.is_figure and isinstance(look, TileLook) and piece.entry:
             # A question hides commits. If dashes vanished then, the entries would seem to be committed.
-            is_rival = piece.entry.index in marks.rivals
-            plain = replace(look, text="", sizes=(small, size), is_no_op=False, is_dashed=is_rival)
+            is_dashed = look.is_dashed and (table.has_dashes or piece.entry.index in marks.rivals)
+            plain = replace(look, text="", sizes=(small, size), is_no_op=False, is_dashed=is_dashed)
             yield replace(piece, look=plain)
             continue
         if not isinstance(look, TileLook) or piece.entry is None or look.text or look.is_no_op:
