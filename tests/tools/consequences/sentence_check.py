@@ -17,7 +17,7 @@ from raftviz.raft.messages import (
     RequestVoteResponse,
 )
 from raftviz.raft.sentences import Phrase
-from raftviz.raft.server import Candidate, Leader
+from raftviz.raft.server import Candidate, Follower, Leader
 from raftviz.raft.state_machine import command_words
 from raftviz.tools.consequences import consequence
 from raftviz.tools.consequences.future import Future, play_scene
@@ -275,6 +275,16 @@ def steps_down_for_term(run, server, term):
     return any(
         isinstance(old.role, Leader) and old.current_term < term == new.current_term
         for old, new in changes
+    )
+
+
+@says("Then <server> hears from the leader <server>, and becomes a follower")
+def follows_leader(run, server, leader):
+    return any(
+        isinstance(old.role, Candidate)
+        and isinstance(new.role, Follower)
+        and new.leader_id == leader
+        for old, new in run.changes(server)
     )
 
 

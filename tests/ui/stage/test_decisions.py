@@ -12,8 +12,11 @@ from raftviz.core.explain.decision_text import arrival_text
 from raftviz.core.explain.subject import NO_SUBJECT
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.sim.actions.types import Crash
+from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.viewpoint import as_seen
+from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.rounds import round_lesson
+from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.teaching.lessons.source import LessonText
 from raftviz.teaching.rounds.frozen.drawing import draw_frozen_round
@@ -192,6 +195,13 @@ def test_the_whiteboard_hides_all_servers_but_the_sender_and_the_receiver() -> N
     facts = enumerate(table_at(session).facts, 1)
     known = {server for server, row in facts if not row.server.is_unknown}
     assert known == {decision.flight.source, decision.flight.target}
+
+
+def test_after_the_answer_the_message_stays_before_its_receiver() -> None:
+    session = LessonRun(read_lesson(round_lesson(drawn("conflicts")), "round")).session
+    secrecy = Secrecy(own_server=drawn("conflicts").decision.server.id, decided_count=session.count)
+    state = still_frame(attrs.evolve(session.moment, secrecy=secrecy)).state
+    assert table_of(state, NO_SUBJECT).is_message_decided
 
 
 def test_the_ring_around_an_uncommitted_answer_is_dashed() -> None:

@@ -85,6 +85,8 @@ class WhiteboardTable(LogsTable):
     labels: tuple[str, ...] = ()
     own_server: int = 0
     """The server with the label “you”, or 0."""
+    is_message_decided: bool = False
+    """Whether the student decides about the message, or has decided. Then it stands before its receiver."""
     whole_extent: Extent | None = None
     """The extent that sets the widths of the columns, if a viewpoint hides some logs."""
 
@@ -97,6 +99,7 @@ def whiteboard_table(state: StageState, subject: SentenceSubject = NO_SUBJECT) -
     election = shown_election(moment) if move and "votes" in state.details else None
     fallen = tuple(_fallen(move)) if move else ()
     check = check_in(moment.branch, last_step(moment).count - 1) if running else None
+    message = _message(state) if running else None
     return WhiteboardTable(
         tuple(_row(state, row, running) for row in table.rows),
         table.extent,
@@ -122,10 +125,11 @@ def whiteboard_table(state: StageState, subject: SentenceSubject = NO_SUBJECT) -
             for host in hosts.values()
         ),
         receipts=tuple(receipts_at(moment)) if "commits" in state.details else (),
-        message=_message(state) if running else None,
+        message=message,
         fallen=fallen,
         election=election,
         own_server=moment.secrecy.own_server,
+        is_message_decided=message is not None and _is_decided(state, message[0]),
         faults="   ·   ".join(_faults(state)),
     )
 
@@ -197,7 +201,7 @@ def _other_server(state: StageState, host: Host) -> ServerLook:
     if "current_term" in host.unknown:
         return ServerLook(name, "", 0, ("?", ""), is_unknown=True)
     is_leader = isinstance(host.server.role, Leader)
-    stored = f"term {term}" if "terms" in state.details else "", ""
+    stored = f"sent term {term}" if "terms" in state.details else "", ""
     return ServerLook(name, "leader" if is_leader else "", term, stored, is_leader)
 
 
@@ -261,6 +265,12 @@ def _message(state: StageState) -> tuple[Flight, CapsuleLook] | None:
     moving = (flight for flight in state.cluster.flights.values() if flight.due_us < NEVER)
     flight = min(moving, key=lambda flight: (flight.due_us, flight.id), default=None)
     return (flight, _capsule(state, flight)) if flight else None
+
+
+def _is_decided(state: StageState, flight: Flight) -> bool:
+    secrecy = state.moment.secrecy
+    was_on_its_way = flight.cause < secrecy.decided_count <= state.moment.count
+    return was_on_its_way and flight.target == secrecy.own_server
 
 
 def _fallen(move: PlayedMove) -> Iterator[FallenEntries]:

@@ -105,8 +105,8 @@ def _passed_rows(table: WhiteboardTable, grid: LogGrid) -> Sequence[int]:
     if table.message is None:
         return range(0)
     flight, look = table.message
-    if table.you:
-        box = layout.asked_box(grid, table.place_of(table.you), len(look.lines))
+    if table.is_message_decided:
+        box = layout.asked_box(grid, table.place_of(flight.target), len(look.lines))
         return [at for at in grid.places.visible if box.touches(layout.note_box(grid, at))]
     places = [table.place_of(end) for end in (flight.source, flight.target) if end > 0]
     return range(min(places), max(places) + 1)
@@ -168,8 +168,8 @@ def _message(
         yield Piece(
             TextLook("client", grid.shape.small, align=1), label._replace(y=target - label.h / 2)
         )
-    if table.you:
-        box = layout.asked_box(grid, table.place_of(table.you), len(look.lines))
+    if table.is_message_decided:
+        box = layout.asked_box(grid, table.place_of(flight.target), len(look.lines))
         yield Piece(attrs.evolve(look, size=grid.shape.small), box)
         return
     box = layout.note_box(grid, 0, len(look.lines))

@@ -35,6 +35,7 @@ def seen_table(state: StageState) -> WhiteboardTable:
         ),
         message=(flight, _capsule(state, flight)) if flight else None,
         own_server=me.id,
+        is_message_decided=True,
         whole_extent=extent_of([*state.whole_logs, *table.extent.logs]),
     )
 
