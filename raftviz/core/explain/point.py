@@ -6,6 +6,7 @@ this sentence names, and draws only the messages that have a part in it, or that
 """
 
 from collections.abc import Iterator, Sequence
+from itertools import takewhile
 
 import attrs
 
@@ -159,9 +160,12 @@ def _events(
     branch, last = moment.branch, moment.count - 1
     recent = milestones.told_between(branch, 0, moment.count)[::-1]
     if moment.secrecy.shows_only_facts:
+        if moment.network.is_whiteboard:
+            # A fact from before a hidden violation would be taken for the latest move.
+            latest = takewhile(lambda told: told.kind is not MilestoneKind.VIOLATION, recent)
+            # The whiteboard shows neither a client nor its waiting time.
+            recent = [told for told in latest if told.kind is not MilestoneKind.RESPONSE]
         facts = [milestone for milestone in recent if milestone.is_fact]
-        if moment.network.is_whiteboard:  # It shows neither a client nor its waiting time.
-            facts = [fact for fact in facts if fact.kind is not MilestoneKind.RESPONSE]
         yield from (fact.number for fact in facts[:_MOST_MILESTONES])
         return
     since = last if concern.since is None else min(last, concern.since)

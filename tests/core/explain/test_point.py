@@ -83,3 +83,12 @@ def test_a_question_on_the_whiteboard_rests_on_servers_instead_of_a_client():
     session = after("whiteboard on\nelect S1 with S2 S3\nrequest x=1 to S1\ncopy S1 -> S2 S3")
     moment = attrs.evolve(session.moment, secrecy=OPEN_QUESTION.only_facts)
     assert "C1" not in str(point_at(moment, session.milestones).phrase)
+
+
+def test_a_question_on_the_whiteboard_tells_no_move_from_before_a_hidden_violation():
+    session = after(
+        "whiteboard on\nvariant-on caller_supplies_term\nelect S1 with S2\nelect S2 with S3\n"
+        "request x=1 to S1\nrequest x=2 to S2"
+    )
+    moment = attrs.evolve(session.moment, secrecy=OPEN_QUESTION.only_facts)
+    assert str(point_at(moment, session.milestones).phrase) == "S2 is the leader of term 2."

@@ -12,6 +12,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, History, Moment
+from raftviz.core.sim.host import Host
 from raftviz.raft.messages import RequestVoteRequest
 from raftviz.raft.reasons import BACK_OFF
 from raftviz.system.plurals import counted
@@ -112,10 +113,22 @@ def late_stop(history: History, answer: Answer) -> str:
             "playback stops when the time in “within” is over, after the event that decides the answer; "
             "name this event, such as “stop_at: S2 receives Heartbeat”"
         )
-    if named and deciding and named > deciding and not milestone_at(history, future, named - 1):
+    if named and deciding and named > deciding and not _stands_out(history, future, named - 1):
         later = counted(named - deciding, "event")
         return f"playback stops {later} after the event that decides the answer; delete “stop_at”"
     return ""
+
+
+def _stands_out(history: History, future: Branch, number: int) -> bool:
+    """Return whether an event is a milestone or changes a log."""
+    before, after = future[number].before, future[number].after
+    if (
+        isinstance(before, Host)
+        and isinstance(after, Host)
+        and before.server.log != after.server.log
+    ):
+        return True
+    return milestone_at(history, future, number) is not None
 
 
 def _milestones(history: History, future: Branch, first: int) -> list[int]:

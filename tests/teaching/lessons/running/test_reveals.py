@@ -112,6 +112,13 @@ def test_the_check_finds_a_stop_after_the_deciding_event(body: str, *, is_late: 
     assert bool(late_stop(run.session.history, *run.current.answers.values())) is is_late
 
 
+def test_the_check_accepts_a_stop_at_a_copy_that_arrives_after_the_commit() -> None:
+    slow_link = "latency 60ms on S1 <-> S3\nrequest"
+    run = start_lesson(stopping_at('has(S3, "x=1")').replace("request", slow_link))
+    run.solve(run.current.step)
+    assert not late_stop(run.session.history, *run.current.answers.values())
+
+
 def test_a_named_stop_keeps_the_edition() -> None:
     plain, named = (HEAD + body for body in (QUESTION, stopping_at("term > 1")))
     assert edition_of(plain.encode()) == edition_of(named.encode())
