@@ -33,13 +33,15 @@ def packed(
 
     A lesson that is already embedded stays as it is, unless it is the teacher's own, and another slide needs
     it, too. ``earlier`` has the slides of the version that students may have. Their lessons of raftviz stay.
+    A slide whose stops belong to an earlier edition keeps this edition, whatever other slides show.
     """
     folders = [*filter(None, [folder]), *lesson_folders]
-    files = {
-        slide.lesson_name: slide.directives
+    assigned = [
+        slide
         for slide in earlier
         if slide.points and slide.lesson and first_edition(slide.lesson_name)
-    }
+    ]
+    files = {slide.lesson_name: slide.directives for slide in assigned}
     slides = []
     try:
         for slide in plan.slides:
@@ -47,14 +49,29 @@ def packed(
             if name and name not in files and not lesson_directive(slide.directives, name):
                 files[name] = _lesson_files(slide, folders)
         for slide in plan.slides:
-            directives = files.get(slide.lesson_name) or _with_scenario(slide, folder)
-            is_same = directives is slide.directives or lesson_of_stops(slide) is not None
+            directives = _fixed_files(slide, assigned)
+            if directives is None:
+                directives = files.get(slide.lesson_name) or _with_scenario(slide, folder)
+            is_same = directives is slide.directives
             slides.append(
                 slide if is_same else attrs.evolve(slide, directives=directives, source="")
             )
     except (LessonNotFoundError, scenario_files.UnreadableError, OSError) as error:
         raise ScriptError(str(error)) from error
     return attrs.evolve(plan, slides=tuple(slides))
+
+
+def _fixed_files(slide: Slide, assigned: Sequence[Slide]) -> tuple[Directive, ...] | None:
+    """Return the directives of a slide whose edition is fixed by students' work or by its stops, or None."""
+    same = next((old for old in assigned if old.lesson == slide.lesson), None)
+    if same and slide.points:
+        return same.directives or slide.directives
+    if source := lesson_of_stops(slide):
+        text = LessonText.read(source).data.decode()
+        return file_directives(slide.lesson_name, text, {}) if slide.points else slide.directives
+    if slide.stops and slide.directives and first_edition(slide.lesson_name):
+        return slide.directives
+    return None
 
 
 def _lesson_files(slide: Slide, folders: Sequence[Path]) -> tuple[Directive, ...]:

@@ -5,6 +5,7 @@ import json
 import sqlite3
 import zipfile
 from contextlib import closing
+from itertools import product
 from pathlib import Path
 
 import pytest
@@ -29,7 +30,10 @@ FIRST = FILES / "homework-1" / "progress-5.zip"
 SECOND = FILES / "homework-2" / "work.zip"
 """Written with 85237891: 18 lessons, tests and rounds. Ada has done all of it, and Ben half, with mistakes."""
 
-POINTS = json.loads(SECOND.with_name("points.json").read_text(encoding="utf-8"))
+THIRD = FILES / "homework-3" / "work.zip"
+"""The same, written with c5929296, and with puzzles."""
+
+each_course = pytest.mark.parametrize("archive", [SECOND, THIRD], ids=["second", "third"])
 
 
 def store_in(archive, folder, student=""):
@@ -52,32 +56,41 @@ def correct_in_file(folder):
         return database.execute("SELECT SUM(right) FROM answer").fetchone()[0]
 
 
-@pytest.mark.parametrize("student", POINTS)
-@pytest.mark.parametrize("is_handed_in", [True, False])
-def test_homework_keeps_its_points(student, is_handed_in, tmp_path):
-    store = store_in(SECOND, tmp_path, student)
+@pytest.mark.parametrize(
+    ("archive", "student", "is_handed_in"),
+    [
+        *product([SECOND], ["Ada", "Ben"], [True, False]),
+        (THIRD, "Ada", True),
+        (THIRD, "Ben", False),
+    ],
+)
+def test_homework_keeps_its_points(archive, student, is_handed_in, tmp_path):
+    store = store_in(archive, tmp_path, student)
     assignment = read_assignment((tmp_path / "course.plan.md").read_bytes())
     if is_handed_in:
         work = read_submission((tmp_path / f"{student}.raftviz-homework").read_bytes())
     else:
         work = submission_of(store, assignment, student, store.student_id())
-    assert [item.points for item in score(assignment, work).items] == POINTS[student]
+    points = json.loads(archive.with_name("points.json").read_text(encoding="utf-8"))
+    assert [item.points for item in score(assignment, work).items] == points[student]
 
 
-def test_the_export_keeps_its_scores(tmp_path):
+@each_course
+def test_the_export_keeps_its_scores(archive, tmp_path):
     def scores(rows):
         return [(row["student"], row["lesson"], row["right"], row["asked"]) for row in rows]
 
-    stored = SECOND.with_name("progress.csv").read_text(encoding="utf-8").splitlines()
-    assert scores(exported(store_in(SECOND, tmp_path))) == scores(csv.DictReader(stored))
+    stored = archive.with_name("progress.csv").read_text(encoding="utf-8").splitlines()
+    assert scores(exported(store_in(archive, tmp_path))) == scores(csv.DictReader(stored))
 
 
-def test_a_half_done_lesson_continues_after_its_first_step(tmp_path):
-    store = store_in(SECOND, tmp_path, "Ben")
+@each_course
+def test_a_half_done_lesson_continues_after_its_first_step(archive, tmp_path):
+    store = store_in(archive, tmp_path, "Ben")
     assert all(store.current_step(found.lesson.ids) for found in shipped_lessons()[:18])
 
 
-@pytest.mark.parametrize("archive", [FIRST, SECOND], ids=["first", "second"])
+@pytest.mark.parametrize("archive", [FIRST, SECOND, THIRD], ids=["first", "second", "third"])
 class TestEachCorrectAnswerCountsOnce:
     def test_in_the_export(self, archive, tmp_path):
         rows = (row for row in exported(store_in(archive, tmp_path)) if row["lesson"] != "practice")

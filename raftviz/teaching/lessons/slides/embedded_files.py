@@ -69,7 +69,7 @@ def lesson_of_stops(slide: Slide) -> GeneratedLesson | None:
     name, _, step = slide.lesson.partition("#")
     choices = read_choices(slide.stops)
     steps = {stop.partition(" ")[0] for stop in (*choices.sentences, *choices.removed)}
-    if not steps or choices.edition == TODAYS_EDITION or slide.points or slide.directives:
+    if not steps or choices.edition == TODAYS_EDITION or slide.directives:
         return None
     if not (text := archived_text(ARCHIVED[choices.edition - 1], name)):
         return None

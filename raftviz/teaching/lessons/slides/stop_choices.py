@@ -14,12 +14,13 @@ from collections.abc import Collection, Mapping
 import attrs
 
 from raftviz.core.scenario.typed_text import keyword
+from raftviz.teaching.lessons.editions import ARCHIVED
 from raftviz.teaching.lessons.parsing.directive import Directive
 
 STOPS = "stops"
 _BOOKMARKS, _REMOVE = "bookmarks", "remove"
 
-UNNAMED_EDITION, TODAYS_EDITION = 2, 3
+UNNAMED_EDITION, TODAYS_EDITION = 2, len(ARCHIVED) + 1
 """Editions of the lessons that come with raftviz. Before the stops of a lesson change, archive the edition."""
 
 _FIRST_LINE = re.compile(rf"({_BOOKMARKS})? ?(?:edition ([{UNNAMED_EDITION}-{TODAYS_EDITION}]))?")

@@ -2,6 +2,7 @@
 
 import json
 from functools import cache
+from itertools import product
 from pathlib import Path
 
 import pytest
@@ -64,8 +65,8 @@ def test_each_earlier_id_of_a_step_leads_to_a_step() -> None:
     version_2 = json.loads(asset_path("progress", "version-2.json").read_text(encoding="utf-8"))
     links = {f"{name}#{step}" for name, rows in version_2.items() for step, *_ in rows if step}
     links |= {f"{name}#{step}" for name in TODAY for step in first_steps(name)}
-    for name in TODAY:
-        if text := archived_text("second", name):
+    for name, edition in product(TODAY, ARCHIVED[1:]):
+        if text := archived_text(edition, name):
             ids = lesson_summary(Path(name), text).ids
             links |= {f"{name}#{step}" for step in (*ids.steps, *ids.former_steps)}
     assert links - names_of(shipped_lessons()) == set()

@@ -17,16 +17,38 @@ pytestmark = pytest.mark.usefixtures("shipped")
 NAME = "replicating-a-command"
 
 
-def plan(edition=""):
+def plan(edition="", start="1 min", others=""):
     stops = f"  ```{{stops}} {edition}\n  an-entry 5: Mine.\n  ```\n"
-    return read_plan(f"---\ntitle: A\n---\n- 1 min: [B](lesson:{NAME})\n{stops}".encode())
+    return read_plan(f"---\ntitle: A\n---\n- {start}: [B](lesson:{NAME})\n{stops}{others}".encode())
+
+
+def shown_text(slide):
+    return result_of(preparing(slide, None, ())).text.data.decode()
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("is_packed", [False, True])
-def test_stops_without_an_edition_show_the_second_edition(is_packed):
-    (slide,) = (packed(plan(), None, ()) if is_packed else plan()).slides
-    assert result_of(preparing(slide, None, ())).text.data.decode() == archived_text("second", NAME)
+@pytest.mark.parametrize(("edition", "archive"), [("", "second"), ("edition 3", "third")])
+class TestStopsShowTheirEdition:
+    @pytest.mark.parametrize("is_packed", [False, True])
+    def test_in_a_class(self, edition, archive, is_packed):
+        (slide,) = (packed(plan(edition), None, ()) if is_packed else plan(edition)).slides
+        assert shown_text(slide) == archived_text(archive, NAME)
+
+    def test_with_points(self, edition, archive):
+        (slide,) = packed(plan(edition, "1 point"), None, ()).slides
+        assert shown_text(slide) == archived_text(archive, NAME)
+
+
+@pytest.mark.slow
+def test_each_item_keeps_its_edition_when_an_assignment_is_saved_again():
+    saved = packed(plan("", "1 point", f"- 1 point: [C](lesson:{NAME}#an-entry)\n"), None, ())
+    assert saved.slides[0].directives != saved.slides[1].directives
+    assert packed(saved, None, (), saved.slides).text == saved.text
+
+
+def test_stops_do_not_change_a_lesson_that_students_already_have():
+    assigned = plan("", "1 point")
+    assert packed(assigned, None, (), assigned.slides).text == assigned.text
 
 
 def test_stops_keep_their_edition_when_they_are_written():
@@ -34,7 +56,7 @@ def test_stops_keep_their_edition_when_they_are_written():
 
 
 def test_an_unknown_edition_is_an_error():
-    with pytest.raises(ScriptError, match="edition 3"):
+    with pytest.raises(ScriptError, match="edition 4"):
         read_choices(plan("edition 9").slides[0].stops)
 
 
