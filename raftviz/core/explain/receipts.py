@@ -49,6 +49,8 @@ class Receipt:
 
 def receipt_words(command: str, result: str) -> str:
     """Return a response in a few words, such as “ok: x=1” or “read x: 1”."""
+    if result == SESSION_EXPIRED:
+        return result
     verb, space, key = command.partition(" ")
     if verb == "get":
         return for_display(f"read{space}{key}: {result or 'empty'}")

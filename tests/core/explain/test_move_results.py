@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.receipts import receipts_at
+from raftviz.core.explain.receipts import receipt_words, receipts_at
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, FIGURE_8_D, WRITTEN, board, sentence
 
 
@@ -54,3 +54,8 @@ def test_a_client_keeps_each_receipt():
 def test_a_receipt_breaks_when_another_entry_is_applied_in_its_place():
     session = board(f"{FIGURE_8_D} S3", "5\nvariant commit_any_term")
     assert receipts_at(session.moment)[0].is_broken
+
+
+@pytest.mark.parametrize("command", ["+5", "get x"])
+def test_an_expired_session_does_not_look_like_the_result_of_a_command(command):
+    assert receipt_words(command, "session expired") == "session expired"

@@ -98,7 +98,7 @@ def tile(box: Box, look: TileLook, theme: Theme, typeface: Typeface) -> Drawing:
         yield Figure(segment(ends.at(0, 1), ends.at(1, 0)), Stroke(theme.muted, width))
     yield from _content(box.grown(-2, -1), look, typeface, ink)
     if look.is_in_memory:
-        yield not_durable(box.at(1, 0), 0.8 * look.sizes[1], theme)
+        yield not_durable(box.at(1, 0), max(0.8 * look.sizes[1], min(box.w, box.h) / 3), theme)
 
 
 def not_durable(corner: Point, side: float, theme: Theme) -> Figure:

@@ -45,6 +45,7 @@ from raftviz.ui.stage.logs.whiteboard.edit_offers import EditOffers
 from raftviz.ui.stage.logs.whiteboard.input import WhiteboardInput
 from raftviz.ui.stage.logs.whiteboard.model import WhiteboardTable
 from raftviz.ui.stage.logs.whiteboard.offers import MoveOffers
+from raftviz.ui.stage.logs.whiteboard.scene import highlight_halos
 from raftviz.ui.stage.logs.words import cell_words, copies_words, row_words, table_words
 from raftviz.ui.stage.model.frame import StageFrame
 
@@ -335,11 +336,14 @@ class LogsView(PaintedArea):
         selected, pointed = (self._selected, self._entry), self._under_mouse or self._pointed
         highlighted = frozenset[Picked]().union(*self._highlights.values())
         marks = [*user_marks(table, grid, selected, pointed, self._marked, highlighted)]
+        halos: list[Piece] = []
         if isinstance(table, WhiteboardTable):
+            halos += highlight_halos(table, grid, highlighted)
             marks += server_marks(table, grid, self.answers.marks)
         if solved := self._shown_solution:
             marks += fate_pieces(solved, grid, selected)
         return [
+            *halos,
             *pieces_of(table, grid),
             *self.moves.pieces(),
             *marks,

@@ -187,3 +187,8 @@ def test_the_menu_of_a_row_can_damage_its_disk_and_leave_out_its_missing_entries
     for action in menu.actions():
         action.trigger()
     assert move in played
+
+
+def test_a_voter_shows_its_disk_below_its_vote():
+    note = offers_with_disks("elect S1 with S2").table.facts[1].note
+    assert note.lines == ("✓ votes for S1", "disk: t1, vote S1")

@@ -5,6 +5,7 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMenu
 
+from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions.types import Copy
 from raftviz.ui.shell.panel_table import PANELS
 from raftviz.ui.stage.switch_glide import SwitchGlide
@@ -167,3 +168,12 @@ def test_each_panel_follows_random_moves(shared_window, shared_plots, panel):
         person.window.controller.seek_event(number)
         person.window.context.show_panel(panel)
         assert not person.window.docks[panel].grab().isNull()
+
+
+def test_the_whiteboard_marks_a_highlighted_server(shared_window):
+    window = shared_window.open(board(WRITTEN)).window
+    plain = window.logs.grab().toImage()
+    window.stage.set_highlighted(frozenset({PickedServer(4)}))
+    marked = window.logs.grab().toImage()
+    window.stage.set_highlighted(frozenset())
+    assert marked != plain

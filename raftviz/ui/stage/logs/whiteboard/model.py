@@ -53,7 +53,8 @@ class RowFacts:
     def words(self) -> str:
         """The vote and the note, for screen readers."""
         note = self.note.lines if self.note else ()
-        return ", ".join(filter(None, (self.server.stored[1], *note, self.disk)))
+        parts = dict.fromkeys((self.server.stored[1], *note, self.disk))
+        return ", ".join(filter(None, parts))
 
 
 @value
@@ -237,6 +238,8 @@ def _notes(
     if election and (answer := election.answers.get(host.id)):
         verdict = "✓ votes for" if answer.is_granted else "✗ refuses"
         reason = (answer.comparison(naming),) if secrecy.shows_terms else ()
+        if answer.is_granted and (disk := _disk_words(state, host)):
+            reason = (disk,)
         yield CapsuleLook((f"{verdict} {naming.name(election.candidate)}", *reason))
     is_told = election and election.candidate == host.id and not secrecy.hides_conclusions
     if election and is_told and election.prospect in (Prospect.LOG_BEHIND, Prospect.UNREACHABLE):

@@ -1,9 +1,10 @@
 """Arranges the picture of the whiteboard, from the same pieces as the logs beside the ring."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 import attrs
 
+from raftviz.core.session.selection import Picked, PickedServer
 from raftviz.core.sim.links.network import Flight
 from raftviz.system.immutable import replace
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text
@@ -52,6 +53,16 @@ def whiteboard_scene(table: WhiteboardTable, grid: LogGrid) -> LogsScene:
     below = ScenePart(_key, (table, grid)), *ground
     above = ScenePart(_beside_logs, (table, grid)), ScenePart(_moving, (table, grid))
     return LogsScene(below, rows, above, server.grown(HALO, HALO))
+
+
+def highlight_halos(
+    table: WhiteboardTable, grid: LogGrid, highlighted: Collection[Picked]
+) -> Iterator[Piece]:
+    """Yield the halos of the servers that a lesson or a panel highlights. The subject already has one."""
+    for at in grid.places.visible:
+        server = table.rows[at].server
+        if PickedServer(server) in highlighted and server not in table.focus.servers:
+            yield Piece(SignLook("halo"), layout.server_box(grid, at).grown(HALO, HALO))
 
 
 def _log(table: WhiteboardTable, grid: LogGrid, row: LogRow, marks: TileMarks) -> Iterator[Piece]:
