@@ -23,7 +23,15 @@ from raftviz.teaching.lessons.pointing import PointQuestion
 from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
-from tests.teaching.lessons.running.wanderer import follow_advice, runs_at_tasks, wander
+from tests.random_runs import runs
+from tests.teaching.lessons.running.wanderer import (
+    finishes_or_is_told,
+    follow_advice,
+    outlook_of,
+    runs_at_tasks,
+    wander,
+    wander_with_clock,
+)
 
 pytestmark = pytest.mark.usefixtures("shipped")
 
@@ -100,6 +108,18 @@ def test_hints_and_undo_finish_each_task_after_random_moves(found: LessonFile) -
         block = run.current.block_index
         wander(run, Random(run.current.step.id))
         follow_advice(run, block)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("found", _lessons(challenges=False)[: runs(12, None)], ids=_name)
+@pytest.mark.parametrize("seed", range(runs(1, 10)))
+def test_random_actions_with_the_clock_leave_a_way_or_a_note(found: LessonFile, seed: int) -> None:
+    assert found.lesson is not None
+    for run in runs_at_tasks(found.lesson, on_whiteboard=False):
+        block = run.current.block_index
+        assert outlook_of(run).dead_end is None
+        wander_with_clock(run, Random(f"{seed} {run.current.step.id}"))
+        assert finishes_or_is_told(run, block), run.current.step.id
 
 
 def watching(run: LessonRun) -> Iterator[None]:

@@ -214,12 +214,17 @@ class AssumptionGuard:
         return True
 
     def fits_result(self, number: int, step: StepProgress, text: str) -> bool:
-        """Return whether a text about the result of moves also fits the student's own moves."""
+        """Return whether a text about the result of a task also fits the student's own way."""
         own = StepCircumstances.at(self._session, step.position, step)
-        if not own.state.network.is_whiteboard:
-            return True
         assumed = self._assumed_at((number, step.block_index))
-        return assumed is None or _named_facts(text, own) == _named_facts(text, assumed)
+        if assumed is None:
+            return True
+        if own.state.network.is_whiteboard:
+            return _named_facts(text, own) == _named_facts(text, assumed)
+        # With the clock, entries can still be on their way, so the logs do not count.
+        changed = (own.running ^ assumed.running) | (own.leaders ^ assumed.leaders)
+        has_other_term = TERM.search(text) and own.term != assumed.term
+        return not (has_other_term or numbers_in(SERVER, text) & changed)
 
     def _departure(
         self,

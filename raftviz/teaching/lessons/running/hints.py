@@ -1,7 +1,12 @@
 """The hints that fit a student's position: first ideas, and on the whiteboard then the next move."""
 
+from collections.abc import Sequence
+
 import attrs
 
+from raftviz.core.scenario.action_grammar import act_phrase
+from raftviz.core.sim.actions.types import Action
+from raftviz.raft.addresses import Naming
 from raftviz.teaching.lessons.running.explanations import COMMAND, INDEX, SERVER, TERM
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.running.ways import NextMove
@@ -25,6 +30,14 @@ def written_hints(step: StepProgress, *, has_acted: bool) -> list[OfferedHint]:
         title = "Hint for the start of this step" if is_dated else "Hint"
         hints.append(OfferedHint(level, title, hint.text, is_markdown=True))
     return hints
+
+
+def repair_hints(repairs: Sequence[Action], naming: Naming) -> list[OfferedHint]:
+    """If the student's own faults block the task, return a hint that is visible without a click."""
+    if not repairs:
+        return []
+    words = ", and ".join(act_phrase(repair, naming) for repair in repairs)
+    return [OfferedHint(0, "Hint", f"To return to the lesson's own way, first {words}.")]
 
 
 def whiteboard_hints(

@@ -4,7 +4,7 @@ Like ``core.analysis``, the proofs about entries assume that disks keep their da
 """
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 from raftviz.core.analysis.answers import check_assumptions, fate_at
 from raftviz.core.analysis.clusters import NoPositionError, position_at
@@ -33,30 +33,58 @@ def why_impossible(condition: Condition, world: World) -> str:
         if (found := found or _ALL_LACK.fullmatch(part)) and _only_holders_lead(found[1], world):
             return f"no server without {found[1]} can win any more"
     for part in false_parts(condition, world):
-        if (found := _FORBIDS.fullmatch(part)) and found[1] in BY_WORD:
-            return f"you may not {BY_WORD[found[1]].activity} in this task"
         if (found := _LIMITS_TERM.fullmatch(part)) and not world.network.breaks_rules:
             term = world.hosts[int(found[1])].disk.durable.current_term
             if term > int(found[2]):
                 return f"{name(int(found[1]))} is in term {term}, and terms never decrease"
+    return forbidden_action(condition, world)
+
+
+def forbidden_action(condition: Condition, world: World) -> str:
+    """If the student has done what the condition forbids, return a clause that says so, or else ""."""
+    for part in false_parts(condition, world):
+        if (found := _FORBIDS.fullmatch(part)) and found[1] in BY_WORD:
+            return f"you may not {BY_WORD[found[1]].activity} in this task"
     return ""
 
 
-def entry_obstacle(condition: Condition, world: World) -> str:
-    """Return a sentence about an entry of the condition that has too many copies or none, or ""."""
-    for part in parts_of(condition):
+def new_obstacle(
+    conditions: Sequence[Condition], solution: Plan, before: World, after: World
+) -> str:
+    """Return a sentence about what a move has spoiled, or "". What was true before it cannot be the cause."""
+    parts = [part for condition in conditions for part in parts_of(condition)]
+    harmless = {*_entry_obstacles(parts, before)}
+    return (
+        next((fact for fact in _entry_obstacles(parts, after) if fact not in harmless), "")
+        or _deleted_entry(before.hosts, after.hosts)
+        or _lost_leader(solution, before.hosts, after.hosts)
+    )
+
+
+def _entry_obstacles(parts: Sequence[str], world: World) -> Iterator[str]:
+    """Yield a sentence for each entry of a condition that has too many copies or none."""
+    for part in parts:
         if found := _SOME_LACK.match(part):
             command = found[1] or found[2]
             if _only_holders_lead(command, world):
-                return f"No server without {command} can win any more."
+                yield f"No server without {command} can win any more."
             if holders_of(command, world.hosts) == world.hosts.keys():
-                return f"Every server has {command} now."
+                yield f"Every server has {command} now."
         elif (found := _NEEDS_ENTRY.fullmatch(part)) and not holders_of(found[1], world.hosts):
-            return f"No server has {found[1]}."
+            yield f"No server has {found[1]}."
+
+
+def _deleted_entry(before: Mapping[int, Host], now: Mapping[int, Host]) -> str:
+    """If a server has deleted a conflicting entry, return a sentence about it, or else ""."""
+    for server, host in now.items():
+        terms = {entry.index: entry.term for entry in host.server.log}
+        for entry in before[server].server.log:
+            if terms.get(entry.index, entry.term) != entry.term:
+                return f"{name(server)} has already replaced its entry {entry.index}."
     return ""
 
 
-def lost_leader(solution: Plan, before: Mapping[int, Host], now: Mapping[int, Host]) -> str:
+def _lost_leader(solution: Plan, before: Mapping[int, Host], now: Mapping[int, Host]) -> str:
     """If the solution uses a leader that has lost this role, return a sentence about it, or else ""."""
     moves = map(action_of, solution)
     used = {move.targets[0] for move in moves if isinstance(move, Copy | Request) and move.targets}

@@ -11,7 +11,12 @@ from itertools import dropwhile, islice, takewhile
 import attrs
 
 from raftviz.core.explain.action_text import event_words
-from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement, RunUntilCondition
+from raftviz.core.scenario.syntax_tree import (
+    ActionStatement,
+    NumberedStatement,
+    RunFor,
+    RunUntilCondition,
+)
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.types import Action, Heal, Restart, Resume
@@ -20,12 +25,15 @@ from raftviz.core.sim.host import Status
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.challenge import is_in
+from raftviz.teaching.lessons.running.lost_goals import forbidden_action
+from raftviz.teaching.lessons.running.move_search import FIRST_EVENTS, MOST_EVENTS
 from raftviz.teaching.lessons.running.obstacles import why_open
 from raftviz.teaching.lessons.running.step_progress import StepProgress, shared_events
 from raftviz.teaching.lessons.running.trials import (
     WAITING_US,
     Plan,
     StepTrial,
+    action_of,
     rests_of,
     solution_of,
     word_of,
@@ -33,13 +41,15 @@ from raftviz.teaching.lessons.running.trials import (
 from raftviz.teaching.lessons.running.ways import NextMove, NoWay, WayFinder
 
 _MOST_PLANS = 12
-"""If there are more ways to continue the solution, raftviz reports no dead end."""
+"""If there are more ways to continue the solution, raftviz tries only the most probable ones."""
 
 _MOST_SUSPECTS = 4
 """The cause of a dead end is searched among this number of the student's latest actions."""
 
 _SPOILED = "the lesson's own way no longer works"
 _NOT_ENOUGH = "waiting is not enough"
+_NO_WAY = "raftviz finds no way to finish the task"
+_NO_WAY_YET = "raftviz has found no way to finish the task yet, and is still searching"
 
 
 @attrs.frozen
@@ -53,7 +63,7 @@ class DeadEnd:
     cursor: Cursor
     progress: StepProgress | None
     undone: int = 1
-    """The number of actions since ``cursor``."""
+    """The number of actions since ``cursor``. It is 0 if the student has only waited too long."""
 
 
 @attrs.frozen
@@ -68,6 +78,14 @@ class Outlook:
     """The number of events after which waiting has done its part, if it is known."""
     dead_end: DeadEnd | None = None
     next_move: NextMove | None = None
+    way: Plan = ()
+    """With the clock: statements that finish the tasks if waiting does not."""
+    repairs: tuple[Action, ...] = ()
+    """The actions of ``way`` that take back the student's faults."""
+
+
+Looking = Generator[Outlook | None, None, Outlook]
+"""Yields every few milliseconds, and sometimes the part of the outlook that is already known."""
 
 
 class LookAhead:
@@ -92,8 +110,8 @@ class LookAhead:
             at: event for at, event in events.items() if isinstance(event, Acted) and not event.note
         }
 
-    def looking(self, step: StepProgress, at: Cursor) -> Generator[int | None, None, Outlook]:
-        """Calculate the outlook at a position. Yield every few milliseconds, and ``stop_count`` early."""
+    def looking(self, step: StepProgress, at: Cursor, *, is_paused: bool = False) -> Looking:
+        """Calculate the outlook at a position. Unless ``is_paused``, the last action plays its effects first."""
         tasks = [task for n, task in step.current_tasks.items() if n not in step.done_tasks]
         # In a challenge, the time of each action is part of the puzzle.
         is_free = self._lesson.is_challenge or self._session.history.own_rules
@@ -101,51 +119,60 @@ class LookAhead:
             return Outlook()
         if self._session.history.network_at(at.branch, at.count).is_whiteboard:
             return (yield from self._looking_for_moves(step, at))
-        return (yield from self._looking_with_clock(step, at))
+        return (yield from self._looking_with_clock(step, at, is_paused=is_paused))
 
-    def _looking_with_clock(
-        self, step: StepProgress, at: Cursor
-    ) -> Generator[int | None, None, Outlook]:
+    def _looking_with_clock(self, step: StepProgress, at: Cursor, *, is_paused: bool) -> Looking:
         rest = next(self._plans(step, at))
         recent = self.actions(step.position, at)
         only_waits = bool(rest) and not any(map(word_of, rest))
         done = None
         if recent or not (rest and word_of(rest[0])):
             done = yield from self._waiting(step, at, rest)
-        if not recent:
+        is_untouched = at.count <= step.position.count and not self.actions(step.student_start, at)
+        if not recent and (is_untouched or done is not None):
             return Outlook(done is not None or only_waits, done, done)
         # If the student is halfway through the solution, the clock must not do the other half.
         is_halfway = not only_waits and len(rest) < len(solution_of(step))
         if done is not None and not is_halfway:
             return Outlook(needs_time=True, stop_count=done, done_count=done)
-        stop = yield from self._effects(step, at, rest)
+        stop = at.count
+        if recent and not is_paused:
+            stop = yield from self._effects(step, at, rest)
         if done is not None:
             return Outlook(needs_time=True, stop_count=min(stop, done), done_count=done)
-        yield stop
-        # Students search for a hidden bug in their own way.
-        if self._lesson.candidates:
-            return Outlook(stop_count=stop)
+        yield Outlook(stop_count=stop)
         return attrs.evolve((yield from self._judging(step, at, rest)), stop_count=stop)
 
-    def _looking_for_moves(self, step: StepProgress, at: Cursor) -> Generator[None, None, Outlook]:
-        """On the whiteboard, find the next move, or else the latest move before which a way was left."""
-        found = yield from self._ways.finding(step, at)
-        if not isinstance(found, NoWay):
-            return Outlook(next_move=found)
-        history, moves = self._session.history, self.actions(step.position, at)
+    def _looking_for_moves(self, step: StepProgress, at: Cursor) -> Looking:
+        """On the whiteboard, find the next move. A long search first reports that it has found none yet."""
+        for most_events, verdict in ((FIRST_EVENTS, _NO_WAY_YET), (MOST_EVENTS, _NO_WAY)):
+            found = yield from self._ways.finding(step, at, most_events)
+            if not isinstance(found, NoWay):
+                return Outlook(next_move=found)
+            dead_end = yield from self._wrong_move(step, at, found, verdict, most_events)
+            yield Outlook(dead_end=dead_end)
+        return Outlook(dead_end=dead_end)
+
+    def _wrong_move(
+        self, step: StepProgress, at: Cursor, found: NoWay, verdict: str, most_events: int
+    ) -> Generator[None, None, DeadEnd]:
+        """Find the latest move before which a way was left, and say what this move has spoiled."""
+        if found.proof:
+            verdict = f"the task is impossible: {found.proof}"
+        history, moves, after = self._session.history, self.actions(step.position, at), at
         for undone, (number, event) in enumerate(reversed(moves.items()), 1):
             before = self._progress_before(number, step, at)
             if before is None:
                 break
             cursor = Cursor(at.branch, number, at.branch.time_at(number))
-            earlier = yield from self._ways.finding(before, cursor)
+            earlier = yield from self._ways.finding(before, cursor, most_events)
             if not isinstance(earlier, NoWay):
-                state = history.state_at(at.branch, number)
-                title = self._ways.title_of(event.act, state)
+                title = self._ways.title_of(event.act, history.state_at(at.branch, number))
                 since = f"“{title}”" if undone == 1 else f"“{title}” and what followed"
-                sentence = f"After {since}, {found.verdict}"
-                return Outlook(dead_end=DeadEnd(sentence, cursor, before, undone))
-        return Outlook(dead_end=DeadEnd(f"In this position, {found.verdict}", step.start, None))
+                cause = "" if found.proof else self._ways.obstacle(before, cursor, after)
+                return DeadEnd(f"After {since}, {verdict}. {cause}".strip(), cursor, before, undone)
+            after = cursor
+        return DeadEnd(f"In this position, {verdict}.", step.start, None)
 
     def _progress_before(self, number: int, step: StepProgress, at: Cursor) -> StepProgress | None:
         """Return the progress before a move, which the student can make while the previous one plays."""
@@ -160,15 +187,15 @@ class LookAhead:
         self, step: StepProgress, at: Cursor, rest: Plan
     ) -> Generator[None, None, Outlook]:
         """Find out whether the student's actions have missed a task that waiting does not finish."""
-        trial: StepTrial | None
         if rest and not any(map(word_of, rest)):
             trial, verdict = StepTrial(self._session, at, step), _NOT_ENOUGH
             if (yield from trial.running(rest)) is None:
                 return Outlook(needs_time=True)
         else:
             trial, verdict = (yield from self._solving(step, at)), _SPOILED
-        if trial is None or not trial.open:
-            return Outlook()
+        if not trial.open:
+            needed = (placed for placed in self._repairs(step, at) if placed in trial.plan)
+            return Outlook(way=trial.plan, repairs=tuple(filter(None, map(action_of, needed))))
         return Outlook(dead_end=(yield from self._dead_end(step, at, verdict, trial)))
 
     def _effects(self, step: StepProgress, at: Cursor, rest: Plan) -> Generator[None, None, int]:
@@ -215,28 +242,22 @@ class LookAhead:
             yield rest
             yield from (rest[start:] for start, placed in enumerate(rest) if word_of(placed))
 
-    def _solving(self, step: StepProgress, at: Cursor) -> Generator[None, None, StepTrial | None]:
-        """Return a trial of the solution that finishes the tasks, or else the most probable one.
-
-        Return None if no trial has finished the tasks, but it is unknown whether all ways fail.
-        """
+    def _solving(self, step: StepProgress, at: Cursor) -> Generator[None, None, StepTrial]:
+        """Return a trial of the solution that finishes the tasks, or else the most probable one."""
         found = islice(self._plans(step, at), _MOST_PLANS**2)
-        plans = [*{tuple(map(id, plan)): plan for plan in found}.values()]
-        is_certain, first = len(plans) <= _MOST_PLANS, None
-        for plan in plans[:_MOST_PLANS]:
+        plans = [*{tuple(map(id, plan)): plan for plan in found}.values()][:_MOST_PLANS]
+        settled = StepTrial(self._session, at, step)
+        quiet = yield from settled.settling()
+        quiet_us = max(0, settled.world.branch.time_at(quiet) - int(at.time_us))
+        wait, repairs = NumberedStatement(RunFor(quiet_us), 0), self._repairs(step, at)
+        later = (*plans, (*repairs, *plans[0]), (*repairs, *solution_of(step)))
+        failed = []
+        for plan in (*plans, *((wait, *plan) for plan in later)):
             trial = StepTrial(self._session, at, step)
-            works = yield from trial.running(plan)
-            if works:
-                return trial
-            is_certain, first = is_certain and works is not None, first or trial
-        quiet = yield from StepTrial(self._session, at, step).settling()
-        repairs = self._repairs(step, at)
-        for plan in (*plans[:_MOST_PLANS], (*repairs, *plans[0]), (*repairs, *solution_of(step))):
-            trial = StepTrial(self._session, at, step)
-            yield from trial.reaching(quiet)
             if (yield from trial.running(plan)):
                 return trial
-        return first if is_certain else None
+            failed.append(trial)
+        return failed[0]
 
     def _repairs(self, step: StepProgress, at: Cursor) -> Plan:
         """Return statements that restart the servers and heal the network, if they worked at the step's start."""
@@ -271,20 +292,43 @@ class LookAhead:
 
     def _dead_end(
         self, step: StepProgress, at: Cursor, verdict: str, failed: StepTrial
-    ) -> Generator[None, None, DeadEnd | None]:
+    ) -> Generator[None, None, DeadEnd]:
         """Find the latest action before which the solution still worked, and say what it has changed."""
+        actions, task = self.actions(step.position, at), failed.open[min(failed.open)]
+        if reason := forbidden_action(task.condition, failed.world):
+            verdict = f"the task is impossible: {reason}"
+        elif missed := (yield from self._missed_moment(step, at)):
+            return missed
         for number, event in islice(self._suspects(step, at), _MOST_SUSPECTS):
             cursor, before = self._before.get(number, (None, step))
             if cursor is None or before.position != step.position:
-                return None
+                break
             if cursor.branch.shared_with(at.branch) < number:
                 continue
             solved = yield from self._solving(before, cursor)
-            if solved is not None and not solved.open:
-                naming, task = self._session.history.naming, failed.open[min(failed.open)]
+            if not solved.open:
+                naming = self._session.history.naming
                 words = event_words(event, at.branch[number].part, "a message", naming=naming)
                 unmet, cause = why_open(task.condition, failed.world, solved.world)
                 detail = f": {unmet}" if unmet and verdict == _NOT_ENOUGH else ""
-                sentence = f"After “{words}”, {verdict}{detail}. {cause}"
-                return DeadEnd(sentence.strip(), cursor, before)
-        return None
+                sentence = f"After “{words}”, {verdict}{detail}. {'' if reason else cause}"
+                undone = sum(later >= number for later in actions)
+                return DeadEnd(sentence.strip(), cursor, before, undone)
+        return DeadEnd(f"In this position, {verdict}.", step.start, None)
+
+    def _missed_moment(
+        self, step: StepProgress, at: Cursor
+    ) -> Generator[None, None, DeadEnd | None]:
+        """If the solution still worked after the last action, return the way back to this moment."""
+        cursor = step.position
+        if actions := self.actions(step.position, at):
+            count = max(actions) + 1
+            cursor = Cursor(at.branch, count, at.branch.time_at(count))
+        only_waits = not any(map(word_of, next(self._plans(step, at))))
+        if only_waits or cursor.count >= at.count:
+            return None
+        done = {block: end for block, end in step.done_tasks.items() if end.count <= cursor.count}
+        before = attrs.evolve(step.copy(), done_tasks=done)
+        if (yield from self._solving(before, cursor)).open:
+            return None
+        return DeadEnd(f"The moment to act has passed, so {_SPOILED}.", cursor, before, undone=0)

@@ -11,7 +11,7 @@ from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.apply import perform
-from raftviz.core.sim.actions.types import Action
+from raftviz.core.sim.actions.types import Action, MessageAction
 from raftviz.core.sim.events import TimedOut
 from raftviz.core.sim.history import Branch, State
 from raftviz.core.sim.units import US_PER_S
@@ -58,6 +58,8 @@ class StepTrial:
             at: task for at, task in step.current_tasks.items() if at not in step.done_tasks
         }
         self.finished: dict[int, int] = {}
+        self.plan: Plan = ()
+        """What ``running`` has tried."""
 
     def fork(self) -> "StepTrial":
         """Return a trial that continues from the end of this one, which stays unchanged."""
@@ -98,6 +100,7 @@ class StepTrial:
 
     def running(self, plan: Plan) -> Generator[None, None, bool | None]:
         """Run the plan in slices, and then wait. Return whether all tasks are done, or None if unknown."""
+        self.plan = plan
         rest = NumberedStatement(syntax_tree.RunFor(WAITING_US), 0)
         try:
             for placed in (*plan, rest):
@@ -161,6 +164,7 @@ class StepTrial:
         elif isinstance(statement, syntax_tree.RunFor):
             end_us = world.time_us + statement.duration_us
         else:
+            yield from self._awaiting_message(action_of(placed))
             self._perform((placed,))
             self._observe()
             return
@@ -174,6 +178,15 @@ class StepTrial:
                 raise ScriptError("the trial has too many events")
             if len(world.branch) % _SLICE == 0:
                 yield
+
+    def _awaiting_message(self, action: Action | None) -> Iterator[None]:
+        """If an action needs a message that is not in flight, wait for the next one, as a student would."""
+        world = self.world
+        if not isinstance(action, MessageAction) or world.network.is_whiteboard:
+            return
+        end_us = world.time_us + WAITING_US
+        while self.open and action.why_not(world) and world.next_us() <= end_us:
+            yield from self.reaching(len(world.branch) + 1)
 
     def _perform(self, statements: Plan) -> None:
         if any(isinstance(placed.statement, syntax_tree.OpenBranch) for placed in statements):

@@ -12,8 +12,8 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import missing_indexes
 from raftviz.core.sim.history import State
 from raftviz.raft.addresses import name
-from raftviz.teaching.lessons.running.lost_goals import entry_obstacle, lost_leader, why_impossible
-from raftviz.teaching.lessons.running.move_search import MoveSearch
+from raftviz.teaching.lessons.running.lost_goals import new_obstacle, why_impossible
+from raftviz.teaching.lessons.running.move_search import MOST_EVENTS, MoveSearch
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.running.trials import Plan, StepTrial, action_of, solution_of
 
@@ -41,9 +41,9 @@ class NextMove:
 
 @attrs.frozen
 class NoWay:
-    """No moves were found that finish the tasks. ``verdict`` begins as a clause, and says how certain this is."""
+    """No moves were found that finish the tasks. ``proof`` is a clause that says why none exist, or ""."""
 
-    verdict: str
+    proof: str = ""
 
 
 class WayFinder:
@@ -56,7 +56,7 @@ class WayFinder:
         self._found: dict[tuple[object, ...], NextMove | NoWay | None] = {}
 
     def finding(
-        self, step: StepProgress, at: Cursor
+        self, step: StepProgress, at: Cursor, most_events: int = MOST_EVENTS
     ) -> Generator[None, None, NextMove | NoWay | None]:
         """Judge the position after the running move. Return None if the tasks need no further move."""
         if step.position is not self._tasks_began:
@@ -67,12 +67,22 @@ class WayFinder:
             return None
         last_action = next(at.branch.act_numbers(0, at.count), None)
         key = at.branch, last_action, *trial.open
-        if key not in self._found:
-            self._found[key] = yield from self._searching(trial, step)
-        return self._found[key]
+        if key in self._found:
+            return self._found[key]
+        found = yield from self._searching(trial, step, most_events)
+        if found != NoWay() or most_events == MOST_EVENTS:
+            self._found[key] = found
+        return found
+
+    def obstacle(self, step: StepProgress, before: Cursor, after: Cursor) -> str:
+        """Return a sentence about what has come in the way of the tasks between two positions, or ""."""
+        earlier, later = (StepTrial(self._session, at, step) for at in (before, after))
+        later.finish_move()
+        conditions = [task.condition for task in later.open.values()]
+        return new_obstacle(conditions, solution_of(step), earlier.world, later.world)
 
     def _searching(
-        self, trial: StepTrial, step: StepProgress
+        self, trial: StepTrial, step: StepProgress, most_events: int
     ) -> Generator[None, None, NextMove | NoWay | None]:
         world, conditions = trial.world, [task.condition for task in trial.open.values()]
         solution = solution_of(step)
@@ -82,13 +92,10 @@ class WayFinder:
         if way is None and all(isinstance(move, _WITHIN_PROOFS) for move in planned):
             for condition in conditions:
                 if reason := why_impossible(condition, world):
-                    return NoWay(f"the task is impossible: {reason}.")
-        way = way or (yield from search.exploring())
+                    return NoWay(reason)
+        way = way or (yield from search.exploring(most_events))
         if way is None:
-            obstacles = filter(None, (entry_obstacle(condition, world) for condition in conditions))
-            start = world.history.state_at(step.position.branch, step.position.count)
-            obstacle = next(obstacles, "") or lost_leader(solution, start.hosts, world.hosts)
-            return NoWay(f"raftviz finds no way to finish the task. {obstacle}".strip())
+            return NoWay()
         self._way = way
         move = next(filter(None, map(action_of, way)), None)
         if move is None or move.why_not(world):

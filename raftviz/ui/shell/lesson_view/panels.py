@@ -127,7 +127,8 @@ class LessonPanels(QObject):
         width = (width or lesson.width()) if self._has_cluster else window.width()
         below_stage, below_text = self._open(below_stage=True), self._open(below_stage=False)
         room = round((self._room or sizes.FOR_CHART) * window.height())
-        self._set_gap(room + SEPARATOR if self._room and not below_stage else 0)
+        keeps_room = 0 < self._room < sizes.FOR_CHART
+        self._set_gap(room + SEPARATOR if keeps_room and not below_stage else 0)
         self._place_buttons(below_text[0] if below_text else None)
         settle()
         resize_docks(window, [lesson], [width], _ACROSS)

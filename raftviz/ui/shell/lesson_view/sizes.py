@@ -1,7 +1,8 @@
 """Divides the window among the stage, the text and the panels of a lesson. This module does not need Qt.
 
-The stage keeps its size from step to step. So a panel appears below the text. If a lesson needs a chart,
-or a wide panel in at least half of its steps, room below the stage is reserved for the whole lesson instead.
+The stage keeps its size from step to step. So a panel appears below the text. If a lesson needs a wide panel
+in at least half of its steps, room below the stage is reserved for the whole lesson instead. A chart is also
+below the stage, but leaves so little of it that steps without a panel get this room back.
 """
 
 from collections.abc import Iterable

@@ -152,7 +152,8 @@ class TaskCard(StepCard):
 
     def add_dead_end(self, dead_end: DeadEnd, undo: Callable[[], None]) -> None:
         """Say why an action has missed the open task, and offer to go back."""
-        title = "Undo this action" if dead_end.undone == 1 else f"Undo {dead_end.undone} actions"
+        titles = {0: "Go back in time", 1: "Undo this action"}
+        title = titles.get(dead_end.undone, f"Undo {dead_end.undone} actions")
         tip = "Go back to a moment from which you can finish the task."
         self.undo = push_button(title if dead_end.progress else "Restart step", undo, tip=tip)
         self.column.addSpacing(4)

@@ -2,7 +2,7 @@
 
 from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
 from PySide6.QtGui import QFocusEvent, QKeyEvent, QPalette, QResizeEvent
-from PySide6.QtWidgets import QScrollArea, QWidget
+from PySide6.QtWidgets import QLabel, QScrollArea, QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.buttons import tool_button
@@ -27,6 +27,8 @@ class StepArea(StretchingPageArea):
     def __init__(self) -> None:
         super().__init__()
         self.pinned: QWidget | None = None
+        self._clicked: QLabel | None = None
+        """The paragraph whose link the student has followed. The link can open a panel below this area."""
         self._is_resizing = False
         self._cover = QWidget(self.viewport())
         """Keeps the text at a distance from the pinned card."""
@@ -45,10 +47,22 @@ class StepArea(StretchingPageArea):
 
     def show_page(self, page: QWidget) -> None:
         """Show another page from its top, and delete the previous page."""
-        self.pinned = None
+        self.pinned = self._clicked = None
         self._cover.hide()
         self._cover.setParent(page)
         super().show_page(page)
+        for label in page.findChildren(QLabel):
+            label.linkActivated.connect(self._note_link)
+
+    def _note_link(self) -> None:
+        label = self.sender()
+        self._clicked = label if isinstance(label, QLabel) else None
+        self._show_clicked()
+
+    def _show_clicked(self) -> None:
+        if (label := self._clicked) is not None:
+            bar, lowest = self.verticalScrollBar(), _bottom(self, label) - self._text_height
+            bar.setValue(min(max(bar.value(), lowest), _top(self, label)))
 
     def pin(self, card: QWidget | None) -> None:
         """Keep a card of the page visible, however long the text before it is."""
@@ -116,9 +130,10 @@ class StepArea(StretchingPageArea):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Move the pinned card to the new lower edge."""
+        """Move the pinned card to the new lower edge, and keep the clicked paragraph above it."""
         super().resizeEvent(event)
         self._arrange()
+        self._show_clicked()
 
     @guarded
     def keyPressEvent(self, event: QKeyEvent) -> None:

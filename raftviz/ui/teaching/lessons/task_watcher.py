@@ -13,12 +13,15 @@ from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.hints import OfferedHint
-    from raftviz.teaching.lessons.running.outlook import DeadEnd, Outlook
+    from raftviz.teaching.lessons.running.outlook import DeadEnd, Looking, Outlook
     from raftviz.teaching.lessons.running.runner import LessonRun
+
+_UNJUDGED_EVENTS = 100
+"""During playback, the outlook is calculated again after this number of events."""
 
 
 class TaskWatcher(QObject):
-    """After each action and each finished task, simulates ahead while the window has nothing else to do."""
+    """After each action, finished task and pause, simulates ahead while the window has nothing else to do."""
 
     changed = Signal()
     """Emitted when ``can_play``, ``dead_end`` or ``hints`` may have changed."""
@@ -36,7 +39,9 @@ class TaskWatcher(QObject):
         self._progress: tuple[object, ...] = ()
         """How far the step has come in this attempt."""
         self._outlook: Outlook | None = None
-        self._looking: Generator[int | None, None, Outlook] | None = None
+        self._looking: Looking | None = None
+        self._judged_count = 0
+        """The number of events at the position for which the outlook is calculated."""
         self._plays_on = False
         """Whether the student has acted, and playback waits to learn how far the effects reach."""
         self._pause: object = None
@@ -44,6 +49,7 @@ class TaskWatcher(QObject):
         controller.state_changed.connect(self._follow)
         controller.acted.connect(self._acted)
         controller.playback_changed.connect(self.changed)
+        controller.playback_changed.connect(self._follow_time)
         active.changed.connect(self._follow)
 
     @property
@@ -72,7 +78,11 @@ class TaskWatcher(QObject):
         step = run.current
         has_acted = bool(run.look_ahead.actions(step.student_start, run.reveals.present))
         if not run.session.is_on_whiteboard or run.lesson.is_challenge or step.question:
-            return hints.written_hints(step, has_acted=has_acted)
+            repairs = self._outlook.repairs if self._outlook else ()
+            return [
+                *hints.repair_hints(repairs, run.session.history.naming),
+                *hints.written_hints(step, has_acted=has_acted),
+            ]
         next_move = self._outlook.next_move if self._outlook else None
         return hints.whiteboard_hints(
             step, next_move, has_acted=has_acted, names_move=not self._gives_points()
@@ -152,6 +162,7 @@ class TaskWatcher(QObject):
             attempt = run.number, at.branch, run.look_ahead.actions(step.student_start, at)
             progress = step.position, step.block_index, [*step.done_tasks]
         if (attempt, progress) == (self._attempt, self._progress):
+            self._follow_time()
             return
         # A task that an action has finished at once does not cancel the playback after this action.
         self._plays_on &= attempt == self._attempt
@@ -159,9 +170,29 @@ class TaskWatcher(QObject):
             session.pauses_after = None
         self._attempt, self._progress, self._outlook, self._looking = attempt, progress, None, None
         if run is not None and attempt:
-            self._looking = run.look_ahead.looking(run.current.copy(), run.reveals.present)
-            self._background.begin(self._looking_ahead())
+            self._begin_looking(run, is_paused=False)
         self.changed.emit()
+
+    def _follow_time(self) -> None:
+        """With the clock, waiting can also spoil a task. So look again after time has passed."""
+        run = self._run
+        if run is None or not self._attempt or run.session.is_on_whiteboard or self.is_looking:
+            return
+        count = run.reveals.present.count
+        if self._outlook is None or self._outlook.needs_time or count == self._judged_count:
+            return
+        if self.dead_end and count > self._judged_count:
+            return
+        is_due = not run.session.playback.playing or count > self._judged_count + _UNJUDGED_EVENTS
+        if is_due and count >= run.current.position.count:
+            self._plays_on = False
+            self._begin_looking(run, is_paused=True)
+
+    def _begin_looking(self, run: "LessonRun", *, is_paused: bool) -> None:
+        at = run.reveals.present
+        self._judged_count = at.count
+        self._looking = run.look_ahead.looking(run.current.copy(), at, is_paused=is_paused)
+        self._background.begin(self._looking_ahead())
 
     def finish_looking(self) -> None:
         """Simulate ahead at once, instead of in the background."""
@@ -172,13 +203,16 @@ class TaskWatcher(QObject):
             self._look(self._looking)
             yield
 
-    def _look(self, looking: "Generator[int | None, None, Outlook]") -> None:
+    def _look(self, looking: "Looking") -> None:
         self._looking = None
         try:
-            stop_count, self._looking = next(looking), looking
-            if self._plays_on and stop_count is not None:
+            known, self._looking = next(looking), looking
+            if known and known.dead_end:
+                self._outlook = known
+                self.changed.emit()
+            elif known and self._plays_on and known.stop_count is not None:
                 self._plays_on = False
-                self._play_effects(stop_count)
+                self._play_effects(known.stop_count)
         except StopIteration as end:
             self._outlook, plays_on, self._plays_on = end.value, self._plays_on, False
             if plays_on and end.value.stop_count is not None:
@@ -186,3 +220,4 @@ class TaskWatcher(QObject):
             elif plays_on and self.can_play:
                 self.play()
             self.changed.emit()
+            self._follow_time()

@@ -2,10 +2,12 @@
 
 import pytest
 
-from raftviz.core.sim.actions.types import Action, Crash, Partition, Request
+from raftviz.core.sim.actions.types import Action, Crash, Partition, Request, Restart
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
+from raftviz.teaching.lessons.running.dated_text import OTHER_WAY
 from raftviz.teaching.lessons.running.outlook import Outlook
 from raftviz.teaching.lessons.running.runner import LessonRun
+from tests.teaching.lessons.running.wanderer import wait
 from tests.teaching.lessons.sample_lessons import FIVE, start_lesson
 
 TWO_LEADERS = """
@@ -40,6 +42,24 @@ crashed(S4) and crashed(S5) and committed("x=1")
 crash S4
 crash S5
 request x=1 to S1
+```
+"""
+
+IN_TIME = """
+# In time
+
+```{do}
+request x=1 to S1
+```
+
+```{until} Crash S1 before x=1 is committed.
+crashed(S1) and not committed("x=1")
+```
+
+S2 still runs.
+
+```{solution}
+crash S1
 ```
 """
 
@@ -121,3 +141,34 @@ def test_undoing_a_dead_end_opens_the_task_that_the_action_has_finished() -> Non
     assert not run.current.done_tasks
     assert not state.network.groups
     assert not state.hosts[5].is_up
+
+
+def test_the_outlook_names_the_restart_that_the_solution_needs() -> None:
+    assert outlook(after(Crash(1), text=CRASH_TWO)).repairs == (Restart(1),)
+
+
+def test_waiting_too_long_is_a_dead_end_that_can_be_undone() -> None:
+    run = after(text=IN_TIME)
+    wait(run, 200_000)
+    run.undo(outlook(run).dead_end)
+    run.session.dispatch(Crash(1))
+    run.observe()
+    assert run.current.is_done
+
+
+def test_a_forbidden_action_is_named_as_the_cause() -> None:
+    text = TWO_LEADERS.replace("\npartitioned", "\npartitioned and did(crash) == 0")
+    assert "you may not" in outlook(after(Crash(5), text=text)).dead_end.sentence
+
+
+def test_a_result_that_names_a_crashed_server_is_marked() -> None:
+    assert OTHER_WAY in after(Crash(2), Crash(1), text=IN_TIME).prose_captions.values()
+    assert OTHER_WAY not in after(Crash(3), Crash(1), text=IN_TIME).prose_captions.values()
+
+
+def test_a_message_that_comes_again_is_no_missed_moment() -> None:
+    text = IN_TIME.replace('crashed(S1) and not committed("x=1")', "did(drop) == 1")
+    run = after(text=text.replace("crash S1", "drop Heartbeat S1 -> S3"))
+    wait(run, 200_000)
+    wait(run, 200_000, lambda: not run.session.moment.state.flights)
+    assert outlook(run).dead_end is None

@@ -149,6 +149,16 @@ def test_a_dead_end_names_the_leader_that_the_solution_needs() -> None:
     assert dead_end_of(run).sentence.endswith("S1 no longer acts as a leader.")
 
 
+@pytest.mark.slow
+def test_a_dead_end_names_its_cause_before_the_search_ends() -> None:
+    head = BOARD.replace("to S1\n", "to S1\n  elect S2 with S3 S4\n  request x=2 to S2\n")
+    text = LOSE.replace('not has(leader, "x=1")', 'copies("x=1") == 2')
+    text = text.replace("elect S2 with S3 S4", "copy S1 -> S5")
+    run = after(Copy(2, (1,)), Crash(3), text=text, head=head)
+    first = next(filter(None, run.look_ahead.looking(run.current, run.session.cursor)))
+    assert first.dead_end.sentence.endswith("still searching. S1 has already replaced its entry 1.")
+
+
 def test_homework_gets_only_the_idea() -> None:
     assert len(hints_of(after(Elect(2)), names_move=False)) == 1
 

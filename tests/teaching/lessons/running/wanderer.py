@@ -1,15 +1,25 @@
-"""A simulated student who makes random moves on the whiteboard, and then does what the lesson advises."""
+"""A simulated student who acts at random, and then does what the lesson advises."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import partial
 from itertools import chain, islice
 from random import Random
 
+from raftviz.core.scenario.condition_parser import Condition
+from raftviz.core.scenario.syntax_tree import RunFor, RunUntilCondition
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.actions.possible_moves import possible_moves, reachable
+from raftviz.core.sim.actions.possible_moves import next_command, possible_moves, reachable
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.running.outlook import Outlook
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.trials import (
+    WAITING_US,
+    Plan,
+    StepTrial,
+    action_of,
+    solution_of,
+)
 
 MOST_HINTS = 25
 
@@ -22,9 +32,11 @@ def make_move(run: LessonRun, move: acts.Action) -> None:
     run.reveals.leave()
 
 
-def outlook_of(run: LessonRun) -> Outlook:
+def outlook_of(run: LessonRun, *, is_paused: bool = False) -> Outlook:
     """Return what the lesson knows about the student's position."""
-    return result_of(run.look_ahead.looking(run.current.copy(), run.session.cursor))
+    return result_of(
+        run.look_ahead.looking(run.current.copy(), run.session.cursor, is_paused=is_paused)
+    )
 
 
 def wander(run: LessonRun, chance: Random) -> None:
@@ -59,22 +71,113 @@ def follow_advice(run: LessonRun, block: int) -> list[str]:
     raise AssertionError(f"the advice does not lead to the goal: {told}")
 
 
-def tasks_with_moves(run: LessonRun) -> Iterator[int]:
+def wait(run: LessonRun, duration_us: int, until: Callable[[], bool] = lambda: False) -> None:
+    """Let the clock run, at most until the current tasks are done."""
+    session, block = run.session, run.current.block_index
+    end_us = session.time_us + duration_us
+    while run.current.block_index == block and not until():
+        if session.next_us > end_us:
+            session.advance_to(end_us)
+            run.observe()
+            return
+        session.step()
+        run.observe()
+
+
+def act_and_watch(run: LessonRun, action: acts.Action) -> None:
+    """Act while the clock runs, and watch for as long as the window plays."""
+    block = run.current.block_index
+    make_move(run, action)
+    if run.current.block_index == block and (stop := outlook_of(run).stop_count):
+        wait(run, 10 * WAITING_US, lambda: run.session.count >= stop)
+
+
+def wander_with_clock(run: LessonRun, chance: Random) -> None:
+    """Act or wait one to three times, unless this finishes the current tasks."""
+    block = run.current.block_index
+    for _ in range(chance.randint(1, 3)):
+        if run.current.block_index != block:
+            return
+        state = run.session.moment.state
+        server = chance.choice([*state.hosts])
+        actions = [
+            acts.Crash(server),
+            acts.Restart(server),
+            acts.Timeout(server),
+            acts.Request(next_command(state, run.lesson.settings.options.machine), server),
+            acts.Partition(((server,),)),
+            acts.Heal(),
+        ]
+        possible = [action for action in actions if not action.why_not(state)]
+        if action := chance.choice([*possible, None]):
+            act_and_watch(run, action)
+        else:
+            wait(run, chance.randrange(WAITING_US // 8))
+
+
+def holds(run: LessonRun, condition: Condition) -> bool:
+    """Return whether a condition of the current step is true now."""
+    return condition.holds(StepTrial(run.session, run.session.cursor, run.current).world)
+
+
+def is_possible(run: LessonRun, action: acts.Action) -> bool:
+    """Return whether an action would have an effect now."""
+    return not action.why_not(run.session.moment.state)
+
+
+def follow_way(run: LessonRun, way: Plan) -> None:
+    """Perform statements as the student's own actions, and then wait."""
+    block = run.current.block_index
+    for placed in way:
+        statement = placed.statement
+        if action := action_of(placed):
+            if isinstance(action, acts.MessageAction):
+                wait(run, WAITING_US, partial(is_possible, run, action))
+            make_move(run, action)
+        elif isinstance(statement, RunFor):
+            wait(run, statement.duration_us)
+        elif isinstance(statement, RunUntilCondition):
+            wait(run, statement.within_us, partial(holds, run, statement.condition))
+        else:
+            run.blocks.perform((placed,), solving=True)
+            run.observe()
+        if run.current.block_index != block:
+            return
+    wait(run, WAITING_US)
+
+
+def finishes_or_is_told(run: LessonRun, block: int) -> bool:
+    """Return whether the lesson reports a dead end, or its way really finishes the tasks at a block."""
+    for _ in range(len(run.current.step.tasks) + 1):
+        if run.current.block_index != block:
+            return True
+        outlook, done = outlook_of(run, is_paused=True), len(run.current.done_tasks)
+        if outlook.dead_end:
+            return True
+        if not outlook.needs_time:
+            follow_way(run, outlook.way or solution_of(run.current))
+            break
+        wait(run, 10 * WAITING_US, lambda done=done: len(run.current.done_tasks) > done)
+    return run.current.block_index != block
+
+
+def tasks_with_moves(run: LessonRun, *, on_whiteboard: bool) -> Iterator[int]:
     """Follow the solutions of a lesson, and yield the index of each block that waits for moves."""
     for step in run.lesson.steps:
         block = -1
         for _ in chain([None], run.solving(step)):
             current = run.current
             has_tasks = current.current_tasks and not current.open_measurements
-            if has_tasks and run.session.is_on_whiteboard and current.block_index != block:
+            is_wanted = has_tasks and run.session.is_on_whiteboard == on_whiteboard
+            if is_wanted and current.block_index != block:
                 block = current.block_index
                 yield block
         run.next()
 
 
-def runs_at_tasks(lesson: Lesson) -> Iterator[LessonRun]:
+def runs_at_tasks(lesson: Lesson, *, on_whiteboard: bool = True) -> Iterator[LessonRun]:
     """Yield a run of its own for each place at which a lesson waits for moves."""
-    for number, _ in enumerate(tasks_with_moves(LessonRun(lesson))):
+    for number, _ in enumerate(tasks_with_moves(LessonRun(lesson), on_whiteboard=on_whiteboard)):
         run = LessonRun(lesson)
-        next(islice(tasks_with_moves(run), number, None))
+        next(islice(tasks_with_moves(run, on_whiteboard=on_whiteboard), number, None))
         yield run

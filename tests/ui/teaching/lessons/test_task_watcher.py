@@ -9,6 +9,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Copy, Partition
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.teaching.lessons.cards import TaskCard
+from tests.teaching.lessons.running.test_outlook import IN_TIME
 from tests.teaching.lessons.running.test_ways import BOARD, LOSE
 from tests.teaching.lessons.sample_lessons import FIVE, lesson_file
 from tests.ui.teaching.lessons.test_shipped_lessons import Student
@@ -100,3 +101,14 @@ def test_a_move_during_the_previous_move_is_undone_alone(
     undo.click()
     hosts = student.run.session.moment.state.hosts
     assert [host.server.log.last_index for host in hosts.values()] == [1, 1, 0, 0, 0]
+
+
+def test_playing_past_the_moment_to_act_offers_a_way_back(
+    shared_window: SharedWindow, tmp_path: Path
+) -> None:
+    student = at_step(shared_window, lesson_file(tmp_path, IN_TIME, FIVE), "in-time")
+    student.run.session.advance_to(student.run.session.time_us + 200_000)
+    student.person.window.controller.pause()
+    student.person.window.controller.refresh()
+    look_ahead(student)
+    assert student.place.findChildren(TaskCard)[-1].undo is not None
