@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QPoint, QPointF, Qt
+from PySide6.QtGui import QCursor
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 
@@ -204,18 +205,38 @@ def test_all_shipped_steps_fit_as_estimated_and_nothing_moves_between_them(perso
     view_of(person, shipped_lessons()[0].name)
     corner = corner_of_main_button(person)
     view_of(person, found.name)
-    panel, stage = window.panels["lessons"].view, window.stage.size()
+    panel, sizes = window.panels["lessons"].view, {}
     for number, step in enumerate(found.lesson.steps):
         window.lessons.steps.begin_at(number)
         QApplication.processEvents()
         page = panel._page
-        assert window.stage.size() == stage, step.id
+        has_chart = window.docks["futures"].isVisible()
+        assert window.stage.size() == sizes.setdefault(has_chart, window.stage.size()), step.id
         assert page.verticalScrollBar().value() == 0, step.id
         if (card := page.pinned) is not None:
             last = card.choices[-1] if isinstance(card, PredictCard) and card.choices else card
             bottom = last.mapTo(page.viewport(), last.rect().bottomLeft()).y()
             assert bottom < page.viewport().height(), step.id
         assert corner_of_main_button(person) == corner, step.id
+
+
+@slow
+def test_a_step_without_the_chart_gives_its_room_to_the_stage(person: Person, tmp_path: Path):
+    view_of(person, file_with(tmp_path, CRASH + END + "\n```{watch}\npanels: futures\n```\n"))
+    assert person.window.stage.height() > WINDOW[1] / 2
+
+
+@slow
+def test_the_glossary_does_not_cover_the_clicked_paragraph(person: Person, tmp_path: Path) -> None:
+    body = "\n# Words\n\n" + "A paragraph.\n\n" * 40 + "A [term](word:term).\n"
+    view_of(person, file_with(tmp_path, body + END))
+    page = person.window.panels["lessons"].view._page
+    page.verticalScrollBar().setValue(page.verticalScrollBar().maximum())
+    label = next(label for label in page.findChildren(QLabel) if "word:term" in label.text())
+    QCursor.setPos(label.mapToGlobal(label.rect().bottomLeft()))
+    label.linkActivated.emit("word:term")
+    assert "glossary" in open_panels(person)
+    assert label.mapTo(page.viewport(), label.rect().bottomLeft()).y() <= page.viewport().height()
 
 
 def corner_of_main_button(person: Person) -> tuple[int, int]:

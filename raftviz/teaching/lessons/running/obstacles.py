@@ -42,6 +42,7 @@ _UNMET = (
     (r"waiting == 0|answered >.*", "a client will receive no response"),
     (r"waiting (?:==|>=) 1", "no client will wait for a response"),
     (r"S\d+\.is_voter|voters == .*", "the members will not change"),
+    (r"crashed\((S\d+)\)", "{} has not crashed"),
     (r"up\((S\d+)\)", "{} will not run"),
     (r"did\(.+\) >.*", "an action of the task will have no effect"),
 )

@@ -1,7 +1,7 @@
 """Scroll the page of a lesson step to the part that the student needs next."""
 
 from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
-from PySide6.QtGui import QFocusEvent, QKeyEvent, QPalette, QResizeEvent
+from PySide6.QtGui import QCursor, QFocusEvent, QKeyEvent, QPalette, QResizeEvent
 from PySide6.QtWidgets import QLabel, QScrollArea, QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -27,8 +27,8 @@ class StepArea(StretchingPageArea):
     def __init__(self) -> None:
         super().__init__()
         self.pinned: QWidget | None = None
-        self._clicked: QLabel | None = None
-        """The paragraph whose link the student has followed. The link can open a panel below this area."""
+        self._clicked: tuple[QLabel, int] | None = None
+        """The text whose link was followed, and the link's y in it. A link can open a panel below this area."""
         self._is_resizing = False
         self._cover = QWidget(self.viewport())
         """Keeps the text at a distance from the pinned card."""
@@ -56,13 +56,17 @@ class StepArea(StretchingPageArea):
 
     def _note_link(self) -> None:
         label = self.sender()
-        self._clicked = label if isinstance(label, QLabel) else None
+        assert isinstance(label, QLabel)
+        point = label.mapFromGlobal(QCursor.pos())
+        self._clicked = label, point.y() if label.rect().contains(point) else 0
         self._show_clicked()
 
     def _show_clicked(self) -> None:
-        if (label := self._clicked) is not None:
-            bar, lowest = self.verticalScrollBar(), _bottom(self, label) - self._text_height
-            bar.setValue(min(max(bar.value(), lowest), _top(self, label)))
+        if self._clicked is not None:
+            label, y = self._clicked
+            end = _top(self, label) + y + 3 * label.fontMetrics().height()
+            bar = self.verticalScrollBar()
+            bar.setValue(max(bar.value(), end - self._text_height))
 
     def pin(self, card: QWidget | None) -> None:
         """Keep a card of the page visible, however long the text before it is."""
@@ -130,7 +134,7 @@ class StepArea(StretchingPageArea):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Move the pinned card to the new lower edge, and keep the clicked paragraph above it."""
+        """Move the pinned card to the new lower edge, and keep the clicked line above it."""
         super().resizeEvent(event)
         self._arrange()
         self._show_clicked()
