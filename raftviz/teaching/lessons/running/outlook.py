@@ -145,6 +145,7 @@ class LookAhead:
 
     def _looking_for_moves(self, step: StepProgress, at: Cursor) -> Looking:
         """On the whiteboard, find the next move. A long search first reports that it has found none yet."""
+        dead_end = None
         for most_events, verdict in ((FIRST_EVENTS, _NO_WAY_YET), (MOST_EVENTS, _NO_WAY)):
             found = yield from self._ways.finding(step, at, most_events)
             if not isinstance(found, NoWay):

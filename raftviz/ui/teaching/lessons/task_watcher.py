@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.outlook import DeadEnd, Looking, Outlook
     from raftviz.teaching.lessons.running.runner import LessonRun
 
-_UNJUDGED_EVENTS = 100
+_UNJUDGED_EVENTS = 5
 """During playback, the outlook is calculated again after this number of events."""
 
 
@@ -183,7 +183,8 @@ class TaskWatcher(QObject):
             return
         if self.dead_end and count > self._judged_count:
             return
-        is_due = not run.session.playback.playing or count > self._judged_count + _UNJUDGED_EVENTS
+        expected = self._outlook.stop_count or self._judged_count
+        is_due = not run.session.playback.playing or count > expected + _UNJUDGED_EVENTS
         if is_due and count >= run.current.position.count:
             self._plays_on = False
             self._begin_looking(run, is_paused=True)
