@@ -14,6 +14,7 @@ from raftviz.core.explain.violation_notes import violation_note
 from raftviz.core.properties import properties
 from raftviz.core.properties.linearizability import key_of_command
 from raftviz.core.properties.properties import Violation
+from raftviz.core.session.moves import last_move, rests
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
@@ -34,16 +35,33 @@ _LONGEST_COMMAND = 16
 def harm_at(moment: Moment, violations: Sequence[Violation]) -> Harm:
     """Return what is red at a moment. ``violations`` are in the order of their events."""
     past = [violation for violation in violations if violation.event < moment.count]
-    latest = sorted(past[-_MOST_VIOLATIONS:], key=_priority)
-    if not latest:
+    if not past:
         return NO_HARM
-    newest = _Conflict(moment, latest[0])
+    shown, harm = _shown_violation(moment, past)
+    # The sentence tells the last event, or the whole last move. So its server is red, too.
+    newest, move = min(past[-_MOST_VIOLATIONS:], key=_priority), last_move(moment)
+    first_told = move.first if move and rests(moment) else moment.count - 1
+    if shown.event < first_told <= newest.event:
+        return _with_servers_of(harm, _Conflict(moment, newest).broken_rule())
+    return harm
+
+
+def violation_since(
+    first: int, moment: Moment, violations: Iterable[Violation]
+) -> Violation | None:
+    """Return the violation that a sentence about the events from ``first`` on tells: the one that is red."""
+    own = [violation for violation in violations if first <= violation.event < moment.count]
+    return _shown_violation(moment, own)[0] if own[1:] else next(iter(own), None)
+
+
+def _shown_violation(moment: Moment, violations: Sequence[Violation]) -> tuple[Violation, Harm]:
+    """Return the latest violation that breaks a promise, or else the latest one, with its harm."""
+    latest = sorted(violations[-_MOST_VIOLATIONS:], key=_priority)
     for violation in latest:
         find = _FINDERS.get(violation.property)
         if find and (harm := find(_Conflict(moment, violation))):
-            is_older = violation.event < latest[0].event == moment.count - 1
-            return _with_servers_of(harm, newest.broken_rule()) if is_older else harm
-    return newest.broken_rule()
+            return violation, harm
+    return latest[0], _Conflict(moment, latest[0]).broken_rule()
 
 
 def _priority(violation: Violation) -> tuple[int, int]:

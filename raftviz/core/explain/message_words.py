@@ -179,11 +179,23 @@ def _asked_words(moment: Moment, flight: Flight, decision: str) -> MessageWords:
     text, values = words.text, _values(message, moment.state.hosts[flight.target].server)
     if isinstance(message, raft.AppendEntriesResponse) and message.success:
         text = f"stored #{message.match_index}" if message.match_index else _HEARD.text
-    if isinstance(message, raft.AppendEntriesRequest) and decision in ("commit", ""):
+    if isinstance(message, raft.AppendEntriesRequest) and (
+        decision in ("commit", "") or (decision == "save" and tells_of_commit(moment, flight))
+    ):
         brief = f"commit index: {message.leader_commit}"
         values += (ValueLine(f"my {brief}", brief),)
     term = getattr(message, "term", 0)
     return MessageWords(text, Importance.REQUEST, words.entries, values, term, is_asked=True)
+
+
+def tells_of_commit(moment: Moment, flight: Flight) -> bool:
+    """Return whether a message is a heartbeat whose news for its receiver is the leader's commit index."""
+    request = flight.message
+    if not isinstance(request, raft.AppendEntriesRequest) or request.entries:
+        return False
+    receiver, index = moment.state.hosts[flight.target].server, request.prev_log_index
+    matches = receiver.log.term_at(index) == request.prev_log_term
+    return matches and min(request.leader_commit, index) > receiver.commit_index
 
 
 _DECIDED_BY_LOGS = (

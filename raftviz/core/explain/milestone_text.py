@@ -1,5 +1,7 @@
 """The words for a milestone: a sentence for the band below the stage, and a shorter one for the story."""
 
+from collections.abc import Sequence
+
 from raftviz.core.explain.field_text import log_size
 from raftviz.core.explain.guarantees import guarantees_hold
 from raftviz.core.session.milestones import Milestone, MilestoneKind
@@ -19,7 +21,16 @@ from raftviz.raft.log import Entry
 from raftviz.raft.messages import ClientRequest, ClientResponse
 from raftviz.raft.quorum import majority_text
 from raftviz.raft.reasons import Explanation, Reason
-from raftviz.raft.sentences import Text, about_entries, enumerated, joined, needing, paragraph, say
+from raftviz.raft.sentences import (
+    Phrase,
+    Text,
+    about_entries,
+    enumerated,
+    joined,
+    needing,
+    paragraph,
+    say,
+)
 from raftviz.raft.server import Follower, Leader, PreCandidate, Server
 from raftviz.raft.state_machine import command_words
 from raftviz.system.plurals import counted
@@ -40,8 +51,16 @@ def entries_words(entries: tuple[Entry, ...]) -> Text:
     """Return entries in a few words, such as “x=1 and y=2” or “5 entries”."""
     if len(entries) > _MOST_NAMED:
         return about_entries(f"{len(entries):,} entries", entries[0].index, entries[-1].index)
+    names = [about_entries(_entry_words(entry), entry.index, entry.index) for entry in entries]
+    return distinct_entries(entries, names)
+
+
+def distinct_entries(entries: Sequence[Entry], names: Sequence[Text]) -> Phrase:
+    """List the ``names`` of entries. If two have the same command, add their indexes: “x=1 (#2) and x=1 (#3)”."""
+    texts = [entry.text for entry in entries if _has_own_words(entry)]
     return enumerated(
-        about_entries(_entry_words(entry), entry.index, entry.index) for entry in entries
+        Phrase((name, f" (#{entry.index})")) if texts.count(entry.text) > 1 else name
+        for entry, name in zip(entries, names, strict=True)
     )
 
 
@@ -280,7 +299,7 @@ class MilestoneText:
         return say(
             "{me} won with {count} of {voters}.",
             me=self._me,
-            count=counted(len(granted), "vote"),
+            count=counted(sum(map(members.has_vote, granted)), "vote"),
             voters=voters,
         )
 

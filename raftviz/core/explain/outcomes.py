@@ -10,12 +10,14 @@ import attrs
 from raftviz.core.explain.action_text import naming_targets
 from raftviz.core.explain.bug_text import culprit_words
 from raftviz.core.explain.clauses import join_clauses
+from raftviz.core.explain.conflicts import violation_since
 from raftviz.core.explain.event_text import event_sentence
 from raftviz.core.explain.facts import fact_sentence
 from raftviz.core.explain.milestone_text import MilestoneText
 from raftviz.core.explain.moves.result_text import move_result
 from raftviz.core.explain.subject import MISTAKE
-from raftviz.core.properties.properties import FIGURE_3, Violation
+from raftviz.core.explain.win_text import with_other_votes
+from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.action_grammar import link_words
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
@@ -201,14 +203,14 @@ def _move_headline(move: PlayedMove, violations: list[Violation]) -> Headline:
     moment = move.end
     if not rests(moment) and not isinstance(move.act, Whiteboard):
         return _event_headline(last_step(moment), violations)
-    own = [violation for violation in violations if move.first <= violation.event < moment.count]
-    if own:
-        worst = min(own, key=lambda violation: violation.property not in FIGURE_3)
-        return _event_headline(moment_after(moment, worst.event + 1), [worst])
+    if shown := violation_since(move.first, moment, violations):
+        return _event_headline(moment_after(moment, shown.event + 1), [shown])
     result = move_result(move)
     if result.sentence:
         return Headline(result.sentence, result.section)
-    return _event_headline(moment_after(moment, result.number + 1), ())
+    explained = moment_after(moment, result.number + 1)
+    told = _event_headline(explained, ())
+    return attrs.evolve(told, phrase=with_other_votes(told.phrase, explained, moment))
 
 
 def explained_count(moment: Moment) -> int:
@@ -220,15 +222,10 @@ def explained_count(moment: Moment) -> int:
 
 
 def _event_headline(moment: Moment, violations: Iterable[Violation]) -> Headline:
-    for violation in () if moment.secrecy.shows_only_facts else violations:
-        if violation.event == moment.count - 1:
-            return Headline(
-                violation_sentence(
-                    violation.property.title, violation.account, culprit_words(moment, violation)
-                ),
-                "",
-                violation,
-            )
+    violation = violation_since(moment.count - 1, moment, violations)
+    if violation and not moment.secrecy.shows_only_facts:
+        title, culprit = violation.property.title, culprit_words(moment, violation)
+        return Headline(violation_sentence(title, violation.account, culprit), "", violation)
     if moment.last is not None:
         milestone = milestone_at(moment.history, moment.branch, moment.count - 1)
         return milestone_headline(moment, milestone)

@@ -23,6 +23,7 @@ from raftviz.core.explain.subject import (
     harm_subject,
     subject_of,
 )
+from raftviz.core.explain.win_text import with_other_votes
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.concern import NO_CONCERN, Concern
 from raftviz.core.session.history_cursor import HistoryCursor
@@ -33,8 +34,10 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.events import Lost, Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import shown_log
+from raftviz.core.sim.links.network import Flight
 from raftviz.raft.log import Entry
-from raftviz.raft.sentences import Phrase, Text, say
+from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.sentences import Mention, Phrase, Text, paragraph, say
 from raftviz.system.immutable import value
 
 _MOST_MILESTONES = 12
@@ -150,7 +153,24 @@ def _true_points(
             short = Headline(MilestoneText(milestone, explained).line, "")
             point = attrs.evolve(point, headline=shown_headline(short, explained))
         if point.phrase and is_still_true(point.phrase, milestone, explained, moment):
-            yield point
+            yield point if point.headline.is_violation else _completed(point, explained, moment)
+
+
+def _completed(point: StagePoint, explained: Moment, moment: Moment) -> StagePoint:
+    """Add the late votes to the sentence about a win, and the pipelining to that about a new entry."""
+    phrase = with_other_votes(point.phrase, explained, moment)
+    if phrase.kind == MilestoneKind.APPEND.name and len(moment.state.hosts) - 1 <= _MOST_COPIES:
+        flights = moment.state.flights.values()
+        sent = [flight for flight in flights if decision_of(moment, flight) == explained.count - 1]
+        ahead = tuple(other for flight in sent for other in _requests_ahead(flight, moment))
+        words = "The previous entry is still on its way."
+        if ahead:
+            told_ahead = Phrase((words,), mention=Mention("message", ahead))
+            phrase = paragraph(phrase, told_ahead).of_kind(phrase.kind)
+    if phrase is point.phrase:
+        return point
+    told = attrs.evolve(point.headline, phrase=phrase)
+    return attrs.evolve(point, headline=shown_headline(told, explained))
 
 
 def _events(
@@ -278,3 +298,14 @@ def _own_messages(phrase: Phrase, number: int, moment: Moment, *, is_result: boo
         is_receipt = flight.target in phrase.clients or (flight.target < 0 and phrase.entries)
         if is_receipt or not is_result:
             yield flight.id
+
+
+def _requests_ahead(flight: Flight, moment: Moment) -> Iterator[int]:
+    """Yield the id of the request in flight whose entries a request continues."""
+    if not isinstance(request := flight.message, AppendEntriesRequest) or not request.entries:
+        return
+    for other in moment.state.flights.values():
+        is_on_link = (other.source, other.target) == (flight.source, flight.target)
+        entries = other.message.entries if isinstance(other.message, AppendEntriesRequest) else ()
+        if is_on_link and entries and entries[-1].index == request.prev_log_index:
+            yield other.id

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
+from raftviz.core.explain.conflicts import violation_since
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestones import Milestone, milestone_at
 from raftviz.core.sim.events import Lost
@@ -103,8 +104,8 @@ def milestone_subject(
     number = explained.count - 1
     record = explained.branch[number]
     actors = () if record.part == NETWORK or type(record.event) is Lost else (record.part,)
-    found = [violation.servers for violation in violations if violation.event == number]
-    marked: tuple[Address, ...] = tuple(sorted(found[0])) if found else actors
+    violation = violation_since(number, explained, violations)
+    marked: tuple[Address, ...] = tuple(sorted(violation.servers)) if violation else actors
     if unmarked := explained.secrecy.unmarked_servers:
         marked = tuple([server for server in marked if server not in unmarked])
     if (blamed := blamed_event(explained)) is not None:

@@ -7,7 +7,7 @@ from raftviz.system.immutable import value
 Detail = Literal[
     "other_servers", "roles", "timers", "heartbeats", "bugs",
     "terms", "votes", "commits", "voted_for", "commit_index", "indexes", "disks", "sessions",
-    "snapshots",
+    "snapshots", "majorities",
 ]  # fmt: skip
 """The name of a detail. Lessons and slides store these names."""
 
@@ -28,6 +28,7 @@ DETAIL_TITLES: dict[Detail, str] = {
     "disks": "Disks",
     "sessions": "Serial numbers of commands",
     "snapshots": "Contents of snapshots",
+    "majorities": "Overlap of majorities",
 }
 
 BASIC_DETAILS: Details = frozenset({"other_servers", "roles", "timers", "heartbeats", "bugs"})

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from raftviz.core.explain.milestone_text import distinct_entries
 from raftviz.raft.addresses import mention
 from raftviz.raft.log import Entry
 from raftviz.raft.sentences import (
@@ -38,7 +39,7 @@ def entries_words(entries: Sequence[Entry]) -> Phrase:
     if len(entries) > _MOST_ENTRIES:
         first, last = entries[0].index, entries[-1].index
         return about_entries(f"the entries {first} to {last}", first, last)
-    return enumerated(map(entry_words, entries))
+    return distinct_entries(entries, [*map(entry_words, entries)])
 
 
 def entry_words(entry: Entry, rival: Entry | None = None) -> Phrase:

@@ -364,14 +364,14 @@ class SceneText:
         first = old.commit_index if is_topic else max(old.commit_index, self._agreed)
         entries, who = new.log.slice(first + 1, new.commit_index), self._names(new.id)
         if entries and isinstance(new.role, Leader):
-            clients = [
-                flight.target
+            results = {
+                flight.target: flight.message.result
                 for flight in record.flights
                 if isinstance(flight.message, ClientResponse)
-            ]
-            response = (
-                say(" and tells {client} “ok”", client=the_client(*clients)) if clients else ""
-            )
+            }
+            is_ok = {*results.values()} == {"ok"}
+            template = " and tells {client} “ok”" if is_ok else " and responds to {client}"
+            response = say(template, client=the_client(*results)) if results else ""
             deed = say(
                 "{who} commits {entries}{response}.",
                 who=who,

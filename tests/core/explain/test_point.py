@@ -3,6 +3,7 @@
 import attrs
 
 from raftviz.core.explain.action_text import ACTION_LABEL
+from raftviz.core.explain.milestone_text import entries_words
 from raftviz.core.explain.point import point_at, resting_point, shown_point
 from raftviz.core.explain.still_true import is_still_true
 from raftviz.core.scenario.parser import parse_scenario
@@ -12,13 +13,18 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.events import Wrote
 from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.raft.addresses import mention
+from raftviz.raft.log import Command, Entry
+from raftviz.raft.reasons import WIN_ELECTION
 from raftviz.raft.sentences import say
+from tests.core.sim.whiteboards import board
 
 ELECTED = "timeout S1\nuntil leaders == 1"
 
 
-def after(statements: str) -> Session:
-    session = Session.of_scenario(parse_scenario(f"raft 1\ncluster 3 seed=1\n{statements}"))
+def after(statements: str, options: str = "") -> Session:
+    session = Session.of_scenario(
+        parse_scenario(f"raft 1\ncluster 3 seed=1 {options}\n{statements}")
+    )
     session.go_to_end()
     return session
 
@@ -92,3 +98,27 @@ def test_a_question_on_the_whiteboard_tells_no_move_from_before_a_hidden_violati
     )
     moment = attrs.evolve(session.moment, secrecy=OPEN_QUESTION.only_facts)
     assert str(point_at(moment, session.milestones).phrase) == "S2 is the leader of term 2."
+
+
+def test_a_win_names_the_vote_that_it_did_not_wait_for():
+    session = after(f"{ELECTED}\nuntil S2.term == 1 and S3.term == 1")
+    assert resting_point(session).phrase.servers == {1, 2, 3}
+
+
+def test_a_win_does_not_list_the_own_vote_of_a_removed_server():
+    moves = "elect S1 with S2; request x=A to S1; copy S1 -> S2; members S2; crash S1; restart S1"
+    session = board(f"{moves}; whiteboard off; timeout S1", "2")
+    session.step_to(lambda record: any(why.reason is WIN_ELECTION for why in record.because))
+    assert "of S2. Its own vote does not count." in resting_point(session).headline.sentence
+
+
+def test_a_pipelined_request_is_drawn_with_the_request_that_it_continues():
+    writes = "request x=1 to S1\nrequest y=2 to S1\nuntil S1.last_log_index == 3"
+    session = after(f"{ELECTED}\nrun 100ms\n{writes}", "pipeline=2 latency=20ms disk=0ms")
+    drawn = [session.moment.state.flights[id_] for id_ in resting_point(session).subject.messages]
+    assert sorted(flight.message.entries[-1].index for flight in drawn) == [2, 2, 3, 3]
+
+
+def test_equal_commands_are_told_apart_by_their_indexes():
+    entries = Entry(2, 1, Command("x=1", -1, 1)), Entry(3, 2, Command("x=1", -1, 1))
+    assert str(entries_words(entries)) == "x=1 (#2) and x=1 (#3)"

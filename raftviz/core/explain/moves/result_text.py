@@ -196,7 +196,8 @@ class _MoveTeller:
             )
         else:
             template = "{me} cannot win now, because it cannot reach a <majority>."
-        votes = len(server.role.granted) if isinstance(server.role, Candidate) else 0
+        granted = server.role.granted if isinstance(server.role, Candidate) else ()
+        votes = sum(map(self._members_of(server).has_vote, granted))
         return say(
             template,
             me=self._name(server.id),

@@ -14,6 +14,7 @@ from raftviz.core.explain.pages.page import (
     link_to_cause,
     link_to_event,
 )
+from raftviz.core.explain.receipts import receipt_in
 from raftviz.core.explain.request_attempts import attempts, attempts_before
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.sim.events import Delivered
@@ -24,6 +25,7 @@ from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.reasons import DELETE_ENTRIES, INSTALL_AND_DELETE
 from raftviz.raft.sentences import Text, say
 from raftviz.raft.server import Leader
+from raftviz.system.text_rules import for_display
 
 _NOT_STORED = ReasonText("At the selected time, this entry is not in the log yet.", "store-entries")
 _REPLACED = ReasonText(
@@ -196,12 +198,12 @@ class _EntryEvents:
             # If this entry was deleted before the response arrived, the client sent its command
             # again. Then the response belongs to the newer entry with the same command.
             if done is not None and (deleted is None or done < deleted):
+                receipt = receipt_in(self.moment.branch, done)
+                result = f" “{for_display(receipt.result)}”" if receipt and receipt.result else ""
+                client = self.moment.naming.mention(command.client)
                 yield (
                     done,
-                    say(
-                        "{client} received the response “ok”",
-                        client=self.moment.naming.mention(command.client),
-                    ),
+                    say("{client} received the response{result}", client=client, result=result),
                 )
         if deleted is not None:
             yield deleted, say("{me} no longer has the entry", me=self.moment.naming.mention(me))

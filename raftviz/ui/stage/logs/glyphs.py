@@ -115,6 +115,8 @@ def _sign(look: SignLook, box: Box, theme: Theme) -> Drawing:  # noqa: C901 - on
         case "entry_halo":  # A filled halo would hide the band, or look like one.
             outline = Stroke(blend(theme.accent_soft, theme.accent, 0.65), 1.5 * theme.stroke)
             yield Figure(rounded(box.grown(-0.75, -0.75), min(box.w, box.h) / 6), outline)
+        case "bar":
+            yield Figure(rounded(box, box.w / 2), fill=theme.term(look.term).line)
         case "slot":
             dots = Stroke(theme.term(look.term).line, line, (1, 2.2))
             yield Figure(rounded_from_top(box.grown(-1, -1), min(box.w, box.h) / 7), dots)

@@ -248,6 +248,7 @@ def _keeps_harm(moment: Moment, previous: StageState) -> bool:
     is_next = moment.branch is before.branch and moment.count == before.count + 1
     if (
         not is_next
+        or before.network.is_whiteboard
         or moment.secrecy != before.secrecy
         or previous.violations[-1].event >= before.count - 1
     ):

@@ -40,7 +40,7 @@ note | Note | A text beside a server, such as its vote or a setting that differs
     During joint consensus, it says whether the server is an old member, a new member or both.
 selected | Selected | A ring: you have selected this server. Its actions appear beside it.
 highlighted | Subject | A halo: the sentence below the stage, or the current lesson step, is about this
-    server.
+    server. A thin blue outline marks such an entry.
 
 Votes on the rim of a candidate
 vote:granted | Granted | A segment in the color of the term: a server has voted for the candidate.

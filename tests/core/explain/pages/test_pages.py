@@ -172,6 +172,13 @@ class TestEntries:
             "S2 leader_commit_received",
         ]
 
+    def test_the_page_of_an_entry_quotes_the_response_to_its_command(self) -> None:
+        world = led_by(1, 3)
+        for count, command in enumerate(("x=7", "get x"), 1):
+            do(world, f"request {command} to S1")
+            wait(world, f"answered == {count}")
+        assert "“7”" in str(page_of(world, PickedEntry(1, 3, 1)).effects[-1].words)
+
     def test_on_the_leader_appending_an_entry_also_stores_it(self, answered: World) -> None:
         page = page_of(answered, PickedEntry(1, 2, 1))
         assert led(answered, page) == ["request x=1 to S1", "S1 command_appended"]

@@ -4,6 +4,9 @@ import attrs
 import pytest
 
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.moves import last_move
+from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.ui.base.theme.entry_tile import TileLook
@@ -14,7 +17,7 @@ from raftviz.ui.stage.logs.forms import grid_of, pieces_of
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom
 from raftviz.ui.stage.logs.model import logs_table
-from raftviz.ui.stage.logs.pieces import BandLook, CapsuleLook, CommitLook, SignLook
+from raftviz.ui.stage.logs.pieces import BandLook, CapsuleLook, CommitLook, SignLook, TextLook
 from raftviz.ui.stage.logs.tile_marks import is_repeated
 from raftviz.ui.stage.logs.whiteboard.model import figure_table, whiteboard_table
 from raftviz.ui.stage.model.frame import still_frame
@@ -174,3 +177,25 @@ def test_an_open_question_hides_the_read_index():
 def test_the_whiteboard_tells_members_from_other_servers():
     table = after(whiteboard_table, "elect S1 with S2", "4 members=3")
     assert [facts.server.role for facts in table.facts[2:]] == ["follower", "not a member"]
+
+
+def with_all_details(session):
+    return attrs.evolve(session.moment, secrecy=Secrecy(details=LEVELS[-1]))
+
+
+def test_a_win_shows_which_voters_have_the_committed_entry():
+    table = whiteboard_table(still_frame(with_all_details(board(ELECTED, BUG))).state)
+    assert (table.overlap.holders.rows, table.overlap.voters.rows) == ({0, 1, 2}, {2, 3, 4})
+    assert "both: S3" in [piece.look.text for piece in drawn(table, TextLook)]
+
+
+def test_an_open_question_hides_the_overlap_of_majorities():
+    moment = with_all_details(board(ELECTED, BUG))
+    asked = attrs.evolve(moment, secrecy=moment.secrecy.only_facts)
+    assert whiteboard_table(still_frame(asked).state).overlap is None
+
+
+def test_a_heartbeat_shows_the_commit_index_that_its_receiver_lacks():
+    end = board(f"{COMMITTED}; copy S1 -> S2").moment
+    sent = moment_after(end, last_move(end).first + 1)
+    assert "commit index: 1" in whiteboard_table(still_frame(sent).state).message[1].lines

@@ -4,13 +4,15 @@ import attrs
 import pytest
 
 from raftviz.core.explain.conflicts import harm_at
+from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.violation_notes import NOTES
 from raftviz.core.properties.properties import PROPERTIES, STATE_MACHINE_SAFETY
 from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.moves import moves_until
 from raftviz.core.session.session import Session
 from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
 from raftviz.ui.stage.model.state import stage_state
-from tests.core.sim.whiteboards import FIGURE_8_D, board, sentence
+from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_D, board, sentence
 from tests.ui.worlds import picture
 
 WRITTEN = "timeout S1; at 100ms request x=1 to S1 from C1"
@@ -153,3 +155,11 @@ def test_the_sentence_about_a_lost_response_has_its_result():
     session = Session.of_scenario(parse_scenario(lines.replace("; ", "\n")))
     session.go_to_end()
     assert sentence(session) == "The response “7” from S1 to C1 was dropped."
+
+
+def test_the_sentence_of_a_move_with_two_violations_tells_the_red_one():
+    moves = f"{COMMITTED}; elect S5; elect S5 with S3 S4; request x=B to S5; copy S5 -> S2 S3 S4"
+    session = board(f"{moves}; copy S5 -> S2 S3", "5\nvariant no_log_check")
+    for move in moves_until(session.moment):
+        if told := moment_headline(move.end, session.violations).violation:
+            assert harm_at(move.end, [told]) == harm_at(move.end, session.violations)

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 import attrs
 
-from raftviz.core.explain.message_words import stage_words
+from raftviz.core.explain.message_words import stage_words, tells_of_commit
 from raftviz.core.explain.milestone_text import entries_words
 from raftviz.core.explain.moves.election import Prospect, ShownElection, shown_election
 from raftviz.core.explain.receipts import Receipt, receipts_at
@@ -24,6 +24,7 @@ from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.server import Leader
 from raftviz.system.immutable import value
 from raftviz.ui.stage.logs.focus import LogsFocus
+from raftviz.ui.stage.logs.knowledge import shows_knowledge
 from raftviz.ui.stage.logs.model import (
     Extent,
     LogRow,
@@ -34,6 +35,7 @@ from raftviz.ui.stage.logs.model import (
 )
 from raftviz.ui.stage.logs.pieces import CapsuleLook, ServerLook
 from raftviz.ui.stage.logs.replication import check_in
+from raftviz.ui.stage.logs.whiteboard.overlap import Overlap, overlap_of
 from raftviz.ui.stage.logs.words import partition_words
 from raftviz.ui.stage.model.motion import Start
 from raftviz.ui.stage.model.servers import disk_words, read_words
@@ -78,6 +80,7 @@ class WhiteboardTable(LogsTable):
     message: tuple[Flight, CapsuleLook] | None = None
     fallen: tuple[FallenEntries, ...] = ()
     election: ShownElection | None = None
+    overlap: Overlap | None = None
     faults: str = ""
     """The partition, the cut links and the enabled bugs, in one line."""
     is_figure: bool = False
@@ -98,6 +101,7 @@ def whiteboard_table(state: StageState, subject: SentenceSubject = NO_SUBJECT) -
     move = last_move(moment)
     running = None if move is None or rests(moment) or isinstance(move.act, Whiteboard) else move
     election = shown_election(moment) if move and "votes" in state.details else None
+    has_overlap = "majorities" in state.details and not running
     fallen = tuple(_fallen(move)) if move else ()
     check = check_in(moment.branch, last_step(moment).count - 1) if running else None
     message = _message(state) if running else None
@@ -129,6 +133,7 @@ def whiteboard_table(state: StageState, subject: SentenceSubject = NO_SUBJECT) -
         message=message,
         fallen=fallen,
         election=election,
+        overlap=overlap_of(moment, election) if election and has_overlap else None,
         own_server=moment.secrecy.own_server,
         is_message_decided=message is not None and _is_decided(state, message[0]),
         faults="   ·   ".join(_faults(state)),
@@ -255,12 +260,11 @@ def _capsule(state: StageState, flight: Flight) -> CapsuleLook:
     message, lines = flight.message, words.text.splitlines()
     if words.entries:
         lines = [f"store {entries_words(words.entries)}"]
-    if (
-        isinstance(message, AppendEntriesRequest)
-        and message.prev_log_index
-        and "terms" in state.details
-    ):
-        lines.append(f"after #{message.prev_log_index}, term {message.prev_log_term}")
+    if isinstance(message, AppendEntriesRequest):
+        if shows_knowledge(state) and tells_of_commit(state.moment, flight):
+            lines.append(f"commit index: {message.leader_commit}")
+        elif message.prev_log_index and "terms" in state.details:
+            lines.append(f"after #{message.prev_log_index}, term {message.prev_log_term}")
     return CapsuleLook(tuple(lines), "message", term=getattr(message, "term", 0))
 
 

@@ -34,6 +34,7 @@ from raftviz.ui.stage.logs.scene import (
 from raftviz.ui.stage.logs.tile_marks import TileMarks
 from raftviz.ui.stage.logs.whiteboard import layout
 from raftviz.ui.stage.logs.whiteboard.model import WhiteboardTable
+from raftviz.ui.stage.logs.whiteboard.overlap import overlap_pieces
 from raftviz.ui.stage.model.motion import Start
 
 _KEY_WORDS = {"band": "this server knows: committed", **KEY_WORDS}
@@ -124,6 +125,8 @@ def _passed_rows(table: WhiteboardTable, grid: LogGrid) -> Sequence[int]:
 
 
 def _beside_logs(table: WhiteboardTable, grid: LogGrid) -> Iterator[Piece]:
+    if table.overlap:
+        yield from overlap_pieces(table.overlap, grid)
     small, passed = grid.shape.small, _passed_rows(table, grid)
     for at in grid.places.visible:
         facts, y = table.facts[at], grid.places.tops[at]
