@@ -5,6 +5,7 @@ that breaks a promise. Notes tell what happened then, while entries and values a
 """
 
 from collections.abc import Callable, Iterable, Sequence
+from itertools import takewhile
 
 import attrs
 
@@ -14,7 +15,7 @@ from raftviz.core.explain.violation_notes import violation_note
 from raftviz.core.properties import properties
 from raftviz.core.properties.linearizability import key_of_command
 from raftviz.core.properties.properties import Violation
-from raftviz.core.session.moves import last_move, rests
+from raftviz.core.session.moves import last_move, moves_until, rests
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
@@ -56,7 +57,10 @@ def violation_since(
 
 def _shown_violation(moment: Moment, violations: Sequence[Violation]) -> tuple[Violation, Harm]:
     """Return the latest violation that breaks a promise, or else the latest one, with its harm."""
-    latest = sorted(violations[-_MOST_VIOLATIONS:], key=_priority)
+    recent = violations[-_MOST_VIOLATIONS:]
+    moves = takewhile(lambda move: move.end.count > recent[0].event, moves_until(moment))
+    starts = [move.first for move in moves]
+    latest = sorted(recent, key=lambda violation: _priority(violation, starts))
     for violation in latest:
         find = _FINDERS.get(violation.property)
         if find and (harm := find(_Conflict(moment, violation))):
@@ -64,8 +68,10 @@ def _shown_violation(moment: Moment, violations: Sequence[Violation]) -> tuple[V
     return latest[0], _Conflict(moment, latest[0]).broken_rule()
 
 
-def _priority(violation: Violation) -> tuple[int, int]:
-    return -violation.event, _RANKS.get(violation.property, len(_RANKS))
+def _priority(violation: Violation, move_starts: Sequence[int] = ()) -> tuple[int, int, int]:
+    """Sort the newest violations first. Those of one move on the whiteboard are equally new."""
+    start = next((start for start in move_starts if start <= violation.event), violation.event)
+    return -start, _RANKS.get(violation.property, len(_RANKS)), -violation.event
 
 
 def _with_servers_of(harm: Harm, other: Harm) -> Harm:
@@ -388,6 +394,6 @@ _FINDERS: dict[properties.Property, Callable[[_Conflict], Harm]] = {
     properties.APPLIED_IN_ORDER: _Conflict.different_values,
     properties.LOG_MATCHING: _Conflict.different_logs,
 }
-"""The properties whose violation breaks a promise. If an event violates several, the first one is shown."""
+"""The properties whose violation breaks a promise. If an event or a move violates several, the first one is shown."""
 
 _RANKS = {raft_property: rank for rank, raft_property in enumerate(_FINDERS)}

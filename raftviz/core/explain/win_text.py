@@ -1,6 +1,6 @@
 """Reconciles the sentence about a won election with the votes that the stage shows."""
 
-import attrs
+from collections.abc import Collection
 
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
@@ -20,8 +20,13 @@ def with_other_votes(phrase: Phrase, explained: Moment, now: Moment) -> Phrase:
     members = now.history.settings.cluster.configuration_of(host.server)
     sentences = [phrase]
     if not members.has_vote(host.id) and granted - {host.id}:
-        counted = attrs.evolve(won, values={**won.values, "granted": granted - {host.id}})
-        sentences = [counted.title, say("Its own <vote> does not count.")]
+        counted = say(
+            "{me} won the <election>[ of <term> {term}] with {votes}.",
+            me=now.naming.mention(host.id),
+            term=host.server.current_term,
+            votes=_votes_of(granted - {host.id}, now),
+        )
+        sentences = [counted, say("Its own <vote> does not count.")]
     late = [
         voter.id
         for voter in now.state.hosts.values()
@@ -30,8 +35,10 @@ def with_other_votes(phrase: Phrase, explained: Moment, now: Moment) -> Phrase:
         if voter.id not in granted and not voter.unknown
     ]
     if late:
-        template = "It did not wait for the <votes> of {late}."
-        if len(late) == 1:
-            template = "It did not wait for the <vote> of {late}."
-        sentences.append(say(template, late=now.naming.mentions(late)))
+        sentences.append(say("It did not wait for {votes}.", votes=_votes_of(late, now)))
     return paragraph(*sentences).of_kind(phrase.kind) if sentences[1:] else phrase
+
+
+def _votes_of(voters: Collection[int], moment: Moment) -> Phrase:
+    template = "the <vote> of {voters}" if len(voters) == 1 else "the <votes> of {voters}"
+    return say(template, voters=moment.naming.mentions(sorted(voters)))

@@ -6,7 +6,11 @@ import pytest
 from raftviz.core.explain.conflicts import harm_at
 from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.violation_notes import NOTES
-from raftviz.core.properties.properties import PROPERTIES, STATE_MACHINE_SAFETY
+from raftviz.core.properties.properties import (
+    COMMITTED_ENTRIES_KEPT,
+    PROPERTIES,
+    STATE_MACHINE_SAFETY,
+)
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.moves import moves_until
 from raftviz.core.session.session import Session
@@ -163,3 +167,8 @@ def test_the_sentence_of_a_move_with_two_violations_tells_the_red_one():
     for move in moves_until(session.moment):
         if told := moment_headline(move.end, session.violations).violation:
             assert harm_at(move.end, [told]) == harm_at(move.end, session.violations)
+
+
+def test_a_move_tells_a_deletion_and_not_the_disk_write_after_it():
+    moves = f"{COMMITTED}; elect S5; elect S5 with S3 S4; request x=B to S5; copy S5 -> S3"
+    assert COMMITTED_ENTRIES_KEPT.title in sentence(board(moves, "5\nvariant no_log_check"))
