@@ -1,6 +1,6 @@
 """Places the note of a server. Each server has a fixed place for it, outside its ring if there is room."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from itertools import product
 from math import cos, pi, sin
@@ -69,20 +69,32 @@ def _place(
     plan: RingLayout, server: int, wide: float, high: float, avoided: Sequence[Box]
 ) -> Box | None:
     """Return the free box that touches a server's rim, as far outside as possible."""
-    x, y, nx, ny = plan.servers[server]
-    island, reach = plan.island_of(server), plan.reach + 1
+    island = plan.island_of(server)
     room = island.box.grown(4, 0) if island else Box(0, 0, plan.width, plan.height)
+    for box in _boxes_at_rim(plan, server, wide, high, room):
+        is_inside = room.contains(box.x, box.y) and room.contains(box.x + wide, box.y + high)
+        if is_inside and plan.is_free(box) and not any(map(box.touches, avoided)):
+            return box
+    return None
+
+
+def _boxes_at_rim(
+    plan: RingLayout, server: int, wide: float, high: float, room: Box
+) -> Iterator[Box]:
+    """Yield the possible places of a note, the best one first."""
+    x, y, nx, ny = plan.servers[server]
+    reach, rightmost = plan.reach + 1, room.x + room.w - wide
     for ux, uy in sorted(_DIRECTIONS, key=lambda way: -way[0] * nx - way[1] * ny):
         # The side or the corner of the box that faces the server lies on the rim.
         left = x + ux * reach - (wide / 2 if abs(ux) < 0.1 else wide * (ux < 0))
         top = y + uy * reach - (high / 2 if abs(uy) < 0.1 else high * (uy < 0))
         if abs(ux) < 0.1:
-            left = max(room.x, min(left, room.x + room.w - wide))
-        box = Box(left, top, wide, high)
-        is_inside = room.contains(left, top) and room.contains(left + wide, top + high)
-        if is_inside and plan.is_free(box) and not any(map(box.touches, avoided)):
-            return box
-    return None
+            left = max(room.x, min(left, rightmost))
+        yield Box(left, top, wide, high)
+    # A server at the side can have room only between its lanes and the edge.
+    left = max(room.x, min(x if nx > 0 else x - wide, rightmost))
+    yield Box(left, y - reach - high, wide, high)
+    yield Box(left, y + reach, wide, high)
 
 
 @lru_cache(maxsize=64)

@@ -625,6 +625,13 @@ def test_the_note_of_each_property_fits_beside_each_server(servers: int, size) -
         )
 
 
+@pytest.mark.parametrize("width", [440.0, 450.0, 460.0])
+def test_each_candidate_has_its_note_in_a_narrow_diagram(width: float) -> None:
+    seen = a_world(5)
+    do(seen, *(f"timeout S{server}" for server in seen.hosts))
+    assert len(cluster_picture(frame_at(now(seen)), (width, 530.0)).notes) == 5
+
+
 def test_large_text_leaves_room_for_the_servers() -> None:
     usual = ring.layout((480, 220), (1, 2, 3, 4, 5))
     large = ring.layout((480, 220), (1, 2, 3, 4, 5), text_scale=1.5)
