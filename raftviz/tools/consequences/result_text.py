@@ -25,7 +25,7 @@ from raftviz.tools.consequences.phrases import entry_words, server_words
 
 _SECOND_US = 1000 * US_PER_MS
 
-_AGREEMENT = say("With Raft's answer, all servers execute the same commands.")
+_AGREEMENT = say("With Raft's answer, no server executes a conflicting entry.")
 
 
 class Results(NamedTuple):

@@ -460,7 +460,7 @@ def stays(run, words, index):
     return agree(run) and any(has_committed(run, server, words, index) for server in run.servers)
 
 
-@says("With Raft's answer, all servers execute the same commands")
+@says("With Raft's answer, no server executes a conflicting entry")
 def agree(run):
     entries = {entry for server in run.servers for entry in run.committed(server, ever=True)}
     return len(entries) == len({entry.index for entry in entries})
