@@ -30,8 +30,7 @@ def shown_headline(told: Headline, moment: Moment) -> Headline:
         account = told.violation.account
         account = account if secrecy.shows_terms else _whole_without_terms(account)
         account = NOTHING_SAID if _has_hidden_subject(account, moment) else account
-        if account and secrecy.hides_terms and "roles" not in secrecy.details:
-            # Before Raft is introduced, servers have neither guarantees nor bugs.
+        if account and secrecy.precedes_raft:
             return attrs.evolve(told, phrase=account)
         account, culprit = (
             account or as_phrase(told.violation.cause),

@@ -76,6 +76,11 @@ class Secrecy:
         return "A guarantee" if self.hides_terms else title
 
     @property
+    def precedes_raft(self) -> bool:
+        """Whether a lesson has not introduced Raft yet. Then servers have no roles, guarantees or bugs."""
+        return self.hides_terms and "roles" not in self.details
+
+    @property
     def shows_terms(self) -> bool:
         """Whether the stage, its sentence and the timeline name terms."""
         return "terms" in self.details and not self.hides_terms

@@ -463,7 +463,7 @@ class SessionController(SessionSelector):
     def _say_violation(self) -> None:
         beside = self.comparing.beside
         violations = beside.all_violations if beside else self.session.violations
-        if violations and not self.caption:
+        if violations and not self.caption and not self.session.moment.secrecy.precedes_raft:
             last = sorted(violations, key=lambda violation: violation.time_us)[-1]
             moment = self.session.moment
             name = moment.secrecy.property_name(last.property.title)

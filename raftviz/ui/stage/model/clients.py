@@ -52,8 +52,9 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
         if len(command) > _LONGEST_COMMAND:
             command = command[: _LONGEST_COMMAND - 1] + "…"
         return ClientState(client.id, name, command, moment.naming.name(operation.asked))
-    if secrecy.shows_only_facts and "commits" not in secrecy.details:
-        return ClientState(client.id, name)  # A receipt would tell what is committed.
+    if secrecy.shows_only_facts and "commits" not in secrecy.details and not secrecy.hides_terms:
+        # A receipt would tell what is committed. Before terms are introduced, it is only a fact.
+        return ClientState(client.id, name)
     if words := last_receipt_words(moment, client.id):
         return ClientState(client.id, name, receipts=(words,))
     return ClientState(client.id, name, is_idle=True)

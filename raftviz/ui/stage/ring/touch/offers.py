@@ -31,12 +31,22 @@ def _has_effect(kind: type[acts.ServerAction]) -> Callable[[Moment, int], bool]:
     return lambda moment, server: not kind(server).why_not(moment.state)
 
 
-def _is_shown_as_leader(moment: Moment, server: int) -> bool:
+def _is_leader(moment: Moment, server: int) -> bool:
     host = moment.state.hosts[server]
+    return host.is_up and isinstance(host.server.role, Leader)
+
+
+def _is_shown_as_leader(moment: Moment, server: int) -> bool:
     if "roles" not in moment.secrecy.details:  # All servers look alike, so they offer the same.
         return True
-    is_leader = host.is_up and isinstance(host.server.role, Leader)
-    return is_leader and server not in moment.secrecy.unmarked_servers
+    return _is_leader(moment, server) and server not in moment.secrecy.unmarked_servers
+
+
+def _takes_requests(moment: Moment, server: int) -> bool:
+    if moment.secrecy.precedes_raft and "other_servers" in moment.secrecy.details:
+        # The lesson could not explain why a follower rejects the request.
+        return _is_leader(moment, server)
+    return _is_shown_as_leader(moment, server)
 
 
 def _can_isolate(moment: Moment, server: int) -> bool:
@@ -76,8 +86,8 @@ _OF_SERVER = (
         Offer("Crash", "crash", _has_effect(acts.Crash)),
     ),
     _TIME_OUT,
-    (Offer("Write", "request-to", _is_shown_as_leader),),
-    (Offer("Read", "read-from", _is_shown_as_leader, shares_line=True),),
+    (Offer("Write", "request-to", _takes_requests),),
+    (Offer("Read", "read-from", _takes_requests, shares_line=True),),
     (Offer("Rejoin", "rejoin", _is_on_small_island), Offer("Isolate", "isolate", _can_isolate)),
     (Offer("Pause", "pause-server", _has_effect(acts.Pause)),),
 )

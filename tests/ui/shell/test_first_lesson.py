@@ -1,0 +1,50 @@
+"""The first lesson shows what its text names, and nothing that it has not introduced."""
+
+import pytest
+
+from raftviz.core.explain.conflicts import harm_at
+from raftviz.core.session.selection import PickedServer
+from raftviz.core.sim.actions import types as acts
+from raftviz.ui.stage.model.clients import client_state
+from raftviz.ui.stage.ring.touch.offers import suitable_offers
+from tests.teaching.lessons.test_lesson_facts import step_of
+from tests.ui.shell.test_lesson_view import view_of
+from tests.ui.teaching.lessons.test_panel import play
+from tests.ui.user import Person
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+
+
+def test_before_raft_only_servers_that_accept_a_booking_offer_it() -> None:
+    moment = step_of("why-agree", "servers-that-decide-alone").session.moment
+    sellers = [
+        server
+        for server in moment.state.hosts
+        if "Write" in [offer.title for offer in suitable_offers(moment, PickedServer(server))]
+    ]
+    assert sellers == [1, 2]
+
+
+def test_before_raft_the_status_bar_names_no_guarantee(person: Person) -> None:
+    view_of(person, "why-agree", 3)
+    person.session.dispatch(acts.Request("book Ian", target=1))
+    person.window.context.actions["play"].trigger()
+    play(person)
+    assert person.session.violations
+    assert "guarantee" not in person.status
+
+
+def test_a_passenger_keeps_the_receipt_during_a_question() -> None:
+    moment = step_of("why-agree", "three-servers-one-table").session.moment
+    assert moment.secrecy.shows_only_facts
+    harm = harm_at(moment, ())
+    shown = [client_state(moment, client, harm) for client in moment.state.clients.values()]
+    assert ("Ann: seat 1",) in [client.receipts for client in shown]
+
+
+def test_the_single_server_sells_seats_again_after_a_restart() -> None:
+    run = step_of("why-agree", "one-server")
+    run.session.dispatch(acts.Crash(1))
+    run.session.dispatch(acts.Restart(1))
+    run.solve(run.current.step)
+    assert run.current.is_done
