@@ -89,7 +89,7 @@ def of_harm(me: int, harm: Violation, start: World, yours: World, rafts: World) 
             old_words=old_words,
         )
         ending = say(
-            "With this answer, a confirmed command is gone: {promise}, but {index:entry} is now {new_words}.",
+            "With this answer, the newest <leader> lacks a confirmed command: {promise}, but this leader has {new_words} as {index:entry}.",
             promise=promise,
             index=index,
             new_words=new_words,

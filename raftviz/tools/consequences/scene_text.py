@@ -303,6 +303,8 @@ class SceneText:
         if record.because[0].reason is not DECIDED or not request.entries:
             return
         first = request.entries[0]
+        if lost and decision.case is d.NO_CONFLICT and new.log.last_index == last:
+            yield say("You still have {last:entry}, because the request contains it.", last=last)
         if decision.case is d.ENTRY_MISSING:
             yield (
                 say(

@@ -330,6 +330,12 @@ def you_lose(run, words):
     return names(words, run.deleted(run.me))
 
 
+@says("You still have entry <number>, because the request contains it")
+def you_still_have(run, index):
+    sent = run.decision.flight.message.entries[-1]
+    return any(sent in entries_of(new, index, index) for _, new in run.changes(run.me))
+
+
 @says("You lose <words>, which you had confirmed before")
 def you_had_confirmed(run, words):
     confirmed = [
@@ -442,8 +448,10 @@ def disagree(run, index, first, old, second, new):
     return both and old != new
 
 
-@says(".* is gone: <server> had told a client “ok” for <words>, but entry <number> is now <words>")
-def is_gone(run, server, old, index, new):
+@says(
+    ".* command: <server> had told a client “ok” for <words>, but this leader has <words> as entry <number>"
+)
+def is_gone(run, server, old, new, index):
     leaders = (server for server in run.servers.values() if isinstance(server.role, Leader))
     newest = max(leaders, key=lambda leader: leader.current_term)
     is_replaced = old != new and names(new, entries_of(newest, index, index))

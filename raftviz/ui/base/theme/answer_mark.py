@@ -40,7 +40,7 @@ def answer_ring(
     yield Figure(rounded_from_top(box, corner), Stroke(theme.surface, width))
     yield Figure(
         rounded_from_top(box, corner),
-        Stroke(ink, width, (2.0, 1.4) * (is_dashed or mark == "missed")),
+        Stroke(ink, width, (2.0, 1.4) * is_dashed),
     )
     inset = max(0.3 * corner, 0.5 * BADGE)
     at = box.moved(-inset, inset).at(1, 0)

@@ -184,8 +184,11 @@ def answer_marks(
             for entry in table.rows[at].body.expected:
                 if (entry.index, entry.term) == (picked.index, picked.term):
                     yield Piece(TileLook(entry.term, tile_text(entry), sizes, is_dashed=True), box)
-            # With a solid ring, an entry would seem to be committed.
-            is_dashed = mark == "candidate" and picked.index > table.rows[at].body.committed
+            # The ring replaces the border, which tells whether the entry is committed.
+            row = table.rows[at]
+            is_dashed = picked.index > row.body.committed
+            if row.band_end is not None and "commits" in table.details:
+                is_dashed = picked.index > row.band_end
             rings.append(Piece(AnswerLook(mark, is_dashed), box.grown(BADGE, BADGE)))
     # The sign on a ring reaches into the next column.
     yield from sorted(rings, key=lambda ring: (-ring.box.x, ring.box.y))

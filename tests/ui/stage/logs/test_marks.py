@@ -6,6 +6,7 @@ import pytest
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import last_move
+from raftviz.core.session.selection import PickedEntry
 from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.log import Command, Entry, Log
@@ -18,6 +19,7 @@ from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom
 from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.pieces import BandLook, CapsuleLook, CommitLook, SignLook, TextLook
+from raftviz.ui.stage.logs.scene import answer_marks
 from raftviz.ui.stage.logs.tile_marks import is_repeated
 from raftviz.ui.stage.logs.whiteboard.model import figure_table, whiteboard_table
 from raftviz.ui.stage.model.frame import still_frame
@@ -50,6 +52,15 @@ def words(table, kind):
 def test_an_entry_is_dashed_until_its_own_server_knows_of_the_commit(form):
     tiles = drawn(after(form, COMMITTED), TileLook)
     assert [tile.look.is_dashed for tile in tiles] == [False, True, True]
+
+
+@both_forms
+@pytest.mark.parametrize("mark", ["right", "wrong", "missed"])
+def test_the_ring_of_an_answer_is_dashed_like_its_entry(form, mark):
+    table = after(form, COMMITTED)
+    marks = {PickedEntry(server, 1, 1): mark for server in (1, 2)}
+    rings = answer_marks(table, grid_of(table, LogsRoom(900, 500)), marks)
+    assert [ring.look.is_dashed for ring in rings] == [False, True]
 
 
 @both_forms
