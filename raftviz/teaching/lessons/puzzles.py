@@ -7,14 +7,15 @@ from raftviz.core.analysis.clusters import commands_of
 from raftviz.core.analysis.position import entries_in
 from raftviz.raft.addresses import name
 from raftviz.teaching.lessons.parsing.directive import directive_text
+from raftviz.teaching.puzzles.demonstrations import demonstration_of
 from raftviz.teaching.puzzles.histories import SERVERS, statements_of, written_commands
 from raftviz.teaching.puzzles.kinds import LEVELS, LOSE, OCCUR, PUZZLES, SAFE, WINNERS
 from raftviz.teaching.puzzles.puzzle import Puzzle
 from raftviz.teaching.rounds.situation import CLUSTER
 
 _INTRODUCTIONS = {
-    WINNERS: "There is no leader. Only running servers vote.",
-    SAFE: PUZZLES[SAFE].task,
+    WINNERS: "The puzzle begins without a leader. Only running servers vote.",
+    SAFE: "The puzzle begins without a leader. An entry is safe if no future can remove it from all logs.",
     OCCUR: "Look only at the terms of the entries. Any server may have crashed, and any message may have been lost.",
     LOSE: "An election with all its votes is one move. So is a write, and so is copying to any number of followers.",
 }
@@ -27,6 +28,9 @@ def puzzle_lesson(puzzle: Puzzle) -> str:
         f"---\ntitle: Puzzle, level {puzzle.level} of {LEVELS[-1]}\nservers: {len(SERVERS)}\nseed: 1\n"
         f"cluster: {CLUSTER}\nstart: |\n{start}\n---\n\n# {_heading(puzzle)}\n\n"
         f"{_INTRODUCTIONS[puzzle.topic]}\n\n{_task(puzzle) if puzzle.topic == LOSE else _question(puzzle)}"
+        + "".join(
+            f"\n{directive_text('play', moves, text)}" for text, moves in demonstration_of(puzzle)
+        )
     )
 
 
@@ -34,15 +38,23 @@ def puzzle_step(puzzle: Puzzle, title: str, start: str, **settings: str) -> str:
     """Return a step with one question. The arguments are those of ``round_step``."""
     if puzzle.topic == OCCUR:
         # No moves lead to impossible logs, so the text has them.
-        logs = puzzle.position.logs.items()
-        rows = "\n".join(f"- {name(server)}: `{' '.join(map(str, log))}`" for server, log in logs)
-        text = f"This cluster is new. Suppose that its entries later have these terms:\n\n{rows}"
+        text = f"The cluster is still empty. This table shows later logs, with the term of each entry.\n\n{_table(puzzle)}"
         moves = ["whiteboard on"]
     else:
         text, moves = _INTRODUCTIONS[puzzle.topic], _history(puzzle)
     prepare = directive_text("do", [f'branch "{title.lower()}" from "{start}"', *moves])
     question = _question(puzzle, [f"{key}: {value}" for key, value in settings.items()])
     return f"# {title}\n\n{text}\n\n{prepare}\n{question}"
+
+
+def _table(puzzle: Puzzle) -> str:
+    """Return the terms of the logs, with one column for each index."""
+    logs = puzzle.position.logs
+    length = max(map(len, logs.values()))
+    rows = [["index", *map(str, range(1, length + 1))], ["---"] * (length + 1)]
+    for server, log in logs.items():
+        rows.append([name(server), *(f"t{term}" for term in log), *[""] * (length - len(log))])
+    return "\n".join(f"| {' | '.join(row)} |" for row in rows)
 
 
 def _heading(puzzle: Puzzle) -> str:

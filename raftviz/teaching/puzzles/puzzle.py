@@ -36,8 +36,8 @@ _LONGEST_LOG = 5
 class Puzzle:
     """A ``position`` after the ``reigns``, with the ``answer`` in words and its ``reason``.
 
-    ``topic`` is an id in ``PUZZLES``. The question is about the log of ``server``, or about an ``entry``, which
-    the moves of the ``solution`` remove.
+    ``topic`` is an id in ``PUZZLES``. The reason is about the log of ``server``, or about an ``entry``, which
+    the moves of the ``solution`` or the reigns of the ``loss`` remove.
     """
 
     topic: str
@@ -51,6 +51,7 @@ class Puzzle:
     server: int = 0
     entry: Terms = ()
     solution: tuple[str, ...] = ()
+    loss: tuple[Reign, ...] = ()
 
 
 def drawing_puzzle(
@@ -120,7 +121,9 @@ def _who_can_win(draft: Puzzle, chance: Random) -> Puzzle | None:
         f"The log of {name(weakest)} ends with term {term} at index {index}, so it gets the votes of "
         f"{names(winners[weakest])}. With a less up-to-date log, {names(losers)} cannot get three votes."
     )
-    return attrs.evolve(draft, position=position, answer=names([*winners]), reason=reason)
+    return attrs.evolve(
+        draft, position=position, server=weakest, answer=names([*winners]), reason=reason
+    )
 
 
 def _safe_entries(draft: Puzzle, server: int, *, has_trap: bool) -> Puzzle | None:
@@ -141,7 +144,8 @@ def _safe_entries(draft: Puzzle, server: int, *, has_trap: bool) -> Puzzle | Non
         return None  # Otherwise, “only term 1 is safe” would solve most puzzles.
     reason = f"Entry {safe} is on {names(_holders(position, log[:safe]))}, and no server can ever win without it."
     if safe < len(log):
-        *helpers, winner = (reign.leader for reign in losses[safe].reigns)
+        draft = attrs.evolve(draft, entry=entries[safe], loss=losses[safe].reigns)
+        *helpers, winner = (reign.leader for reign in draft.loss)
         start = f"After copies from {names(sorted({*helpers}))}," if helpers else "But"
         reason += f" {start} {name(winner)} can win without entry {safe + 1}, and replace it."
     if safe < on_majority:

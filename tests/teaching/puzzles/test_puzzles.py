@@ -3,6 +3,7 @@
 import pytest
 
 from raftviz.core.analysis.clusters import position_at
+from raftviz.core.analysis.position import entries_in, has
 from raftviz.core.sim.actions import types as acts
 from raftviz.raft.addresses import names
 from raftviz.teaching.lessons.final_test.question import START, lesson_text
@@ -45,9 +46,27 @@ class TestOnTheWhiteboard:
         }
         assert puzzle.answer == in_words[topic]
 
+    def test_the_demonstration_elects_the_server_of_the_reason(self, level, number):
+        puzzle = draw_puzzle(WINNERS, number, level)
+        end, _ = position_at(solved(puzzle_lesson(puzzle)).session.moment)
+        assert end.leaders == {puzzle.server}
+
+    def test_the_demonstration_leaves_only_the_safe_entries(self, level, number):
+        puzzle = draw_puzzle(SAFE, number, level)
+        end, _ = position_at(solved(puzzle_lesson(puzzle)).session.moment)
+        entries = entries_in([puzzle.position.logs[puzzle.server]])
+        left = sum(any(has(log, entry) for log in end.logs.values()) for entry in entries)
+        assert puzzle.answer == f"up to index {left}"
+
     def test_the_solution_loses_the_entry_in_the_given_moves(self, level, number):
         puzzle = draw_puzzle(LOSE, number, level)
         assert used_moves(solved(puzzle_lesson(puzzle)).current) == len(puzzle.solution)
+
+
+@pytest.mark.slow
+def test_a_demonstration_can_need_two_leaders():
+    assert len(draw_puzzle(SAFE, 281, 3).loss) == 2
+    TestOnTheWhiteboard().test_the_demonstration_leaves_only_the_safe_entries(3, 281)
 
 
 @pytest.mark.slow

@@ -10,7 +10,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.lessons.rounds import round_lesson
 from raftviz.teaching.practice.schedule import Mastery
-from raftviz.teaching.puzzles.kinds import LOSE, OCCUR
+from raftviz.teaching.puzzles.kinds import LOSE, OCCUR, WINNERS
 from raftviz.teaching.puzzles.puzzle import draw_puzzle
 from raftviz.teaching.rounds.round import draw_round
 from tests.ui.user import Person, SharedWindow
@@ -152,6 +152,18 @@ def test_a_puzzle_counts_only_within_its_moves(person: Person, qtbot: QtBot, det
         person.wait(20, frames=100)
     assert person.window.home.practice.puzzle_results(LOSE) == [not detour]
     assert ("You used 4 moves" in person.status) == bool(detour)
+
+
+def test_the_main_button_plays_the_answer_to_a_puzzle(person: Person, qtbot: QtBot) -> None:
+    lessons = person.window.lessons
+    open_round(person, qtbot, person.home("practice")[f"puzzle/{WINNERS}"])
+    lessons.steps.answer(0)
+    for _ in range(2):
+        assert lessons.run.awaits_play
+        main_button(person).click()
+        person.wait(20, frames=100)
+    assert lessons.run.is_finished
+    assert person.window.home.practice.puzzle_results(WINNERS) == [False]
 
 
 def test_a_shown_solution_does_not_solve_a_puzzle(person: Person, qtbot: QtBot) -> None:
