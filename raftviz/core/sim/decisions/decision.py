@@ -92,6 +92,7 @@ class OpenDecision:
     - ``clause`` is Raft's reason in the past tense. It contains the phrases ``YOU`` and ``YOUR``.
     - ``is_trivial`` is true for routine, such as a heartbeat of the known leader that changes nothing.
     - ``safe_commit`` says how far the server could commit without a risk, even if Raft commits less.
+    - ``safe_without_saving`` says why the server could respond before its write, even though Raft waits.
     """
 
     name: str
@@ -104,6 +105,7 @@ class OpenDecision:
     is_trivial: bool = False
     equal: tuple[int, ...] = ()
     safe_commit: SafeCommit | None = None
+    safe_without_saving: Phrase = NOTHING_SAID
 
     @property
     def term(self) -> int:
@@ -121,7 +123,9 @@ class OpenDecision:
         return answer == self.right or answer in self.equal
 
     def why_harmless(self, answer: int) -> Phrase:
-        """If an answer commits more than Raft does, and is known to be safe, return a sentence that says why."""
+        """If an answer waits less than Raft does, and is known to be safe, return a sentence that says why."""
+        if self.name == SAVE and answer == NO:
+            return self.safe_without_saving
         safe = self.safe_commit
         return safe.sentence if safe and self.right < answer <= safe.index else NOTHING_SAID
 

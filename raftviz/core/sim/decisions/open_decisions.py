@@ -352,4 +352,11 @@ class _Arrival:
         clause = say(
             "the response confirms {what}, which was not on {your} disk yet", what=what, your=YOUR
         )
-        return self._yes_or_no(d.SAVE, YES, d.UNSAVED, clause)
+        decision = self._yes_or_no(d.SAVE, YES, d.UNSAVED, clause)
+        if after.voted_for or after.log != durable.log or self._me.persistent != durable:
+            return decision
+        sentence = say(
+            "Nothing breaks, because the response promises neither a <vote> nor a new entry. "
+            "If a crash erases only the <term>, it is as if the request had been lost."
+        )
+        return attrs.evolve(decision, safe_without_saving=sentence)
