@@ -19,8 +19,9 @@ from raftviz.teaching.exams.puzzle_part import PuzzlePart, drawing_puzzle_parts
 from raftviz.teaching.exams.question_part import ExamPart, part_of
 from raftviz.teaching.puzzles.kinds import PUZZLES
 from raftviz.teaching.rounds.frozen.drawing import frozen_exam_situations
+from raftviz.teaching.rounds.frozen.replaced_recipes import EARLIER_RECIPES
 from raftviz.teaching.rounds.frozen.round_builder import UnfitError
-from raftviz.teaching.rounds.recipes import RECIPES
+from raftviz.teaching.rounds.recipes import RECIPES, RecipeTable
 from raftviz.teaching.rounds.situation import Recipe, RoundSituation
 from raftviz.teaching.rounds.topics import TOPICS, QuestionForm
 
@@ -58,7 +59,10 @@ def drawing_question(
         puzzles = yield from drawing_puzzle_parts(topic, chance, groups)
         return ExamQuestion(QuestionForm(kind.title, kind.task), puzzles)
     form = TOPICS[topic].form
-    situations = (frozen_exam_situations if edition == 1 else _situations)(chance, topic)
+    if edition == 1:
+        situations = frozen_exam_situations(chance, topic)
+    else:
+        situations = _situations(chance, topic, EARLIER_RECIPES if edition == 2 else RECIPES)
     drawn: list[tuple[ExamPart, ...]] = []
     seen: set[object] = set()
     for group, order in enumerate(_orders(chance)[:groups]):
@@ -83,7 +87,7 @@ def _orders(chance: Random) -> list[tuple[int, ...]]:
     return [order[at:] + order[:at] for order in ((0, 1, 2), (0, 2, 1)) for at in shifts]
 
 
-def _situations(chance: Random, topic: str) -> list[_DrawSituation]:
+def _situations(chance: Random, topic: str, table: RecipeTable) -> list[_DrawSituation]:
     """Return a function for each part, which draws a situation. Only the first part has its outcome."""
 
     def draw(recipe: Recipe) -> tuple[OpenDecision, World]:
@@ -92,7 +96,7 @@ def _situations(chance: Random, topic: str) -> list[_DrawSituation]:
 
     acts: list[Recipe] = []
     holds_back: list[Recipe] = []
-    for recipe in RECIPES[topic]:
+    for recipe in table[topic]:
         decision = RoundSituation(recipe, chance, past_leaders=1).decision
         (holds_back if decision.right == decision.answers[-1] else acts).append(recipe)
     single, double = chance.sample((acts, holds_back), 2)

@@ -1,10 +1,11 @@
 """Which wrong rules a student's answers exclude, and which one explains the mistakes."""
 
 from collections.abc import Sequence
+from itertools import count
 
 from raftviz.system.immutable import value
 from raftviz.teaching.lessons.progress.review_store import Review
-from raftviz.teaching.rounds.round import Round
+from raftviz.teaching.rounds.round import Round, draw_round
 from raftviz.teaching.rounds.wrong_rules import WRONG_RULES, WrongRule
 
 _LEAST_MISTAKES = 2
@@ -17,6 +18,15 @@ class SuspectedRule:
     rule: WrongRule
     mistakes: int
     number: int
+
+    def telling_round(self) -> Round:
+        """Return a round in which the rule fails. In an earlier release, ``number`` may have had another recipe."""
+        rounds = (draw_round(self.rule.topic, number) for number in count(self.number))
+        return next(
+            drawn
+            for drawn in rounds
+            if not drawn.decision.is_right(self.rule.answer(drawn.decision, drawn.servers))
+        )
 
 
 def review_of(drawn: Round, answer: int | None, time_s: int) -> Review:

@@ -4,8 +4,12 @@ The recipes of a topic look different to the deciding server, and each rule of `
 least a fifth of them. Tests and exams are generated from this table, so a change needs new editions of both.
 """
 
+from collections.abc import Mapping, Sequence
+
 from raftviz.core.sim.decisions import decision as d
 from raftviz.teaching.rounds.situation import Recipe
+
+RecipeTable = Mapping[str, Sequence[Recipe]]
 
 _B_ASKS = "elect b with d; reach b -> me?"
 _A_SENDS = "write a; copy a -> c; copy a -> me?"
@@ -25,7 +29,7 @@ RECIPES = {
     "terms": (
         Recipe(d.VOTE, d.LOG_UP_TO_DATE, f"lead a; elect b; {_B_ASKS}", servers=3),
         Recipe(d.ACCEPT, d.LOGS_MATCH, f"lead b; {_A_WINS}; {_A_SENDS}"),
-        Recipe(d.ACCEPT, d.LOGS_MATCH, f"lead b; elect a; {_A_WINS}; {_A_SENDS}"),
+        Recipe(d.ACCEPT, d.LOGS_MATCH, f"lead b; elect me; elect a; elect a; {_A_WINS}; {_A_SENDS}"),
         Recipe(d.ACCEPT, d.LOGS_MATCH, f"lead b; elect me; {_A_WINS}; {_A_SENDS}", servers=3),
         Recipe(d.LEAD, d.ENOUGH_VOTES, "lead b; elect me; elect me with c; reach me -> a?"),
         Recipe(d.VOTE, d.STALE_CANDIDATE, f"lead d; elect a with me c; elect me; {_B_ASKS}"),
@@ -42,15 +46,15 @@ RECIPES = {
         Recipe(d.VOTE, d.SAME_CANDIDATE, f"{_B_IS_LONGER}; elect b with d; reach b -> me but lose response; reach b -> me?"),
         Recipe(d.VOTE, d.ALREADY_VOTED, f"lead me; elect a with me c; {_B_ASKS}", servers=3),
         Recipe(d.VOTE, d.ALREADY_VOTED, f"{_B_IS_LONGER}; elect a with me c; {_B_ASKS}"),
-        Recipe(d.VOTE, d.ALREADY_VOTED, f"lead a; elect me with a c; {_B_ASKS}", servers=3),
+        Recipe(d.VOTE, d.LOG_UP_TO_DATE, f"lead a; write a; copy a -> b; elect me; elect b; {_B_ASKS}", servers=3),
         Recipe(d.VOTE, d.ALREADY_VOTED, f"{_B_IS_LONGER}; elect me with a c; {_B_ASKS}"),
         Recipe(d.VOTE, d.ALREADY_VOTED, f"lead d; elect me with a c; reboot me; {_B_ASKS}"),
     ),
     "majority": (
         Recipe(d.LEAD, d.ENOUGH_VOTES, "lead b; elect me with c; reach me -> a?"),
-        Recipe(d.LEAD, d.ENOUGH_VOTES, "lead a; elect b; elect me with b c; reach me -> a?"),
+        Recipe(d.LEAD, d.ENOUGH_VOTES, "lead a; elect b; elect me with b c; reach me -> a?", servers=3),
         Recipe(d.LEAD, d.ENOUGH_VOTES, "lead a; elect b with d; elect me with b c d; reach me -> a?"),
-        Recipe(d.LEAD, d.ENOUGH_VOTES, "lead b; elect me; elect me with c; reach me -> a?", servers=3),
+        Recipe(d.LEAD, d.ENOUGH_VOTES, "lead b; write b; copy b -> me; elect me with c; reach me -> a?", servers=3),
         Recipe(d.LEAD, d.TOO_FEW_VOTES, f"{_B_HAS_WON}; elect me with a?"),
         Recipe(d.LEAD, d.TOO_FEW_VOTES, f"{_B_HAS_WON}; elect me with a?; repeat"),
         Recipe(d.LEAD, d.TOO_FEW_VOTES, f"{_B_HAS_WON}; elect me with c d; reach me -> a?; repeat"),
@@ -100,14 +104,14 @@ RECIPES = {
         Recipe(d.COMMIT, d.ENOUGH_COPIES, "lead me; write me; copy me -> c; write me; copy me -> a?"),
         Recipe(d.COMMIT, d.ENOUGH_COPIES, "lead me; write me; write me; write me; copy me -> c; copy me -> a up to +2?"),
         Recipe(d.COMMIT, d.TOO_FEW_COPIES, "lead me; write me; copy me -> a?"),
-        Recipe(d.COMMIT, d.TOO_FEW_COPIES, "lead me; write me; write me; copy me -> a?"),
+        Recipe(d.COMMIT, d.ENOUGH_COPIES, "lead me; write me; write me; copy me -> c; write me; copy me -> a?"),
         Recipe(d.COMMIT, d.TOO_FEW_COPIES, "lead me; write me; copy me -> a; write me; copy me -> a?"),
         Recipe(d.COMMIT, d.TOO_FEW_COPIES, "lead me; write me; copy me -> b c; write me; copy me -> a?"),
         Recipe(d.COMMIT, d.TOO_FEW_COPIES, "lead me; write me; copy me -> b c; write me; copy me -> c; copy me -> a up to +1?"),
     ),
     "follower-commit": (
         Recipe(d.COMMIT, d.LEADER_COMMIT, "lead a; write a; copy a -> me c; write a; copy a -> me?"),
-        Recipe(d.COMMIT, d.LEADER_COMMIT, "lead a; write a; copy a -> b c; write a; copy a -> me?"),
+        Recipe(d.COMMIT, d.LEADER_COMMIT, "lead a; write a; write a; copy a -> b c; write a; copy a -> me?"),
         Recipe(d.COMMIT, d.LEADER_COMMIT, "lead a; write a; write a; copy a -> b c; copy a -> me?", servers=3),
         Recipe(d.COMMIT, d.LEADER_COMMIT, "lead a; write a; copy a -> c; write a; copy a -> me; copy a -> me?"),
         Recipe(d.COMMIT, d.LEADER_COMMIT, "lead a; write a; copy a -> me?"),
@@ -142,7 +146,7 @@ RECIPES = {
         Recipe(d.COMMIT, d.EARLIER_TERM, f"{_OLD_ENTRIES}; copy me -> c up to +1; write me; copy me -> a?"),
     ),
     "saving": (
-        Recipe(d.SAVE, d.UNSAVED, f"lead me; reboot me; {_B_ASKS}", servers=3),
+        Recipe(d.SAVE, d.UNSAVED, f"{_B_IS_LONGER}; elect me; elect a; elect b; elect b with d; reach me -> d; reach b -> me?"),
         Recipe(d.SAVE, d.UNSAVED, "lead me; elect b with d; copy me -> d; reach b -> me?"),
         Recipe(d.SAVE, d.UNSAVED, f"lead a; {_A_SENDS}", servers=3),
         Recipe(d.SAVE, d.UNSAVED, f"{_ONE_OLD}; copy a -> me; {_A_SENDS}"),

@@ -5,7 +5,7 @@ from random import Random
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.system.immutable import value
-from raftviz.teaching.rounds.recipes import RECIPES
+from raftviz.teaching.rounds.recipes import RECIPES, RecipeTable
 from raftviz.teaching.rounds.situation import CLUSTER, Recipe, RoundSituation
 
 DIFFERENT_ROUNDS = 8
@@ -36,23 +36,25 @@ class Round:
         return "\n".join(("raft 1", cluster, *self.statements, ""))
 
 
-def draw_round(topic: str, number: int, servers: int = 0) -> Round:
+def draw_round(topic: str, number: int, servers: int = 0, table: RecipeTable = RECIPES) -> Round:
     """Return the round with this number about a topic.
 
     Equal arguments give equal rounds. ``servers`` is 5, or 0 for any size of the cluster.
     """
-    situation = RoundSituation(recipe_of(topic, number), Random(f"{topic} {number}"), servers)
+    situation = RoundSituation(
+        recipe_of(topic, number, table), Random(f"{topic} {number}"), servers
+    )
     servers, statements = len(situation.world.hosts), (*situation.statements,)
     return Round(topic, number, servers, situation.seed, statements, situation.decision)
 
 
-def recipe_of(topic: str, number: int) -> Recipe:
+def recipe_of(topic: str, number: int, table: RecipeTable = RECIPES) -> Recipe:
     """Return the recipe of a round. Each lap has all recipes of the topic once.
 
     So that students cannot learn the order, each lap shuffles groups of neighbors. The groups are so small
     that no recipe returns within ``DIFFERENT_ROUNDS``.
     """
-    recipes = Random(topic).sample(RECIPES[topic], len(RECIPES[topic]))
+    recipes = Random(topic).sample(table[topic], len(table[topic]))
     size, place = len(recipes) - DIFFERENT_ROUNDS + 1, number % len(recipes)
     in_group = place % size
     group = recipes[place - in_group :][:size]

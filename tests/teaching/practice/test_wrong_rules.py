@@ -6,7 +6,12 @@ from itertools import count
 import pytest
 
 from raftviz.teaching.lessons.progress.review_store import Review
-from raftviz.teaching.practice.diagnosis import possible_rules, review_of, suspected_rule
+from raftviz.teaching.practice.diagnosis import (
+    SuspectedRule,
+    possible_rules,
+    review_of,
+    suspected_rule,
+)
 from raftviz.teaching.practice.schedule import DAY_S, Mastery, _standing
 from raftviz.teaching.rounds.recipes import RECIPES
 from raftviz.teaching.rounds.round import draw_round
@@ -18,6 +23,16 @@ START_S = 1_800_000_000
 RULES = {rule.id: rule for rules in WRONG_RULES.values() for rule in rules}
 each_rule = pytest.mark.parametrize("rule", RULES.values(), ids=RULES)
 round_of = cache(draw_round)
+
+RARE_RULES = (
+    WrongRule("terms", "candidates-reject", "", lambda seen: seen.right and not (seen.is_from_leader and seen.votes)),
+    WrongRule("one-vote", "only-followers", "", lambda seen: seen.right and not seen.votes),
+    WrongRule("majority", "three-votes", "", lambda seen: len(seen.votes) >= 3),
+    WrongRule("leader-commit", "all-confirmed", "", lambda seen: seen.stored_on(2) * (seen.right > seen.me.commit_index)),
+    WrongRule("follower-commit", "one-entry", "", lambda seen: min(seen.right, seen.me.commit_index + 1)),
+    WrongRule("saving", "vote-not-saved", "", lambda seen: seen.term_gap > 0 or seen.gains_entries),
+)  # fmt: skip
+"""Wrong rules that the map does not name."""
 
 
 def by_rule(rule: WrongRule, number: int, servers: int = 0) -> Review:
@@ -40,6 +55,17 @@ def mastery(topic: str, reviews: list[Review], day: int) -> Mastery:
 def test_a_wrong_rule_fails_a_fifth_of_the_rounds(rule: WrongRule, servers: int) -> None:
     lap = [by_rule(rule, number, servers) for number in range(len(RECIPES[rule.topic]))]
     assert 5 * sum(not review.is_right for review in lap) >= len(lap)
+
+
+@pytest.mark.parametrize("rule", RARE_RULES, ids=lambda rule: rule.id)
+def test_a_rare_wrong_rule_fails_a_fifth_of_the_rounds(rule: WrongRule) -> None:
+    test_a_wrong_rule_fails_a_fifth_of_the_rounds(rule, 0)
+
+
+def test_the_shown_case_refutes_the_rule_whatever_number_was_stored() -> None:
+    rule = RULES["own-vote-is-free"]
+    shown = (SuspectedRule(rule, 2, number).telling_round() for number in range(4))
+    assert not any(by_rule(rule, drawn.number).is_right for drawn in shown)
 
 
 @each_rule

@@ -6,6 +6,8 @@ import pytest
 
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam
 from raftviz.teaching.rounds.frozen.drawing import draw_frozen_round
+from raftviz.teaching.rounds.frozen.replaced_recipes import EARLIER_RECIPES
+from raftviz.teaching.rounds.recipes import RECIPES
 from raftviz.teaching.rounds.round import draw_round
 from tests.teaching.rounds.campaign import check_round
 
@@ -48,20 +50,26 @@ def test_an_exam_with_a_seed_stays_the_same(topic: str) -> None:
     assert hash_of(repr(facts)) == HASHES[topic][1]
 
 
-def test_the_rounds_of_tests_of_edition_3_stay_the_same() -> None:
-    scenarios = (draw_round(topic, number, 5).scenario for topic in HASHES for number in range(10))
-    assert hash_of("".join(scenarios)) == "0c8080a3c858"
+@pytest.mark.parametrize(
+    ("table", "hashed"), [(EARLIER_RECIPES, "0c8080a3c858"), (RECIPES, "070b7212fba4")]
+)
+def test_the_rounds_of_tests_of_editions_3_and_4_stay_the_same(table, hashed: str) -> None:
+    scenarios = (
+        draw_round(topic, number, 5, table).scenario for topic in HASHES for number in range(10)
+    )
+    assert hash_of("".join(scenarios)) == hashed
 
 
-def test_the_exams_of_edition_2_stay_the_same() -> None:
-    exams = (draw_exam(ExamChoices((topic,), 1, 2, seed=5, edition=2)) for topic in HASHES)
+@pytest.mark.parametrize(("edition", "hashed"), [(2, "63e753900378"), (3, "8921fad47c74")])
+def test_the_exams_of_later_editions_stay_the_same(edition: int, hashed: str) -> None:
+    exams = (draw_exam(ExamChoices((topic,), 1, 2, seed=5, edition=edition)) for topic in HASHES)
     facts = [
         (part.given.state, part.given.log, part.given.fields, part.answer)
         for exam in exams
         for group in exam.questions[0].parts
         for part in group
     ]
-    assert hash_of(repr(facts)) == "63e753900378"
+    assert hash_of(repr(facts)) == hashed
 
 
 def test_the_puzzles_of_an_exam_stay_the_same() -> None:

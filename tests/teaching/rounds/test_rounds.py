@@ -76,8 +76,9 @@ def shape_of(drawn: Round) -> tuple:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("topic", TOPICS)
-def test_no_shape_returns_within_eight_rounds(topic: str) -> None:
-    shapes = [shape_of(draw_round(topic, number)) for number in range(30)]
+@pytest.mark.parametrize("servers", [0, 5], ids=["practice", "tests"])
+def test_no_shape_returns_within_eight_rounds(topic: str, servers: int) -> None:
+    shapes = [shape_of(draw_round(topic, number, servers)) for number in range(30)]
     assert {len({*shapes[first : first + 8]}) for first in range(23)} == {8}
 
 
@@ -86,10 +87,10 @@ def test_no_shape_returns_within_eight_rounds(topic: str) -> None:
 def test_the_tempting_answer_to_each_recipe_has_an_effect(topic: str) -> None:
     for number in range(len(recipes.RECIPES[topic])):
         drawn = draw_round(topic, number)
-        seen = SeenFacts(drawn.decision, drawn.servers)
-        # If a server forgets a term in which it has neither voted nor stored an entry, no harm is found.
-        if drawn.decision.case is not UNSAVED or seen.gives_new_vote or seen.gains_entries:
-            answer = tempting_answer(drawn.decision)
+        seen, answer = SeenFacts(drawn.decision, drawn.servers), tempting_answer(drawn.decision)
+        if drawn.decision.case is UNSAVED and not (seen.gives_new_vote or seen.gains_entries):
+            assert drawn.decision.why_harmless(answer)
+        else:
             assert consequence_of(session_of(drawn), drawn, answer).kind != "none"
 
 

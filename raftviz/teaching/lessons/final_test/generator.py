@@ -35,7 +35,9 @@ from raftviz.teaching.lessons.final_test.question import (
 from raftviz.teaching.puzzles.kinds import LEVELS, LOSE, OCCUR, PUZZLES, SAFE, WINNERS
 from raftviz.teaching.puzzles.puzzle import draw_puzzle
 from raftviz.teaching.rounds.frozen.drawing import draw_frozen_round
-from raftviz.teaching.rounds.round import draw_round
+from raftviz.teaching.rounds.frozen.replaced_recipes import EARLIER_RECIPES
+from raftviz.teaching.rounds.recipes import RECIPES
+from raftviz.teaching.rounds.round import Round, draw_round
 from raftviz.tools.search.random.random_user import RandomSource
 
 # Elections
@@ -517,7 +519,7 @@ _KINDS_OF_EDITIONS: dict[int, dict[str, tuple[_Kind, ...]]] = {
         ),
     },
 }
-_KINDS_OF_EDITIONS[3] = {
+_KINDS_OF_EDITIONS[3] = _KINDS_OF_EDITIONS[4] = {
     **_KINDS_OF_EDITIONS[2],
     "replication": (
         deleted_entries, "consistency", remaining_crashes, "conflicts", WINNERS, "up-to-date", partition,
@@ -603,6 +605,16 @@ def _kind(number: int, place: int) -> tuple[_Kind, int]:
     return kinds[at], 100 * number + place if chosen.has_frozen_rounds else 101 * number + lap
 
 
+def _round(number: int, topic: str, draw: int) -> Round:
+    """Return a round in the edition of the test with this number."""
+    chosen = selection_of(number)
+    if chosen.has_frozen_rounds:
+        return draw_frozen_round(topic, draw, len(SERVERS))
+    return draw_round(
+        topic, draw, len(SERVERS), EARLIER_RECIPES if chosen.edition == 3 else RECIPES
+    )
+
+
 def _drafts(number: int, place: int) -> Iterator[_Question]:
     """Yield random questions without an end. A round is always clear, so it needs no second draft."""
     kind, draw = _kind(number, place)
@@ -612,8 +624,7 @@ def _drafts(number: int, place: int) -> Iterator[_Question]:
         yield RoundQuestion(_LESSONS[PUZZLES[kind].topic], draw_puzzle(kind, draw, level))
         return
     if isinstance(kind, str):
-        round_of = draw_frozen_round if selection_of(number).has_frozen_rounds else draw_round
-        yield RoundQuestion(_LESSONS[kind], round_of(kind, draw, len(SERVERS)))
+        yield RoundQuestion(_LESSONS[kind], _round(number, kind, draw))
         return
     random = RandomSource(KeyedRandom(number), place)
     while True:

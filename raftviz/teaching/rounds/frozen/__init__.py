@@ -1,1 +1,1 @@
-"""The generators of stored tests (editions 1 and 2) and exams (edition 1). Their results must never change."""
+"""The generators of stored tests (editions 1 to 3) and exams (1 and 2). Their results must never change."""

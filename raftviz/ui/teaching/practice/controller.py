@@ -84,7 +84,7 @@ class PracticeController(QObject):
 
     def show_case(self, suspected: SuspectedRule) -> None:
         """Open the round that tells a wrong rule from Raft's rule. Its answer is not stored."""
-        drawn = draw_round(suspected.rule.topic, suspected.number)
+        drawn = suspected.telling_round()
         source = GeneratedLesson(UNSTORED, partial(case_lesson, drawn, suspected.rule))
         start = partial(self._lessons.active.start, LessonText.read(source))
         self._context.get(DocumentController).keep_before(start)

@@ -125,11 +125,11 @@ def test_esc_leads_from_a_rule_to_its_row_in_the_map(person: Person) -> None:
 
 def test_a_suspected_rule_leads_to_its_case_which_is_not_stored(person: Person) -> None:
     reviews = person.window.lessons.progress.store.reviews
-    for number in (1, 2):
+    for number in (1, 4):
         reviews.add(Review("up-to-date", False, NOW_S, "", number, ("longer-wins",)))
     person.home("practice")["case/up-to-date"].click()
     shown = person.window.lessons.run.shown_decision
-    assert shown.clause == draw_round("up-to-date", 2).decision.clause
+    assert shown.clause == draw_round("up-to-date", 4).decision.clause
     decide(person, right=False)
     assert len(reviews.all()) == 2
 
