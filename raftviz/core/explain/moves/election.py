@@ -54,6 +54,15 @@ class VoteAnswer:
         is_spent = voter.current_term == request.term and voter.voted_for != request.candidate_id
         return voter.voted_for if is_spent else 0
 
+    def is_lost_by(self, voter: Server) -> bool:
+        """Whether the voter, in a later state, has lost the vote or the entries that decided this answer."""
+        request = self.request
+        if self.is_granted or self.other_vote:
+            return _can_vote_in(voter, request.term)
+        return self.has_better_log and log_is_up_to_date(
+            voter.log, request.last_log_index, request.last_log_term
+        )
+
     def comparison(self, naming: Naming) -> str:
         """Return the two values that decide in Raft, in the words of the voter."""
         voter, request = self.voter, self.request
@@ -64,6 +73,10 @@ class VoteAnswer:
         if not (request.last_log_index or voter.log.last_index):
             return f"in term {request.term}"  # Empty logs decide nothing.
         return compared_logs(request.last_log_index, request.last_log_term, voter.log)
+
+
+def _can_vote_in(server: Server, term: int) -> bool:
+    return server.current_term < term or (server.current_term == term and not server.voted_for)
 
 
 def compared_logs(last_index: int, last_term: int, of_voter: Log) -> str:
@@ -103,7 +116,7 @@ def shown_election(moment: Moment) -> ShownElection | None:
         (host.id, host.server.current_term)
         for host in hosts.values()
         if isinstance(host.server.role, Candidate)
-        and host.server.current_term > max(led, default=0)
+        and (host.server.current_term > max(led, default=0) or _has_votes_left(moment, host.server))
     }
     for age, move in enumerate(moves_until(moment)):
         for _, record in move.records:
@@ -112,6 +125,18 @@ def shown_election(moment: Moment) -> ShownElection | None:
         if not candidates:
             return None
     return election_at(moment, *min(candidates)) if candidates else None
+
+
+def _has_votes_left(moment: Moment, candidate: Server) -> bool:
+    """Whether a majority can still vote for a candidate. After lost votes, a leader does not rule this out."""
+    term = candidate.current_term
+    voters = {
+        host.id
+        for host in moment.state.hosts.values()
+        if _can_vote_in(host.server, term)
+        or (host.server.current_term, host.server.voted_for) == (term, candidate.id)
+    }
+    return is_quorum(voters, moment.history.settings.cluster.configuration_of(candidate))
 
 
 def _election_of(record: Record) -> tuple[int, int] | None:
@@ -132,7 +157,12 @@ def _election_of(record: Record) -> tuple[int, int] | None:
 
 def election_at(moment: Moment, candidate: int, term: int) -> ShownElection:
     """Return the state of the election that a server has started in a term."""
-    state, answers = moment.state, dict(_answers(moment, candidate, term))
+    state = moment.state
+    answers = {
+        voter: answer
+        for voter, answer in dict(_answers(moment, candidate, term)).items()
+        if voter in state.hosts and not answer.is_lost_by(state.hosts[voter].server)
+    }
     server = state.hosts[candidate].server
     role, members = server.role, moment.history.settings.cluster.configuration_of(server)
     if isinstance(role, Leader) and server.current_term == term:

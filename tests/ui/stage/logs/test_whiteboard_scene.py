@@ -192,3 +192,19 @@ def test_the_menu_of_a_row_can_damage_its_disk_and_leave_out_its_missing_entries
 def test_a_voter_shows_its_disk_below_its_vote():
     note = offers_with_disks("elect S1 with S2").table.facts[1].note
     assert note.lines == ("✓ votes for S1", "disk: t1, vote S1")
+
+
+def test_a_vote_that_a_crash_has_erased_leaves_its_row():
+    assert offers_of(board("elect S1 with S2 but hold write; crash S2")).table.facts[1].note is None
+
+
+@pytest.mark.parametrize(
+    "moves",
+    [
+        "variant-on vote_not_persisted; elect S1 with S2; elect S3 with S2; crash S2",
+        "elect S1 with S2 S3; request x=A to S1; copy S1 -> S2; elect S3 with S2; crash S2; wipe S2",
+    ],
+)
+def test_a_voter_that_has_lost_its_reason_to_refuse_can_be_asked_again(moves):
+    offers = offers_of(board(f"{moves}; restart S2", "3")).all
+    assert ("It reaches S2",) in [offer.look.lines for offer in offers if offer.look]
