@@ -133,8 +133,13 @@ def _last_confirmer(world: World, entry: Entry) -> int:
 
 
 def _is_gone(entry: Entry, server: Server, world: World) -> bool:
-    """Return whether a server is the newest leader, and lacks the command of an entry at every index."""
-    servers = (host.server for host in world.hosts.values())
+    """Return whether a server is the newest leader, and lacks the command of an entry at every index.
+
+    An entry that a snapshot covers is never gone, because a leader's entries cannot replace it there.
+    """
+    servers = [host.server for host in world.hosts.values()]
+    if any(other.log.snapshot_index >= entry.index for other in servers):
+        return False
     terms = [other.current_term for other in servers if isinstance(other.role, Leader)]
     is_newest = isinstance(server.role, Leader) and server.current_term >= max([entry.term, *terms])
     entries = server.log.slice_with_compacted(1, server.log.last_index)

@@ -199,3 +199,16 @@ def test_the_first_stale_read_breaks_two_receipts() -> None:
     run.solve(run.current.step)
     harm = harm_at(run.session.moment, run.session.violations)
     assert [receipt.text for receipt in harm.receipts] == ["ok: x=2", "read x: 1"]
+
+
+def test_a_heartbeat_before_a_question_on_the_whiteboard_mentions_no_timer() -> None:
+    session = step_of("reads-with-read-index", "a-new-leader").session
+    assert "changed no log" in moment_headline(session.moment, session.violations).sentence
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "step", ["add-two-servers-at-once", "it-really-happened-a-bug-in-raft-2015"]
+)
+def test_the_lesson_about_members_names_its_bugs(step: str) -> None:
+    assert not step_of("changing-members", step).session.history.is_bug_hunt

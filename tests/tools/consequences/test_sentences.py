@@ -31,3 +31,10 @@ def test_a_refused_vote_is_not_among_the_votes_of_the_candidate() -> None:
 def test_the_ending_knows_the_servers_and_the_entry_that_it_names() -> None:
     _, found = consequence(ONLY_NO_OPS, YES, head=HEAD.replace("no_op=off", ""))
     assert (found.yours.ending.servers, found.yours.ending.entries) == ({1, 3}, {1})
+
+
+def test_a_command_in_a_snapshot_is_not_called_gone() -> None:
+    actions = """partition S1 S2\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nrun 100ms\ncompact S1
+timeout S3\nrun 50ms\npartition S2 S3\ntimeout S3\nrun 5ms"""
+    _, found = consequence(actions, YES)
+    assert "the servers disagree" in str(found.yours.ending)

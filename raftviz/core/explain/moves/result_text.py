@@ -97,6 +97,7 @@ class _MoveTeller:
                 yield MoveResult(result.number, paragraph(result.sentence, also), result.section)
             yield from filter(None, [step_down])
             yield from self._quiet_results()
+        yield from self._heartbeat()
         for change in reversed(changes):
             if change.has(why.WIN_ELECTION) or (change.sender and change.old.log != change.new.log):
                 yield MoveResult(change.number)
@@ -371,6 +372,9 @@ class _MoveTeller:
                 index=min(self._hosts[other.new.id].server.commit_index for other in informed),
             )
             yield MoveResult(change.number, sentence, "§5.3")
+
+    def _heartbeat(self) -> Iterator[MoveResult]:
+        """Tell a request that changed no log. This reveals neither a conclusion nor a hidden bug."""
         heard = [
             change for change in self._changes if change.has(why.HEAR_HEARTBEAT, why.FOLLOW_LEADER)
         ]
