@@ -89,8 +89,9 @@ def of_harm(me: int, harm: Violation, start: World, yours: World, rafts: World) 
             old_words=old_words,
         )
         ending = say(
-            "With this answer, the newest <leader> lacks a confirmed command: {promise}, but this leader has {new_words} as {index:entry}.",
+            "With this answer, the newest <leader> lacks a confirmed command: {promise}, but {leader} has {new_words} as {index:entry}.",
             promise=promise,
+            leader=server_words(me, later.id),
             index=index,
             new_words=new_words,
         )

@@ -304,7 +304,7 @@ class SceneText:
             return
         first = request.entries[0]
         if lost and decision.case is d.NO_CONFLICT and new.log.last_index == last:
-            yield say("You still have {last:entry}, because the request contains it.", last=last)
+            yield say("You still have {last:entry}, which the request contains.", last=last)
         if decision.case is d.ENTRY_MISSING:
             yield (
                 say(

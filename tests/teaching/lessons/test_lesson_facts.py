@@ -95,7 +95,6 @@ def test_the_initial_log_entries_of_a_lesson_have_different_commands(found: Less
         ("late-copies", "lose-the-command", 'committed("b=2") and copies("b=2") == 1'),
         ("unchecked-entries", "the-follower-that-commits-too-much", 'has(S1, "x=8")'),
         ("old-entries", "two-of-three-servers", "logs_agree and term == 2"),
-        ("unwritten-entries", "a-program-with-a-bug", 'crashed(S3) and copies("b=2") == 2'),
         ("four-servers", "two-leaders-in-the-same-term", "leaders == 2 and S1.term == S3.term"),
         ("changing-members-and-leaders", "two-leaders-two-changes", "leader == S1 and term == 3"),
         ("changing-members-and-leaders", "remove-the-former-leader", 'S3.role == "follower"'),
@@ -105,6 +104,13 @@ def test_the_cluster_has_the_state_that_the_text_of_the_step_describes(
     name: str, step: str, condition: str
 ) -> None:
     assert holds(step_of(name, step), condition)
+
+
+def test_the_played_history_leaves_two_copies_and_a_crashed_leader() -> None:
+    run = step_of("unwritten-entries", "a-program-with-a-bug")
+    run.play_action()
+    run.session.go_to_end()
+    assert holds(run, 'crashed(S3) and copies("b=2") == 2')
 
 
 def test_a_server_with_an_outdated_log_delays_the_election_until_it_crashes() -> None:

@@ -330,7 +330,7 @@ def you_lose(run, words):
     return names(words, run.deleted(run.me))
 
 
-@says("You still have entry <number>, because the request contains it")
+@says("You still have entry <number>, which the request contains")
 def you_still_have(run, index):
     sent = run.decision.flight.message.entries[-1]
     return any(sent in entries_of(new, index, index) for _, new in run.changes(run.me))
@@ -449,13 +449,13 @@ def disagree(run, index, first, old, second, new):
 
 
 @says(
-    ".* command: <server> had told a client “ok” for <words>, but this leader has <words> as entry <number>"
+    ".* command: <server> had told a client “ok” for <words>, but <server> has <words> as entry <number>"
 )
-def is_gone(run, server, old, new, index):
+def is_gone(run, server, old, successor, new, index):
     leaders = (server for server in run.servers.values() if isinstance(server.role, Leader))
     newest = max(leaders, key=lambda leader: leader.current_term)
     is_replaced = old != new and names(new, entries_of(newest, index, index))
-    return is_replaced and run.confirmers(old, index)[-1:] == [server]
+    return is_replaced and newest.id == successor and run.confirmers(old, index)[-1:] == [server]
 
 
 @says("With Raft's answer, no client got “ok” for <words>, so no promise is broken")
