@@ -56,10 +56,10 @@ def entries_words(entries: tuple[Entry, ...]) -> Text:
 
 
 def distinct_entries(entries: Sequence[Entry], names: Sequence[Text]) -> Phrase:
-    """List the ``names`` of entries. If two have the same command, add their indexes: “x=1 (#2) and x=1 (#3)”."""
-    texts = [entry.text for entry in entries if _has_own_words(entry)]
+    """List the ``names`` of entries. If two are equal, add their indexes: “x=1 (#2) and x=1 (#3)”."""
+    texts = [*map(str, names)]
     return enumerated(
-        Phrase((name, f" (#{entry.index})")) if texts.count(entry.text) > 1 else name
+        Phrase((name, f" (#{entry.index})")) if texts.count(str(name)) > 1 else name
         for entry, name in zip(entries, names, strict=True)
     )
 

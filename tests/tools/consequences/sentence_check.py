@@ -121,7 +121,7 @@ def names(words, entries):
     known = set()
     for entry in entries:
         what = command_words(entry.text) if entry.command else "the no-op"
-        known |= {what, f"{what} of term {entry.term}"}
+        known |= {what, f"{what} of term {entry.term}", f"{what} (#{entry.index})"}
     return {*re.split(", | and ", words)} <= known
 
 
@@ -370,12 +370,14 @@ def stores_later(run, leader, index):
     )
 
 
-@says("(?:.*, so )?<server> commits <words>(?: and tells the client “ok”)?")
+@says(
+    "(?:.*, so )?<server> commits <words>(?: and tells the client “ok”| and responds to the client)?"
+)
 def commits(run, server, words):
     return names(words, run.committed(server))
 
 
-@says(".*<server> commits .* and tells the client “ok”")
+@says(".*<server> commits .* and (?:tells the client “ok”|responds to the client)")
 def responds(run, server):
     return any(flight.source == server for flight in run.sent(ClientResponse))
 
