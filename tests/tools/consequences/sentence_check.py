@@ -561,6 +561,13 @@ def sender_has_committed(run, index):
     return run.decision.flight.message.leader_commit >= index
 
 
+@says("Nothing breaks, because the response promises neither a vote nor a new entry")
+@says("If a crash erases only the term, it is as if the request had been lost")
+def changes_only_the_term(run):
+    old, new = run.changes(run.me)[0]
+    return new.current_term > old.current_term and new.log == old.log and not new.voted_for
+
+
 @says("So no server without this entry can win an election|Raft still waits, because .*")
 @says("Time passes|This is what Raft does|The leader waits for its next heartbeats")
 @says("This is safe, because a majority now rejects this old term")
