@@ -311,16 +311,18 @@ class MilestoneText:
         )
         names = self._naming.mentions(holders)
         concludes = self._concludes and "commit_needs_all" not in self._moment.variants
+        # A leader does not count the copies of an entry from an earlier term (§5.4.2).
+        is_counted = self._milestone.entries[-1].term == self._server.current_term
         if self._milestone.kind is MilestoneKind.MAJORITY and concludes:
-            is_follower = isinstance(self._server.role, Follower)
+            will_count = is_counted and isinstance(self._server.role, Follower)
             told = say("{copied}. Now a <majority> has it: {names}.", copied=copied, names=names)
-            return paragraph(told, "It counts once the leader hears of it." * is_follower)
+            return paragraph(told, "It counts once the leader hears of it." * will_count)
         members = self._moment.history.settings.cluster.configuration_of(self._server)
         is_first = self._milestone.kind is MilestoneKind.FIRST_COPY and concludes
         have = "have" if len(holders) > 1 else "has"
         told = say("{copied}. Now {names} {have} it.", copied=copied, names=names, have=have)
         needed = say("A <commit> needs {majority}.", majority=majority_text(members))
-        return paragraph(told, needed) if is_first else told
+        return paragraph(told, needed) if is_first and is_counted else told
 
     def _commit(self) -> Text:
         because = self._because(why.LEADER_COMMITS)

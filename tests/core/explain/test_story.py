@@ -154,3 +154,14 @@ def test_a_restart_names_the_term_on_the_disk_if_the_crash_lost_a_later_one(bug,
         "crash S2\nrun 30ms\nrestart S2\n"
     )
     assert ("term 0" in sentence(last_moment(session, MilestoneKind.ACTION))) is is_lost
+
+
+@pytest.mark.parametrize("kind", [MilestoneKind.FIRST_COPY, MilestoneKind.MAJORITY])
+@pytest.mark.parametrize("is_old", [False, True])
+def test_copies_promise_a_commit_only_for_an_entry_of_the_current_term(kind, is_old):
+    start = "raft 1\ncluster 5 no_op=off\nwhiteboard on\nelect S1 with S2 S3\nrequest x=1 to S1\n"
+    next_term = "crash S1\nrestart S1\nelect S1 with S2 S3\n" if is_old else ""
+    session = played(start + next_term + "copy S1 -> S2\ncopy S1 -> S3\n")
+    text = str(sentence(last_moment(session, kind)))
+    assert "copied x=1" in text
+    assert ("It counts" in text or "A commit needs" in text) != is_old

@@ -192,8 +192,8 @@ class _MoveTeller:
             template = "{me} cannot win, because its log is less up-to-date than that of {better}."
         elif better:
             template = (
-                "{me} cannot win now: its log is less up-to-date than that of {better}, and it "
-                "reaches too few other servers."
+                "{me} cannot win now: its log is less up-to-date than that of {better}, and too "
+                "few others can respond."
             )
         else:
             template = "{me} cannot win now, because it cannot reach a <majority>."
