@@ -23,11 +23,15 @@ class ConsequenceView(QWidget):
     ``main`` is the button for what comes next: watch, or close. While a run
     plays, its buttons are above the list, so that they do not move. The ``reasons`` follow the ending.
     The stage tells the current scene and both endings, so this view does not repeat them.
+    If the review ``returns_to_raft``, the open session has Raft's answer instead of the student's.
     """
 
-    def __init__(self, review: DecisionReview, *reasons: QWidget) -> None:
+    def __init__(
+        self, review: DecisionReview, *reasons: QWidget, returns_to_raft: bool = False
+    ) -> None:
         super().__init__()
         self._review, self._reasons = review, reasons
+        self._returns_to_raft = returns_to_raft
         self._listed: object = None
         self._focused_run: object = None
         self.rows: list[SceneListItem] = []
@@ -35,7 +39,7 @@ class ConsequenceView(QWidget):
         self.background = _label()
         self.heading = _label(tone="strong")
         self._list = column_layout(None, margins=0, spacing=0)
-        self.ending = _label(tone="strong")
+        self.returned = _label("The diagram now shows Raft's answer, not yours.", tone="strong")
         self.pause = link_button("Pause", review.toggle)
         self.skip = link_button("Next move", review.step, tip="Pause at the end of the next move")
         self.main = WrappingButton("")
@@ -46,7 +50,7 @@ class ConsequenceView(QWidget):
         self.both = link_button("Show both endings", review.compare)
         self._links = FlowRow(self.both, self.yours, self.rafts, self.close_link)
         head = row_layout(None, (self.heading, 1), self.pause, self.skip, margins=0, spacing=0)
-        story = self._unseen, self.background, head, self._list, self.ending
+        story = self._unseen, self.background, head, self._list, self.returned
         column_layout(self, *story, *reasons, self.main, self._links, margins=0, spacing=8)
         self.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self._scroller = QTimer(self, singleShot=True, interval=30)
@@ -79,15 +83,17 @@ class ConsequenceView(QWidget):
         has_background = bool(found and found.background) and not self._has_begun
         # The endings of another past need its description.
         has_background |= bool(found and found.yours.past) and review.is_explained
+        is_back = self._returns_to_raft and found is not None and not is_open
+        self.returned.setVisible(is_back and not review.is_imagined)
         for part in (self._unseen, self.background):
-            part.setVisible(has_background)
+            part.setVisible(has_background and not is_back)
         for reason in self._reasons:
             reason.setVisible(review.is_explained)
         self._links.setVisible(is_open)
         self.heading.setVisible(self._is_running or found is None)
         if found is None:
             self.heading.setText(f"raftviz continues the cluster with {review.answer_name} …")
-            for later in (self.ending, self.main, self.pause, self.skip):
+            for later in (self.main, self.pause, self.skip):
                 later.hide()
             return
         self._show_story(found)
@@ -98,7 +104,7 @@ class ConsequenceView(QWidget):
     def _show_story(self, found: Consequence) -> None:
         review, run = self._review, self._review.run
         by_raft = review.shows_raft and run is not None
-        told, seen = found.rafts if by_raft else found.yours, review.seen[by_raft]
+        told = found.rafts if by_raft else found.yours
         if told is not self._listed:
             self._listed = told
             for row in self.rows:
@@ -112,9 +118,6 @@ class ConsequenceView(QWidget):
             row.setVisible(run is not None and self._is_running and at < run.scene)
         self.background.setText(str(found.background))
         self.heading.setText("With Raft's answer" if by_raft else f"With {review.answer_name}")
-        self.ending.setText(str(told.ending))
-        self.ending.setVisible(run is None and seen >= len(self.rows))
-        set_style_property(self.ending, "tone", review.tone)
 
     def _show_buttons(self, found: Consequence) -> None:
         review = self._review

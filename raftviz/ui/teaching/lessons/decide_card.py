@@ -111,7 +111,7 @@ class DecidedCard(QuestionCard):
         ):
             self.add(text_label(note, tone="accent"))
         if review := lessons.side_trips.review_of(answer):
-            self.add(ConsequenceView(review, *verdict.explanations, *because))
+            self.add(ConsequenceView(review, *verdict.explanations, *because, returns_to_raft=True))
             return
         self.add(*because)
         show = partial(lessons.side_trips.show, answer)

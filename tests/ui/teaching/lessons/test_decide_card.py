@@ -4,7 +4,7 @@ from html import unescape
 
 import pytest
 from PySide6.QtCore import QEvent
-from PySide6.QtWidgets import QAbstractButton, QApplication
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import NO, YES
@@ -12,6 +12,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.ui.shell.lesson_view.step_height import find_long_steps
 from raftviz.ui.teaching.decisions.cards import VerdictCard
+from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.lessons.decide_card import DecideCard, NextMessageCard
 from raftviz.ui.teaching.lessons.handouts.handout import handout
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD, lesson
@@ -65,6 +66,26 @@ def test_a_side_trip_waits_for_the_student_and_gives_the_reason_at_its_end(windo
     for _ in review.run.continuation.scenes:
         review.step()
     assert not shown(window, VerdictCard).reason.isHidden()
+
+
+def compare_endings(window, *answers):
+    for answer in answers:
+        window.lessons.side_trips.go_on()
+        shown(window, DecideCard).form.buttons[answer].click()
+    review = window.lessons.side_trips.review
+    while review.consequence is None:
+        review.search()
+    review.compare()
+    return review
+
+
+def test_after_a_side_trip_the_card_describes_only_rafts_answer(window):
+    found = compare_endings(window, YES).consequence
+    shown(window, ConsequenceView).main.click()
+    view = shown(window, ConsequenceView)
+    texts = {label.text() for label in view.findChildren(QLabel) if label.isVisibleTo(view)}
+    assert not texts & {str(found.yours.ending), str(found.background)}
+    assert "The diagram now shows Raft's answer, not yours." in texts
 
 
 def what_if_buttons(window):
