@@ -31,6 +31,7 @@ from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.state_view import Evaluate, StateView, Value
 from raftviz.core.sim.units import in_ms
 from raftviz.raft.cluster import READS
+from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.quorum import Configuration, majority
 from raftviz.raft.server import Candidate, Follower, Leader
 from raftviz.raft.variants import VARIANTS
@@ -168,6 +169,11 @@ NAMES: dict[str, Name] = {
     "answered": Name(
         lambda scene: sum(client.answered for client in scene.clients.values()),
         "the number of client requests that have received a response",
+    ),
+    "attempts": Name(
+        lambda cache, scene: cache.statistics(scene).last_attempts,
+        "how often the last answered request was sent; in a lesson, 0 until the step's first response",
+        needs_cache=True,
     ),
     "waiting": Name(
         lambda scene: sum(client.operation is not None for client in scene.clients.values()),
@@ -356,6 +362,19 @@ def _time_since(cache: BranchStatisticsCache, scene: StateView, word: Value) -> 
 
 def _in_flight(scene: StateView, kind: Value) -> Value:
     return sum(is_of_kind(flight.message, str(kind)) for flight in scene.flights.values())
+
+
+def _requests_with_entries(scene: StateView, host: Host | None) -> Value:
+    if host is None:
+        return None
+    messages = (flight.message for flight in scene.flights.values() if flight.target == host.id)
+    return len(
+        {
+            message.entries[0].index
+            for message in messages
+            if isinstance(message, AppendEntriesRequest) and message.entries
+        }
+    )
 
 
 def _has(
@@ -616,6 +635,11 @@ FUNCTIONS: dict[str, Function] = {
         "in_flight(RequestVote)",
         "the number of messages of this type in flight",
         takes=MESSAGE_KINDS,
+    ),
+    "requests_with_entries": Function(
+        _requests_with_entries,
+        "requests_with_entries(S2)",
+        "the number of AppendEntries requests in flight to S2, without heartbeats and repetitions",
     ),
     "did": Function(
         _was_done,

@@ -59,6 +59,8 @@ class BranchStatistics:
         """For each command, the number of copies on all disks."""
         self.acknowledged_commands: set[Command] = set()
         """The commands whose result a client has received."""
+        self.last_attempts = 0
+        """How often a client has sent the request that was answered last."""
         self.lost_commands: set[Command] = set()
         """The acknowledged commands that no disk contains now."""
         self.acts: dict[type[Action], list[int]] = {}
@@ -95,6 +97,7 @@ class BranchStatistics:
         if isinstance(after, Client) and isinstance(before, Client):
             if before.operation is not None and after.answered > before.answered:
                 command = before.operation.command
+                self.last_attempts = before.operation.attempts
                 self.acknowledged_commands.add(command)
                 if not self.copies[command]:
                     self.lost_commands.add(command)

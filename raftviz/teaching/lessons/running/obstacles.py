@@ -40,10 +40,13 @@ _UNMET = (
     (r"logs_agree", "the servers will not commit the same log"),
     (r"value\((?P<server>\w+), '(.+)'\) == '(.+)'", "{} will not set {} to {}"),
     (r"waiting == 0|answered >.*", "a client will receive no response"),
+    (r"attempts >= 2", "no repeated request will be answered"),
     (r"waiting (?:==|>=) 1", "no client will wait for a response"),
     (r"S\d+\.is_voter|voters == .*", "the members will not change"),
     (r"crashed\((S\d+)\)", "{} has not crashed"),
     (r"up\((S\d+)\)", "{} will not run"),
+    (r"time_since\('?request'?\) <.*", "the response will take longer than necessary"),
+    (r"requests_with_entries\((S\d+)\) >.*", "too few requests will travel to {} together"),
     (r"did\(.+\) >.*", "an action of the task will have no effect"),
 )
 """Parts of conditions as ``ast.unparse`` writes them, and what it means if they stay false."""

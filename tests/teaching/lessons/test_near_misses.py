@@ -1,0 +1,56 @@
+"""A task of the course is finished only by what its text asks for, and a near miss gets a note."""
+
+import pytest
+
+from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.teaching.lessons.running.runner import LessonRun
+from tests.course import shipped_lessons
+from tests.teaching.lessons.running.wanderer import make_move, outlook_of, wait
+
+pytestmark = pytest.mark.slow
+
+THREE_WRITES = ["request a=1 to S1", 90, "request b=2 to S1", 90, "request c=3 to S1"]
+
+
+def played(lesson: int, step: int, moves: list[str | int]) -> LessonRun:
+    """Return the run after these actions and waiting times in ms."""
+    run = LessonRun(shipped_lessons()[lesson - 1].lesson)
+    for earlier in run.lesson.steps[: step - 1]:
+        run.solve(earlier)
+        run.next()
+    for move in moves:
+        if isinstance(move, int):
+            wait(run, move * 1000)
+        else:
+            make_move(run, act_from_text(move, run.lesson.settings.servers))
+    return run
+
+
+@pytest.mark.parametrize(
+    ("lesson", "step", "moves"),
+    [
+        (5, 2, ["latency 3ms", "crash S1", "crash S2", 400, "restart S1", "restart S2"]),
+        (13, 2, [15, "drop AppendEntries S1 -> S2"]),
+        (15, 7, ["crash S1", "partition S1 | S2 | S3 | S4 S5", "restart S1"]),
+        (18, 1, ["request x=1 to S2"]),
+        (18, 2, [15, "request y=2 to S1"]),
+        (18, 6, ["timeout S2", 100]),
+    ],
+)
+def test_a_near_miss_gets_a_note_and_no_tick(lesson, step, moves):
+    run = played(lesson, step, moves)
+    assert outlook_of(run).dead_end
+    wait(run, 600_000)
+    assert not run.current.done_tasks
+
+
+@pytest.mark.parametrize(
+    ("lesson", "step", "moves"),
+    [
+        (18, 1, ["request x=1 to S2", 203, "request y=2 to S1"]),
+        (18, 2, [200, "request y=2 to S1", 5, "request z=3 to S1"]),
+        (18, 6, ["partition S2", *THREE_WRITES]),
+    ],
+)
+def test_another_way_finishes_the_task(lesson, step, moves):
+    assert played(lesson, step, [*moves, 200]).current.done_tasks
