@@ -53,9 +53,10 @@ def new_obstacle(
 ) -> str:
     """Return a sentence about what a move has spoiled, or "". What was true before it cannot be the cause."""
     parts = [part for condition in conditions for part in parts_of(condition)]
-    harmless = {*_entry_obstacles(parts, before)}
+    alternatives = (alternative for part in parts for alternative in part.split(" or "))
+    possible = [part for part in alternatives if not any(_entry_obstacles([part], before))]
     return (
-        next((fact for fact in _entry_obstacles(parts, after) if fact not in harmless), "")
+        next(_entry_obstacles(possible, after), "")
         or _deleted_entry(before.hosts, after.hosts)
         or _lost_leader(solution, before.hosts, after.hosts)
     )

@@ -166,12 +166,21 @@ def _others(world: World, server: int) -> tuple[int, ...]:
     )
 
 
+def _up_to_term(world: World, servers: Sequence[int], term: int) -> tuple[int, ...]:
+    """Return the servers whose replies do not make a sender of this term step down."""
+    return tuple(server for server in servers if world.hosts[server].server.current_term <= term)
+
+
 def _moves(world: World) -> Iterator[acts.Action]:
-    """Yield the moves to try, first those that reach all servers."""
-    for server in world.hosts:
+    """Yield the moves to try, first those that reach all servers or avoid a later term."""
+    for server, host in world.hosts.items():
         if followers := reachable(world, acts.Copy, server):
             yield acts.Copy(server, followers)
-    for server in world.hosts:
+            if len(_up_to_term(world, followers, host.server.current_term)) < len(followers):
+                yield from (acts.Copy(server, (follower,)) for follower in followers)
+    for server, host in world.hosts.items():
+        if voters := _up_to_term(world, _others(world, server), host.server.current_term + 1):
+            yield acts.Elect(server, voters)
         yield acts.Elect(server, tuple(other for other in world.hosts if other != server))
         yield acts.Elect(server, _others(world, server))
     yield from possible_moves(world, world.settings.options.machine)

@@ -49,7 +49,6 @@ _MOST_SUSPECTS = 4
 _SPOILED = "the lesson's own way no longer works"
 _NOT_ENOUGH = "waiting is not enough"
 _NO_WAY = "raftviz finds no way to finish the task"
-_NO_WAY_YET = "raftviz has found no way to finish the task yet, and is still searching"
 
 
 @attrs.frozen
@@ -144,22 +143,21 @@ class LookAhead:
         return attrs.evolve((yield from self._judging(step, at, rest)), stop_count=stop)
 
     def _looking_for_moves(self, step: StepProgress, at: Cursor) -> Looking:
-        """On the whiteboard, find the next move. A long search first reports that it has found none yet."""
+        """On the whiteboard, find the next move. The result of a short search stands until a long one ends."""
         dead_end = None
-        for most_events, verdict in ((FIRST_EVENTS, _NO_WAY_YET), (MOST_EVENTS, _NO_WAY)):
+        for most_events in (FIRST_EVENTS, MOST_EVENTS):
             found = yield from self._ways.finding(step, at, most_events)
             if not isinstance(found, NoWay):
                 return Outlook(next_move=found)
-            dead_end = yield from self._wrong_move(step, at, found, verdict, most_events)
+            dead_end = yield from self._wrong_move(step, at, found, most_events)
             yield Outlook(dead_end=dead_end)
         return Outlook(dead_end=dead_end)
 
     def _wrong_move(
-        self, step: StepProgress, at: Cursor, found: NoWay, verdict: str, most_events: int
+        self, step: StepProgress, at: Cursor, found: NoWay, most_events: int
     ) -> Generator[None, None, DeadEnd]:
         """Find the latest move before which a way was left, and say what this move has spoiled."""
-        if found.proof:
-            verdict = f"the task is impossible: {found.proof}"
+        verdict = f"the task is impossible: {found.proof}" if found.proof else _NO_WAY
         history, moves, after = self._session.history, self.actions(step.position, at), at
         for undone, (number, event) in enumerate(reversed(moves.items()), 1):
             before = self._progress_before(number, step, at)

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 
+from raftviz.core.session.moves import rests
 from raftviz.system.generators import result_of
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
@@ -64,7 +65,13 @@ class TaskWatcher(QObject):
 
     @property
     def dead_end(self) -> "DeadEnd | None":
-        """The student's action after which the lesson's way no longer works, or None."""
+        """The student's action after which the lesson's way no longer works, or None.
+
+        On the whiteboard, its sentence describes the end of the move, so it waits for this picture.
+        """
+        session = self._controller.session
+        if session.is_on_whiteboard and not rests(session.moment):
+            return None
         return self._outlook.dead_end if self._outlook else None
 
     @property
@@ -163,6 +170,8 @@ class TaskWatcher(QObject):
             progress = step.position, step.block_index, [*step.done_tasks]
         if (attempt, progress) == (self._attempt, self._progress):
             self._follow_time()
+            if self._outlook and self._outlook.dead_end:  # The move may have come to rest.
+                self.changed.emit()
             return
         # A task that an action has finished at once does not cancel the playback after this action.
         self._plays_on &= attempt == self._attempt

@@ -156,7 +156,27 @@ def test_a_dead_end_names_its_cause_before_the_search_ends() -> None:
     text = text.replace("elect S2 with S3 S4", "copy S1 -> S5")
     run = after(Copy(2, (1,)), Crash(3), text=text, head=head)
     first = next(filter(None, run.look_ahead.looking(run.current, run.session.cursor)))
-    assert first.dead_end.sentence.endswith("still searching. S1 has already replaced its entry 1.")
+    assert first.dead_end.sentence.endswith("the task. S1 has already replaced its entry 1.")
+
+
+@pytest.mark.slow
+def test_a_dead_end_names_the_alternative_that_was_still_possible() -> None:
+    head = BOARD.replace("to S1\n", "to S1\n  copy S1 -> S2 S3\n  request y=2 to S1\n")
+    goal = 'copies("x=1") == 0 or copies("y=2") == 0'
+    text = LOSE.replace('any_leader and not has(leader, "x=1")', goal)
+    text = text.replace("with S3 S4", "with S3 S4\nrequest z=3 to S2\ncopy S2 -> S1")
+    run = after(Copy(1, (2, 3, 4, 5)), text=text, head=head)
+    first = next(filter(None, run.look_ahead.looking(run.current, run.session.cursor)))
+    assert first.dead_end.sentence.endswith("No server without y=2 can win any more.")
+
+
+@pytest.mark.slow
+def test_the_short_search_finds_a_way_around_a_server_with_a_later_term() -> None:
+    head = BOARD.replace(" S4 S5\n  request x=1 to S1", "\n  variant-on vote_reset_in_term")
+    text = LOSE.replace('not has(leader, "x=1")', "violated(election_safety)")
+    run = after(Copy(1, (3,)), Elect(3), text=text.replace("elect S2", "elect S5"), head=head)
+    assert not any(run.look_ahead.looking(run.current, run.session.cursor))
+    assert outlook_of(run).next_move
 
 
 def test_homework_gets_only_the_idea() -> None:
