@@ -149,7 +149,7 @@ def test_a_row_can_show_that_its_vote_is_not_on_disk():
 
 def test_the_vote_on_disk_displaces_no_button():
     offers = offers_with_disks("elect S1").all
-    assert ("It reaches S2",) in [offer.look.lines for offer in offers if offer.look]
+    assert ("Ask S2 to vote",) in [offer.look.lines for offer in offers if offer.look]
 
 
 def test_a_hidden_bug_that_is_not_enabled_hides_no_result():
@@ -207,4 +207,4 @@ def test_a_vote_that_a_crash_has_erased_leaves_its_row():
 )
 def test_a_voter_that_has_lost_its_reason_to_refuse_can_be_asked_again(moves):
     offers = offers_of(board(f"{moves}; restart S2", "3")).all
-    assert ("It reaches S2",) in [offer.look.lines for offer in offers if offer.look]
+    assert ("Ask S2 to vote",) in [offer.look.lines for offer in offers if offer.look]

@@ -148,9 +148,9 @@ class MoveOffers:
             yield button("Finish the write", acts.FinishWrite(server))
         if election and (unasked := self._unasked()) and election.prospect is Prospect.OPEN:
             if server == election.candidate:
-                yield button("It reaches all", acts.ReachVoters(server, unasked))
+                yield button("Ask all to vote", acts.ReachVoters(server, unasked))
             if server in unasked:
-                title = f"It reaches {self.state.moment.naming.name(server)}"
+                title = f"Ask {self.state.moment.naming.name(server)} to vote"
                 yield button(title, acts.ReachVoters(election.candidate, (server,)))
         if election and server == election.candidate and election.prospect is Prospect.NEXT_TERM:
             yield button("Try the next term", acts.Elect(server))
