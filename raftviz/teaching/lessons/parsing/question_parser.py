@@ -24,7 +24,7 @@ from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.tokens import MESSAGE_KINDS
 from raftviz.core.scenario.typed_text import TypedTextError, duration_us, keyword, list_item
 from raftviz.core.sim.actions.targets import is_of_kind
-from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.state_view import StateView
 from raftviz.core.sim.units import US_PER_S
@@ -63,6 +63,7 @@ _SETTING_START = re.compile(
     re.IGNORECASE,
 )
 """The beginning of a setting. ``bare`` is the name of a setting without its colon."""
+_AFTER_LOSS = "the message after the lost one"
 _RECEIVES = re.compile(r"(S\d+|leader) receives (\w+)")
 _WRONG_MARK = re.compile(r"\[[^\]]{,3}\]|\(.?\)")
 _OPTION_SETTING = re.compile(r"`(if|believes:|because:) ([^`]+)`")
@@ -143,6 +144,18 @@ def _has_just_received(server: Condition, kind: str, scene: StateView) -> bool:
     if not isinstance(event, Delivered) or not isinstance(host, Host):
         return False
     return event.flight.target == host.id and is_of_kind(event.flight.message, kind)
+
+
+def _follows_lost_message(scene: StateView) -> bool:
+    """Return whether a message has just arrived on the link that has most recently lost one."""
+    branch, count = scene.place
+    arrival = branch[count - 1].event
+    if not isinstance(arrival, Delivered):
+        return False
+    earlier = (branch[number].event for number in reversed(range(count)))
+    lost = next((event.flight for event in earlier if isinstance(event, Lost)), None)
+    link = arrival.flight.source, arrival.flight.target
+    return lost is not None and (lost.source, lost.target) == link
 
 
 class QuestionParser:
@@ -277,6 +290,8 @@ class QuestionParser:
     def stop_at(self) -> Condition | None:
         """Return the line ``stop_at``: a condition, or an event such as “S2 receives RequestVote”."""
         text, at = self.settings.get("stop_at", ("", 0))
+        if text.strip() == _AFTER_LOSS:
+            return Condition(_AFTER_LOSS, _follows_lost_message)
         if (found := _RECEIVES.fullmatch(text.strip())) is None:
             return self.condition_in("stop_at")
         server, kind = self._condition(found[1], at), found[2]

@@ -122,3 +122,13 @@ def test_the_check_accepts_a_stop_at_a_copy_that_arrives_after_the_commit() -> N
 def test_a_named_stop_keeps_the_edition() -> None:
     plain, named = (HEAD + body for body in (QUESTION, stopping_at("term > 1")))
     assert edition_of(plain.encode()) == edition_of(named.encode())
+
+
+@pytest.mark.parametrize("follower", [2, 3])
+def test_playback_stops_at_the_server_whose_message_was_lost(follower: int) -> None:
+    loss = f"```{{do}}\nuntil in_flight(Heartbeat) >= 2 within 1s\ndrop Heartbeat S1 -> S{follower}\n```"
+    body = stopping_at("the message after the lost one").replace("S1 is the leader.", loss)
+    session = answered(body).session
+    event = session.branch[session.count - 1].event
+    assert isinstance(event, Delivered)
+    assert event.flight.target == follower
