@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from raftviz.core.explain.receipts import Receipt
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.headings import commit_pieces, index_pieces, receipt_pieces
 from raftviz.ui.stage.logs.layout import LogGrid
@@ -25,7 +24,7 @@ _Band = tuple[float, int, tuple[int, ...], Commit | None]
 
 
 def ground_and_marks(
-    table: LogsTable, grid: LogGrid, receipts: tuple[Receipt, ...] = ()
+    table: LogsTable, grid: LogGrid
 ) -> tuple[tuple[ScenePart, ...], list[TileMarks]]:
     """Return the parts around the rows, and the marks of each row. Broken receipts are always shown."""
     commit, indexes, harm = table.commit, grid.indexes, table.harm
@@ -41,7 +40,7 @@ def ground_and_marks(
         if row.values:
             values.append((y, row.values, row.server in harm.values))
     broken = {receipt.number for receipt in harm.receipts}
-    kept = tuple([receipt for receipt in receipts if receipt.number not in broken])
+    kept = tuple([receipt for receipt in table.receipts if receipt.number not in broken])
     parts = (
         ScenePart(_bands, (grid, tuple(bands))),
         ScenePart(_borders, (grid, table.groups)),

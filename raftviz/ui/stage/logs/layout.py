@@ -191,7 +191,7 @@ def grid_for(
     if room.is_centered and columns:
         shift = floor((room.width - columns[-1].x - columns[-1].w - beside) / 2)
         columns = tuple([column._replace(x=column.x + shift) for column in columns])
-    headings = 3 if table.harm.receipts else 2
+    headings = 3 if table.receipts or table.harm.receipts else 2
     places = _places(room, small, len(rows), headings, deleted_at, frozenset(signs), scroll[1])
     shape = RowShape(columns, names + shift, _tile_height(places.pitch, small), size, small)
     values = Column(0, 0, shape.right + size - 2, beside) if beside and columns else None

@@ -11,6 +11,7 @@ from typing import Literal
 import attrs
 
 from raftviz.core.explain.harm import NO_HARM, Harm
+from raftviz.core.explain.receipts import Receipt
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.sim.commit_history import Committed
 from raftviz.core.sim.details import USUAL_DETAILS, Details
@@ -146,6 +147,7 @@ class LogsTable:
     inputs: _Inputs | None = attrs.field(default=None, eq=False)
     you: int = 0
     shows_repeats: bool = False
+    receipts: tuple[Receipt, ...] = ()
 
     @property
     def last_index(self) -> int:

@@ -112,7 +112,11 @@ class ContinuationSession(Session):
         at, told = self.scene, self.continuation
         if at < 0:
             return ""
-        return told.texts[at] if self.count >= self._ends[at].count else told.openings[at]
+        return told.texts[at] if self.has_shown(at) else told.openings[at]
+
+    def has_shown(self, scene: int) -> bool:
+        """Return whether all effects of a scene have happened at the displayed moment."""
+        return self.count >= self._ends[scene].count
 
     @property
     def is_over(self) -> bool:
@@ -135,6 +139,13 @@ class ContinuationSession(Session):
         """Go to the end of a scene."""
         self.restore_cursor(self._ends[scene])
         self.come_to_rest()
+
+    def go_to_answer(self) -> None:
+        """Go to the moment at which the server has just followed the answer."""
+        branch, me = self._start.branch, self.moment.secrecy.own_server
+        first, end = self._start.count, self._ends[0].count
+        count = next((at + 1 for at in range(first, end) if branch[at].part == me), end)
+        self.restore_cursor(Cursor(branch, count, branch.time_at(count)))
 
     def tick(self, wall_s: float) -> bool:
         """Continue playback at the pace of the scenes. After the last scene, begin again."""

@@ -22,7 +22,7 @@ class ConsequenceView(QWidget):
 
     ``main`` is the button for what comes next: watch, or close. While a run
     plays, its buttons are above the list, so that they do not move. The ``reasons`` follow the ending.
-    The stage tells the current scene and both endings, so this view does not repeat them.
+    The stage tells the effects of the current scene and both endings, so this view does not repeat them.
     If the review ``returns_to_raft``, the open session has Raft's answer instead of the student's.
     """
 
@@ -115,7 +115,9 @@ class ConsequenceView(QWidget):
                 row.chosen.connect(partial(review.play, by_raft=by_raft, scene=at))
                 self._list.addWidget(row)
         for at, row in enumerate(self.rows):
-            row.setVisible(run is not None and self._is_running and at < run.scene)
+            row.setVisible(run is not None and self._is_running and at <= run.scene)
+            is_current = run is not None and at == run.scene
+            row.text.setText(str(told.openings[at] if is_current else told.texts[at]))
         self.background.setText(str(found.background))
         self.heading.setText("With Raft's answer" if by_raft else f"With {review.answer_name}")
 

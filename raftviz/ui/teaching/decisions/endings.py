@@ -3,23 +3,18 @@
 from collections.abc import Callable
 from functools import partial
 
-import attrs
 from PySide6.QtCore import QEvent, QObject
 from PySide6.QtGui import QColor, QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
 
-from raftviz.core.explain.subject import NO_SUBJECT
-from raftviz.core.properties.properties import ELECTION_SAFETY
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import StretchingPageArea, column_layout, row_layout
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
-from raftviz.ui.stage.logs.forms import grid_of, pieces_of, table_of
+from raftviz.ui.stage.logs.forms import grid_of, pieces_of
 from raftviz.ui.stage.logs.model import LogsTable
 from raftviz.ui.stage.logs.painter import logs_room, paint_pieces
-from raftviz.ui.stage.logs.whiteboard.model import figure_table
-from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
 from raftviz.ui.teaching.decisions.scene_item import SceneListItem
@@ -29,24 +24,6 @@ _FEW_SCENES = 2
 
 _HEADINGS_PX, _ROW_PX = 80, 24
 """The least heights with which a picture shows all servers."""
-
-
-def ending_tables(*runs: ContinuationSession, is_about_roles: bool) -> list[LogsTable]:
-    """Return a picture of each run. Half a stage has room either for roles and votes, or for commands."""
-    if harms := runs[0].violations:
-        is_about_roles = harms[0].property is ELECTION_SAFETY
-    tables = []
-    for run in runs:
-        network = attrs.evolve(run.moment.network, is_whiteboard=is_about_roles)
-        state = stage_state(run.moment, run.violations, preview=network)
-        me = run.moment.secrecy.own_server
-        labels = ["you" if server == me else "" for server in state.cluster.hosts]
-        tables.append(
-            figure_table(state, labels, has_dashes=True)
-            if is_about_roles
-            else table_of(state, NO_SUBJECT)
-        )
-    return tables
 
 
 class EndingPicture(QWidget):
@@ -65,20 +42,32 @@ class EndingPicture(QWidget):
             paint_pieces(painter, pieces_of(self.table, grid), style, NoCache())
 
 
+def _scene_words(run: ContinuationSession, scene: int) -> str:
+    """Return the text of a scene, without effects that the picture does not show yet."""
+    told = run.continuation
+    if run.has_shown(scene) or not told.outcomes[scene]:
+        return str(told.texts[scene])
+    return f"{told.openings[scene]} Click here to watch what follows."
+
+
 class EndingColumn(QWidget):
     """The picture, the result and the numbered scenes of one run. ``play`` gets the index of a chosen scene."""
 
     def __init__(
-        self, run: ContinuationSession, picture: EndingPicture, tone: str, play: Callable[..., None]
+        self,
+        run: ContinuationSession,
+        title: str,
+        picture: EndingPicture,
+        tone: str,
+        play: Callable[..., None],
     ) -> None:
         super().__init__()
         told, self.picture = run.continuation, picture
-        title = f"With {run.branch.name}"
-        if not run.is_over:
-            title += f", after move {run.scene + 1}"
         self.heading = text_label(title, scale=1.12, bold=True)
         self.ending = text_label(str(told.ending), tone=tone)
-        self.rows = [SceneListItem(at, str(text), scale=1) for at, text in enumerate(told.texts, 1)]
+        self.rows = [
+            SceneListItem(at + 1, _scene_words(run, at), scale=1) for at in range(len(told.scenes))
+        ]
         for at, row in enumerate(self.rows):
             row.chosen.connect(partial(play, scene=at))
         page, area = QWidget(), StretchingPageArea()

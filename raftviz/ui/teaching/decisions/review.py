@@ -7,7 +7,7 @@ from time import perf_counter
 from PySide6.QtCore import QObject, Signal
 
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.decisions.decision import LEAD, STEP_DOWN, VOTE, OpenDecision
+from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.raft.sentences import NOTHING_SAID, say
 from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.tools.consequences.consequence import Consequence, Continuation, find_consequence
@@ -17,11 +17,11 @@ from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
+from raftviz.ui.teaching.decisions.ending_tables import ending_tables
 from raftviz.ui.teaching.decisions.endings import (
     EndingColumn,
     EndingPicture,
     EndingsView,
-    ending_tables,
 )
 
 _SLICE_S = 0.006
@@ -210,16 +210,13 @@ class DecisionReview(QObject):
 
     def _show_endings(self, found: Consequence) -> None:
         yours, rafts = (self._new_run(found, by_raft=by_raft) for by_raft in (False, True))
-        yours.finish(0 if found.kind == "delay" else -1)  # After a delay, both look the same.
-        rafts.finish(-1)
-        is_about_roles = self.decision.name in (VOTE, LEAD, STEP_DOWN)
-        tables = ending_tables(yours, rafts, is_about_roles=is_about_roles)
+        titles, tables = ending_tables(yours, rafts, self.decision, found.kind)
         reach = max(table.last_index for table in tables)
         left, right = (EndingPicture(self._stage, table, reach) for table in tables)
         self.endings = EndingsView(
             self._stage,
-            EndingColumn(yours, left, self.tone, partial(self.play, by_raft=False)),
-            EndingColumn(rafts, right, "good", partial(self.play, by_raft=True)),
+            EndingColumn(yours, titles[0], left, self.tone, partial(self.play, by_raft=False)),
+            EndingColumn(rafts, titles[1], right, "good", partial(self.play, by_raft=True)),
         )
         self.endings.show()
 

@@ -140,3 +140,31 @@ def test_only_the_answer_key_of_a_handout_has_the_reason():
 def test_the_height_of_a_step_includes_the_facts_of_a_decision():
     assert not find_long_steps(lesson(REPAIR, REPAIR_HEAD))
     assert find_long_steps(lesson(REPAIR.replace("has.", "has." + "\n\nText." * 12), REPAIR_HEAD))
+
+
+def endings_of(window, lesson_name, step, answer):
+    assert window.lessons.open(lesson_name)
+    assert window.lessons.open(lesson_name, window.lessons.run.lesson.steps[step - 1].id)
+    return compare_endings(window, answer).endings
+
+
+@pytest.mark.usefixtures("shipped")
+def test_the_endings_show_each_response_to_a_client(window):
+    endings = endings_of(window, "terms-and-heartbeats", 4, YES)
+    broken = endings.yours.picture.table.harm.receipts
+    assert {receipt.text for receipt in broken} == {"ok: x=A", "ok: x=B"}
+    assert [receipt.text for receipt in endings.rafts.picture.table.receipts] == ["ok: x=B"]
+
+
+@pytest.mark.usefixtures("shipped")
+def test_an_ending_marks_only_servers_that_it_names(window):
+    endings = endings_of(window, "replicating-a-command", 6, 2)
+    assert endings.yours.picture.table.harm.tiles == {(3, 2)}
+
+
+@pytest.mark.usefixtures("shipped")
+def test_runs_that_end_alike_are_compared_right_after_the_answer(window):
+    endings = endings_of(window, "repairing-a-follower", 4, 1)
+    sides = endings.yours, endings.rafts
+    assert [side.picture.table.rows[3].body.log.last_index for side in sides] == [0, 5]
+    assert "entry 5" not in endings.yours.rows[0].text.text()

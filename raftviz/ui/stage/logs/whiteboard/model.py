@@ -7,7 +7,7 @@ import attrs
 from raftviz.core.explain.message_words import stage_words, tells_of_commit
 from raftviz.core.explain.milestone_text import entries_words
 from raftviz.core.explain.moves.election import Prospect, ShownElection, shown_election
-from raftviz.core.explain.receipts import Receipt, receipts_at
+from raftviz.core.explain.receipts import receipts_at
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.session.milestones import deleted_entries
 from raftviz.core.session.moves import PlayedMove, last_move, rests
@@ -76,7 +76,6 @@ class WhiteboardTable(LogsTable):
     """
 
     facts: tuple[RowFacts, ...] = ()
-    receipts: tuple[Receipt, ...] = ()
     message: tuple[Flight, CapsuleLook] | None = None
     fallen: tuple[FallenEntries, ...] = ()
     election: ShownElection | None = None

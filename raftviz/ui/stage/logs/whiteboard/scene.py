@@ -42,7 +42,7 @@ _KEY_WORDS = {"band": "this server knows: committed", **KEY_WORDS}
 
 def whiteboard_scene(table: WhiteboardTable, grid: LogGrid) -> LogsScene:
     """Return the parts of the picture."""
-    ground, marks = ground_and_marks(table, grid, table.receipts)
+    ground, marks = ground_and_marks(table, grid)
     rows, server = [], layout.server_box(grid, 0)._replace(y=0)
     for at in grid.places.visible:
         row, sizes = table.rows[at], (grid.shape.size, grid.shape.small)
