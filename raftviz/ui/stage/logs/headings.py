@@ -70,9 +70,14 @@ def receipt_pieces(
     """
     line, size, left = receipts_line(grid), grid.shape.small, grid.shape.left
     placed = [*_broken_receipts(grid, broken)]
+    taken = [piece.box for piece in placed]
+    taken += filter(None, [_place(grid, receipt) for receipt in kept])
     for receipt in reversed(kept):
         box = _place(grid, receipt)
         if box and not any(box.touches(piece.box) for piece in placed):
+            if all(other.x <= box.x for other in taken):  # The last one has room for its command.
+                needed = min(round(text_width(receipt.text, size)) + 8, 2 * box.w, line.w - box.x)
+                box = box._replace(w=max(box.w, needed))
             text = fitting((receipt.text, receipt.result), size, box.w - 6)
             placed.append(Piece(CapsuleLook((text,), "receipt", size), box))
     if placed:

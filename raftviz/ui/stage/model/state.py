@@ -119,8 +119,10 @@ def stage_state(
         whole = moment.state
     harm = _harm(moment, violations, previous) if violations else NO_HARM
     history, secrecy = moment.history, moment.secrecy
-    if moment.network.is_whiteboard and not (harm.receipts or secrecy.shows_only_facts):
-        harm = attrs.evolve(harm, receipts=rival_receipts(moment))
+    if moment.network.is_whiteboard and not secrecy.shows_only_facts:
+        rivals = rival_receipts(moment)
+        if all(receipt in rivals for receipt in harm.receipts):
+            harm = attrs.evolve(harm, receipts=rivals)
     cluster = _shown_part(whole, secrecy.details)
     network, hosts = preview or cluster.network, cluster.hosts
     inputs = history, id(network), secrecy, harm, history.hidden_variants, history.is_bug_hunt
