@@ -144,7 +144,7 @@ def test_the_height_of_a_step_includes_the_facts_of_a_decision():
 
 def endings_of(window, lesson_name, step, answer):
     assert window.lessons.open(lesson_name)
-    assert window.lessons.open(lesson_name, window.lessons.run.lesson.steps[step - 1].id)
+    window.lessons.steps.go(step - 1)
     return compare_endings(window, answer).endings
 
 
