@@ -167,7 +167,7 @@ class SceneText:
             if (lost := _lost(old, new)) and not self._is_decision(record):
                 losers.setdefault((new.leader_id, lost[0]), []).append(new.id)
         for record, old, new in changes:
-            yield from self._of_role(record, old, new)
+            yield from self._of_role(record, old, new, records)
             yield from self._of_vote(record, records)
             if self._is_decision(record):
                 yield from self._of_answer(record, old, new)
@@ -242,7 +242,9 @@ class SceneText:
             )
         )
 
-    def _of_role(self, record: Record, old: Server, new: Server) -> Iterator[Phrase]:
+    def _of_role(
+        self, record: Record, old: Server, new: Server, scene: Sequence[Record]
+    ) -> Iterator[Phrase]:
         who, term, event = self._names(new.id), new.current_term, record.event
         if not isinstance(new.role, Leader):
             if isinstance(old.role, Leader) and not self._is_decision(record, d.STEP_DOWN):
@@ -273,6 +275,15 @@ class SceneText:
             voters = old.role.granted | (
                 {event.flight.source} if isinstance(event, Delivered) else set()
             )
+            # The picture also shows the votes that the winner did not need.
+            latest = {
+                other.part: other.after.server for other in scene if isinstance(other.after, Host)
+            }
+            voters |= {
+                server.id
+                for server in latest.values()
+                if (server.current_term, server.voted_for) == (term, new.id)
+            }
             votes = (
                 ""
                 if self._is_decision(record)
