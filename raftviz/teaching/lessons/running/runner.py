@@ -266,13 +266,21 @@ class LessonRun:
         """Begin the next step. Return False if the current step is unfinished or the last one.
 
         The next step begins where the current step was finished, even if the student has continued the
-        simulation.
+        simulation. If the student has already finished the next step from there, it keeps its result.
         """
         if not self.current.is_done or self.number + 1 >= len(self.lesson.steps):
             return False
         self.reveals.leave()
-        self.blocks.return_to_lesson(f"step {self.number + 2}")
-        self.begin(self.number + 1, self._moves_to_next_step())
+        number, moves = self.number + 1, self._moves_to_next_step()
+        known = self.steps.get(number)
+        if known and known.is_done and not known.is_solved_by_lesson and known.first_moves == moves:
+            self.go(number)
+            return True
+        if known:  # The earlier attempt must not be the future of the new one.
+            self.blocks.open_branch(self.current.position, f"step {number + 1}")
+        else:
+            self.blocks.return_to_lesson(f"step {number + 1}")
+        self.begin(number, moves)
         return True
 
     def _moves_to_next_step(self) -> tuple[LessonMove, ...]:
@@ -291,14 +299,7 @@ class LessonRun:
         if known is not None:
             self.progress.number = number
             if known.is_done:
-                # If the step opened a branch, its text is not about the cluster at its start.
-                stays = known.student_start.branch is known.start.branch
-                self.session.restore_cursor(
-                    attrs.evolve(known.start if stays else known.student_start)
-                )
-                self.observer.skip_events()
-                self.blocks.repeat_view_directive()
-                self.session.come_to_rest()
+                self._show_result()
             else:
                 self.reset()
             return
@@ -307,6 +308,16 @@ class LessonRun:
             return
         last = max(at for at in self.steps if at < number)
         self.begin(number, self._solve_steps(last, number))
+
+    def _show_result(self) -> None:
+        """Show the end of a finished step, or the deciding event of the question with which it ends."""
+        step = self.current
+        self.session.restore_cursor(step.position)
+        self.observer.skip_events()
+        self.blocks.repeat_view_directive()
+        self.session.come_to_rest()
+        if answer := step.closing_answer:
+            self.reveals.show_stop(answer)
 
     def solutions_seen_by_going(self, number: int) -> set[int]:
         """Return the indexes of the steps whose solutions the student sees or skips with ``go(number)``."""

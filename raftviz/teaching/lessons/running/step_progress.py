@@ -305,6 +305,13 @@ class StepProgress:
         return answer if answer is not None and not answer.is_revealed else None
 
     @property
+    def closing_answer(self) -> Answer | None:
+        """The answer to the last question, unless a task or a ``{play}`` follows it."""
+        blocks = enumerate(self.step.blocks)
+        active = (at for at, block in blocks if isinstance(block, Question | Task | PlayedAction))
+        return self.answers.get(max(active, default=-1))
+
+    @property
     def current_tasks(self) -> dict[int, Task]:
         """The tasks that the student can finish now, by the indexes of their blocks."""
         found: dict[int, Task] = {}

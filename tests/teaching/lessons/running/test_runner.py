@@ -140,6 +140,7 @@ class TestTasks:
         run.observe()
         assert run.next()
         run.go(0)
+        run.session.restore_cursor(run.current.start)
         assert run.session.moment.state.hosts[1].is_up
         assert run.next()
         assert not run.session.moment.state.hosts[1].is_up
@@ -383,8 +384,30 @@ class TestSteps:
         run.go(1)
         assert run.number == 1
         assert not run.session.moment.state.hosts[1].is_up
+
+    def test_going_back_to_a_finished_step_shows_its_result(self) -> None:
+        run = start_lesson(CRASH + PREDICTION)
+        run.go(1)
         run.go(0)
-        assert run.session.moment.state.hosts[1].is_up
+        assert not run.session.moment.state.hosts[1].is_up
+
+    def test_back_and_next_keep_a_finished_step(self) -> None:
+        run = start_lesson("\n# Before\n\nText.\n" + CRASH)
+        run.next()
+        run.session.dispatch(Crash(1))
+        run.observe()
+        run.go(0)
+        run.next()
+        assert run.is_finished
+        assert not run.session.moment.state.hosts[1].is_up
+
+    def test_back_and_next_do_not_replay_an_unfinished_attempt(self) -> None:
+        run = start_lesson("\n# Before\n\nText.\n" + CRASH)
+        run.next()
+        run.session.dispatch(Crash(2))
+        run.go(0)
+        run.next()
+        assert len(run.session.branch) == run.session.count
 
     def test_going_back_to_a_step_that_opened_a_branch_shows_this_branch(self) -> None:
         marks = '\n# Before\n\nText.\n\n```{do}\nbookmark "whole"\ncrash S3\n```\n'
