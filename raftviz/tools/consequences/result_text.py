@@ -56,7 +56,7 @@ def of_harm(me: int, harm: Violation, start: World, yours: World, rafts: World) 
         won = say("{who} has already won the <election> of <term> {term}.", who=who, term=term)
         both_lead = all(leads(yours.hosts[host.id]) for host in (earlier, later))
         return Results(
-            won if was_before else NOTHING_SAID,
+            won if was_before and earlier.id != me else NOTHING_SAID,
             say(
                 "With this answer, <term> {term} {has} two <leaders>: {who}.",
                 has="has" if both_lead else "has had",
@@ -80,7 +80,8 @@ def of_harm(me: int, harm: Violation, start: World, yours: World, rafts: World) 
         index=index,
     )
     holders = _holders(me, start, old, old_words), _holders(me, start, new, new_words)
-    background = paragraph(committed if was_before else "", *holders)
+    is_unseen = was_before and earlier.id != me and start.hosts[me].server.commit_index < index
+    background = paragraph(committed if is_unseen else "", *holders)
     confirmer = _last_confirmer(yours, old)
     if confirmer and _is_gone(old, later.server, yours):
         promise = say(

@@ -31,6 +31,14 @@ def test_a_vote_for_an_outdated_log_loses_the_confirmed_command() -> None:
     assert "x=1" in str(found.yours.ending)
 
 
+def test_the_background_names_a_commit_only_if_the_server_does_not_know_it() -> None:
+    after_heartbeat = OUTDATED.replace("partition S2 S3", "run 500ms\npartition S2 S3")
+    (_, unaware), (_, aware) = consequence(OUTDATED, YES), consequence(after_heartbeat, YES)
+    assert "committed" in str(unaware.background)
+    assert aware.kind == "harm"
+    assert "committed" not in str(aware.background)
+
+
 def test_raft_s_answer_gets_the_same_actions() -> None:
     _, found = consequence(OUTDATED, YES)
     yours, rafts = (
