@@ -299,10 +299,13 @@ def _of_server(
 
 
 def deleted_entries(old: Server, new: Server) -> tuple[Entry, ...]:
-    """Return the entries that a server has deleted. Entries that a snapshot replaces are not deleted."""
+    """Return the entries that a server has deleted. Inside a snapshot, only its last index can show a conflict."""
     last = old.log.last_index
     if last < new.log.snapshot_index or new.log.term_at(last) == old.log.last_term:
         return ()
+    end = new.log.snapshot_index
+    if end > old.log.snapshot_index and old.log.term_at(end) != new.log.term_at(end):
+        return old.log.slice(end, last)
     return old.log.slice(old.log.last_common_index(new.log) + 1, last)
 
 

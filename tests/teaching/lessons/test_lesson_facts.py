@@ -12,7 +12,7 @@ from raftviz.core.properties.client_operations import received_result
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.milestones import MilestoneKind
+from raftviz.core.session.milestones import MilestoneKind, deleted_entries
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.raft.log import Entry
 from raftviz.raft.reasons import HOLD_COMMIT
@@ -218,3 +218,13 @@ def test_a_heartbeat_before_a_question_on_the_whiteboard_mentions_no_timer() -> 
 )
 def test_the_lesson_about_members_names_its_bugs(step: str) -> None:
     assert not step_of("changing-members", step).session.history.is_bug_hunt
+
+
+@pytest.mark.slow
+def test_the_entry_that_conflicts_with_a_snapshot_is_deleted_on_the_whiteboard() -> None:
+    run = step_of("snapshots", "the-leader-no-longer-has-the-entries")
+    before = run.session.moment.state.hosts[1].server
+    run.solve(run.current.step)
+    deleted = deleted_entries(before, run.session.moment.state.hosts[1].server)
+    assert run.session.is_on_whiteboard
+    assert [entry.text for entry in deleted] == ["x=7", "y=8"]
