@@ -204,6 +204,14 @@ def test_after_the_answer_the_message_stays_before_its_receiver() -> None:
     assert table_of(state, NO_SUBJECT).is_message_decided
 
 
+@pytest.mark.parametrize("topic", ["majority", "up-to-date", "follower-commit"])
+def test_after_the_answer_the_message_keeps_its_values(topic) -> None:
+    session = LessonRun(read_lesson(round_lesson(drawn(topic)), "round")).session
+    secrecy = Secrecy(own_server=drawn(topic).decision.server.id, decided_count=session.count)
+    state = still_frame(attrs.evolve(session.moment, secrecy=secrecy)).state
+    assert table_of(state, NO_SUBJECT).message[1] == table_at(deciding(topic)[0]).message[1]
+
+
 def test_the_ring_around_an_uncommitted_answer_is_dashed() -> None:
     session, decision = deciding("leader-commit")
     table, me = table_at(session), decision.server

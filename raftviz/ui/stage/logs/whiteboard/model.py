@@ -17,10 +17,11 @@ from raftviz.core.sim.actions.targets import held_flights
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.members import role_in_cluster
+from raftviz.core.sim.secrecy import Viewpoint
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft.log import Entry
-from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteResponse
 from raftviz.raft.server import Leader
 from raftviz.system.immutable import value
 from raftviz.ui.stage.logs.focus import LogsFocus
@@ -267,9 +268,30 @@ def _capsule(state: StageState, flight: Flight) -> CapsuleLook:
     return CapsuleLook(tuple(lines), "message", term=getattr(message, "term", 0))
 
 
+def decided_capsule(state: StageState, flight: Flight) -> CapsuleLook:
+    """Return the message about which a student decides. It keeps its values after the answer."""
+    moment, message = state.moment, flight.message
+    if not moment.secrecy.viewpoint:
+        decision = "commit" if shows_knowledge(state) else "accept"
+        viewpoint = Viewpoint(flight.target, flight.id, decision)
+        moment = attrs.evolve(moment, secrecy=moment.secrecy.seen_from(viewpoint))
+    words = stage_words(moment, flight, has_terms="terms" in state.details)
+    text, sender = words.text, f"from {moment.naming.name(flight.source)}"
+    if words.term:
+        sender += f", term {words.term}"
+    if isinstance(message, RequestVoteResponse):
+        text = f"vote: {text}"
+    elif isinstance(message, AppendEntriesResponse) and not message.success:
+        text = "no: rejected"
+    lines = text, *(line.brief for line in words.values), sender
+    return CapsuleLook(lines, "message", term=words.term)
+
+
 def _message(state: StageState) -> tuple[Flight, CapsuleLook] | None:
     moving = (flight for flight in state.cluster.flights.values() if flight.due_us < NEVER)
     flight = min(moving, key=lambda flight: (flight.due_us, flight.id), default=None)
+    if flight and _is_decided(state, flight):
+        return flight, decided_capsule(state, flight)
     return (flight, _capsule(state, flight)) if flight else None
 
 

@@ -2,17 +2,21 @@
 
 import attrs
 
-from raftviz.core.explain.message_words import stage_words
 from raftviz.core.explain.vote_states import votes_of
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.viewpoint import asked_flight, has_confirmed
-from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest, RequestVoteResponse
+from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
 from raftviz.raft.server import Server
 from raftviz.ui.stage.logs.focus import LogsFocus
 from raftviz.ui.stage.logs.model import extent_of, logs_table
 from raftviz.ui.stage.logs.pieces import CapsuleLook, ServerLook
-from raftviz.ui.stage.logs.whiteboard.model import RowFacts, WhiteboardTable, server_look
+from raftviz.ui.stage.logs.whiteboard.model import (
+    RowFacts,
+    WhiteboardTable,
+    decided_capsule,
+    server_look,
+)
 from raftviz.ui.stage.model.state import StageState
 
 
@@ -33,7 +37,7 @@ def seen_table(state: StageState) -> WhiteboardTable:
             else RowFacts(server_look(state, host), _response_note(me.server, host, flight))
             for host in hosts.values()
         ),
-        message=(flight, _capsule(state, flight)) if flight else None,
+        message=(flight, decided_capsule(state, flight)) if flight else None,
         own_server=me.id,
         is_message_decided=True,
         whole_extent=extent_of([*state.whole_logs, *table.extent.logs]),
@@ -60,17 +64,3 @@ def _response_note(me: Server, other: Host, flight: Flight | None) -> CapsuleLoo
         is_new = index > me.as_leader.match_index.get(other.id, 0)
         return CapsuleLook(("confirms now" if is_new else "has stored", f"up to #{index}"))
     return None
-
-
-def _capsule(state: StageState, flight: Flight) -> CapsuleLook:
-    words = stage_words(state.moment, flight, has_terms="terms" in state.details)
-    sender = f"from {state.moment.naming.name(flight.source)}"
-    if words.term:
-        sender += f", term {words.term}"
-    text, message = words.text, flight.message
-    if isinstance(message, RequestVoteResponse):
-        text = f"vote: {text}"
-    elif isinstance(message, AppendEntriesResponse) and not message.success:
-        text = "no: rejected"
-    lines = text, *(line.brief for line in words.values), sender
-    return CapsuleLook(lines, "message", term=words.term)
