@@ -212,6 +212,13 @@ def test_after_the_answer_the_message_keeps_its_values(topic) -> None:
     assert table_of(state, NO_SUBJECT).message[1] == table_at(deciding(topic)[0]).message[1]
 
 
+def test_a_candidate_sees_its_votes_in_the_servers_and_their_number() -> None:
+    table = table_at(deciding("majority")[0])
+    voters = [row for row in table.facts if "✓ voted for you" in row.server.stored]
+    assert table.own_label.startswith(f"you: {len(voters) + 1} vote")
+    assert not any(row.note for row in table.facts)
+
+
 def test_the_ring_around_an_uncommitted_answer_is_dashed() -> None:
     session, decision = deciding("leader-commit")
     table, me = table_at(session), decision.server

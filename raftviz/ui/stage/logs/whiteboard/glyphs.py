@@ -41,7 +41,7 @@ def draw_server(look: ServerLook, box: Box, theme: Theme, typeface: Typeface) ->
         yield typeface.in_box(" · ".join(filter(None, look.stored)), lower, small, ink)
         room = room._replace(y=top, h=1.1 * size)
     elif not look.is_crashed:
-        beside = look.stored[0]
+        beside = look.stored[0] or look.stored[1]
     crown = 1.1 * size if look.is_leader else 0
     name = typeface.width(look.name, size, bold=True) + 0.3 * size
     x = room.x + max(0, room.w - crown - name - typeface.width(beside, small)) / 2

@@ -89,6 +89,7 @@ class WhiteboardTable(LogsTable):
     labels: tuple[str, ...] = ()
     own_server: int = 0
     """The server with the label “you”, or 0."""
+    own_label: str = "you"
     is_message_decided: bool = False
     """Whether the student decides about the message, or has decided. Then it stands before its receiver."""
     whole_extent: Extent | None = None

@@ -135,8 +135,9 @@ def _beside_logs(table: WhiteboardTable, grid: LogGrid) -> Iterator[Piece]:
         elif facts.disk and at not in passed:
             yield Piece(CapsuleLook((facts.disk,), "plain", small), layout.note_box(grid, at, 1))
         if table.rows[at].server == table.own_server:
-            corner = Box.around(grid.names_x + 1.6 * small, y - 1, 1.5 * small, 0.7 * small)
-            yield Piece(CapsuleLook(("you",), "offer", small), corner)
+            wide = max(3 * small, text_width(table.own_label, small))
+            corner = Box(grid.names_x + 0.1 * small, y - 1 - 0.7 * small, wide, 1.4 * small)
+            yield Piece(CapsuleLook((table.own_label,), "offer", small), corner)
         if at < len(table.labels):
             box = Box(0, y, grid.names_x, grid.shape.high)
             yield Piece(TextLook(table.labels[at], small, align=-1), box)
