@@ -22,7 +22,8 @@ from raftviz.teaching.lessons.source import LessonText
 from raftviz.teaching.rounds.frozen.drawing import draw_frozen_round
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.ui.base.session.picture_question import PictureButton, PictureQuestion
-from raftviz.ui.stage.logs.forms import grid_of, table_of
+from raftviz.ui.base.theme.entry_tile import TileLook
+from raftviz.ui.stage.logs.forms import grid_of, pieces_of, table_of
 from raftviz.ui.stage.logs.layout import LogsRoom
 from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.scene import answer_marks
@@ -210,6 +211,14 @@ def test_after_the_answer_the_message_keeps_its_values(topic) -> None:
     secrecy = Secrecy(own_server=drawn(topic).decision.server.id, decided_count=session.count)
     state = still_frame(attrs.evolve(session.moment, secrecy=secrecy)).state
     assert table_of(state, NO_SUBJECT).message[1] == table_at(deciding(topic)[0]).message[1]
+
+
+def test_only_the_entries_of_the_deciding_server_have_borders() -> None:
+    table = table_at(deciding("follower-commit")[0])
+    pieces = pieces_of(table, grid_of(table, LogsRoom(800, 520, 13, 12)))
+    tiles = [piece.look for piece in pieces if piece.entry and isinstance(piece.look, TileLook)]
+    own_count = table.rows[table.place_of(table.you)].body.log.last_index
+    assert sum(not tile.hides_commit for tile in tiles) == own_count < len(tiles)
 
 
 def test_a_candidate_sees_its_votes_in_the_servers_and_their_number() -> None:

@@ -53,6 +53,8 @@ class TileLook(Replaceable):
     serial: str = ""
     is_repeated: bool = False
     is_harmed: bool = False
+    hides_commit: bool = False
+    """Whether the tile has no border, because a solid or a dashed one would tell of its commit."""
 
 
 def tile_text(entry: Entry) -> str:
@@ -88,7 +90,10 @@ def tile(box: Box, look: TileLook, theme: Theme, typeface: Typeface) -> Drawing:
     if look.stripes:
         yield Figure(contour, fill=fill)
         yield Figure(contour, fill=blend(fill, colors.line, 0.22), stripes=look.stripes)
-    yield Figure(contour, outline, None if look.stripes else fill)
+    if not look.hides_commit or look.is_harmed:
+        yield Figure(contour, outline, None if look.stripes else fill)
+    elif not look.stripes:
+        yield Figure(contour, fill=fill)
     if look.is_repeated:
         second = inner.grown(-width / 2 - 2, -width / 2 - 2)
         yield Figure(rounded(second, 0.6 * corner), Stroke(colors.line, theme.stroke))

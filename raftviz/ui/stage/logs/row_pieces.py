@@ -76,6 +76,7 @@ def body_pieces(
             is_dashed = is_open
             if marks.known < NEVER and "commits" in details:
                 is_dashed = index > marks.known
+            is_on_band = index <= marks.known < NEVER
             # Otherwise, an entry shows its term only at the beginning of a run of this term.
             needs_term = is_open or is_compared or not text or body.names_terms
             look = TileLook(
@@ -92,6 +93,7 @@ def body_pieces(
                 serial=serial_text(entry) if "sessions" in details else "",
                 is_repeated=marks.shows_repeats and is_repeated(log, entry),
                 is_harmed=index in marks.harmed,
+                hides_commit=marks.is_foreign or not (is_dashed or is_on_band),
             )
             is_unknown = not entry.term and entry.command is UNKNOWN_COMMAND
             yield Piece(

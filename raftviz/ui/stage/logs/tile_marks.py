@@ -29,6 +29,8 @@ class TileMarks:
     harmed: tuple[int, ...] = ()
     gaps: tuple[int, ...] = ()
     shows_repeats: bool = False
+    is_foreign: bool = False
+    """Whether a student decides for another server, which cannot see the commit index of this one."""
 
 
 def tile_marks(
@@ -44,6 +46,7 @@ def tile_marks(
             tuple([index for server, index in harm.tiles if server == row.server]),
             tuple(sorted([index for server, index in harm.gaps if server == row.server])),
             table.shows_repeats,
+            is_foreign=table.you not in (0, row.server),
         )
         for row in table.rows
     ]

@@ -107,6 +107,8 @@ mark:commit_index | commit_index | This server knows that the entries on its gra
     committed. An entry without a term has the term of the entry before it.
 cell:uncommitted | Not known as committed | A dashed border: the entry is not committed, or its
     server does not know of the commit. The text shows the entry's term and command.
+cell:untold | Commits are hidden | No border: the diagram does not show whether this server
+    knows of a commit, for example during a question.
 cell:no-op | No-op | An entry without a command. Each leader begins its term with one. In a narrow
     column, a no-op shows a dash.
 cell:members | New members | An entry that changes the members of the cluster. A filled dot is a

@@ -96,6 +96,7 @@ SAMPLES: dict[str, Sample] = {
         _tile(26, text="y=2", has_term=False),
     ),
     "cell:uncommitted": (_tile(is_dashed=True),),
+    "cell:untold": (_tile(hides_commit=True),),
     "cell:no-op": (Piece(TileLook(2, is_no_op=True), _TILE),),
     "cell:members": (_tile(text="config", members=Configuration((1, 2, 3), learners=(4,))),),
     "cell:struck": (_tile(is_dashed=True, is_struck=True),),

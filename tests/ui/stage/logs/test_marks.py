@@ -157,6 +157,14 @@ def test_only_the_same_request_of_the_same_client_is_a_repetition():
     assert [entry.index for entry in log if is_repeated(log, entry)] == [3, 5, 6]
 
 
+@both_forms
+@pytest.mark.parametrize("given", [frozenset(), frozenset({"commits"})])
+def test_no_tile_looks_committed_while_a_question_hides_commits(form, given):
+    moment = attrs.evolve(board(COMMITTED).moment, secrecy=Secrecy(given=given).only_facts)
+    tiles = drawn(form(still_frame(moment).state, NO_SUBJECT), TileLook)
+    assert [tile.look.hides_commit for tile in tiles] == [True] * 3
+
+
 def test_the_tiles_of_a_figure_do_not_change_for_a_question():
     moment = board(FIGURE_8_C).moment
     told, asked = (

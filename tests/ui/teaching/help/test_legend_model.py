@@ -61,6 +61,7 @@ SHOWN = {
         "members": {"cell:members"},
         "is_no_op": {"cell:no-op"},
         "is_dashed": {"cell:committed", "cell:uncommitted"},
+        "hides_commit": {"cell:untold"},
         "is_struck": {"cell:struck"},
         "is_repeated": {"cell:repeated"},
         "is_harmed": {"cell:harmed"},

@@ -80,7 +80,7 @@ def _log(table: WhiteboardTable, grid: LogGrid, row: LogRow, marks: TileMarks) -
             # A question hides commits. If dashes vanished then, the entries would seem to be committed.
             is_dashed = look.is_dashed and (table.has_dashes or piece.entry.index in marks.rivals)
             plain = replace(look, text="", sizes=(small, size), is_no_op=False, is_dashed=is_dashed)
-            yield replace(piece, look=plain)
+            yield replace(piece, look=replace(plain, hides_commit=False))
             continue
         if not isinstance(look, TileLook) or piece.entry is None or look.text or look.is_no_op:
             yield piece
