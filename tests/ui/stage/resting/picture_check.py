@@ -216,6 +216,8 @@ def _is_told(seen, sign) -> bool:
     way, point = sign.way, seen.point
     if way.event != point.subject.number or way.look.source != point.phrase.subject:
         return False
+    if way.look.source < 0:  # A client has no log.
+        return True
     record = seen.state.moment.branch[way.event]
     return record.before.server.log.last_index == record.after.server.log.last_index
 
