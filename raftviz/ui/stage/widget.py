@@ -142,6 +142,8 @@ class Stage(QWidget):
             preview = planned.preview(moment.network) if planned else None
             if plans and moment.network.is_whiteboard:
                 preview = attrs.evolve(preview or moment.network, is_whiteboard=False)
+            elif moment.secrecy.keeps_rows and not moment.network.is_whiteboard:
+                preview = attrs.evolve(moment.network, is_whiteboard=True)
             state = stage_state(moment, self._violations, self._state, preview)
             if state.setting.bug_words and not self._has_bug_badge:
                 state = attrs.evolve(state, setting=attrs.evolve(state.setting, bug_words=()))

@@ -168,3 +168,10 @@ def test_runs_that_end_alike_are_compared_right_after_the_answer(window):
     sides = endings.yours, endings.rafts
     assert [side.picture.table.rows[3].body.log.last_index for side in sides] == [0, 5]
     assert "entry 5" not in endings.yours.rows[0].text.text()
+
+
+@pytest.mark.usefixtures("shipped")
+def test_a_side_trip_keeps_the_rows_while_the_clock_runs(window):
+    endings_of(window, "a-leader-falls", 4, NO)
+    assert not window.controller.session.moment.network.is_whiteboard
+    assert window.stage.canvas.isHidden()
