@@ -792,10 +792,12 @@ def test_the_highlighted_leader_is_the_one_with_the_highest_term(
 
 
 def test_a_new_cluster_does_not_inherit_the_settings_and_highlights_of_a_lesson(
-    person: Person,
+    person: Person, tmp_path: Path
 ) -> None:
-    window = person.window
-    assert window.lessons.open("old-entries")
+    window, path = person.window, tmp_path / "highlight.md"
+    step = "# One\n\nLook at S1.\n\n```{watch}\nhighlight: S1\n```\n"
+    path.write_text(f"---\ntitle: Marks\ncluster: no_op=off\n---\n\n{step}", encoding="utf-8")
+    assert window.lessons.open(str(path))
     assert not person.session.history.settings.options.no_op
     assert window.canvas.picture.marks.highlighted
     person.press("Ctrl+N")
