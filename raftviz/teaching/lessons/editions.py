@@ -34,7 +34,7 @@ _WATCH = re.compile(r"^(```\{watch\}\r?\n)((?:[^`\n]*\n)*?)(```\r?$)", re.MULTIL
 OWN_LESSON = "homework-"
 """The beginning of the names of the lessons and questions that an assignment contains."""
 
-ARCHIVED = ("first", "second", "third")
+ARCHIVED = ("first", "second", "third", "fourth")
 """The editions whose lessons are in ``assets/progress``, the oldest first."""
 
 WorkKeys = tuple[str, ...]

@@ -27,7 +27,9 @@ def shown_text(slide):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("edition", "archive"), [("", "second"), ("edition 3", "third")])
+@pytest.mark.parametrize(
+    ("edition", "archive"), [("", "second"), ("edition 3", "third"), ("edition 4", "fourth")]
+)
 class TestStopsShowTheirEdition:
     @pytest.mark.parametrize("is_packed", [False, True])
     def test_in_a_class(self, edition, archive, is_packed):
@@ -56,7 +58,7 @@ def test_stops_keep_their_edition_when_they_are_written():
 
 
 def test_an_unknown_edition_is_an_error():
-    with pytest.raises(ScriptError, match="edition 4"):
+    with pytest.raises(ScriptError, match="edition 5"):
         read_choices(plan("edition 9").slides[0].stops)
 
 
