@@ -70,12 +70,13 @@ class DecideCard(QuestionCard):
     ) -> None:
         assert question.decision is not None
         text = lessons.active.text
+        is_round = text is not None and text.path is None
         self.form = DecisionCard(
             controller,
             question.decision,
             lambda value: lessons.steps.answer(float(value)),
             question.question,
-            is_brief=text is not None and text.path is None,  # A round has no file.
+            is_brief=is_round or controller.session.is_on_whiteboard,
         )
         super().__init__("", self.form)
         self.setFocusProxy(self.form)

@@ -44,6 +44,12 @@ def test_a_student_makes_three_decisions_in_a_row(window):
     assert window.lessons.run.is_finished
 
 
+def test_the_card_does_not_repeat_the_message_that_the_whiteboard_shows(window):
+    window.lessons.open("repairing-a-follower")
+    window.lessons.steps.begin_at(1)
+    assert shown(window, DecideCard).form.arrival.isHidden()
+
+
 def test_a_wrong_answer_is_a_side_trip_before_the_next_decision(window):
     shown(window, DecideCard).form.buttons[YES].click()
     review, run = window.lessons.side_trips.review, window.lessons.run
