@@ -33,7 +33,12 @@ SECOND = FILES / "homework-2" / "work.zip"
 THIRD = FILES / "homework-3" / "work.zip"
 """The same, written with c5929296, and with puzzles."""
 
-each_course = pytest.mark.parametrize("archive", [SECOND, THIRD], ids=["second", "third"])
+FOURTH = FILES / "homework-4" / "work.zip"
+"""The same, written with 37f9c8ef."""
+
+each_course = pytest.mark.parametrize(
+    "archive", [SECOND, THIRD, FOURTH], ids=["second", "third", "fourth"]
+)
 
 
 def store_in(archive, folder, student=""):
@@ -62,6 +67,8 @@ def correct_in_file(folder):
         *product([SECOND], ["Ada", "Ben"], [True, False]),
         (THIRD, "Ada", True),
         (THIRD, "Ben", False),
+        (FOURTH, "Ada", True),
+        (FOURTH, "Ben", False),
     ],
 )
 def test_homework_keeps_its_points(archive, student, is_handed_in, tmp_path):
@@ -90,7 +97,9 @@ def test_a_half_done_lesson_continues_after_its_first_step(archive, tmp_path):
     assert all(store.current_step(found.lesson.ids) for found in shipped_lessons()[:18])
 
 
-@pytest.mark.parametrize("archive", [FIRST, SECOND, THIRD], ids=["first", "second", "third"])
+@pytest.mark.parametrize(
+    "archive", [FIRST, SECOND, THIRD, FOURTH], ids=["first", "second", "third", "fourth"]
+)
 class TestEachCorrectAnswerCountsOnce:
     def test_in_the_export(self, archive, tmp_path):
         rows = (row for row in exported(store_in(archive, tmp_path)) if row["lesson"] != "practice")
