@@ -86,6 +86,11 @@ class LogRow:
     arrivals: tuple[ArrivingEntries, ...] = ()
     values: tuple[str, ...] = ()
 
+    @property
+    def known(self) -> int:
+        """The end of the band, or ``NEVER`` without a band."""
+        return NEVER if self.band_end is None else self.band_end
+
 
 @value
 class Commit:

@@ -45,6 +45,14 @@ def head_pieces(head: RowHead, x: float, wide: float, high: float, size: int) ->
         yield Piece(SignLook(head.sign, head.term), Box.around(x + 0.75 * size, high / 2, *half))
 
 
+def has_dashed_border(index: int, known: int, details: Details, *, is_open: bool) -> bool:
+    """Return whether an entry looks uncommitted. ``known`` is its server's commit index, or ``NEVER``.
+
+    The border tells what the server believes, even if a bug has misled it. If that is hidden, ``is_open`` decides.
+    """
+    return index > known if known < NEVER and "commits" in details else is_open
+
+
 def body_pieces(
     body: RowBody,
     marks: TileMarks,
@@ -72,10 +80,7 @@ def body_pieces(
             has_terms, is_rival = "terms" in details, index in marks.rivals
             text = "" if has_terms and box.w < 2.4 * shape.size else tile_text(entry)
             is_open, is_compared = index > body.committed or is_rival, index in marks.compared
-            # The border tells what the server believes, even if a bug has misled it.
-            is_dashed = is_open
-            if marks.known < NEVER and "commits" in details:
-                is_dashed = index > marks.known
+            is_dashed = has_dashed_border(index, marks.known, details, is_open=is_open)
             is_on_band = index <= marks.known < NEVER
             # Otherwise, an entry shows its term only at the beginning of a run of this term.
             needs_term = is_open or is_compared or not text or body.names_terms

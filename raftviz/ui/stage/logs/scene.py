@@ -28,7 +28,7 @@ from raftviz.ui.stage.logs.pieces import (
     TextLook,
 )
 from raftviz.ui.stage.logs.replication import ArrivingEntries, ConsistencyCheck
-from raftviz.ui.stage.logs.row_pieces import body_pieces, fitting, head_pieces
+from raftviz.ui.stage.logs.row_pieces import body_pieces, fitting, has_dashed_border, head_pieces
 from raftviz.ui.stage.logs.tile_marks import TileMarks
 from raftviz.ui.stage.model.motion import Start
 
@@ -186,9 +186,8 @@ def answer_marks(
                     yield Piece(TileLook(entry.term, tile_text(entry), sizes, is_dashed=True), box)
             # The ring replaces the border, which tells whether the entry is committed.
             row = table.rows[at]
-            is_dashed = picked.index > row.body.committed
-            if row.band_end is not None and "commits" in table.details:
-                is_dashed = picked.index > row.band_end
+            is_open = picked.index > row.body.committed
+            is_dashed = has_dashed_border(picked.index, row.known, table.details, is_open=is_open)
             rings.append(Piece(AnswerLook(mark, is_dashed), box.grown(BADGE, BADGE)))
     # The sign on a ring reaches into the next column.
     yield from sorted(rings, key=lambda ring: (-ring.box.x, ring.box.y))

@@ -40,7 +40,7 @@ def tile_marks(
     compared, harm = _compared(table, indexes), table.harm
     return [
         TileMarks(
-            NEVER if row.band_end is None else row.band_end,
+            row.known,
             compared,
             tuple([entry.index for entry in committed if has_rival(row.body.log, entry)]),
             tuple([index for server, index in harm.tiles if server == row.server]),
