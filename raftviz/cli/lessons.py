@@ -156,64 +156,86 @@ def check(
     """
     if step and folder is None:
         output.exit_with_error("--step chooses the pictures to save, so add --pictures FOLDER")
-    shipped = catalog.all_lessons()
-    sources: list[LessonSource] = [
-        *(lesson_file.path for lesson_file in shipped),
-        *map(final_test_source, _SAMPLE_TESTS),
-        *catalog.plans_in(catalog.shipped_folder()),
-    ]
-    if files:
-        sources = []
-        for path in files:
-            sources += (
-                [*catalog.lessons_in(path), *catalog.plans_in(path)]
-                if path.is_dir()
-                else [_lesson_of(path)]
-            )
-    plans = {*filter(catalog.is_plan, sources)}
-    own = (source for source in sources if isinstance(source, Path) and source not in plans)
-    names = catalog.names_of([*shipped, *map(catalog.read_listed_file, own)])
-    names |= {source.name for source in sources if not isinstance(source, Path)}
+    sources = _sources_in(files) if files else _shipped_sources()
+    names = _linkable_names(sources)
     wrong = {source: check_with_homework(source, names, seeds or 0) for source in sources}
     sound = {
         source: catalog.read_file(source)
         for source in sources
-        if source not in plans and not wrong[source]
+        if not catalog.is_plan(source) and not wrong[source]
     }
     pictures = _save_pictures(sound, folder, step or 0, wrong) if folder else {}
-    judged = {} if step else sound
-    warnings = {source: _warnings(sound[source]) if source in judged else [] for source in sources}
-    notes = {
-        source: find_fragile_answers(sound[source]) if source in judged else []
-        for source in sources
-    }
+    findings = {source: _Findings(wrong[source], pictures.get(source, [])) for source in sources}
+    if not step:
+        for source, lesson in sound.items():
+            findings[source].warnings = _warnings(lesson)
+            findings[source].notes = find_fragile_answers(lesson)
     if json_wanted:
         output.print_json(
-            [
-                {
-                    "file": str(source),
-                    "faults": list(map(attrs.asdict, wrong[source])),
-                    "warnings": list(map(attrs.asdict, warnings[source])),
-                    "notes": list(map(attrs.asdict, notes[source])),
-                    **({"pictures": pictures.get(source, [])} if folder else {}),
-                }
-                for source in sources
-            ]
+            [findings[source].as_json(source, with_pictures=bool(folder)) for source in sources]
         )
     else:
-        for source, faults in wrong.items():
-            for picture in pictures.get(source, []):
-                click.echo(f"{picture['file']}: {picture['sentence']}")
-            _print_faults(source, faults)
-            _print_faults(source, warnings[source], "warning: ")
-            _print_faults(source, notes[source] if files else [], "note: ")
+        for source, found in findings.items():
+            found.print(source, with_notes=bool(files))
         if not files and not step:
-            fragile = counted(sum(map(len, notes.values())), "question")
+            fragile = counted(sum(len(found.notes) for found in findings.values()), "question")
             click.echo(f"An extra crash or partition changes the answer to {fragile}.")
         bad = sum(bool(faults) for faults in wrong.values())
         click.echo(f"Checked {counted(len(sources), 'file')}. Files with errors: {bad}.")
     if any(wrong.values()):
         sys.exit(1)
+
+
+def _shipped_sources() -> list[LessonSource]:
+    return [
+        *(lesson_file.path for lesson_file in catalog.all_lessons()),
+        *map(final_test_source, _SAMPLE_TESTS),
+        *catalog.plans_in(catalog.shipped_folder()),
+    ]
+
+
+def _sources_in(paths: tuple[Path, ...]) -> list[LessonSource]:
+    sources: list[LessonSource] = []
+    for path in paths:
+        if path.is_dir():
+            sources += [*catalog.lessons_in(path), *catalog.plans_in(path)]
+        else:
+            sources.append(_lesson_of(path))
+    return sources
+
+
+def _linkable_names(sources: list[LessonSource]) -> set[str]:
+    """Return the names of the lessons and steps to which the checked files can link."""
+    own = (source for source in sources if isinstance(source, Path) and not catalog.is_plan(source))
+    names = catalog.names_of([*catalog.all_lessons(), *map(catalog.read_listed_file, own)])
+    return {*names, *(source.name for source in sources if not isinstance(source, Path))}
+
+
+@attrs.define
+class _Findings:
+    """What ``check`` reports about one file."""
+
+    faults: list[LessonFault]
+    pictures: list[dict[str, str]]
+    warnings: list[LessonFault] = attrs.field(factory=list)
+    notes: list[LessonFault] = attrs.field(factory=list)
+
+    def as_json(self, source: LessonSource, *, with_pictures: bool) -> dict[str, object]:
+        return {
+            "file": str(source),
+            "faults": list(map(attrs.asdict, self.faults)),
+            "warnings": list(map(attrs.asdict, self.warnings)),
+            "notes": list(map(attrs.asdict, self.notes)),
+            **({"pictures": self.pictures} if with_pictures else {}),
+        }
+
+    def print(self, source: LessonSource, *, with_notes: bool) -> None:
+        for picture in self.pictures:
+            click.echo(f"{picture['file']}: {picture['sentence']}")
+        _print_faults(source, self.faults)
+        _print_faults(source, self.warnings, "warning: ")
+        if with_notes:
+            _print_faults(source, self.notes, "note: ")
 
 
 def _print_faults(source: LessonSource, faults: list[LessonFault], label: str = "") -> None:

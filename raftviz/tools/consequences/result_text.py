@@ -50,21 +50,9 @@ def of_harm(me: int, harm: Violation, start: World, yours: World, rafts: World) 
     )
     if not (isinstance(later, Host) and isinstance(earlier, Host)):
         return unknown
-    who, was_before = server_words(me, earlier.id), harm.earlier < len(start.branch)
+    was_unseen = harm.earlier < len(start.branch) and earlier.id != me
     if harm.property is ELECTION_SAFETY:
-        term = later.server.current_term
-        won = say("{who} has already won the <election> of <term> {term}.", who=who, term=term)
-        both_lead = all(leads(yours.hosts[host.id]) for host in (earlier, later))
-        return Results(
-            won if was_before and earlier.id != me else NOTHING_SAID,
-            say(
-                "With this answer, <term> {term} {has} two <leaders>: {who}.",
-                has="has" if both_lead else "has had",
-                term=term,
-                who=server_words(me, earlier.id, later.id),
-            ),
-            say("With Raft's answer, <term> {term} has at most one <leader>.", term=term),
-        )
+        return _of_two_leaders(me, earlier, later, yours, was_unseen=was_unseen)
     index = harm.index
     first, second = (
         host.server.log.slice_with_compacted(index, index) for host in (earlier, later)
@@ -73,15 +61,7 @@ def of_harm(me: int, harm: Violation, start: World, yours: World, rafts: World) 
         return unknown
     (old,), (new,) = first, second
     old_words, new_words = entry_words(old, new), entry_words(new, old)
-    committed = say(
-        "{who} has already <committed> {old_words} as {index:entry}.",
-        who=who,
-        old_words=old_words,
-        index=index,
-    )
-    holders = _holders(me, start, old, old_words), _holders(me, start, new, new_words)
-    is_unseen = was_before and earlier.id != me and start.hosts[me].server.commit_index < index
-    background = paragraph(committed if is_unseen else "", *holders)
+    background = _entry_background(me, start, old, new, earlier.id if was_unseen else None)
     confirmer = _last_confirmer(yours, old)
     if confirmer and _is_gone(old, later.server, yours):
         promise = say(
@@ -97,22 +77,59 @@ def of_harm(me: int, harm: Violation, start: World, yours: World, rafts: World) 
             new_words=new_words,
         )
         return Results(background, ending, _fate_by_raft(rafts, old, old_words))
+    return Results(background, _disagreement(me, earlier, later, old, new), _AGREEMENT)
+
+
+def _of_two_leaders(
+    me: int, earlier: Host, later: Host, yours: World, *, was_unseen: bool
+) -> Results:
+    who = server_words(me, earlier.id)
+    term = later.server.current_term
+    won = say("{who} has already won the <election> of <term> {term}.", who=who, term=term)
+    both_lead = all(leads(yours.hosts[host.id]) for host in (earlier, later))
+    return Results(
+        won if was_unseen else NOTHING_SAID,
+        say(
+            "With this answer, <term> {term} {has} two <leaders>: {who}.",
+            has="has" if both_lead else "has had",
+            term=term,
+            who=server_words(me, earlier.id, later.id),
+        ),
+        say("With Raft's answer, <term> {term} has at most one <leader>.", term=term),
+    )
+
+
+def _entry_background(
+    me: int, start: World, old: Entry, new: Entry, committer: int | None
+) -> Phrase:
+    """Say who stored two rival entries before the decision. The ``committer`` had committed the old one."""
+    old_words, new_words = entry_words(old, new), entry_words(new, old)
+    committed = NOTHING_SAID
+    if committer and start.hosts[me].server.commit_index < old.index:
+        committed = say(
+            "{who} has already <committed> {old_words} as {index:entry}.",
+            who=server_words(me, committer),
+            old_words=old_words,
+            index=old.index,
+        )
+    return paragraph(
+        committed, _holders(me, start, old, old_words), _holders(me, start, new, new_words)
+    )
+
+
+def _disagreement(me: int, earlier: Host, later: Host, old: Entry, new: Entry) -> Phrase:
     if earlier.id == later.id or old.text == new.text:
         result = say("With this answer, a <committed> entry has changed")
     else:
         result = say("With this answer, the servers disagree")
     both = say(
         "{who} executed {old_words}, but {other} later executed {new_words}",
-        who=who,
-        old_words=old_words,
+        who=server_words(me, earlier.id),
+        old_words=entry_words(old, new),
         other=server_words(me, later.id),
-        new_words=new_words,
+        new_words=entry_words(new, old),
     )
-    return Results(
-        background,
-        say("{result}: as {index:entry}, {both}.", result=result, index=index, both=both),
-        _AGREEMENT,
-    )
+    return say("{result}: as {index:entry}, {both}.", result=result, index=old.index, both=both)
 
 
 def _last_confirmer(world: World, entry: Entry) -> int:
