@@ -12,7 +12,7 @@ ALLOWED = {
     "raft/phrases.py": {"PHRASES"},
     "core/scenario/statement_grammar.py": {"STATEMENTS"},
     # Each item belongs to one object, and is deleted with this object.
-    "core/scenario/condition_functions.py": {"_RESPONSE_READERS"},
+    "core/scenario/condition_names.py": {"_RESPONSE_READERS"},
     "ui/base/qt/accessibility.py": {"_kept"},
     # The text size is a setting of the application, like its font.
     "ui/base/theme/fonts.py": {"_scale"},

@@ -6,13 +6,9 @@ from raftviz.core.properties.properties import PROPERTIES
 from raftviz.core.reference.option_texts import READS
 from raftviz.core.scenario.action_grammar import example_of, usage_of
 from raftviz.core.scenario.cluster_grammar import SETTINGS
-from raftviz.core.scenario.condition_functions import (
-    ATTRIBUTES,
-    ENTRY_FIELDS,
-    FUNCTIONS,
-    MESSAGE_FIELDS,
-    NAMES,
-)
+from raftviz.core.scenario.condition_fields import ATTRIBUTES, ENTRY_FIELDS, MESSAGE_FIELDS
+from raftviz.core.scenario.condition_functions import FUNCTIONS
+from raftviz.core.scenario.condition_names import NAMES
 from raftviz.core.scenario.statement_grammar import STATEMENTS
 from raftviz.core.sim.actions.types import ACTIONS
 from raftviz.raft.state_machine import MACHINES, commands_text

@@ -1,19 +1,16 @@
-"""What a condition in a scenario can contain: names, fields of servers, and functions."""
+"""The functions that a condition can call, such as ``crashed(S1)``."""
 
 from collections.abc import Callable, Mapping
-from weakref import WeakKeyDictionary
 
 import attrs
 
-from raftviz.core.properties.checker import Checker
-from raftviz.core.properties.client_operations import ResponseReader
 from raftviz.core.properties.properties import PROPERTIES
 from raftviz.core.scenario import raft_facts as facts
+from raftviz.core.scenario.condition_names import is_violated, votes_of
 from raftviz.core.scenario.tokens import MESSAGE_KINDS
 from raftviz.core.scenario.value_types import (
     COMMAND,
     ENTRY,
-    MESSAGE,
     NUMBER,
     SERVER,
     SWITCH,
@@ -25,310 +22,14 @@ from raftviz.core.sim.actions.targets import is_of_kind, leader_of
 from raftviz.core.sim.actions.types import BY_WORD, CHANGEABLE
 from raftviz.core.sim.branch_statistics import BranchStatisticsCache
 from raftviz.core.sim.host import Host, Status
-from raftviz.core.sim.members import members_of
 from raftviz.core.sim.server_fields import SERVER_FIELDS
 from raftviz.core.sim.server_settings import settings_of
-from raftviz.core.sim.state_view import Evaluate, StateView, Value
+from raftviz.core.sim.state_view import StateView, Value
 from raftviz.core.sim.units import in_ms
 from raftviz.raft.cluster import READS
 from raftviz.raft.messages import AppendEntriesRequest
-from raftviz.raft.quorum import Configuration, majority
-from raftviz.raft.server import Candidate, Follower, Leader
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.immutable import value
-
-
-def _leaders(scene: StateView) -> list[Host]:
-    return [h for h in scene.hosts.values() if h.is_up and isinstance(h.server.role, Leader)]
-
-
-def _members(scene: StateView) -> Configuration:
-    initial = scene.settings.cluster.configuration
-    return members_of(scene.hosts.values(), initial).configuration
-
-
-def _count_role(role: type) -> Evaluate:
-    return lambda scene: sum(
-        host.is_up and isinstance(host.server.role, role) and "role" not in host.unknown
-        for host in scene.hosts.values()
-    )
-
-
-def _votes(_: StateView, host: Host | None) -> int:
-    role = host.server.role if host else None
-    return len(role.granted) if isinstance(role, Candidate) else 0
-
-
-def _following(scene: StateView) -> int:
-    leader = leader_of(scene.hosts)
-    return sum(
-        host.is_up
-        and isinstance(host.server.role, Follower)
-        and leader is not None
-        and host.server.role.leader_id == leader.id
-        and host.server.current_term == leader.server.current_term
-        for host in scene.hosts.values()
-    )
-
-
-def _logs_agree(cache: BranchStatisticsCache, scene: StateView) -> bool:
-    """Return whether all running members have the same log, and have committed all its entries.
-
-    Entries that a snapshot has replaced count as equal. If the log of a member is unknown, return
-    False.
-    """
-    hosts = [scene.hosts[member] for member in _members(scene).members]
-    if any(host.unknown & {"log", "entries", "commit_index"} for host in hosts):
-        return False
-    up = [host for host in hosts if host.is_up]
-    if any(host.server.commit_index != host.server.log.last_index for host in up):
-        return False
-    # Compare all other logs with the log that has the smallest snapshot, because this log contains
-    # the most entries.
-    fullest = min(up, key=lambda host: host.server.log.snapshot_index, default=None)
-    return fullest is None or all(cache.logs(scene).are_equal(host, fullest) for host in up)
-
-
-_RESPONSE_READERS = WeakKeyDictionary[BranchStatisticsCache, ResponseReader]()
-"""The reader that belongs to each cache. The cache cannot store it, because ``sim`` does not import ``checks``."""
-
-
-def _is_linearizable(cache: BranchStatisticsCache, scene: StateView) -> bool:
-    """Return False if the check finds a response that no order of the operations explains.
-
-    Unlike ``violated``, this also works in the temporary branch that answers a question.
-    """
-    branch, count = scene.place
-    reader = _RESPONSE_READERS.get(cache)
-    if reader is None or reader.branch is not branch:
-        reader = _RESPONSE_READERS[cache] = ResponseReader(scene.history, branch, reader)
-    return not reader.is_violated(count)
-
-
-@value
-class Name:
-    """A name that conditions can use, such as ``leader``, with the type of its value and a description.
-
-    If ``needs_cache`` is True, the first parameter of ``read`` is a ``BranchStatisticsCache``. The
-    value can then depend on earlier events.
-    """
-
-    read: Callable[..., Value]
-    meaning: str
-    type: ValueType = NUMBER
-    needs_cache: bool = False
-
-
-NAMES: dict[str, Name] = {
-    "leader": Name(
-        lambda scene: leader_of(scene.hosts),
-        "the current leader; if several servers are leaders, the one with the highest term",
-        SERVER,
-    ),
-    "any_leader": Name(
-        lambda scene: bool(_leaders(scene)), "whether any server is a leader", SWITCH
-    ),
-    "leaders": Name(
-        lambda scene: len(_leaders(scene)),
-        "the number of running servers that are leaders; during a partition, it can be above 1",
-    ),
-    "candidates": Name(_count_role(Candidate), "the number of running servers that are candidates"),
-    "most_votes": Name(
-        lambda scene: max((_votes(scene, host) for host in scene.hosts.values()), default=0),
-        "the highest number of votes that any candidate has received",
-    ),
-    "servers": Name(lambda scene: len(scene.hosts), "the number of servers in the cluster"),
-    "voters": Name(
-        lambda scene: sum(_members(scene).has_vote(server) for server in scene.hosts),
-        "the number of servers that are voting members",
-    ),
-    "learners": Name(
-        lambda scene: len(_members(scene).learners),
-        "the number of servers that receive all entries but do not vote yet",
-    ),
-    "joint_consensus": Name(
-        lambda scene: bool(_members(scene).outgoing),
-        "whether majorities of both the old and the new voting members are needed now",
-        SWITCH,
-    ),
-    "majority": Name(
-        lambda scene: majority(len(_members(scene).voters)),
-        "the number of voting members that form a majority",
-    ),
-    "followers": Name(_count_role(Follower), "the number of running servers that are followers"),
-    "following": Name(_following, "the number of running followers that know the current leader"),
-    "term": Name(
-        lambda scene: max(host.server.current_term for host in scene.hosts.values()),
-        "the highest term of any server",
-    ),
-    "time": Name(lambda scene: in_ms(scene.time_us), "the simulated time in ms"),
-    "messages": Name(lambda scene: len(scene.flights), "the number of messages in flight"),
-    "partitioned": Name(
-        lambda scene: bool(scene.network.groups), "whether the network is partitioned", SWITCH
-    ),
-    "answered": Name(
-        lambda scene: sum(client.answered for client in scene.clients.values()),
-        "the number of client requests that have received a response",
-    ),
-    "attempts": Name(
-        lambda cache, scene: cache.statistics(scene).last_attempts,
-        "how often the last answered request was sent; in a lesson, 0 until the step's first response",
-        needs_cache=True,
-    ),
-    "waiting": Name(
-        lambda scene: sum(client.operation is not None for client in scene.clients.values()),
-        "the number of client requests that wait for a response",
-    ),
-    "logs_agree": Name(
-        _logs_agree,
-        "whether all running members have the same log and have committed all of it",
-        SWITCH,
-        needs_cache=True,
-    ),
-    "split_votes": Name(
-        lambda cache, scene: cache.statistics(scene).count_split_votes(scene),
-        "the number of split votes in a row; in a lesson, since the step began",
-        needs_cache=True,
-    ),
-    "leaderless": Name(
-        lambda cache, scene: cache.statistics(scene).leaderless_ms(scene),
-        "for how many ms the cluster has had no leader; in a lesson, since the step began",
-        needs_cache=True,
-    ),
-    "any_violation": Name(
-        lambda scene: any(_violated(scene, raft_property.name) for raft_property in PROPERTIES),
-        "whether any property was violated; in a lesson, since the step began",
-        SWITCH,
-    ),
-    "linearizable": Name(
-        _is_linearizable,
-        "false if the check of linearizability has rejected a response on this branch, otherwise true",
-        SWITCH,
-        needs_cache=True,
-    ),
-    "lost_answers": Name(
-        lambda cache, scene: len(cache.statistics(scene).lost_commands),
-        "the number of commands that were confirmed to a client but are no longer on any disk",
-        needs_cache=True,
-    ),
-    "connected": Name(
-        lambda cache, scene: len(cache.statistics(scene).connected_servers),
-        "the number of servers that have exchanged a message with another server; in a lesson, since the step began",
-        needs_cache=True,
-    ),
-}
-"""The names that a condition can use, such as ``leader``. Names of servers, such as ``S1``, are missing."""
-
-
-def _field(name: str, meaning: str, kind: ValueType = NUMBER) -> Name:
-    field = SERVER_FIELDS[name]
-    return Name(
-        lambda _, host: field.value_in(host) if field.is_known(host) else None, meaning, kind
-    )
-
-
-ATTRIBUTES: dict[str, Name] = {
-    "term": _field("current_term", "the current term of the server"),
-    "current_term": _field("current_term", "the same as “term”"),
-    "voted_for": _field(
-        "voted_for",
-        "the number of the candidate that the server voted for in its current term, or 0",
-    ),
-    "role": _field(
-        "role",
-        'the role of the server: "follower", "pre-candidate", "candidate" or "leader"',
-        one_of("follower", "pre-candidate", "candidate", "leader"),
-    ),
-    "is_voter": Name(
-        lambda scene, host: _members(scene).has_vote(host.id),
-        "whether the server is a voting member of the cluster",
-        SWITCH,
-    ),
-    "is_learner": Name(
-        lambda scene, host: host.id in _members(scene).learners,
-        "whether the server receives all entries but does not vote yet",
-        SWITCH,
-    ),
-    "commit_index": _field(
-        "commit_index", "the index of the last entry that the server knows to be committed"
-    ),
-    "last_applied": _field(
-        "last_applied", "the index of the last entry that the server has applied"
-    ),
-    "last_log_index": _field("last_log_index", "the index of the last entry in the server's log"),
-    "last_log_term": _field("last_log_term", "the term of the last entry in the server's log"),
-    "snapshot_index": _field(
-        "snapshot_index",
-        "the index of the last entry in the server's snapshot, or 0 without a snapshot",
-    ),
-    "id": Name(lambda _, host: host.id, "the number of the server: 3 for S3"),
-}
-"""The fields of a server that a condition can use, such as ``term`` in ``leader.term``."""
-
-ENTRY_FIELDS: dict[str, Name] = {
-    "index": Name(lambda _, entry: entry.index, "the index of the entry"),
-    "term": Name(lambda _, entry: entry.term, "the term of the entry"),
-    "server": Name(
-        lambda scene, entry: scene.hosts[entry.server], "the server with this entry", SERVER
-    ),
-    "copies": Name(facts.copies, "the number of servers that store the entry"),
-    "on_majority": Name(facts.is_on_majority, "whether a majority stores the entry", SWITCH),
-    "is_committed": Name(
-        facts.is_committed,
-        "whether the entry is committed, even if its server does not know this",
-        SWITCH,
-    ),
-    "can_be_lost": Name(
-        facts.can_be_lost,
-        "whether some future removes the entry from all logs, also after several elections",
-        SWITCH,
-    ),
-    "conflicts": Name(
-        facts.conflicts, "whether the leader has an entry of another term at this index", SWITCH
-    ),
-    "is_repeated": Name(
-        facts.is_repeated, "whether an earlier entry contains the same request of a client", SWITCH
-    ),
-    "on_disk": Name(
-        lambda scene, entry: facts.is_in(scene, scene.hosts[entry.server].disk.durable.log, entry),
-        "whether the entry is on the disk of its server",
-        SWITCH,
-    ),
-    "in_snapshot": Name(
-        lambda scene, entry: (
-            entry.index <= scene.hosts[entry.server].server.log.snapshot_index
-            and facts.is_committed(scene, entry)
-        ),
-        "in {point}: whether a snapshot of its server has replaced the entry since the question",
-        SWITCH,
-    ),
-    "is_deleted": Name(
-        lambda scene, entry: not facts.is_in(scene, scene.hosts[entry.server].server.log, entry),
-        "in {point}: whether its server has deleted or lost the entry since the question",
-        SWITCH,
-    ),
-}
-"""The fields of a log entry, such as ``term`` in ``entry(S2, 3).term``."""
-
-MESSAGE_FIELDS: dict[str, Name] = {
-    "term": Name(
-        lambda _, flight: getattr(flight.message, "term", None), "the term in the message"
-    ),
-    "sender": Name(
-        lambda scene, flight: scene.hosts.get(flight.source), "the server that sent it", SERVER
-    ),
-    "receiver": Name(
-        lambda scene, flight: scene.hosts.get(flight.target), "the server to which it goes", SERVER
-    ),
-    "is_stale": Name(facts.is_stale, "whether its term is lower than the receiver's term", SWITCH),
-    "is_rejected": Name(
-        facts.is_rejected, "whether the receiver would reject it if it arrived now", SWITCH
-    ),
-}
-"""The fields of the message ``it`` in a lesson's ``{point}``."""
-
-FIELDS = {SERVER: ATTRIBUTES, ENTRY: ENTRY_FIELDS, MESSAGE: MESSAGE_FIELDS}
-"""The fields of each type that has fields."""
 
 
 def _status_is(status: Status) -> Callable[[StateView, Host | None], Value]:
@@ -460,14 +161,6 @@ def _option(scene: StateView, option: Value) -> Value:
     return value
 
 
-def _violated(scene: StateView, name: Value) -> Value:
-    """Return whether a property is violated. Return None if the properties are not checked."""
-    checker, (branch, count) = scene.watcher, scene.place
-    if not isinstance(checker, Checker):
-        return None
-    return checker.is_violated(str(name), branch, scene.since, count)
-
-
 @value
 class Function:
     """A function that conditions can call, such as ``crashed(S1)``, with a description.
@@ -493,7 +186,7 @@ FUNCTIONS: dict[str, Function] = {
     "paused": Function(_status_is(Status.PAUSED), "paused(S1)", "whether S1 is paused", SWITCH),
     "up": Function(_status_is(Status.UP), "up(S1)", "whether S1 is running", SWITCH),
     "votes": Function(
-        _votes, "votes(S3)", "the number of votes that the candidate S3 has received"
+        votes_of, "votes(S3)", "the number of votes that the candidate S3 has received"
     ),
     "voted": Function(
         _voted,
@@ -656,7 +349,7 @@ FUNCTIONS: dict[str, Function] = {
         needs_cache=True,
     ),
     "violated": Function(
-        _violated,
+        is_violated,
         "violated(election_safety)",
         "whether this property was violated; in a lesson, since the step began",
         SWITCH,

@@ -1,7 +1,7 @@
 """Parse conditions on the state of the cluster, such as ``leader.term >= 3``.
 
 Conditions are written like Python expressions, for example ``crashed(S1) and not leader``. But they
-can only contain comparisons, ``and``, ``or``, ``not``, and the names in ``condition_functions``. So
+can only contain comparisons, ``and``, ``or``, ``not``, and the listed names, fields and functions. So
 a scenario from the internet cannot run harmful code.
 """
 
@@ -14,12 +14,9 @@ from itertools import pairwise
 from typing import Any
 
 from raftviz.core.scenario import typed_text
-from raftviz.core.scenario.condition_functions import (
-    ATTRIBUTES,
-    FIELDS,
-    FUNCTIONS,
-    NAMES,
-)
+from raftviz.core.scenario.condition_fields import ATTRIBUTES, FIELDS
+from raftviz.core.scenario.condition_functions import FUNCTIONS
+from raftviz.core.scenario.condition_names import NAMES
 from raftviz.core.scenario.raft_facts import UnknownAnswerError
 from raftviz.core.scenario.value_types import COMMAND, SERVER, SWITCH, ValueType, one_of
 from raftviz.core.sim.branch_statistics import BranchStatisticsCache

@@ -2,7 +2,9 @@
 
 import pytest
 
-from raftviz.core.scenario.condition_functions import ATTRIBUTES, FUNCTIONS, NAMES
+from raftviz.core.scenario.condition_fields import ATTRIBUTES
+from raftviz.core.scenario.condition_functions import FUNCTIONS
+from raftviz.core.scenario.condition_names import NAMES
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session

@@ -7,7 +7,9 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from raftviz.core.scenario.condition_functions import ATTRIBUTES, FUNCTIONS, NAMES
+from raftviz.core.scenario.condition_fields import ATTRIBUTES
+from raftviz.core.scenario.condition_functions import FUNCTIONS
+from raftviz.core.scenario.condition_names import NAMES
 from raftviz.core.scenario.condition_parser import MAX_CONDITION, parse_condition
 from raftviz.core.scenario.typed_text import TypedTextError
 from raftviz.core.session.event_search import EventPosition, TimePosition, parse_position
