@@ -83,8 +83,12 @@ class SceneText:
                 return say("{you} {deed}.", you=you(self._me), deed=self._decision.deed(act.answer))
             case acts.Crash() if isinstance(before, Host) and isinstance(after, Host):
                 role = say("The <leader> ") if isinstance(before.server.role, Leader) else ""
+                is_silent = record.part == self._me and any(
+                    write.messages for write in before.disk.writes
+                )
                 return say(
-                    "{role}{who} crashes{loss}.",
+                    "{role}{who} crashes{when}{loss}.",
+                    when=" before responding" if is_silent else "",
                     role=role,
                     who=who,
                     loss=_loss(before.server, after.server),

@@ -137,17 +137,25 @@ def leader_crashes(run, server):
     return isinstance(run.changes(server)[0][0].role, Leader)
 
 
-@says("(?:The leader )?<server> crashes(?: and (?:loses|forgets) .*)?")
+@says("(?:The leader )?<server> crashes(?: before responding)?(?: and (?:loses|forgets) .*)?")
 def crashes(run, server):
     return run.records[0].before.status is not CRASHED is run.world.hosts[server].status
 
 
-@says(".*<server> crashes and loses <words>, which (?:was|were) not on its disk yet")
+@says(
+    ".*<server> crashes(?: before responding)? and loses <words>, which (?:was|were) not on its disk yet"
+)
 def loses_in_crash(run, server, words):
     return names(words, run.deleted(server))
 
 
-@says(".*<server> crashes and forgets its vote for <server>, .*")
+@says(".*<server> crashes before responding.*")
+def crashes_silently(run, server):
+    crash = run.records[0]
+    return crash.part == server and any(write.messages for write in crash.before.disk.writes)
+
+
+@says(".*<server> crashes(?: before responding)? and forgets its vote for <server>, .*")
 def forgets_vote(run, server, candidate):
     old, new = run.changes(server)[0]
     is_kept = (new.current_term, new.voted_for) == (old.current_term, candidate)

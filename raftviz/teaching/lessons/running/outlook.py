@@ -19,7 +19,7 @@ from raftviz.core.scenario.syntax_tree import (
 )
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.actions.types import Action, Heal, Restart, Resume
+from raftviz.core.sim.actions.types import Action, Heal, Request, Restart, Resume
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.host import Status
 from raftviz.teaching.lessons import model
@@ -229,7 +229,12 @@ class LookAhead:
     def _plans(self, step: StepProgress, at: Cursor) -> Iterator[Plan]:
         """Yield the ways to continue the solution. The student can repeat an action, unless its task is done."""
         solution = solution_of(step)
-        actions = self.actions(step.student_start, at)
+        planned = {self._kind(act) for act in map(action_of, solution) if act}
+        actions = {
+            number: event
+            for number, event in self.actions(step.student_start, at).items()
+            if self._kind(event.act) in planned
+        }
         yield from rests_of(solution, [event.act.word for event in actions.values()])
         ticked = {
             max((number for number in actions if number < done.count), default=-1)
@@ -240,6 +245,11 @@ class LookAhead:
         ):
             yield rest
             yield from (rest[start:] for start, placed in enumerate(rest) if word_of(placed))
+
+    def _kind(self, act: Action) -> str:
+        """Return the kind of an action. A read cannot stand for a write of the solution."""
+        machine = self._session.history.settings.options.blank
+        return "read" if isinstance(act, Request) and machine.is_read(act.command) else act.word
 
     def _solving(self, step: StepProgress, at: Cursor) -> Generator[None, None, StepTrial]:
         """Return a trial of the solution that finishes the tasks, or else the most probable one."""

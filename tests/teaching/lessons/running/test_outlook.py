@@ -172,3 +172,8 @@ def test_a_message_that_comes_again_is_no_missed_moment() -> None:
     wait(run, 200_000)
     wait(run, 200_000, lambda: not run.session.moment.state.flights)
     assert outlook(run).dead_end is None
+
+
+def test_a_read_is_not_taken_for_the_write_of_the_solution():
+    run = after(Crash(4), Crash(5), Request("get x", 1), text=CRASH_TWO)
+    assert outlook(run).dead_end is None

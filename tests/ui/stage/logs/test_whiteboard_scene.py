@@ -5,7 +5,7 @@ from itertools import combinations
 import pytest
 
 from raftviz.core.explain.moves.titles import move_title
-from raftviz.core.explain.subject import NO_SUBJECT
+from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.ui.panels.moves.model import move_lines
@@ -88,6 +88,16 @@ def test_a_lesson_can_hide_who_knows_of_a_commit():
     secrecy = Secrecy(hides_conclusions=True, withheld=frozenset({"commit_index"}))
     session.spoilers.of_lesson = lambda: secrecy
     assert not any(row.band_end for row in offers_of(session).table.rows)
+
+
+def test_a_passing_message_keeps_the_note_of_the_server_in_the_caption():
+    session = board("elect S1 with S2 S3")
+    tables = pictures_of_last_move(session)
+    next(table for table in tables if table.message and table.message[0].target == 3)
+    table = table_of(stage_state(session.moment), SentenceSubject(actors=(2,)))
+    looks = [piece.look for piece in pieces_of(table, grid_of(table, ROOM))]
+    capsules = [look.lines for look in looks if isinstance(look, CapsuleLook)]
+    assert table.facts[1].note.lines in capsules
 
 
 def test_a_response_does_not_cover_the_note_of_its_sender():

@@ -113,7 +113,10 @@ def _key(table: WhiteboardTable, grid: LogGrid) -> Iterator[Piece]:
 
 
 def _passed_rows(table: WhiteboardTable, grid: LogGrid) -> Sequence[int]:
-    """Return the rows whose notes the capsule of the message would cover."""
+    """Return the rows whose notes the capsule of the message would cover.
+
+    If the message only passes the server that the caption names, its note stays.
+    """
     if table.message is None:
         return range(0)
     flight, look = table.message
@@ -121,7 +124,11 @@ def _passed_rows(table: WhiteboardTable, grid: LogGrid) -> Sequence[int]:
         box = layout.asked_box(grid, table.place_of(flight.target), len(look.lines))
         return [at for at in grid.places.visible if box.touches(layout.note_box(grid, at))]
     places = [table.place_of(end) for end in (flight.source, flight.target) if end > 0]
-    return range(min(places), max(places) + 1)
+    return [
+        at
+        for at in range(min(places), max(places) + 1)
+        if at in places or table.rows[at].server not in table.focus.servers
+    ]
 
 
 def _beside_logs(table: WhiteboardTable, grid: LogGrid) -> Iterator[Piece]:
