@@ -24,6 +24,7 @@ from raftviz.tools.consequences.future import Future, Scene, play_scene
 from raftviz.tools.consequences.harm import MOST_MOVES, find_harm
 from raftviz.tools.consequences.other_past import OtherPast, other_pasts
 from raftviz.tools.consequences.result_text import Results
+from raftviz.tools.consequences.scene_effects import SceneEffects
 from raftviz.tools.consequences.scene_text import SceneText
 
 Kind = Literal["harm", "delay", "none"]
@@ -170,7 +171,7 @@ class _Teller:
         self, start: Future, decision: OpenDecision, past: OtherPast | None = None
     ) -> None:
         self._start, self._decision, self._past = start, decision, past
-        self._text = SceneText(decision, start.world)
+        self._text, self._effects = SceneText(decision), SceneEffects(decision, start.world)
 
     def after(self, answer: int) -> Future:
         future = self._start.fork()
@@ -201,7 +202,7 @@ class _Teller:
             play_scene(world, scene)
             records = [*world.branch.records(first)]
             openings.append(self._text.opening(scene.act, records))
-            outcomes.append(self._text.outcome(scene.act, records, world))
+            outcomes.append(self._effects.outcome(scene.act, records, world))
         return Continuation(scenes, (*openings,), (*outcomes,), ending, self._past)
 
     def of_harm(self, harmed: Future) -> Consequence | None:

@@ -175,5 +175,6 @@ def test_a_message_that_comes_again_is_no_missed_moment() -> None:
 
 
 def test_a_read_is_not_taken_for_the_write_of_the_solution():
-    run = after(Crash(4), Crash(5), Request("get x", 1), text=CRASH_TWO)
+    text = CRASH_TWO.replace("x=1 to S1\n", "x=1 to S1\nrun 100ms\n")
+    run = after(Crash(4), Crash(5), Request("get x", 1), text=text)
     assert outlook(run).dead_end is None
