@@ -190,7 +190,8 @@ def test_the_end_of_a_lesson_has_the_correct_answer_to_a_mistake_and_leads_back(
         person.wait(5)
     lessons.steps.next()
     recap = panel._page.widget().findChild(RecapCard)
-    assert any(label.text().endswith(" No.") for label in recap.findChildren(QLabel))
+    mistake = f"Mistake in “{lessons.run.lesson.steps[1].title}”"
+    assert mistake in [label.text() for label in recap.findChildren(QLabel)]
     recap.findChild(QPushButton, "back-to-step").click()
     assert lessons.run.number == 1
 

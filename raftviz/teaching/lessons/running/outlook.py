@@ -209,7 +209,10 @@ class LookAhead:
             return quiet
         late = StepTrial(self._session, at, step)
         yield from late.reaching(quiet)
-        return quiet if (yield from late.running(rest[len(waits) :])) else early
+        # An action that the student has performed too early can be repeated, so it needs no pause.
+        left = rest[len(waits) :]
+        in_order = tuple(dropwhile(lambda placed: placed not in left, solution_of(step)))
+        return quiet if (yield from late.running(in_order)) else early
 
     def _waiting(
         self, step: StepProgress, at: Cursor, rest: Plan

@@ -1,4 +1,4 @@
-"""The card at the end of a lesson: its topics, and the questions that the student answered wrongly."""
+"""The card at the end of a lesson: its topics, and the steps in which the student answered wrongly."""
 
 from collections.abc import Callable
 from functools import partial
@@ -6,10 +6,7 @@ from functools import partial
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel
 
-from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.answers import answer_words
-from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.widgets.buttons import push_button, small_button
 from raftviz.ui.base.widgets.labels import text_label
@@ -34,9 +31,8 @@ class RecapCard(StepCard):
             result += f" This includes {counted(earlier, 'question')} of an earlier edition."
         self.add(prose(result if answers else "You have completed all steps."))
         for number, step in enumerate(lesson.steps):
-            for question in step.predictions:
-                if answers.get(question.id) is False:
-                    self._add_mistake(run, number, question, partial(lessons.steps.go, number))
+            if any(answers.get(question.id) is False for question in step.predictions):
+                self._add_mistake(run, number, partial(lessons.steps.go, number))
         if len(lesson.candidates) > 1:
             again = push_button(
                 "Find another bug", lambda: lessons.ask_to_open(str(lessons.source))
@@ -44,26 +40,11 @@ class RecapCard(StepCard):
             again.setObjectName("find-another-bug")
             self.add(again)
 
-    def _add_mistake(
-        self, run: LessonRun, number: int, question: Question, go: Callable[[], object]
-    ) -> None:
-        question, correct = _as_asked(run, number, question)
-        row = row_layout(
-            None, (text_label(correct and f"Correct answer: {correct}."), 1), spacing=8
-        )
-        self.column.addSpacing(6)
+    def _add_mistake(self, run: LessonRun, number: int, go: Callable[[], object]) -> None:
+        """Name a step to repeat. Its question and answer are true only beside its own cluster."""
         title = run.lesson.steps[number].title
-        self.add(text_label(title, bold=True), text_label(native_keys(question.question)), row)
+        row = row_layout(None, (text_label(f"Mistake in “{title}”"), 1), spacing=8)
+        self.add(row)
         if number != run.number:
             back = small_button("back-to-step", f"Go to step {number + 1}", go, title)
             row.addWidget(back, 0, Qt.AlignmentFlag.AlignTop)
-
-
-def _as_asked(run: LessonRun, number: int, question: Question) -> tuple[Question, str]:
-    """Return a question as the student's run has asked it, and its correct answer if the run has shown it."""
-    step = run.steps.get(number)
-    for answer in step.answers.values() if step else ():
-        value = answer.correct.value
-        if answer.question.id == question.id and answer.is_revealed and value is not None:
-            return answer.question, answer_words(answer.question, value)
-    return question, ""

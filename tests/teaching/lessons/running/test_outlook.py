@@ -178,3 +178,20 @@ def test_a_read_is_not_taken_for_the_write_of_the_solution():
     text = CRASH_TWO.replace("x=1 to S1\n", "x=1 to S1\nrun 100ms\n")
     run = after(Crash(4), Crash(5), Request("get x", 1), text=text)
     assert outlook(run).dead_end is None
+
+
+def test_an_action_that_comes_too_early_plays_its_effects():
+    text = """
+# No majority
+
+```{until} Let S1 store a command that it cannot commit.
+not reaches_majority(S1) and S1.last_log_index > S1.commit_index
+```
+
+```{solution}
+partition S1
+request x=1 to S1
+```
+"""
+    run = after(Request("x=2", 1), text=text)
+    assert outlook(run).stop_count > run.session.count
