@@ -177,9 +177,7 @@ def test_the_check_reports_only_the_step_that_needs_scrolling() -> None:
 
 
 @slow
-def test_the_end_of_a_lesson_has_the_correct_answer_to_a_mistake_and_leads_back(
-    person: Person, tmp_path: Path
-) -> None:
+def test_the_end_of_a_lesson_names_a_mistake_and_leads_back(person: Person, tmp_path: Path) -> None:
     view_of(person, file_with(tmp_path, CRASH + PREDICTION + END))
     lessons, panel = person.window.lessons, person.window.panels["lessons"].view
     person.window.controller.select(PickedServer(1))
