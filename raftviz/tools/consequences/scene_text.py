@@ -98,7 +98,7 @@ class SceneText:
             case acts.Whiteboard(is_on=True):
                 return say("From here on, only the named messages arrive.")
             case acts.Whiteboard():
-                return say("The clock runs.")
+                return say("The clock runs, and your server decides by itself again.")
         return NOTHING_SAID
 
     def _exchange(self, move: ExchangeMove, record: Record) -> Phrase:

@@ -192,7 +192,7 @@ def is_cut_off(run, group):
 # Moves
 
 
-@says("The clock runs")
+@says("The clock runs, and your server decides by itself again")
 def has_clock(run):
     return not run.world.network.is_whiteboard
 

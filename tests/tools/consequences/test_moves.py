@@ -86,4 +86,6 @@ def test_a_delay_within_a_move_is_counted_in_messages():
 
 def test_the_clock_makes_up_for_a_move_that_has_failed():
     *_, found = decided("elect S1 with S2 S3", 2, "vote", NO)
-    assert str(found.yours.openings[-1]) == "The clock runs."
+    assert (
+        str(found.yours.openings[-1]) == "The clock runs, and your server decides by itself again."
+    )

@@ -10,7 +10,7 @@ from raftviz.teaching.lessons.blocks import Prose
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 
 EARLIER = "Before you acted"
-OTHER_WAY = "In the lesson's solution, which differs from yours"
+OTHER_WAY = "In the lesson's solution"
 
 
 def prose_captions(

@@ -98,12 +98,16 @@ def _broken_receipts(grid: LogGrid, receipts: tuple[Receipt, ...]) -> Iterator[P
     """Yield as many receipts as fit side by side, each as near to its place as possible."""
     line, size, x = receipts_line(grid), grid.shape.small, grid.shape.left + 1
     free, wanted = line.w - x, []
+    indexes = [receipt.entry.index for receipt in receipts if receipt.entry]
     for receipt in receipts:
-        wide = min(round(0.92 * text_width(receipt.text, size, bold=True) + size), line.w - x - 2)
+        text = receipt.text
+        if receipt.entry and indexes.count(receipt.entry.index) > 1:
+            text = f"#{receipt.entry.index} {text}"  # Only one of them fits above its column.
+        wide = min(round(0.92 * text_width(text, size, bold=True) + size), line.w - x - 2)
         if wide + 2 <= free:
             place = _place(grid, receipt)
             start = place.x + (place.w - wide) // 2 if place else grid.shape.right
-            wanted.append((start, wide, receipt.text))
+            wanted.append((start, wide, text))
             free -= wide + 2
     for start, wide, text in sorted(wanted):
         gap = min(max(0, start - x), free)

@@ -52,7 +52,7 @@ def test_two_receipts_for_one_index_are_both_shown():
     moves = "elect S1 with S2; request x=A to S1; elect S2 with S3; request x=B to S2"
     offers = offers_of(board(moves, "3\nvariant ack_before_commit"))
     _, *receipts = receipt_pieces(offers.grid, offers.table.harm.receipts, offers.table.receipts)
-    assert {piece.look.lines for piece in receipts} == {("ok: x=A",), ("ok: x=B",)}
+    assert {piece.look.lines for piece in receipts} == {("#1 ok: x=A",), ("#1 ok: x=B",)}
 
 
 def test_a_candidate_whose_term_is_taken_can_try_the_next_one():
