@@ -259,7 +259,7 @@ class RulePhrases:
             return _detail(f"no known copy after the committed #{committed}")
         index = max(result, committed + 1)
         holders = [server for server, match in stored.items() if match >= index]
-        copies = _share(holders, members, f"copies of #{index}")
+        copies = _share(holders, members, f"confirmed #{index}")
         # A new leader counts copies at once, but this count is no condition for its election.
         is_aside = result <= committed and not isinstance(self.server.role, Leader)
         return StepPhrase(copies, result > committed, is_detail=is_aside)

@@ -66,7 +66,8 @@ def receipt_pieces(
 ) -> Iterator[Piece]:
     """Yield each receipt above its entry. The receipt of a fast read follows the columns.
 
-    A ``broken`` receipt is red, and keeps all its words. Those that are ``kept`` give way to it.
+    A ``broken`` receipt is red, and keeps all its words. Those that are ``kept`` give way to it,
+    but the latest one then follows the others, because a caption can name it.
     """
     line, size, left = receipts_line(grid), grid.shape.small, grid.shape.left
     placed = [*_broken_receipts(grid, broken)]
@@ -80,6 +81,12 @@ def receipt_pieces(
                 box = box._replace(w=max(box.w, needed))
             text = fitting((receipt.text, receipt.result), size, box.w - 6)
             placed.append(Piece(CapsuleLook((text,), "receipt", size), box))
+        elif box and receipt is kept[-1] and receipt.entry:
+            text = f"#{receipt.entry.index} {receipt.text}"
+            start = max(other.x + other.w for other in taken) + 2
+            box = box._replace(x=start, w=round(text_width(text, size)) + 8)
+            if box.x + box.w <= line.w:
+                placed.append(Piece(CapsuleLook((text,), "receipt", size), box))
     if placed:
         yield Piece(
             TextLook(fitting(_TOLD, size, left - 4), size, align=1), line._replace(w=left - 4)

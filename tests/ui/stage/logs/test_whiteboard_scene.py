@@ -55,6 +55,17 @@ def test_two_receipts_for_one_index_are_both_shown():
     assert {piece.look.lines for piece in receipts} == {("#1 ok: x=A",), ("#1 ok: x=B",)}
 
 
+def test_rival_receipts_do_not_hide_the_latest_receipt():
+    moves = "elect S1 with S2; request x=A to S1; elect S2 with S3; request x=B to S2"
+    moves += "; request x=C to S2; copy S2 -> S3"
+    offers = offers_of(board(moves, "3\nvariant ack_before_commit"))
+    *rivals, latest = sorted(
+        (*offers.table.harm.receipts, *offers.table.receipts), key=lambda receipt: receipt.text
+    )
+    *_, last = receipt_pieces(offers.grid, tuple(dict.fromkeys(rivals))[:2], (latest,))
+    assert last.look.lines == ("#2 ok: x=C",)
+
+
 def test_a_candidate_whose_term_is_taken_can_try_the_next_one():
     offers = offers_of(board("elect S1 with S2 S3; elect S5 with S1 S2 S3")).all
     assert ("Try the next term",) in [offer.look.lines for offer in offers if offer.look]
