@@ -123,6 +123,7 @@ class ViewDirective(Block):
     panels: tuple[str, ...]
     speed: Fraction | None
     highlight: tuple[str, ...]
+    """Servers such as ``S1``, and entries such as ``S1 3``."""
     pause: bool
     select: tuple[str, ...] = ()
     """The server to select, if any."""

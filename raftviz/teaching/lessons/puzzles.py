@@ -1,13 +1,13 @@
 """Write a puzzle as a lesson, or as a step of a test."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from textwrap import indent
 
 from raftviz.core.analysis.clusters import commands_of
 from raftviz.core.analysis.position import entries_in
 from raftviz.raft.addresses import name
 from raftviz.teaching.lessons.parsing.directive import directive_text
-from raftviz.teaching.puzzles.demonstrations import demonstration_of
+from raftviz.teaching.puzzles.demonstrations import PuzzleScene, demonstration_of, history_of
 from raftviz.teaching.puzzles.histories import SERVERS, statements_of, written_commands
 from raftviz.teaching.puzzles.kinds import LEVELS, LOSE, OCCUR, PUZZLES, SAFE, WINNERS
 from raftviz.teaching.puzzles.puzzle import Puzzle
@@ -23,15 +23,38 @@ _INTRODUCTIONS = {
 
 def puzzle_lesson(puzzle: Puzzle) -> str:
     """Return the text of a lesson whose only step is a puzzle."""
-    start = indent("\n".join(_disks(puzzle) if puzzle.topic == OCCUR else _history(puzzle)), "  ")
+    start = _disks(puzzle) if puzzle.topic == OCCUR else _history(puzzle)
+    work = _task(puzzle) if puzzle.topic == LOSE else _question(puzzle)
+    if puzzle.tiles:
+        entries = ", ".join(f"{name(server)} {index}" for server, index in sorted(puzzle.tiles))
+        work += "\n" + directive_text("watch", [f"highlight: {entries}"])
+    return (
+        f"{_header(puzzle, start)}# {_heading(puzzle)}\n\n{_INTRODUCTIONS[puzzle.topic]}\n\n"
+        f"{work}{_plays(demonstration_of(puzzle))}"
+    )
+
+
+def example_lesson_of(puzzle: Puzzle) -> str:
+    """Return a lesson that builds possible logs.
+
+    It needs a run of its own, because a history before the question would give the answer away.
+    """
+    return (
+        f"{_header(puzzle, ['whiteboard on'])}# How these logs occur\n\n"
+        f"A new run builds the logs of the puzzle:\n\n{_table(puzzle)}\n{_plays(history_of(puzzle))}"
+    )
+
+
+def _header(puzzle: Puzzle, statements: Sequence[str]) -> str:
+    start = indent("\n".join(statements), "  ")
     return (
         f"---\ntitle: Puzzle, level {puzzle.level} of {LEVELS[-1]}\nservers: {len(SERVERS)}\nseed: 1\n"
-        f"cluster: {CLUSTER}\nstart: |\n{start}\n---\n\n# {_heading(puzzle)}\n\n"
-        f"{_INTRODUCTIONS[puzzle.topic]}\n\n{_task(puzzle) if puzzle.topic == LOSE else _question(puzzle)}"
-        + "".join(
-            f"\n{directive_text('play', moves, text)}" for text, moves in demonstration_of(puzzle)
-        )
+        f"cluster: {CLUSTER}\nstart: |\n{start}\n---\n\n"
     )
+
+
+def _plays(scenes: Iterable[PuzzleScene]) -> str:
+    return "".join(f"\n{directive_text('play', moves, text)}" for text, moves in scenes)
 
 
 def puzzle_step(puzzle: Puzzle, title: str, start: str, **settings: str) -> str:

@@ -3,8 +3,12 @@
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from raftviz.core.analysis.position import Logs, has, is_majority, voters_for
+from raftviz.core.analysis.clusters import commands_of
+from raftviz.core.analysis.position import Logs, entries_in, has, is_majority, voters_for
+from raftviz.core.analysis.reigns import Reign
 from raftviz.raft.addresses import name, names
+from raftviz.raft.sentences import enumerated
+from raftviz.system.plurals import counted
 from raftviz.teaching.puzzles.histories import spaced, written_commands
 from raftviz.teaching.puzzles.kinds import SAFE, WINNERS
 from raftviz.teaching.puzzles.puzzle import Puzzle
@@ -27,6 +31,35 @@ def demonstration_of(puzzle: Puzzle) -> Iterator[PuzzleScene]:
         logs = puzzle.position.logs
         if lacking := [server for server in logs if not has(logs[server], logs[puzzle.server])]:
             yield _defeat(logs, lacking)
+
+
+def history_of(puzzle: Puzzle) -> Iterator[PuzzleScene]:
+    """Yield the scenes that build possible logs in a new cluster, one for each leader."""
+    logs: Logs = dict.fromkeys(puzzle.position.logs, ())
+    commands, previous = commands_of(puzzle.position), Reign(0, 0)
+    for reign in puzzle.example:
+        leader, after = name(reign.leader), reign.applied_to(logs)
+        deeds, moves = [], []
+        if reign.leader == previous.leader:
+            deeds.append("restarts")
+            moves += [f"crash {leader}", f"restart {leader}"]
+        if failures := reign.term - previous.term - 1:
+            deeds.append(f"fails in {counted(failures, 'election')}")
+            moves += [f"elect {leader}"] * failures
+        deeds.append(f"wins term {reign.term}")
+        moves.append(_election(reign.leader, logs))
+        if reign.appended:
+            entries = entries_in([after[reign.leader]])[-reign.appended :]
+            written = [commands.get(entry, f"z={len(entry)}") for entry in entries]
+            deeds.append(f"appends {counted(len(written), 'command')}")
+            moves += [f"request {command} to {leader}" for command in written]
+        if reached := [server for server in sorted(reign.copies) if logs[server] != after[server]]:
+            deeds.append(f"copies entries to {names(reached)}")
+            for last in sorted({reign.copies[server] for server in reached}):
+                receivers = spaced(server for server in reached if reign.copies[server] == last)
+                moves.append(f"copy {leader} -> {receivers} up to {last}")
+        yield PuzzleScene(f"{leader} {enumerated(deeds)}.", moves)
+        logs, previous = after, reign
 
 
 def _election(candidate: int, running: Iterable[int]) -> str:

@@ -15,6 +15,7 @@ from raftviz.core.analysis.origin import can_occur
 from raftviz.core.analysis.position import (
     Position,
     Terms,
+    Tile,
     entries_in,
     freshness,
     has,
@@ -37,7 +38,8 @@ class Puzzle:
     """A ``position`` after the ``reigns``, with the ``answer`` in words and its ``reason``.
 
     ``topic`` is an id in ``PUZZLES``. The reason is about the log of ``server``, or about an ``entry``, which
-    the moves of the ``solution`` or the reigns of the ``loss`` remove.
+    the moves of the ``solution`` or the reigns of the ``loss`` remove. Possible logs have an ``example`` of a
+    history, and impossible logs have the ``tiles`` that decide.
     """
 
     topic: str
@@ -52,6 +54,8 @@ class Puzzle:
     entry: Terms = ()
     solution: tuple[str, ...] = ()
     loss: tuple[Reign, ...] = ()
+    example: tuple[Reign, ...] = ()
+    tiles: frozenset[Tile] = frozenset()
 
 
 def drawing_puzzle(
@@ -164,7 +168,14 @@ def _possible_logs(draft: Puzzle, *, is_possible: bool) -> Puzzle | None:
     if origin.is_possible != is_possible:
         return None
     answer = "yes" if is_possible else "no"
-    return attrs.evolve(draft, can_occur=is_possible, answer=answer, reason=str(origin.reason))
+    return attrs.evolve(
+        draft,
+        can_occur=is_possible,
+        answer=answer,
+        reason=str(origin.reason),
+        example=origin.reigns,
+        tiles=origin.tiles,
+    )
 
 
 def _lose_an_entry(draft: Puzzle, entry: Terms) -> Puzzle | None:

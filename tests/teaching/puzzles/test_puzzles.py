@@ -8,7 +8,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.raft.addresses import names
 from raftviz.teaching.lessons.final_test.question import START, lesson_text
 from raftviz.teaching.lessons.parsing.parser import read_lesson
-from raftviz.teaching.lessons.puzzles import puzzle_lesson, puzzle_step
+from raftviz.teaching.lessons.puzzles import example_lesson_of, puzzle_lesson, puzzle_step
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.practice.puzzle_results import used_moves
 from raftviz.teaching.puzzles.histories import shape_of
@@ -61,6 +61,17 @@ class TestOnTheWhiteboard:
     def test_the_solution_loses_the_entry_in_the_given_moves(self, level, number):
         puzzle = draw_puzzle(LOSE, number, level)
         assert used_moves(solved(puzzle_lesson(puzzle)).current) == len(puzzle.solution)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("level", LEVELS)
+def test_the_example_builds_possible_logs(level):
+    puzzles = [draw_puzzle(OCCUR, number, level) for number in range(6)]
+    possible = [puzzle for puzzle in puzzles if puzzle.can_occur]
+    assert possible
+    for puzzle in possible:
+        end, _ = position_at(solved(example_lesson_of(puzzle)).session.moment)
+        assert end.logs == puzzle.position.logs
 
 
 @pytest.mark.slow

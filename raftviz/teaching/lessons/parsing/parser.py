@@ -396,6 +396,12 @@ class _Reader:
         def among(key: str, kind: str, known: Collection[str]) -> tuple[str, ...]:
             return tuple(listed(key, kind, known, lambda name: known_word(name, known)))
 
+        def server_or_entry(text: str) -> str | None:
+            match = re.fullmatch(r"(\S+)( [1-9][0-9]{0,8})?", " ".join(text.split()))
+            if match and (server := known_word(match[1], servers)):
+                return server + (match[2] or "")
+            return None
+
         selected = among("select", "server", servers)
         if len(selected) > 1:
             raise directive.error("“select” must name one server, such as S1", values["select"][1])
@@ -403,7 +409,7 @@ class _Reader:
             directive.line,
             tuple(listed("panels", "panel", PANEL_TITLES, panel_id)),
             self._speed(directive, *values["speed"]) if "speed" in values else None,
-            among("highlight", "server", servers),
+            tuple(listed("highlight", "server", servers, server_or_entry)),
             directive.is_yes(values, "pause", "no"),
             selected,
             "conclusions" in map(keyword, values.get("hide", ("", 0))[0].split(",")),

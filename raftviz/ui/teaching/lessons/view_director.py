@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 
-from raftviz.core.session.selection import PickedServer
+from raftviz.core.session.selection import Picked, PickedEntry, PickedServer
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.ui.base.session.controller import SessionController
 
@@ -19,7 +19,7 @@ class ViewDirector(QObject):
     directed = Signal(object, object)
     """Emitted when a step of a lesson begins.
 
-    The arguments are the ids of the panels to show, and the servers to highlight.
+    The arguments are the ids of the panels to show, and the servers and entries to highlight.
     """
     step_left = Signal()
     """Emitted before another step begins, and before a step begins again."""
@@ -90,5 +90,9 @@ class ViewDirector(QObject):
         selected = [known[word] for word in watch.select if word in known]
         self._withheld = None if unmarked.isdisjoint(named + selected) else (watch, unmarked)
         self._select(next((server for server in selected if server not in unmarked), None))
-        servers = [PickedServer(server) for server in named if server not in unmarked]
-        self.directed.emit(watch.panels, servers)
+        marked: list[Picked] = [PickedServer(server) for server in named if server not in unmarked]
+        for word, _, index in (name.partition(" ") for name in watch.highlight):
+            if index and word in known:
+                term = hosts[known[word]].server.log.term_at(int(index))
+                marked.append(PickedEntry(known[word], int(index), term or 0))
+        self.directed.emit(watch.panels, marked)

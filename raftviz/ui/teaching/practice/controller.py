@@ -8,7 +8,7 @@ from functools import partial
 from PySide6.QtCore import QObject, Signal
 
 from raftviz.teaching.lessons.progress.review_store import Review
-from raftviz.teaching.lessons.puzzles import puzzle_lesson
+from raftviz.teaching.lessons.puzzles import example_lesson_of, puzzle_lesson
 from raftviz.teaching.lessons.rounds import case_lesson, round_lesson
 from raftviz.teaching.lessons.source import GeneratedLesson, LessonText
 from raftviz.teaching.practice.diagnosis import SuspectedRule, review_of
@@ -48,6 +48,8 @@ class PracticeController(QObject):
         self._student = ""
         self._unanswered: Round | Puzzle | None = None
         self._next: Round | Puzzle | None = None
+        self._example = ""
+        """The lesson that shows the answer to the open puzzle, before the next round."""
         self._planned = "", 0
         self._is_waiting = False
         """Whether the next round must open as soon as it is drawn."""
@@ -79,7 +81,7 @@ class PracticeController(QObject):
             topics.insert(_ROUNDS_BEFORE_PUZZLE, min(puzzles, key=seen.__getitem__))
         self.sitting = Sitting(topics, seen, self._context.session.clock)
         self._student = self._recorder.store.student
-        self._unanswered, self._is_waiting = None, True
+        self._unanswered, self._example, self._is_waiting = None, "", True
         self._draw_next()
 
     def show_case(self, suspected: SuspectedRule) -> None:
@@ -97,11 +99,15 @@ class PracticeController(QObject):
     @property
     def button_text(self) -> str:
         """The text of the main button."""
+        if self._example:
+            return "Show how"
         return "Finish" if self.progress == 1 else "Next round"
 
     def go_on(self) -> None:
         """Open the next round as soon as it is drawn. After the last round, end the sitting."""
-        if self.progress == 1:
+        if self._example:
+            self._context.get(DocumentController).keep_before(self._open_example)
+        elif self.progress == 1:
             self._lessons.close()
             self.finished.emit()
         elif self._next is None:
@@ -111,10 +117,17 @@ class PracticeController(QObject):
 
     def _open(self, drawn: Round | Puzzle) -> None:
         text = puzzle_lesson(drawn) if isinstance(drawn, Puzzle) else round_lesson(drawn)
-        self.text = LessonText.read(GeneratedLesson(UNSTORED, lambda: text))
-        self._unanswered, self._lessons.last_series = drawn, self
-        self._lessons.active.start(self.text)
+        self._unanswered = drawn
+        self._start_lesson(text)
         self._draw_next()
+
+    def _open_example(self) -> None:
+        self._start_lesson(self._example)
+
+    def _start_lesson(self, text: str) -> None:
+        self.text = LessonText.read(GeneratedLesson(UNSTORED, lambda: text))
+        self._example, self._lessons.last_series = "", self
+        self._lessons.active.start(self.text)
 
     def _store_answer(self) -> None:
         """Store the first answer to the open round. An answer that the lesson gives counts as a mistake."""
@@ -128,6 +141,7 @@ class PracticeController(QObject):
             else:
                 is_right = answer.is_right and not answer.by_lesson
                 review = Review(drawn.topic, is_right, now_s, number=drawn.number)
+                self._example = example_lesson_of(drawn) if drawn.example else ""
             self._note(review, is_stored=answer.poll is None)
         elif isinstance(drawn, Puzzle) and (step.is_done or run.is_demonstrating):
             is_right = not (run.is_demonstrating or step.is_solved_by_lesson)

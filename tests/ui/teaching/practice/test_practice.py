@@ -134,11 +134,34 @@ def test_a_suspected_rule_leads_to_its_case_which_is_not_stored(person: Person) 
     assert len(reviews.all()) == 2
 
 
+def play_example(person: Person, qtbot: QtBot) -> None:
+    assert main_button(person).text() == "Show how"
+    open_round(person, qtbot, main_button(person))
+    run = person.window.lessons.run
+    assert run.awaits_play
+    run.solve(run.current.step)
+    person.window.lessons.changed.emit()
+
+
+def test_the_answer_marks_the_entries_of_impossible_logs(person: Person, qtbot: QtBot) -> None:
+    def marked() -> set[tuple[int, int]]:
+        return {(entry.server, entry.index) for entry in person.window.stage.logs._highlights[""]}
+
+    lessons = person.window.lessons
+    lessons.progress.store.reviews.add(Review(OCCUR, False, NOW_S, number=1))
+    open_round(person, qtbot, person.home("practice")[f"puzzle/{OCCUR}"])
+    assert not marked()
+    lessons.steps.answer(0)
+    assert marked() == draw_puzzle(OCCUR, 2, 1).tiles != set()
+
+
 def test_puzzles_get_harder_after_two_successes(person: Person, qtbot: QtBot) -> None:
     lessons = person.window.lessons
     open_round(person, qtbot, person.home("practice")[f"puzzle/{OCCUR}"])
     for number in (1, 2):
         lessons.steps.answer(0 if draw_puzzle(OCCUR, number, 1).can_occur else 1)
+        if draw_puzzle(OCCUR, number, 1).can_occur:
+            play_example(person, qtbot)
         open_round(person, qtbot, main_button(person))
     assert lessons.run.lesson.title == "Puzzle, level 2 of 3"
 
