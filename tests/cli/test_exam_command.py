@@ -46,7 +46,7 @@ def test_bad_input_writes_no_file(arguments: str, tmp_path: Path) -> None:
 @pytest.mark.slow
 @pytest.mark.usefixtures("qapp")
 @pytest.mark.parametrize(
-    ("options", "is_new"), [("", True), ("--seed 7", False), ("--seed 7 --edition 3", True)]
+    ("options", "is_new"), [("", True), ("--seed 7", False), ("--seed 7 --edition 4", True)]
 )
 def test_only_a_seed_without_an_edition_gives_the_first_edition(
     options: str, is_new: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -54,4 +54,4 @@ def test_only_a_seed_without_an_edition_gives_the_first_edition(
     monkeypatch.setattr("raftviz.teaching.exams.exam.random_seed", lambda: 7)
     arguments = f"--questions 1 --groups 1 {options}".split()
     result = CliRunner().invoke(exam, [str(tmp_path / "a.pdf"), *arguments])
-    assert f"--groups 1{' --edition 3' * is_new} --seed 7" in result.output
+    assert f"--groups 1{' --edition 4' * is_new} --seed 7" in result.output

@@ -225,8 +225,8 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
         )
         facts.append(
             say(
-                "The cluster has {servers} servers. So far, you have your own <vote>{votes}.",
-                servers=servers,
+                "{size} So far, you have your own <vote>{votes}.",
+                size=_size_text(me, servers),
                 votes=votes,
             )
         )
@@ -237,7 +237,7 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
     if decision.name == d.COMMIT and isinstance(role, Leader):
         facts.append(
             paragraph(
-                say("The cluster has {servers} servers.", servers=servers),
+                _size_text(me, servers),
                 _copies_text(me.id, role),
             )
         )
@@ -254,6 +254,13 @@ def premises(decision: OpenDecision) -> tuple[Phrase, ...]:
         deed = say("decide about the <vote>") if is_vote else "handle the request"
         return (say("You {deed} as Raft does.", deed=deed),)
     return ()
+
+
+def _size_text(me: Server, servers: int) -> Phrase:
+    members = me.log.configuration
+    if members and not members.outgoing and len(members.voters) < servers:
+        return say("The cluster now consists only of {voters}.", voters=mentions(members.voters))
+    return say("The cluster has {servers} servers.", servers=servers)
 
 
 def _last_entry_text(server: Server) -> Phrase:

@@ -20,7 +20,7 @@ QUESTIONS, GROUPS = 3, 2
 MOST_QUESTIONS, MOST_SEED, LONGEST_TITLE = 10, 999_999_999, 120
 _MOST_FOR_A_RULE = 2
 
-NEWEST_EDITION = 3
+NEWEST_EDITION = 4
 """A seed always gives the same questions in an edition, so other questions need another edition."""
 
 QuestionCache = dict[tuple[str, str, int, int], ExamQuestion]

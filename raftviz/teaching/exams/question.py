@@ -19,9 +19,9 @@ from raftviz.teaching.exams.puzzle_part import PuzzlePart, drawing_puzzle_parts
 from raftviz.teaching.exams.question_part import ExamPart, part_of
 from raftviz.teaching.puzzles.kinds import PUZZLES
 from raftviz.teaching.rounds.frozen.drawing import frozen_exam_situations
-from raftviz.teaching.rounds.frozen.replaced_recipes import EARLIER_RECIPES
+from raftviz.teaching.rounds.frozen.replaced_recipes import RECIPES_OF_EXAMS
 from raftviz.teaching.rounds.frozen.round_builder import UnfitError
-from raftviz.teaching.rounds.recipes import RECIPES, RecipeTable
+from raftviz.teaching.rounds.recipes import RecipeTable
 from raftviz.teaching.rounds.situation import Recipe, RoundSituation
 from raftviz.teaching.rounds.topics import TOPICS, QuestionForm
 
@@ -62,7 +62,7 @@ def drawing_question(
     if edition == 1:
         situations = frozen_exam_situations(chance, topic)
     else:
-        situations = _situations(chance, topic, EARLIER_RECIPES if edition == 2 else RECIPES)
+        situations = _situations(chance, topic, RECIPES_OF_EXAMS[edition])
     drawn: list[tuple[ExamPart, ...]] = []
     seen: set[object] = set()
     for group, order in enumerate(_orders(chance)[:groups]):

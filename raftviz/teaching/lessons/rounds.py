@@ -5,7 +5,7 @@ from textwrap import indent
 from raftviz.core.sim.actions.targets import is_of_kind
 from raftviz.core.sim.units import duration_text
 from raftviz.core.sim.whiteboard import MESSAGE_US
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import name, names
 from raftviz.raft.messages import message_name
 from raftviz.teaching.lessons.parsing.directive import directive_text
 from raftviz.teaching.rounds.frozen.round_builder import HALF_WAY_US, TIMING
@@ -41,6 +41,11 @@ def round_step(
     timing = () if drawn.is_on_whiteboard else (*TIMING, f"reseed {drawn.seed} fresh-timers")
     statements = branch, *timing, *drawn.statements
     text = "Make the decision that Raft would make."
+    if members := drawn.decision.server.log.configuration:
+        text = (
+            f"The cluster has been reduced to {names(sorted(members.voters))}. "
+            f"The entries “joint” and “config” record this change. {text}"
+        )
     return (
         f"# {title}\n\n{text}\n\n{directive_text('do', statements)}\n{_question(drawn, **settings)}"
     )

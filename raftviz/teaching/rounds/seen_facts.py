@@ -21,6 +21,8 @@ class SeenFacts:
         self.me = me = decision.server
         self._message = message = decision.flight.message
         self.sender, self.right = decision.flight.source, decision.right
+        if members := me.log.configuration:
+            servers = len(members.voters)
         self.servers, self.majority = servers, servers // 2 + 1
         self.term_gap: int = message.term - me.current_term  # type: ignore[union-attr]
         self.is_from_leader = isinstance(message, AppendEntriesRequest)

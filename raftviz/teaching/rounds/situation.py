@@ -34,12 +34,16 @@ _PARTS = ("me", "a", "b", "c", "d")
 
 @value
 class Recipe:
-    """The ``moves`` before a ``decision`` with the reason ``case``. They work for ``servers`` and for five."""
+    """The ``moves`` before a ``decision`` with the reason ``case``. They work for ``servers`` and for five.
+
+    With ``keeps_size``, a larger cluster first removes its other servers.
+    """
 
     decision: str
     case: Case
     moves: str
     servers: int = 5
+    keeps_size: bool = False
 
 
 class RoundSituation:
@@ -115,7 +119,7 @@ class RoundSituation:
         self._do(acts.Request(f"{self._chance.choice('xy')}={self._values.pop()}", leader))
 
     def _others(self, server: int) -> tuple[int, ...]:
-        return tuple(other for other in sorted(self.world.hosts) if other != server)
+        return tuple(other for other in sorted(self._ids.values()) if other != server)
 
     def _make_past(self, last_leader: int) -> None:
         leaders = [last_leader]
@@ -128,3 +132,15 @@ class RoundSituation:
                 self._do(acts.Copy(leader, self._others(leader)))
                 self._past_entries += 1
         self._do(acts.Copy(last_leader, self._others(last_leader)))
+        if self._recipe.keeps_size and len(self._ids) > self._recipe.servers:
+            self._shrink(last_leader)
+
+    def _shrink(self, leader: int) -> None:
+        removed = [self._ids.pop(part) for part in _PARTS[self._recipe.servers :]]
+        self._do(acts.ChangeMembers(tuple(sorted(self._ids.values())), leader))
+        # The followers receive the joint configuration, the new one, and the commit index.
+        for _ in range(3):
+            self._do(acts.Copy(leader, self._others(leader)))
+        self._past_entries += 2
+        for server in removed:
+            self._do(acts.Crash(server))

@@ -25,12 +25,14 @@ each_rule = pytest.mark.parametrize("rule", RULES.values(), ids=RULES)
 round_of = cache(draw_round)
 
 RARE_RULES = (
+    WrongRule("terms", "only-previous-term-is-stale", "", lambda seen: seen.term_gap != -1),
     WrongRule("terms", "candidates-reject", "", lambda seen: seen.right and not (seen.is_from_leader and seen.votes)),
     WrongRule("one-vote", "only-followers", "", lambda seen: seen.right and not seen.votes),
     WrongRule("majority", "three-votes", "", lambda seen: len(seen.votes) >= 3),
     WrongRule("leader-commit", "all-confirmed", "", lambda seen: seen.stored_on(2) * (seen.right > seen.me.commit_index)),
     WrongRule("follower-commit", "one-entry", "", lambda seen: min(seen.right, seen.me.commit_index + 1)),
     WrongRule("saving", "vote-not-saved", "", lambda seen: seen.term_gap > 0 or seen.gains_entries),
+    WrongRule("saving", "repeated-entries", "", lambda seen: seen.right or (seen.is_from_leader and bool(seen.append.entries))),
 )  # fmt: skip
 """Wrong rules that the map does not name."""
 
@@ -58,8 +60,18 @@ def test_a_wrong_rule_fails_a_fifth_of_the_rounds(rule: WrongRule, servers: int)
 
 
 @pytest.mark.parametrize("rule", RARE_RULES, ids=lambda rule: rule.id)
-def test_a_rare_wrong_rule_fails_a_fifth_of_the_rounds(rule: WrongRule) -> None:
-    test_a_wrong_rule_fails_a_fifth_of_the_rounds(rule, 0)
+@pytest.mark.parametrize("servers", [0, 5], ids=["practice", "tests"])
+def test_a_rare_wrong_rule_fails_a_fifth_of_the_rounds(rule: WrongRule, servers: int) -> None:
+    test_a_wrong_rule_fails_a_fifth_of_the_rounds(rule, servers)
+
+
+@pytest.mark.parametrize("rule", [
+    WrongRule("terms", "old-candidates", "", lambda seen: seen.right or seen.is_from_candidate),
+    WrongRule("step-down", "for-any-rejection", "", lambda seen: seen.right or seen.is_response),
+], ids=lambda rule: rule.id)  # fmt: skip
+def test_a_rule_about_a_sixth_case_fails_in_each_lap(rule: WrongRule) -> None:
+    """These topics have six cases that exclude each other, so not each of them can have a fifth of the rounds."""
+    assert not all(by_rule(rule, number).is_right for number in range(len(RECIPES[rule.topic])))
 
 
 def test_the_shown_case_refutes_the_rule_whatever_number_was_stored() -> None:

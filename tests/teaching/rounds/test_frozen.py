@@ -6,8 +6,7 @@ import pytest
 
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam
 from raftviz.teaching.rounds.frozen.drawing import draw_frozen_round
-from raftviz.teaching.rounds.frozen.replaced_recipes import EARLIER_RECIPES
-from raftviz.teaching.rounds.recipes import RECIPES
+from raftviz.teaching.rounds.frozen.replaced_recipes import RECIPES_OF_TESTS
 from raftviz.teaching.rounds.round import draw_round
 from tests.teaching.rounds.campaign import check_round
 
@@ -51,16 +50,19 @@ def test_an_exam_with_a_seed_stays_the_same(topic: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("table", "hashed"), [(EARLIER_RECIPES, "0c8080a3c858"), (RECIPES, "070b7212fba4")]
+    ("edition", "hashed"), [(3, "0c8080a3c858"), (4, "070b7212fba4"), (5, "9af567ba8307")]
 )
-def test_the_rounds_of_tests_of_editions_3_and_4_stay_the_same(table, hashed: str) -> None:
+def test_the_rounds_of_tests_of_later_editions_stay_the_same(edition: int, hashed: str) -> None:
+    table = RECIPES_OF_TESTS[edition]
     scenarios = (
         draw_round(topic, number, 5, table).scenario for topic in HASHES for number in range(10)
     )
     assert hash_of("".join(scenarios)) == hashed
 
 
-@pytest.mark.parametrize(("edition", "hashed"), [(2, "63e753900378"), (3, "8921fad47c74")])
+@pytest.mark.parametrize(
+    ("edition", "hashed"), [(2, "63e753900378"), (3, "8921fad47c74"), (4, "2c9d30c23bd3")]
+)
 def test_the_exams_of_later_editions_stay_the_same(edition: int, hashed: str) -> None:
     exams = (draw_exam(ExamChoices((topic,), 1, 2, seed=5, edition=edition)) for topic in HASHES)
     facts = [

@@ -98,3 +98,8 @@ def test_a_candidate_knows_which_servers_have_refused() -> None:
     decision = RoundSituation(recipes.RECIPES["majority"][2], Random(1)).decision
     named = {server for fact in decision_text.known_facts(decision, 5) for server in fact.servers}
     assert named > decision.server.role.refused > set()
+
+
+def test_a_candidate_knows_that_its_cluster_has_shrunk() -> None:
+    decision = RoundSituation(recipes.RECIPES["majority"][1], Random(1), 5).decision
+    assert "consists only of" in str(decision_text.known_facts(decision, 5)[1])

@@ -35,8 +35,7 @@ from raftviz.teaching.lessons.final_test.question import (
 from raftviz.teaching.puzzles.kinds import LEVELS, LOSE, OCCUR, PUZZLES, SAFE, WINNERS
 from raftviz.teaching.puzzles.puzzle import draw_puzzle
 from raftviz.teaching.rounds.frozen.drawing import draw_frozen_round
-from raftviz.teaching.rounds.frozen.replaced_recipes import EARLIER_RECIPES
-from raftviz.teaching.rounds.recipes import RECIPES
+from raftviz.teaching.rounds.frozen.replaced_recipes import RECIPES_OF_TESTS
 from raftviz.teaching.rounds.round import Round, draw_round
 from raftviz.tools.search.random.random_user import RandomSource
 
@@ -519,7 +518,7 @@ _KINDS_OF_EDITIONS: dict[int, dict[str, tuple[_Kind, ...]]] = {
         ),
     },
 }
-_KINDS_OF_EDITIONS[3] = _KINDS_OF_EDITIONS[4] = {
+_KINDS_OF_EDITIONS[3] = _KINDS_OF_EDITIONS[4] = _KINDS_OF_EDITIONS[5] = {
     **_KINDS_OF_EDITIONS[2],
     "replication": (
         deleted_entries, "consistency", remaining_crashes, "conflicts", WINNERS, "up-to-date", partition,
@@ -610,9 +609,7 @@ def _round(number: int, topic: str, draw: int) -> Round:
     chosen = selection_of(number)
     if chosen.has_frozen_rounds:
         return draw_frozen_round(topic, draw, len(SERVERS))
-    return draw_round(
-        topic, draw, len(SERVERS), EARLIER_RECIPES if chosen.edition == 3 else RECIPES
-    )
+    return draw_round(topic, draw, len(SERVERS), RECIPES_OF_TESTS[chosen.edition])
 
 
 def _drafts(number: int, place: int) -> Iterator[_Question]:

@@ -18,7 +18,7 @@ MAX_NUMBER = 29_999
 """The highest number of a final test. The number determines the questions of the test."""
 
 NEW_TESTS = range(20_000, MAX_NUMBER + 1)
-"""The numbers of the final tests of editions 3 and 4."""
+"""The numbers of the final tests from edition 3 on."""
 
 WITH_ROUNDS = range(10_000, NEW_TESTS.start)
 """The numbers of the final tests of edition 1 in which the student makes some decisions as a server."""
@@ -37,10 +37,10 @@ TOPIC_NAMES = ("elections", "terms", "replication", "commit", "persistence")
 MINUTES = 20
 """The time in minutes that students need for a final test."""
 
-EDITIONS = (1, 2, 3, 4)
+EDITIONS = (1, 2, 3, 4, 5)
 """In edition 2, the questions on elections that need lessons about the log belong to the topic “replication”.
 
-Edition 3 has the rounds on the whiteboard, and puzzles. Edition 4 replaces some rounds, but none of the final test.
+Edition 3 has the rounds on the whiteboard, and puzzles. Later editions replace some rounds, but none of the final test.
 """
 
 _DRAWS, _SETS_OF_TOPICS = 20_000, 32
@@ -74,7 +74,7 @@ class Selection:
         """The numbers of the tests with this selection."""
         if self == Selection():
             return WITH_ROUNDS
-        if self in (Selection(edition=3), Selection(edition=4)):
+        if self == Selection(edition=self.edition) and not self.has_frozen_rounds:
             return NEW_TESTS
         topics = sum(1 << TOPIC_NAMES.index(name) for name in self.topics)
         first = ((2 * self.questions + self.is_practice) * _SETS_OF_TOPICS + topics) * _DRAWS

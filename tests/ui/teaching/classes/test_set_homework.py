@@ -130,7 +130,7 @@ def test_a_test_gets_the_chosen_topics_and_shows_their_questions(dialog, qtbot) 
     qtbot.waitUntil(lambda: quiz.preview.toHtml().count("<img") == 2, timeout=60_000)
     quiz.accept()
     assert [(slide.activity, slide.points) for slide in dialog.slides] == [
-        ("test:practice?topics=commit&questions=2&edition=4", 2)
+        ("test:practice?topics=commit&questions=2&edition=5", 2)
     ]
 
 
@@ -220,7 +220,7 @@ def test_the_error_of_a_question_is_in_sight_on_a_low_screen(dialog, qtbot) -> N
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("questions", "end"), [(2, "questions=2"), (3, "questions=3&edition=4")])
+@pytest.mark.parametrize(("questions", "end"), [(2, "questions=2"), (3, "questions=3&edition=5")])
 def test_only_changed_rounds_get_the_current_edition(dialog, questions, end) -> None:
     saved = []
     stored = quiz_slide(Selection(("elections",), 2, is_practice=True))
