@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from raftviz.core.explain.field_text import log_size
 from raftviz.core.explain.guarantees import guarantees_hold
 from raftviz.core.session.milestones import Milestone, MilestoneKind
-from raftviz.core.session.split_vote import split_votes
 from raftviz.core.sim.actions.servers import unsaved_state_text
 from raftviz.core.sim.actions.types import Wipe
 from raftviz.core.sim.clients import client as clients
@@ -15,6 +14,7 @@ from raftviz.core.sim.fault_reasons import DECIDED, RESTART
 from raftviz.core.sim.history import Moment, Part
 from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
+from raftviz.core.sim.split_vote import split_votes
 from raftviz.core.sim.units import US_PER_MS, ms_words
 from raftviz.raft import reasons as why
 from raftviz.raft.log import Entry

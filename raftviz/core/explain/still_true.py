@@ -1,9 +1,9 @@
 """Decide whether a sentence about an earlier event still describes the displayed state."""
 
 from raftviz.core.session.milestones import Milestone, MilestoneKind
-from raftviz.core.session.split_vote import split_votes
 from raftviz.core.sim.history import NETWORK, Moment
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft.sentences import Phrase
 
 _COUNTING_COPIES = (MilestoneKind.FIRST_COPY, MilestoneKind.COPY, MilestoneKind.MAJORITY)

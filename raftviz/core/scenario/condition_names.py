@@ -16,6 +16,7 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.branch_statistics import BranchStatisticsCache
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.members import members_of
+from raftviz.core.sim.split_vote import split_votes
 from raftviz.core.sim.state_view import Evaluate, StateView, Value
 from raftviz.core.sim.units import in_ms
 from raftviz.raft.quorum import Configuration, majority
@@ -184,6 +185,11 @@ NAMES: dict[str, Name] = {
         lambda cache, scene: cache.statistics(scene).count_split_votes(scene),
         "the number of split votes in a row; in a lesson, since the step began",
         needs_cache=True,
+    ),
+    "vote_is_split": Name(
+        lambda scene: bool(split_votes(scene.history, *scene.place)),
+        "whether the vote is split now; unlike split_votes, it expects no vote from a crashed or cut-off server",
+        SWITCH,
     ),
     "leaderless": Name(
         lambda cache, scene: cache.statistics(scene).leaderless_ms(scene),

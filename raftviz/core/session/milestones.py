@@ -8,13 +8,13 @@ Most milestones are read from the state before and after an event, because recor
 from enum import Enum, IntEnum, auto
 
 from raftviz.core.session.own_commands import own_request, request_of
-from raftviz.core.session.split_vote import split_votes
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.clients.client import OLD_ANSWER, SKIP, Client
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.server_settings import settings_of
+from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry

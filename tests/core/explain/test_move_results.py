@@ -16,6 +16,10 @@ from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, FIGURE_8_D, WRITTE
             "elect S1 with S2 S3; elect S5 with S1 S2 S3",
             "S5 cannot win term 1, because S1, S2 and S3 had already",
         ),
+        (
+            "crash S3; elect S1 with S2; elect S4 with S1 S2 S5",
+            "S4 cannot win term 1 without S3, because S1 and S2 had already",
+        ),
         ("crash S2; crash S3; crash S4; elect S1", "cannot reach a majority"),
         (
             f"{COMMITTED}; elect S5; elect S5 with S1 S2 S3",

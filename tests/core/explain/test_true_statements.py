@@ -8,7 +8,7 @@ import pytest
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.selection import PickedEntry
-from raftviz.core.session.split_vote import split_votes
+from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft.extensions.reasons import REFUSE_PRE_VOTE_LOG
 from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND
 from raftviz.ui.stage.model.state import stage_state

@@ -34,6 +34,13 @@ SPLIT = "timeout S1\ntimeout S2\ntimeout S3\nrun 100ms\n"
 
 
 class TestSplitVotes:
+    @pytest.mark.parametrize(("fault", "is_split"), [("", False), ("crash S3", True)])
+    def test_only_vote_is_split_leaves_out_a_crashed_voter(
+        self, fault: str, is_split: bool
+    ) -> None:
+        world = played(f"whiteboard on\n{fault}\nelect S1 with S2\nelect S4 with S5", "cluster 5")
+        assert (asked(world, "vote_is_split"), asked(world, "split_votes")) == (is_split, 0)
+
     def test_an_election_that_a_candidate_can_still_win_is_not_split(self) -> None:
         assert asked(played("timeout S1\ntimeout S2"), "split_votes") == 0
 

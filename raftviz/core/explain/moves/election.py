@@ -139,6 +139,18 @@ def _has_votes_left(moment: Moment, candidate: Server) -> bool:
     return is_quorum(voters, moment.history.settings.cluster.configuration_of(candidate))
 
 
+def absent_voters(moment: Moment, election: ShownElection) -> list[int]:
+    """Return the crashed or unreachable servers whose votes would still give the candidate a majority."""
+    candidate = moment.state.hosts[election.candidate].server
+    if not isinstance(candidate.role, Candidate):
+        return []
+    members = moment.history.settings.cluster.configuration_of(candidate)
+    present = {*candidate.role.granted, *election.unasked}
+    refusing = {voter for voter, answer in election.answers.items() if not answer.is_granted}
+    absent = sorted(filter(members.has_vote, moment.state.hosts.keys() - present - refusing))
+    return absent if is_quorum({*present, *absent}, members) else []
+
+
 def _election_of(record: Record) -> tuple[int, int] | None:
     """If an event is part of an election, return the candidate and the term."""
     event, before, after = record.event, record.before, record.after

@@ -3,7 +3,12 @@
 from collections.abc import Iterator
 
 from raftviz.core.explain.milestone_text import entries_words
-from raftviz.core.explain.moves.election import Prospect, ShownElection, shown_election
+from raftviz.core.explain.moves.election import (
+    Prospect,
+    ShownElection,
+    absent_voters,
+    shown_election,
+)
 from raftviz.core.session.milestones import deleted_entries
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.actions import types as acts
@@ -173,6 +178,8 @@ class _MoveTeller:
         refusing = [voter for voter, answer in answers.items() if not answer.is_granted]
         better = [voter for voter in refusing if answers[voter].has_better_log]
         spent = [voter for voter in refusing if answers[voter].other_vote]
+        absent = absent_voters(self._moment, election)
+        cannot_win = "{me} cannot win <term> {term}" + (" without {absent}" if absent else "")
         if not isinstance(server.role, Candidate):
             template = "{me} gave up its <election>, because it learned of the higher <term> {now}."
         elif election.prospect is Prospect.OPEN and not answers:
@@ -183,11 +190,9 @@ class _MoveTeller:
         elif election.prospect is Prospect.OPEN:
             template = "{me} has {votes}[ in <term> {term}], and needs {needed}."
         elif election.prospect is Prospect.NEXT_TERM and spent:
-            template = (
-                "{me} cannot win <term> {term}, because {spent} had already <voted> in this term."
-            )
+            template = cannot_win + ", because {spent} had already <voted> in this term."
         elif election.prospect is Prospect.NEXT_TERM:
-            template = "{me} cannot win <term> {term}, because {refusing} refused."
+            template = cannot_win + ", because {refusing} refused."
         elif election.prospect is Prospect.LOG_BEHIND:
             template = "{me} cannot win, because its log is less up-to-date than that of {better}."
         elif better:
@@ -208,6 +213,7 @@ class _MoveTeller:
             needed=majority_text(self._members_of(server)),
             refusing=self._naming.mentions(refusing),
             better=self._naming.mentions(better),
+            absent=self._naming.mentions(absent),
             spent=self._naming.mentions(spent),
         )
 
