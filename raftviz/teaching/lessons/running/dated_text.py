@@ -4,13 +4,25 @@ raftviz cannot know what a sentence claims, and a paragraph can also contain wha
 paragraph stays, below a caption that says which cluster it describes.
 """
 
+import re
 from collections.abc import Callable, Sequence
 
 from raftviz.teaching.lessons.blocks import Prose
+from raftviz.teaching.lessons.running.explanations import COMMAND, INDEX, SERVER, TERM
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 
 EARLIER = "Before you acted"
 OTHER_WAY = "In the lesson's solution"
+
+_SETUP = re.compile(
+    r"\b\d+ ?(?:ms|seconds)\b|\b(?:this cluster|the cluster (?:has|is))\b", re.IGNORECASE
+)
+"""A duration or a statement about the whole cluster, which an action can change, too."""
+
+
+def describes_position(text: str) -> bool:
+    """Return whether an author's text names a server, term, index or command."""
+    return any(pattern.search(text) for pattern in (SERVER, TERM, INDEX, COMMAND))
 
 
 def prose_captions(
@@ -26,7 +38,8 @@ def prose_captions(
         elif at in step.answers:
             appeared = max(appeared, step.answers[at].count)
         elif isinstance(block, Prose) and max(actions) >= appeared:
-            captions[at] = EARLIER
+            if describes_position(block.text) or _SETUP.search(block.text):
+                captions[at] = EARLIER
         elif isinstance(block, Prose) and not fits_result(block.text):
             captions[at] = OTHER_WAY
     return captions

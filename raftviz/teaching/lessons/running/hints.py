@@ -7,7 +7,7 @@ import attrs
 from raftviz.core.scenario.action_grammar import act_phrase
 from raftviz.core.sim.actions.types import Action
 from raftviz.raft.addresses import Naming
-from raftviz.teaching.lessons.running.explanations import COMMAND, INDEX, SERVER, TERM
+from raftviz.teaching.lessons.running.dated_text import describes_position
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.running.ways import NextMove
 
@@ -26,7 +26,7 @@ def written_hints(step: StepProgress, *, has_acted: bool) -> list[OfferedHint]:
     """Return the author's hints, which know nothing of the student's actions."""
     hints = []
     for level, hint in enumerate(step.step.hints, 1):
-        is_dated = has_acted and _describes_position(hint.text)
+        is_dated = has_acted and describes_position(hint.text)
         title = "Hint for the start of this step" if is_dated else "Hint"
         hints.append(OfferedHint(level, title, hint.text, is_markdown=True))
     return hints
@@ -47,7 +47,7 @@ def whiteboard_hints(
     hints = written_hints(step, has_acted=False)
     last_idea = max(1, len(hints))
     if has_acted:
-        hints = [hint for hint in hints[:1] if next_move and not _describes_position(hint.text)]
+        hints = [hint for hint in hints[:1] if next_move and not describes_position(hint.text)]
     if next_move and not hints:
         hints.append(OfferedHint(1, "Hint", next_move.idea))
     if next_move and names_move:
@@ -61,7 +61,3 @@ def open_hint(step: StepProgress, offered: list[OfferedHint]) -> OfferedHint | N
     if hint is not None:
         step.hints = hint.level
     return hint
-
-
-def _describes_position(text: str) -> bool:
-    return any(pattern.search(text) for pattern in (SERVER, TERM, INDEX, COMMAND))

@@ -188,6 +188,14 @@ def test_a_move_dates_the_text_before_the_task() -> None:
     assert after(Copy(1, (2,))).prose_captions == {0: EARLIER}
 
 
+@pytest.mark.parametrize(
+    ("prose", "captions"), [("Raft can lose entries.", {}), ("A message needs 2 ms.", {0: EARLIER})]
+)
+def test_a_move_dates_settings_but_no_general_text(prose: str, captions: dict[int, str]) -> None:
+    text = LOSE.replace("Only S1 has x=1.", prose)
+    assert after(Copy(1, (2,)), text=text).prose_captions == captions
+
+
 def test_a_result_that_names_another_winner_is_marked() -> None:
     assert OTHER_WAY in after(Elect(3, (4, 5))).prose_captions.values()
     assert OTHER_WAY not in after(Elect(2, (4, 5))).prose_captions.values()
