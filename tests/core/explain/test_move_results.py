@@ -3,6 +3,7 @@
 import pytest
 
 from raftviz.core.explain.receipts import receipt_words, receipts_at
+from raftviz.core.sim.secrecy import Secrecy
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, FIGURE_8_D, WRITTEN, board, sentence
 
 
@@ -43,6 +44,12 @@ from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, FIGURE_8_D, WRITTE
 )
 def test_a_move_rests_on_its_most_important_result(moves, words):
     assert words in sentence(board(moves))
+
+
+def test_a_whiteboard_without_buttons_invites_no_move():
+    session = board("elect S1")
+    session.spoilers.of_lesson = lambda: Secrecy(hides_moves=True)
+    assert sentence(session).endswith("for their votes in term 1.")
 
 
 def test_a_violation_matters_more_than_the_commit():

@@ -127,6 +127,8 @@ class _MoveTeller:
         count = len(self._moment.state.flights)
         if not count:
             return ""
+        if self._moment.secrecy.hides_moves:
+            return f"The network delays {counted(count, 'message')}."
         waits = "waits until you deliver it" if count == 1 else "wait until you deliver them"
         return f"{counted(count, 'message')} in flight {waits}."
 
@@ -183,10 +185,9 @@ class _MoveTeller:
         if not isinstance(server.role, Candidate):
             template = "{me} gave up its <election>, because it learned of the higher <term> {now}."
         elif election.prospect is Prospect.OPEN and not answers:
-            template = (
-                "{me} timed out, and asks all servers for their <votes>[ in <term> {term}]. "
-                "You are the network: which servers does its request reach?"
-            )
+            template = "{me} timed out, and asks all servers for their <votes>[ in <term> {term}]."
+            if not self._moment.secrecy.hides_moves:
+                template += " You are the network: which servers does its request reach?"
         elif election.prospect is Prospect.OPEN:
             template = "{me} has {votes}[ in <term> {term}], and needs {needed}."
         elif election.prospect is Prospect.NEXT_TERM and spent:
@@ -353,6 +354,9 @@ class _MoveTeller:
             if isinstance(event, Lost):
                 flight = event.flight
                 template = "The message from {source} was lost, so {target} learns nothing from it."
+            elif held and self._moment.secrecy.hides_moves:
+                flight = held[0]
+                template = "The network delays the message from {source} to {target}."
             elif held:
                 flight = held[0]
                 template = "The message from {source} to {target} waits until you deliver it."

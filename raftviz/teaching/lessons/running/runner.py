@@ -103,9 +103,10 @@ class LessonRun:
         step = self.current
         waits = step.action_to_play or (step.question and not step.question.about_bug)
         only_decides = step.decided_count and not step.step.tasks
-        needs_no_moves = (waits or only_decides) and not self.reveals.plays_action
+        plays = self.reveals.plays_action
+        needs_no_moves = waits or only_decides or plays
         if needs_no_moves and session.is_on_whiteboard and not self.is_slide:
-            return attrs.evolve(secrecy, hides_moves=True)
+            return attrs.evolve(secrecy, hides_moves=True, offers_skip=plays)
         return secrecy
 
     @property

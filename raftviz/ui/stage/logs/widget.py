@@ -299,7 +299,8 @@ class LogsView(PaintedArea):
         self._grid, self.moves.offers = grid, None
         has_servers = isinstance(table, WhiteboardTable)
         self.answers.kinds = (PickedEntry, PickedServer) if has_servers else (PickedEntry,)
-        is_free = state and not (self._only_answers or state.moment.secrecy.hides_moves)
+        secrecy = state.moment.secrecy if state and not self._only_answers else None
+        is_free = secrecy and (secrecy.offers_skip or not secrecy.hides_moves)
         if state and has_buttons and isinstance(table, WhiteboardTable) and is_free:
             self.moves.offers = self._offers(state, table, grid, self._selected)
         self._place_button()

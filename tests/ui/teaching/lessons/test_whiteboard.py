@@ -68,6 +68,16 @@ def test_moves_are_offered_unless_the_lesson_waits(person, step, name, has_moves
     assert any(view.moves.offers is not None for view in views) == has_moves
 
 
+def whiteboard(person):
+    return next(view for view in person.window.findChildren(LogsView) if view.isVisible())
+
+
+def test_only_skip_is_offered_while_a_history_plays(person):
+    panel(person).buttons.on.click()
+    person.wait(0.5, frames=5)
+    assert [offer.place for offer in whiteboard(person).moves.offers.all] == ["skip"]
+
+
 def test_a_history_leads_to_its_decision_without_another_click(person):
     play_until(person, 4, "play-1")
     assert person.window.lessons.run.shown_decision is not None

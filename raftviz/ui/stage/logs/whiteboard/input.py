@@ -214,6 +214,8 @@ class WhiteboardInput(QObject):
         server = self._server_at(at)
         if type(self.offers) is not MoveOffers or at is None or not server:
             return None
+        if self.offers.state.moment.secrecy.hides_moves:
+            return None
         index = self.offers.grid.index_at(at.x())
         log = self.offers.state.cluster.hosts[server].server.log
         return (server, index) if log.snapshot_index < index <= log.last_index else None

@@ -73,7 +73,8 @@ class MoveOffers:
         self._leaders = sorted(leaders, key=lambda leader: leader != selected)
         self._plus = CapsuleLook(("+",), "offer", round(1.3 * grid.shape.size), is_dashed=True)
         self._rests = rests(state.moment)
-        self.all = [offer for at in grid.places.visible for offer in self._of_row(at)]
+        rows = () if state.moment.secrecy.hides_moves else grid.places.visible
+        self.all = [offer for at in rows for offer in self._of_row(at)]
         if not self._rests:
             wide = layout.BUTTONS[1] * self._size
             box = receipts_line(grid)._replace(x=grid.room.width - wide - 8, w=wide)
