@@ -7,6 +7,8 @@ import attrs
 from raftviz.core.scenario.action_grammar import act_phrase
 from raftviz.core.sim.actions.types import Action
 from raftviz.raft.addresses import Naming
+from raftviz.teaching.lessons.blocks import Task, WritingTask
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.dated_text import describes_position
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.running.ways import NextMove
@@ -20,6 +22,13 @@ class OfferedHint:
     title: str
     text: str
     is_markdown: bool = False
+
+
+def needs_hints(step: StepProgress) -> bool:
+    """Return whether a task or question is left. An optional rule can still be written after the step."""
+    remaining = step.step.blocks[step.block_index :]
+    has_work = any(isinstance(block, Task | Question) for block in remaining)
+    return has_work or bool(step.step.all(WritingTask))
 
 
 def written_hints(step: StepProgress, *, has_acted: bool) -> list[OfferedHint]:

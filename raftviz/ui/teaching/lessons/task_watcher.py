@@ -80,7 +80,7 @@ class TaskWatcher(QObject):
         from raftviz.teaching.lessons.running import hints  # noqa: PLC0415 - slow to import
 
         run = self._active.run
-        if run is None:
+        if run is None or not hints.needs_hints(run.current):
             return []
         step = run.current
         has_acted = bool(run.look_ahead.actions(step.student_start, run.reveals.present))

@@ -78,6 +78,16 @@ def test_only_skip_is_offered_while_a_history_plays(person):
     assert [offer.place for offer in whiteboard(person).moves.offers.all] == ["skip"]
 
 
+def test_a_finished_task_has_no_hints_when_the_clock_runs_again(person, tmp_path):
+    lessons, path = person.window.lessons, tmp_path / "clock.md"
+    text = PATH.read_text(encoding="utf-8").partition("# Prediction")[0]
+    path.write_text(text + "```{do}\nwhiteboard off\n```\n", encoding="utf-8")
+    lessons.load(str(path))
+    assert lessons.tasks.hints
+    lessons.run.solve(lessons.run.current.step)
+    assert lessons.tasks.hints == []
+
+
 def test_a_history_leads_to_its_decision_without_another_click(person):
     play_until(person, 4, "play-1")
     assert person.window.lessons.run.shown_decision is not None
