@@ -1,13 +1,17 @@
 """Base class of widgets that paint their contents in a scroll area."""
 
 from PySide6.QtCore import QEvent, QPoint, QPointF, QRectF, QSize, Qt, Signal
-from PySide6.QtGui import QColor, QContextMenuEvent, QFocusEvent, QPainter, QPaintEvent
+from PySide6.QtGui import QColor, QContextMenuEvent, QFocusEvent, QKeyEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QAbstractScrollArea, QScrollBar
 
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import pen
 from raftviz.ui.base.theme.theme import LIGHT, Theme
+
+_Reason, _Key = Qt.FocusReason, Qt.Key
+_BY_KEYS = (_Reason.TabFocusReason, _Reason.BacktabFocusReason, _Reason.ShortcutFocusReason)
+_NAVIGATION = (_Key.Key_Tab, _Key.Key_Backtab, _Key.Key_Up, _Key.Key_Down)
 
 
 class PaintedArea(QAbstractScrollArea):
@@ -28,6 +32,7 @@ class PaintedArea(QAbstractScrollArea):
     def __init__(self) -> None:
         super().__init__()
         self._theme = LIGHT
+        self._uses_keys = True
         self.setFrameShape(QAbstractScrollArea.Shape.NoFrame)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.viewport().setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
@@ -89,7 +94,7 @@ class PaintedArea(QAbstractScrollArea):
             if not self.PAINTS_BACKGROUND:
                 painter.fillRect(area, QColor(self._theme.surface))
             self._paint(painter, area)
-            if self.hasFocus():
+            if self._uses_keys and self.hasFocus():
                 painter.setPen(pen(self._theme.accent, 2.0))
                 painter.setBrush(Qt.BrushStyle.NoBrush)
                 painter.drawRect(area.adjusted(1, 1, -1, -1))
@@ -99,9 +104,22 @@ class PaintedArea(QAbstractScrollArea):
         """Paint everything again, because some parts of the contents do not scroll."""
         self.viewport().update()
 
+    def note_input(self, *, by_keys: bool) -> None:
+        """Show the focus frame only to those who navigate with the keyboard."""
+        self._uses_keys = by_keys
+        self.viewport().update()
+
+    @guarded
+    def keyReleaseEvent(self, event: QKeyEvent) -> None:
+        super().keyReleaseEvent(event)
+        if event.key() in _NAVIGATION:
+            self.note_input(by_keys=True)
+
     @guarded
     def focusInEvent(self, event: QFocusEvent) -> None:
         super().focusInEvent(event)
+        if event.reason() in (*_BY_KEYS, _Reason.MouseFocusReason):
+            self._uses_keys = event.reason() in _BY_KEYS
         self.viewport().update()
 
     @guarded
@@ -111,6 +129,8 @@ class PaintedArea(QAbstractScrollArea):
 
     @guarded(default=False)
     def viewportEvent(self, event: QEvent) -> bool:
+        if event.type() == QEvent.Type.MouseButtonPress:
+            self.note_input(by_keys=False)
         return show_tooltip(self, event, self.words_at) or super().viewportEvent(event)
 
 

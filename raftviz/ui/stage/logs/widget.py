@@ -75,6 +75,7 @@ class LogsView(PaintedArea):
         self.offers_moves = False
         """Whether a whiteboard has buttons. Connect the signals of ``moves``, too."""
         self._offers = MoveOffers
+        self._uses_keys = False  # Lessons give the focus to the whiteboard without any input.
         self._solved: tuple[PositionAnswers, Moment] | None = None
         self._style = Style.of(self._theme, self.font())
         self._renderer = LogsRenderer(self._style)

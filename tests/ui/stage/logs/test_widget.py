@@ -199,7 +199,7 @@ def test_the_theme_sets_the_background_color(view: LogsView, theme: Theme) -> No
 def test_the_focus_is_visible(qtbot: QtBot, view: LogsView) -> None:
     view.clearFocus()
     without = view.grab().toImage()
-    view.setFocus()
+    view.setFocus(Qt.FocusReason.TabFocusReason)
     view.activateWindow()
     qtbot.waitUntil(view.hasFocus)
 

@@ -1,6 +1,7 @@
 """A lesson on the whiteboard in the window."""
 
 import pytest
+from PySide6.QtCore import Qt
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
@@ -86,6 +87,18 @@ def test_a_finished_task_has_no_hints_when_the_clock_runs_again(person, tmp_path
     assert lessons.tasks.hints
     lessons.run.solve(lessons.run.current.step)
     assert lessons.tasks.hints == []
+
+
+@pytest.mark.parametrize(
+    ("reason", "has_frame"),
+    [(Qt.FocusReason.MouseFocusReason, False), (Qt.FocusReason.TabFocusReason, True)],
+)
+def test_only_the_keyboard_shows_the_focus_frame(person, reason, has_frame):
+    view = whiteboard(person)
+    view.clearFocus()
+    plain = view.grab().toImage()
+    view.setFocus(reason)
+    assert (view.grab().toImage() != plain) == has_frame
 
 
 def test_a_history_leads_to_its_decision_without_another_click(person):

@@ -6,7 +6,7 @@ from functools import partial
 import attrs
 from PySide6.QtCore import QEvent, QObject, QPoint, QPointF, Qt, Signal
 from PySide6.QtGui import QAccessible, QKeyEvent, QMouseEvent, QRegularExpressionValidator
-from PySide6.QtWidgets import QAbstractScrollArea, QApplication
+from PySide6.QtWidgets import QApplication
 
 from raftviz.core.analysis.position_edits import PositionEdit
 from raftviz.core.analysis.position_text import HIGHEST_TERM
@@ -16,6 +16,7 @@ from raftviz.ui.base.qt.hover import show_clickable
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.inline_editor import KeyField
+from raftviz.ui.base.widgets.painted_area import PaintedArea
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.whiteboard.menu import move_words, moves_menu
 from raftviz.ui.stage.logs.whiteboard.offers import BoardCommand, MoveOffer, MoveOffers
@@ -33,7 +34,7 @@ class WhiteboardInput(QObject):
     skip_wanted = Signal()
     """Emitted when the user wants to see the end of the running move."""
 
-    def __init__(self, view: QAbstractScrollArea, repaint: Callable[[], None]) -> None:
+    def __init__(self, view: PaintedArea, repaint: Callable[[], None]) -> None:
         super().__init__(view)
         self._view, self._repaint = view, repaint
         self.offers: MoveOffers | None = None
@@ -191,6 +192,7 @@ class WhiteboardInput(QObject):
             self._release(at)
             return True
         self._pressed, self._focused = at, None
+        self._view.note_input(by_keys=False)
         return offer is not None
 
     def _release(self, at: QPointF) -> None:
