@@ -34,7 +34,7 @@ def answer_ring(
     box: Box, mark: AnswerMark, theme: Theme, corner: float, *, is_dashed: bool = False
 ) -> Drawing:
     """Draw a mark along the edge of a box with round corners."""
-    ink = theme.muted if mark == "wrong" else theme.accent
+    ink = _ink(mark, theme)
     width = (1.8 if mark == "candidate" else 3.0) * theme.stroke
     # The ring of an entry replaces its outline.
     yield Figure(rounded_from_top(box, corner), Stroke(theme.surface, width))
@@ -47,7 +47,17 @@ def answer_ring(
     if mark == "deleted":
         inner = box.grown(-5, -5)
         yield Figure(segment(inner.at(0, 1), inner.at(1, 0)), Stroke(ink, 0.5 * width))
-    elif mark in ("marked", "wrong"):
+    yield from answer_badge(at, mark, theme)
+
+
+def _ink(mark: AnswerMark, theme: Theme) -> str:
+    return theme.muted if mark == "wrong" else theme.accent
+
+
+def answer_badge(at: tuple[float, float], mark: AnswerMark, theme: Theme) -> Drawing:
+    """Draw the sign of a mark. The buttons of the question have it, too, and so explain it."""
+    ink = _ink(mark, theme)
+    if mark in ("marked", "wrong"):
         yield Figure(circle(*at, BADGE), Stroke(theme.surface, 1.5), ink)
         yield Figure(circle(*at, 0.35 * BADGE), fill=theme.surface)
     elif mark in ("right", "missed"):

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from functools import partial
 
 from PySide6.QtCore import QTimer
+from PySide6.QtGui import QIcon
 from PySide6.QtWidgets import QGridLayout, QWidget
 from shiboken6 import isValid
 
@@ -23,17 +24,25 @@ from raftviz.teaching.lessons.pointing import (
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.session.controller import SessionController
-from raftviz.ui.base.session.picture_question import PictureQuestion
+from raftviz.ui.base.session.picture_question import PictureQuestion, Verdict
+from raftviz.ui.base.theme.answer_mark import answer_badge
 from raftviz.ui.base.theme.entry_tile import tile_text
+from raftviz.ui.base.theme.icons import painted_icon
+from raftviz.ui.base.theme.primitive_painter import paint_primitives
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import OptionButton, WrappingButton, option_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import literal
-from raftviz.ui.teaching.lessons.cards import mark_icon
 from raftviz.ui.teaching.lessons.controller import LessonController
 
-_VERDICTS = {(True, True): "right", (True, False): "wrong", (False, True): "missed"}
+_ICON_PX = 20
+
+_VERDICTS: dict[tuple[bool, bool], Verdict] = {
+    (True, True): "right",
+    (True, False): "wrong",
+    (False, True): "missed",
+}
 """The verdict about an object, by whether it is marked and whether it is correct."""
 
 
@@ -141,8 +150,7 @@ class PointForm(QWidget):
                 names[word].append(self._targets[value].text())
                 button.setProperty(word, "true")
                 button.setAccessibleName(f"{names[word][-1]}, {word}")
-                if is_marked:
-                    button.setIcon(mark_icon(theme, right=word == "right"))
+                button.setIcon(verdict_icon(word, theme))
         if self._correct is not None:
             lines = [
                 f"{word.title()}: {', '.join(found)}"
@@ -199,6 +207,15 @@ class PointForm(QWidget):
         )
         self._asked[:] = [question]
         self._controller.ask_on_picture(question)
+
+
+def verdict_icon(verdict: Verdict, theme: Theme) -> QIcon:
+    """Return the sign that the stage has for a verdict. It keeps its colors on disabled buttons."""
+    badge = tuple(answer_badge((_ICON_PX / 2, _ICON_PX / 2), verdict, theme))
+    icon = painted_icon(_ICON_PX, lambda painter: paint_primitives(painter, iter(badge)))
+    for size in icon.availableSizes():
+        icon.addPixmap(icon.pixmap(size, 1.0), QIcon.Mode.Disabled)
+    return icon
 
 
 def _withdraw(controller: SessionController, asked: list[PictureQuestion]) -> None:

@@ -11,7 +11,9 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.teaching.lessons.handouts.handout import handout
+from raftviz.ui.teaching.lessons.picture_answers_form import verdict_icon
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from tests.teaching.lessons.point_lessons import ENTRIES, HEAD, LESSON, SERVERS
 from tests.teaching.lessons.sample_lessons import lesson
@@ -26,6 +28,7 @@ def person(shared_window: SharedWindow, tmp_path: Path) -> Person:
     person = shared_window.open(Session.of_settings(Settings()))
     (path := tmp_path / "point.md").write_text(LESSON, encoding="utf-8")
     assert person.window.lessons.open(str(path))
+    person.window.lessons.audience.set_polling(polling=False)
     return person
 
 
@@ -82,3 +85,12 @@ def test_a_page_has_the_right_set(tmp_path: Path) -> None:
     text = everything_in(write_page(tmp_path / "a.html", shared_step(lesson(SERVERS, HEAD), 0)))
     assert '"isSeveral": true' in text
     assert '"correct": 7' in text
+
+
+def test_the_buttons_have_the_signs_of_the_stage(person: Person) -> None:
+    form = card(person).pointer
+    for button in (form.buttons[1], form.buttons[8], form.confirm):
+        button.click()
+    for value, verdict in {1: "right", 2: "missed", 8: "wrong"}.items():
+        shown = card(person).pointer.buttons[value].icon().pixmap(20)
+        assert shown.toImage() == verdict_icon(verdict, LIGHT).pixmap(20).toImage()
