@@ -122,11 +122,18 @@ _NAMED_REQUESTS: dict[type, str] = {
 
 
 def has_rivals(state: State) -> bool:
-    """Return whether several servers are candidates, or have vote requests in flight."""
+    """Return whether several servers are candidates, or have vote requests in flight. A winner stays a rival."""
     asking = {
         flight.source
         for flight in state.flights.values()
         if type(flight.message) in _NAMED_REQUESTS
+    }
+    requests = (flight.message for flight in state.flights.values())
+    terms = {request.term for request in requests if isinstance(request, raft.RequestVoteRequest)}
+    asking |= {
+        host.id
+        for host in state.hosts.values()
+        if host.server.current_term in terms and host.server.voted_for == host.id
     }
     asking |= {
         server

@@ -11,6 +11,7 @@ from raftviz.core.sim.actions.targets import is_of_kind
 from raftviz.core.sim.events import Acted, Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import HeldFlight
+from raftviz.raft.messages import RequestVoteRequest
 from raftviz.raft.reasons import COUNT_COPY
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.blocks import Solution
@@ -42,11 +43,24 @@ def answer_concern(
     """Return the concern of a question whose answer is visible at ``stop``."""
     event = stop.count - 1
     is_named = question.stop_at is not None or _is_shown_write(event, moment)
+    if question.stop_at is not None:
+        needed |= {flight.id for flight in moment.state.flights.values() if flight.cause == event}
     # A leader that rightly commits nothing only counts a copy.
     is_named |= isinstance(question, DecisionQuestion) and any(
         because.reason is COUNT_COPY for because in moment.branch[event].because
     )
-    return Concern(event, is_named, event, needed)
+    return Concern(event, is_named, event, needed.union(_late_vote_requests(moment)))
+
+
+def _late_vote_requests(moment: Moment) -> Iterator[int]:
+    """Yield the requests that are still on their way to a rival's voters. They explain how a race has ended."""
+    hosts = moment.state.hosts
+    for flight in moment.state.flights.values():
+        if isinstance(flight.message, RequestVoteRequest):
+            voter = hosts[flight.target].server
+            has_rival = voter.voted_for and voter.voted_for != flight.source
+            if has_rival and voter.current_term == flight.message.term:
+                yield flight.id
 
 
 def _is_latest(at: Cursor, moment: Moment) -> bool:

@@ -9,7 +9,7 @@ from raftviz.core.session.milestones import MilestoneKind, milestone_at
 from raftviz.core.session.moves import end_of_move, rests
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.decisions.decision import OpenDecision
+from raftviz.core.sim.decisions.decision import SAVE, OpenDecision
 from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, History, Moment
 from raftviz.core.sim.host import Host
@@ -38,9 +38,15 @@ def stop_of(history: History, answer: Answer) -> int | None:
 
 
 def _stop_of_decision(history: History, answer: Answer, decision: OpenDecision) -> int:
-    """Return the position after the message has arrived. On the whiteboard, a vote also reaches its candidate."""
+    """Return the position after the message has arrived.
+
+    On the whiteboard, the response also arrives if it is a vote, or if the decision was about the write before it.
+    """
     branch, count = answer.branch, answer.count
-    if not isinstance(decision.flight.message, RequestVoteRequest) or count > len(branch):
+    needs_response = decision.name == SAVE or isinstance(
+        decision.flight.message, RequestVoteRequest
+    )
+    if not needs_response or count > len(branch):
         return count
     if not history.network_at(branch, count).is_whiteboard:
         return count

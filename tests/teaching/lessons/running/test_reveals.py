@@ -2,6 +2,7 @@
 
 import pytest
 
+from raftviz.core.explain.point import resting_point
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.events import Delivered
 from raftviz.teaching.lessons.editions import edition_of
@@ -132,3 +133,43 @@ def test_playback_stops_at_the_server_whose_message_was_lost(follower: int) -> N
     event = session.branch[session.count - 1].event
     assert isinstance(event, Delivered)
     assert event.flight.target == follower
+
+
+def drawn_links(run: LessonRun) -> set[tuple[int, int]]:
+    drawn, flights = resting_point(run.session).subject.messages, run.session.moment.state.flights
+    return {(flights[key].source, flights[key].target) for key in drawn}
+
+
+def test_a_named_stop_shows_the_messages_that_it_sends():
+    assert drawn_links(answered(stopping_at('has(S2, "x=1") and durable(S2)'))) == {(2, 1)}
+
+
+RACE = """
+# A race
+
+```{do}
+latency 90ms on S2 <-> S1
+timeout S2
+timeout S3
+```
+
+```{predict} Will S3 win?
+- [x] Yes
+- [ ] No
+check: leader == S3
+until: leader == S3
+within: 80 ms
+```
+"""
+
+
+def test_the_result_of_a_race_shows_the_late_request():
+    assert drawn_links(answered(RACE)) == {(2, 1)}
+
+
+def test_a_decision_to_save_rests_after_the_write():
+    moves = "```{do}\nwhiteboard on\nrequest x=1 to S1\ncopy S1 -> S2\n```\n"
+    run = answered(
+        f"# Save\n\n{moves}\n```{{decide}}\nmessage: AppendEntries S1 -> S2\ndecision: save\n```\n"
+    )
+    assert not run.session.moment.state.hosts[2].disk.writes
