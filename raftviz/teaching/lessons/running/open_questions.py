@@ -30,6 +30,16 @@ def _own_server(progress: StepProgress) -> int:
     return answer.decision.server.id if answer.decision else answer.question.own_server
 
 
+def continued_question(progress: StepProgress) -> Question | None:
+    """Return the next question, if its ``you`` is the server for which the student has just answered."""
+    server = _own_server(progress)
+    waiting = (
+        question for at, question in open_questions(progress).items() if at not in progress.answers
+    )
+    question = next(waiting, None) if server and not progress.current_tasks else None
+    return question if question and question.own_server == server else None
+
+
 def secrecy_of(progress: StepProgress, servers: int, level: Details) -> Secrecy:
     """Return what must not be shown. A question is open until the lesson shows its correct answer.
 

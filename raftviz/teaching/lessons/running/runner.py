@@ -30,7 +30,7 @@ from raftviz.teaching.lessons.running.assumptions import AssumptionGuard, Place,
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.concerns import concern_of
 from raftviz.teaching.lessons.running.dated_text import prose_captions
-from raftviz.teaching.lessons.running.open_questions import secrecy_of
+from raftviz.teaching.lessons.running.open_questions import continued_question, secrecy_of
 from raftviz.teaching.lessons.running.outlook import DeadEnd, LookAhead
 from raftviz.teaching.lessons.running.question_runner import QuestionRunner
 from raftviz.teaching.lessons.running.replays import Demonstration
@@ -113,6 +113,10 @@ class LessonRun:
     def _viewpoint(self) -> Viewpoint | None:
         if decision := self.shown_decision:
             return decision.viewpoint
+        if continued := continued_question(self.current):
+            session = self.session
+            shown = Moment(session.history, session.branch, session.count, int(session.time_us))
+            return continued.viewpoint_at(shown)
         question, at = self.current.question, self.current.position
         if question is None or not question.own_server:
             return None

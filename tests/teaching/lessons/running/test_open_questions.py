@@ -6,7 +6,7 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.secrecy import NO_SECRETS
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Poll
-from tests.teaching.lessons.sample_lessons import lesson
+from tests.teaching.lessons.sample_lessons import lesson, start_lesson
 
 WHO = "\n```{predict} S2 crashes. Who leads?\nanswer: leader\nwithin: 100 ms\n```\n"
 TASK = "\n```{until} Elect S3.\nleader == S3\n```\n"
@@ -66,3 +66,11 @@ def test_a_student_who_plays_another_branch_gets_the_answer() -> None:
     run.session.advance_to(run.session.time_us + 500_000)
     run.observe()
     assert run.current.is_revealed(0)
+
+
+def test_the_viewpoint_stays_between_two_questions_for_one_server():
+    question = "```{predict} Your term?\nyou: S1\nanswer: S1.term\n```\n"
+    play = "```{play} Time passes.\nrun 5ms\n```\n"
+    run = start_lesson(f"# You\n\n{question}{play}{question.replace('term?', 'term now?')}")
+    run.questions.answer(1)
+    assert run.secrecy.viewpoint.server == 1
