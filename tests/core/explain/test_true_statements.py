@@ -8,6 +8,7 @@ import pytest
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.selection import PickedEntry
+from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft.extensions.reasons import REFUSE_PRE_VOTE_LOG
 from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND
@@ -88,3 +89,9 @@ def test_an_island_counts_only_its_running_servers():
     session = played(LED + "crash S3\ncrash S4\npartition S5")
     sizes = {island.size_words[:6] for island in stage_state(session.moment).islands}
     assert sizes == {"2 of 5", "1 of 5"}
+
+
+def test_an_island_omits_crashed_servers_while_conclusions_are_hidden():
+    session = played(LED + "crash S3\ncrash S4\npartition S5")
+    session.spoilers.of_lesson = lambda: OPEN_QUESTION
+    assert "2 of 5 running" in {island.size_words for island in stage_state(session.moment).islands}

@@ -111,7 +111,7 @@ def islands_of(
         if not hides_conclusions and not is_quorum(running, Configuration(old)):
             voters, noun = {*old}, "old members"
         words = f"{len(voters.intersection(group))} of {len(voters)} {noun}"
-        if not hides_conclusions and voters.intersection(group) - running:
+        if voters.intersection(group) - running:
             words = f"{len(voters & running)} of {len(voters)} running"
         islands.append(Island(group, words, None if hides_conclusions else best.can_commit))
     return tuple(islands)
