@@ -2,12 +2,14 @@
 
 from functools import partial
 
+import attrs
 from PySide6.QtCore import QPointF, QRectF, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QResizeEvent, QWheelEvent
 from PySide6.QtWidgets import QListWidget, QListWidgetItem, QSizePolicy, QWidget
 
 from raftviz.core.properties.linearizability import ResponseVerdict
 from raftviz.core.session.branch_index import Indexes
+from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.time_display import SINCE_START
 from raftviz.raft.addresses import STANDARD_NAMING
@@ -279,6 +281,13 @@ class ClientsView(IndexedPage[Operations]):
     def set_theme(self, theme: Theme) -> None:
         """Paint in the colors of ``theme``."""
         self.chart.set_theme(theme)
+
+    def _current_moment(self, session: Session) -> Moment:
+        """A lesson simulates ahead of its picture. Where it rests, omit the responses that are still to come."""
+        moment = super()._current_moment(session)
+        if not (session.spoilers.of_lesson and session.is_at_rest):
+            return moment
+        return attrs.evolve(moment, secrecy=attrs.evolve(moment.secrecy, known_count=0, known_us=0))
 
     def _reset(self) -> None:
         self._is_new_history = True

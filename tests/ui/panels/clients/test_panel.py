@@ -7,6 +7,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.session import Session
+from raftviz.core.sim.secrecy import NO_SECRETS
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.variants import variant_rules
 from raftviz.tools.search.random.campaign import CampaignRun, run_seed
@@ -239,3 +240,15 @@ def test_a_narrow_chart_shows_as_much_time_as_a_wider_one(person: Person) -> Non
         chart._window.resize(width)
         spans.append(chart._window.scale.end_us - chart._window.scale.start_us)
     assert spans[0] == pytest.approx(spans[1])
+
+
+@pytest.mark.slow
+def test_a_resting_lesson_shows_no_later_response(person: Person) -> None:
+    answered(person)
+    session = person.session
+    session.spoilers.of_lesson = lambda: NO_SECRETS
+    session.seek_event(session.count - 2)
+    session.come_to_rest()
+    view(person).show_seen(seen=True)
+    view(person).show_session(session)
+    assert only(person).answer is None
