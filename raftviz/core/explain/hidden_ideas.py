@@ -1,6 +1,7 @@
 """Omit from sentences the ideas that a lesson has not introduced yet, such as terms."""
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.explain.bug_text import culprit_words
 from raftviz.core.explain.event_text import event_sentence
@@ -9,7 +10,7 @@ from raftviz.core.explain.pages.page import ExplanationPage, PageLink
 from raftviz.core.explain.story import StoryLine
 from raftviz.core.sim import fault_reasons
 from raftviz.core.sim.history import Moment, Record
-from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, as_phrase
+from raftviz.raft.sentences import NAME, NOTHING_SAID, Phrase, Text, as_phrase
 
 _SUBJECTS = frozenset({"other_servers", "roles", "heartbeats"})
 """A headline with one of these ideas is omitted while the stage hides the detail with the same name."""
@@ -24,6 +25,29 @@ _PLAIN = {
 
 def shown_headline(told: Headline, moment: Moment) -> Headline:
     """Remove from a headline what the stage hides, such as terms. A lesson also hides the names of properties."""
+    told = _without_hidden_ideas(told, moment)
+    if moment.network.is_whiteboard and told.phrase.clients:
+        return attrs.evolve(told, phrase=_without_client_names(told.phrase))
+    return told
+
+
+def _without_client_names(phrase: Phrase, *, begins_sentence: bool = True) -> Phrase:
+    """Say “a client” instead of “C1”, because the whiteboard has no names of clients."""
+    if phrase.subject < 0 and phrase.is_optional:
+        return NOTHING_SAID
+    if phrase.subject < 0 and phrase.kind == NAME:
+        return replace(phrase, parts=("A client" if begins_sentence else "a client",))
+    parts: list[Text] = []
+    for part in filter(None, phrase.parts):
+        if isinstance(part, str):
+            parts.append(part)
+        else:
+            parts.append(_without_client_names(part, begins_sentence=begins_sentence))
+        begins_sentence = isinstance(part, Phrase) and bool(part.end)
+    return replace(phrase, parts=tuple(parts))
+
+
+def _without_hidden_ideas(told: Headline, moment: Moment) -> Headline:
     secrecy, phrase = moment.secrecy, told.phrase
     if told.violation is not None:
         title = secrecy.property_name(told.violation.property.title)

@@ -266,4 +266,4 @@ def _step(step: Call | Return, naming: Naming) -> Phrase:
     operation = call.text
     if isinstance(step, Return) and step.result not in (None, "ok"):
         operation += f" → {step.result or 'empty'}"
-    return say("{client}: {operation}", client=naming.mention(call.client), operation=operation)
+    return say("[{client}: ]{operation}", client=naming.mention(call.client), operation=operation)

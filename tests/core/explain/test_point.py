@@ -122,3 +122,13 @@ def test_a_pipelined_request_is_drawn_with_the_request_that_it_continues():
 def test_equal_commands_are_told_apart_by_their_indexes():
     entries = Entry(2, 1, Command("x=1", -1, 1)), Entry(3, 2, Command("x=1", -1, 1))
     assert str(entries_words(entries)) == "x=1 (#2) and x=1 (#3)"
+
+
+def test_the_whiteboard_has_no_names_of_clients():
+    session = after(
+        "whiteboard on\nelect S1 with S2\nrequest x=1 to S1\ncopy S1 -> S2\nrequest get x to S3",
+        "reads=local",
+    )
+    sentence = resting_point(session).headline.sentence
+    assert "a client received" in sentence
+    assert "C1" not in sentence
