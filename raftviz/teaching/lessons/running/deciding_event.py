@@ -10,7 +10,7 @@ from raftviz.core.session.moves import end_of_move, rests
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import SAVE, OpenDecision
-from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.events import Acted, Delivered, Wrote
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, History, Moment
 from raftviz.core.sim.host import Host
 from raftviz.raft.messages import RequestVoteRequest
@@ -126,7 +126,11 @@ def late_stop(history: History, answer: Answer) -> str:
 
 
 def _stands_out(history: History, future: Branch, number: int) -> bool:
-    """Return whether an event is a milestone or changes a log."""
+    """Return whether an event is a milestone or changes a log, or is the disk write of such an event."""
+    if isinstance(future[number].event, Wrote) and future[number].cause >= 0:
+        if milestone_at(history, future, number):
+            return True
+        number = future[number].cause
     before, after = future[number].before, future[number].after
     if (
         isinstance(before, Host)

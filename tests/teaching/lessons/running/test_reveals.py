@@ -144,6 +144,12 @@ def test_a_named_stop_shows_the_messages_that_it_sends():
     assert drawn_links(answered(stopping_at('has(S2, "x=1") and durable(S2)'))) == {(2, 1)}
 
 
+def test_a_stop_can_wait_for_the_write_of_an_entry():
+    run = answered(stopping_at('has(S2, "x=1") and durable(S2)'))
+    (answer,) = run.current.answers.values()
+    assert not late_stop(run.session.history, answer)
+
+
 RACE = """
 # A race
 
