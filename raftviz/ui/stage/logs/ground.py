@@ -1,7 +1,6 @@
 """Arranges what lies behind and around the rows, both beside the ring and on the whiteboard."""
 
 from collections.abc import Iterator, Sequence
-from itertools import groupby
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.headings import commit_pieces, index_pieces, receipt_pieces
@@ -19,8 +18,8 @@ from raftviz.ui.stage.logs.pieces import (
 from raftviz.ui.stage.logs.tile_marks import TileMarks, tile_marks
 from raftviz.ui.stage.model.islands import Groups
 
-_Band = tuple[float, int, tuple[int, ...], Commit | None]
-"""The y of a row, its commit index, the indexes that its band leaves out, and the commit that it made."""
+_Band = tuple[float, int, Commit | None]
+"""The y of a row, its commit index, and the commit that it made."""
 
 
 def ground_and_marks(
@@ -36,7 +35,7 @@ def ground_and_marks(
         row, y = table.rows[at], grid.places.tops[at]
         if row.band_end:
             has_committed = row.head.sign == "crown" and row.band_end == commit.index
-            bands.append((y, row.band_end, marks[at].rivals, commit if has_committed else None))
+            bands.append((y, row.band_end, commit if has_committed else None))
         if row.values:
             values.append((y, row.values, row.server in harm.values))
     broken = {receipt.number for receipt in harm.receipts}
@@ -58,23 +57,17 @@ def _bands(grid: LogGrid, bands: Sequence[_Band]) -> Iterator[Piece]:
     shape = grid.shape
     gap = grid.places.pitch - shape.high
     margin = min((gap - 1) / 2, max(round(0.36 * shape.small), gap // 3), round(0.75 * shape.small))
-    for y, end, rivals, commit in bands:
+    for y, end, commit in bands:
         known = [column for column in shape.columns if column.first <= end]
-        for is_rival, run in groupby(known, lambda column: column.first in rivals):  # noqa: B023 - used at once
-            if is_rival:
-                continue
-            columns = [*run]
-            left, last = columns[0].x, columns[-1]
-            # A band that ends among folded entries ends in the middle of their fold.
-            right = last.x + (last.w if last.last <= end else last.w // 2)
-            motion = None
-            if commit and commit.start and last.last > commit.before:
-                motion = Motion(
-                    "grow", commit.start, right - max(left, shape.end_of(commit.before))
-                )
-            yield Piece(
-                BandLook(), Box(left, y, right - left, shape.high).grown(1.5, margin), motion
-            )
+        if not known:
+            continue
+        left, last = known[0].x, known[-1]
+        # A band that ends among folded entries ends in the middle of their fold.
+        right = last.x + (last.w if last.last <= end else last.w // 2)
+        motion = None
+        if commit and commit.start and last.last > commit.before:
+            motion = Motion("grow", commit.start, right - max(left, shape.end_of(commit.before)))
+        yield Piece(BandLook(), Box(left, y, right - left, shape.high).grown(1.5, margin), motion)
 
 
 def _borders(grid: LogGrid, groups: Groups) -> Iterator[Piece]:

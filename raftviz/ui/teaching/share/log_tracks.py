@@ -143,9 +143,7 @@ class LogTracks:
             if self._changes(("body", server), body):
                 log = row.body.log
                 tracks["body", server].note(count, self._row_list(body))
-                tracks["ends", server].note(
-                    count, (log.snapshot_index, min(row.band_end or 0, row.body.committed))
-                )
+                tracks["ends", server].note(count, (log.snapshot_index, row.band_end or 0))
                 if log is not self._logs[server]:
                     self._note_cells(count, server, log)
         tracks["places"].note(count, places)

@@ -78,11 +78,11 @@ def test_a_question_that_builds_on_a_commit_does_not_show_who_knows_it(form):
 
 
 @both_forms
-def test_the_entry_that_replaced_a_committed_one_is_never_on_a_band(form):
+def test_a_conflicting_entry_is_on_the_band_of_the_server_that_committed_it(form):
     table = after(form, REPLACED, BUG)
     bands = [band.box for band in drawn(table, BandLook)]
     rivals = [tile for tile in drawn(table, TileLook) if tile.entry and tile.look.text == "x=B"]
-    assert [any(map(tile.box.touches, bands)) for tile in rivals] == [False] * 3
+    assert [any(map(tile.box.touches, bands)) for tile in rivals] == [False, False, True]
     assert [bar.look.text for bar in drawn(table, CommitLook)] == ["t1 x=A"]
 
 
