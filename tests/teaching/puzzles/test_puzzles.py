@@ -60,7 +60,7 @@ class TestOnTheWhiteboard:
 
     def test_the_solution_loses_the_entry_in_the_given_moves(self, level, number):
         puzzle = draw_puzzle(LOSE, number, level)
-        assert used_moves(solved(puzzle_lesson(puzzle)).current) == len(puzzle.solution)
+        assert used_moves(solved(puzzle_lesson(puzzle))) == len(puzzle.solution)
 
 
 @pytest.mark.slow

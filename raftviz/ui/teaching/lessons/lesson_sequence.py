@@ -23,5 +23,9 @@ class LessonSeries(Protocol):
     def button_text(self) -> str:
         """The text of the main button."""
 
+    @property
+    def task_note(self) -> str:
+        """The text below the task of the open lesson. It can be empty."""
+
     def go_on(self) -> None:
         """Open the next lesson, or end the series."""

@@ -65,7 +65,7 @@ class LessonPanel(View):
         self._show_homework = context.actions["homework"].trigger
         self._theme: Theme = LIGHT
         self._shown: tuple[object, ...] = ()
-        self._outlook: tuple[object, ...] = (False, None, "", [], None)
+        self._outlook: tuple[object, ...] = (False, None, "", [], None, "")
         self._shown_run: LessonRun | None = None
         self.counter = cards.ActionCounter()
         self._hint: QWidget | None = None
@@ -266,10 +266,21 @@ class LessonPanel(View):
         store = self.lessons.progress.store
         return not self.lessons.ends_homework or run.number in open_steps(store, run.lesson)
 
+    @property
+    def _task_note(self) -> str:
+        return self.lessons.series.task_note if self.lessons.series else ""
+
     def _show_outlook(self) -> None:
         tasks, run = self.lessons.tasks, self.lessons.run
         captions = run.prose_captions if run else None
-        outlook = tasks.can_play, tasks.dead_end, tasks.play_text, tasks.hints, captions
+        outlook = (
+            tasks.can_play,
+            tasks.dead_end,
+            tasks.play_text,
+            tasks.hints,
+            captions,
+            self._task_note,
+        )
         if outlook != self._outlook:
             self._outlook = outlook
             # A session that is still opening would remove the question of a new page from the stage.
@@ -441,6 +452,7 @@ class LessonPanel(View):
             self.lessons.side_trips.review,
             self.lessons.side_trips.hides_explanation,
             self.lessons.tasks.dead_end,
+            self._task_note,
             run.progress.poll.first,
             self.lessons.audience.votes_elsewhere,
             self.lessons.audience.polling,
@@ -519,7 +531,10 @@ class LessonPanel(View):
     def _widgets(self, run: LessonRun) -> list[QWidget]:
         """Return the widgets of the current step, with its hints and notices."""
         step, widgets = run.current, self._block_widgets(run)
-        open_cards = (w for w in widgets if isinstance(w, cards.TaskCard) and not w.is_finished)
+        task_cards = [widget for widget in widgets if isinstance(widget, cards.TaskCard)]
+        if task_cards and (note := self._task_note):
+            task_cards[0].add(text_label(note, tone="accent"))
+        open_cards = (card for card in task_cards if not card.is_finished)
         if (dead_end := self.lessons.tasks.dead_end) and (open_card := next(open_cards, None)):
             open_card.add_dead_end(dead_end, self.lessons.tasks.undo)
         self._hint = None

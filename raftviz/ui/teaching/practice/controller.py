@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.puzzles import example_lesson_of, puzzle_lesson
 from raftviz.teaching.lessons.rounds import case_lesson, round_lesson
 from raftviz.teaching.lessons.source import GeneratedLesson, LessonText
 from raftviz.teaching.practice.diagnosis import SuspectedRule, review_of
-from raftviz.teaching.practice.puzzle_results import results_in, used_moves
+from raftviz.teaching.practice.puzzle_results import moves_note, results_in, used_moves
 from raftviz.teaching.practice.schedule import (
     RuleStanding,
     puzzles_to_practice,
@@ -47,6 +47,7 @@ class PracticeController(QObject):
         self.text: LessonText | None = None
         self._student = ""
         self._unanswered: Round | Puzzle | None = None
+        self._opened: Round | Puzzle | None = None
         self._next: Round | Puzzle | None = None
         self._example = ""
         """The lesson that shows the answer to the open puzzle, before the next round."""
@@ -103,6 +104,12 @@ class PracticeController(QObject):
             return "Show how"
         return "Finish" if self.progress == 1 else "Next round"
 
+    @property
+    def task_note(self) -> str:
+        """How many of a puzzle's moves the student has used."""
+        run, drawn = self._lessons.run, self._opened
+        return moves_note(drawn, run) if run and isinstance(drawn, Puzzle) else ""
+
     def go_on(self) -> None:
         """Open the next round as soon as it is drawn. After the last round, end the sitting."""
         if self._example:
@@ -117,7 +124,7 @@ class PracticeController(QObject):
 
     def _open(self, drawn: Round | Puzzle) -> None:
         text = puzzle_lesson(drawn) if isinstance(drawn, Puzzle) else round_lesson(drawn)
-        self._unanswered = drawn
+        self._opened = self._unanswered = drawn
         self._start_lesson(text)
         self._draw_next()
 
@@ -144,12 +151,8 @@ class PracticeController(QObject):
                 self._example = example_lesson_of(drawn) if drawn.example else ""
             self._note(review, is_stored=answer.poll is None)
         elif isinstance(drawn, Puzzle) and (step.is_done or run.is_demonstrating):
-            is_right = not (run.is_demonstrating or step.is_solved_by_lesson)
-            if is_right and (used := used_moves(step)) > len(drawn.solution):
-                is_right = False
-                self._context.session.show_status(
-                    f"You used {used} moves, but {len(drawn.solution)} are enough: {drawn.answer}."
-                )
+            is_shown = run.is_demonstrating or step.is_solved_by_lesson
+            is_right = not is_shown and used_moves(run) <= len(drawn.solution)
             self._note(Review(drawn.topic, is_right, now_s, number=drawn.number), is_stored=True)
 
     def _note(self, review: Review, *, is_stored: bool) -> None:

@@ -1,7 +1,7 @@
 """Practice in the window: its map, and a sitting of rounds."""
 
 import pytest
-from PySide6.QtWidgets import QAbstractButton
+from PySide6.QtWidgets import QAbstractButton, QLabel
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.scenario.parser import parse_scenario
@@ -13,6 +13,7 @@ from raftviz.teaching.practice.schedule import Mastery
 from raftviz.teaching.puzzles.kinds import LOSE, OCCUR, WINNERS
 from raftviz.teaching.puzzles.puzzle import draw_puzzle
 from raftviz.teaching.rounds.round import draw_round
+from raftviz.ui.teaching.lessons.cards import TaskCard
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -43,6 +44,19 @@ def decide(person: Person, *, right: bool) -> None:
 
 def main_button(person: Person) -> QAbstractButton:
     return person.window.context.panels["lessons"].view.buttons.on
+
+
+def make_moves(person: Person, *moves: str) -> None:
+    scenario = "\n".join(("raft 1", "cluster 5", "whiteboard on", *moves))
+    for move in parse_scenario(scenario).statements[1:]:
+        person.window.context.session.dispatch(move.statement.act)
+        person.wait(20, frames=100)
+
+
+def task_text(person: Person) -> str:
+    cards = person.window.context.panels["lessons"].view.findChildren(TaskCard)
+    (card,) = (card for card in cards if card.isVisible())
+    return " ".join(label.text() for label in card.findChildren(QLabel))
 
 
 def test_a_sitting_repeats_a_mistake_and_ends_on_the_map(person: Person, qtbot: QtBot) -> None:
@@ -169,12 +183,19 @@ def test_puzzles_get_harder_after_two_successes(person: Person, qtbot: QtBot) ->
 @pytest.mark.parametrize("detour", [(), ("crash S1", "restart S1")])
 def test_a_puzzle_counts_only_within_its_moves(person: Person, qtbot: QtBot, detour) -> None:
     open_round(person, qtbot, person.home("practice")[f"puzzle/{LOSE}"])
-    moves = "\n".join((*detour, *draw_puzzle(LOSE, 1, 1).solution))
-    for move in parse_scenario(f"raft 1\ncluster 5\nwhiteboard on\n{moves}").statements[1:]:
-        person.window.context.session.dispatch(move.statement.act)
-        person.wait(20, frames=100)
+    make_moves(person, *detour, *draw_puzzle(LOSE, 1, 1).solution)
     assert person.window.home.practice.puzzle_results(LOSE) == [not detour]
-    assert ("You used 4 moves" in person.status) == bool(detour)
+    assert ("You used 4 moves" in task_text(person)) == bool(detour)
+
+
+def test_the_task_says_that_its_moves_are_spent_until_a_restart(
+    person: Person, qtbot: QtBot
+) -> None:
+    open_round(person, qtbot, person.home("practice")[f"puzzle/{LOSE}"])
+    make_moves(person, "elect S3 with S4 S5", "copy S3 -> S4")
+    assert "2 of 2. You can go on" in task_text(person)
+    person.window.lessons.steps.reset()
+    assert task_text(person).endswith("0 of 2.")
 
 
 def test_the_main_button_plays_the_answer_to_a_puzzle(person: Person, qtbot: QtBot) -> None:
