@@ -10,6 +10,7 @@ from raftviz.ui.base.widgets.labels import ElidedLabel
 from raftviz.ui.base.widgets.layouts import Item, StretchedItem, row_layout
 from raftviz.ui.stage.playback.time_slider import TimeSlider
 from raftviz.ui.stage.playback.toolbar import ActionButtons
+from raftviz.ui.teaching.lessons.controller import LessonController
 
 _ICON_SIZE = QSize(20, 20)
 
@@ -20,8 +21,8 @@ class LessonBar(QFrame):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self.setObjectName("lesson-bar")
-        actions = context.actions
-        self.course = link_button("‹ Home", lambda: actions["home-page"].trigger())  # noqa: PLW0108
+        actions, lessons = context.actions, context.get(LessonController)
+        self.course = link_button(lessons.up_text, lessons.go_up)
         tools = actions["lesson-tools"]
         self.tools = link_button("Show all tools", tools.trigger, tip=tools.statusTip())
         self.title = ElidedLabel()

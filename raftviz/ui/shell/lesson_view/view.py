@@ -85,6 +85,7 @@ class LessonView(QObject):
         number = lesson_numbers().get(lesson.name)
         title = f"{number} · {lesson.title}" if number else lesson.title
         self.bar.title.show_text(item.title if item and run.number in item.steps else title)
+        self.bar.course.setText(self._lessons.up_text)
         self.time_row.show_tools(step_needs.tools_of(lesson, step))
         if (panel := window.panels["lessons"].view) is not None:
             panel.join((self.bar.course, self.bar.tools), lambda: self.time_row.first_tool)

@@ -73,6 +73,7 @@ class HomeController(QObject):
 
         practice = PracticeController(self._context)
         practice.finished.connect(self._show_summary)
+        self._lessons.practice_wanted.connect(self._show_practice)
         return practice
 
     def set_theme(self, theme: Theme) -> None:
@@ -146,6 +147,10 @@ class HomeController(QObject):
         from raftviz.ui.teaching.home.practice_sheets import PracticeSheets
 
         return PracticeSheets(self._context, page.wanted, self.practice)
+
+    def _show_practice(self) -> None:
+        self.show()
+        self.show_sheet(PRACTICE)
 
     def _show_summary(self) -> None:
         self.show()

@@ -14,6 +14,7 @@ from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 from raftviz.ui.teaching.lessons.belief_runs import BeliefRuns
 from raftviz.ui.teaching.lessons.file_reloader import FileReloader
+from raftviz.ui.teaching.lessons.lesson_sequence import UNSTORED, LessonSeries
 from raftviz.ui.teaching.lessons.links import follow_link
 from raftviz.ui.teaching.lessons.polls.audience import Audience
 from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
@@ -31,7 +32,6 @@ if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.runner import LessonRun
     from raftviz.teaching.lessons.source import LessonSource, LessonText
     from raftviz.ui.teaching.lessons.homework_step import OpenedItem
-    from raftviz.ui.teaching.lessons.lesson_sequence import LessonSeries
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
@@ -42,6 +42,8 @@ class LessonController(QObject):
 
     changed = Signal()
     """Emitted when the window must update the lesson or the list of lessons."""
+    practice_wanted = Signal()
+    """Emitted when the student leaves a round or a puzzle for the map of practice."""
     plan_wanted = Signal(str)
     """Emitted when the user opens a class plan. The argument is the name of its file."""
 
@@ -102,10 +104,26 @@ class LessonController(QObject):
         return item if item is not None and item.text is self.active.text else None
 
     @property
-    def series(self) -> "LessonSeries | None":
+    def series(self) -> LessonSeries | None:
         """The series to which the open lesson belongs, or None."""
         series = self.last_series
         return series if series is not None and series.text is self.active.text else None
+
+    @property
+    def _is_practice(self) -> bool:
+        return self.run is not None and self.run.lesson.name == UNSTORED
+
+    @property
+    def up_text(self) -> str:
+        """The text of the link for ``go_up``."""
+        return "‹ Practice" if self._is_practice else "‹ Home"
+
+    def go_up(self) -> None:
+        """Show the page on which the student chooses another lesson, or another topic to practice."""
+        if self._is_practice:
+            self.practice_wanted.emit()
+        else:
+            self._context.actions["home-page"].trigger()
 
     @property
     def is_homework(self) -> bool:

@@ -76,7 +76,7 @@ class LessonPanel(View):
         self._stage_parts = context.stage_parts
         self._links: tuple[QWidget, ...] = ()
         self._tool: Callable[[], QWidget | None] = lambda: None
-        self.all_lessons = link_button("‹ Home", self._show_course)
+        self.all_lessons = link_button(lessons.up_text, lessons.go_up)
         self.all_lessons.setObjectName("all-lessons")
         tools = context.actions["lesson-tools"]
         self.hide_tools = small_button("tools", "Hide the tools", tools.trigger, tools.statusTip())
@@ -334,6 +334,7 @@ class LessonPanel(View):
         self._show_hide_tools()
         self.new_run.setVisible(run is not None and run.is_new_run)
         self.empty.setVisible(run is None)
+        self.all_lessons.setText(self.lessons.up_text)
         self.all_lessons.setVisible(run is None or not (is_bare or is_focused))
         self.start_again.setVisible(not is_bare and self.lessons.active.is_resumed)
         self._show_leave()

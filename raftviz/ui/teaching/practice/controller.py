@@ -23,6 +23,7 @@ from raftviz.teaching.practice.sitting import Sitting
 from raftviz.teaching.puzzles.kinds import PUZZLES, level_after
 from raftviz.teaching.puzzles.puzzle import Puzzle, drawing_puzzle
 from raftviz.teaching.rounds.round import Round, draw_round
+from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
@@ -123,7 +124,10 @@ class PracticeController(QObject):
             self._context.get(DocumentController).keep_before(partial(self._open, self._next))
 
     def _open(self, drawn: Round | Puzzle) -> None:
-        text = puzzle_lesson(drawn) if isinstance(drawn, Puzzle) else round_lesson(drawn)
+        if isinstance(drawn, Puzzle):
+            text = puzzle_lesson(drawn)
+        else:
+            text = round_lesson(drawn, TOPICS[drawn.topic].title)
         self._opened = self._unanswered = drawn
         self._start_lesson(text)
         self._draw_next()

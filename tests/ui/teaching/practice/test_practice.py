@@ -13,6 +13,7 @@ from raftviz.teaching.practice.schedule import Mastery
 from raftviz.teaching.puzzles.kinds import LOSE, OCCUR, WINNERS
 from raftviz.teaching.puzzles.puzzle import draw_puzzle
 from raftviz.teaching.rounds.round import draw_round
+from raftviz.ui.shell.lesson_view.bars import LessonBar
 from raftviz.ui.teaching.lessons.cards import TaskCard
 from tests.ui.user import Person, SharedWindow
 
@@ -76,6 +77,14 @@ def test_a_sitting_repeats_a_mistake_and_ends_on_the_map(person: Person, qtbot: 
         "majority",
     ]
     assert (home.is_shown, home.page.sheet.id) == (True, "practice")
+
+
+def test_a_round_names_its_topic_and_leads_back_to_the_map(person: Person, qtbot: QtBot) -> None:
+    window = person.window
+    open_round(person, qtbot, person.home("practice/saving")["main"])
+    assert window.lessons.run.lesson.title == "Saving before responding"
+    window.findChild(LessonBar).course.click()
+    assert (window.home.is_shown, window.home.page.sheet.id) == (True, "practice")
 
 
 def test_a_round_stores_only_its_first_answer(person: Person, qtbot: QtBot) -> None:
