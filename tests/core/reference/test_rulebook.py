@@ -169,3 +169,7 @@ class TestRecentRules:
 
         assert {s.heat for s in standings(index, before).values()} == {Heat.COLD}
         assert {s.times for s in standings(index, before).values()} == {0}
+
+
+def test_the_rule_for_earlier_terms_also_says_when_to_commit() -> None:
+    assert "commit that entry and all entries before it" in RULES["own-term-only"].text

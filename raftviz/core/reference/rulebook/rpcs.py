@@ -40,7 +40,7 @@ APPEND_ENTRIES = Chapter(
         Rule(
             "replace-entries",
             "If an existing entry conflicts with a new entry (same index, different term), delete "
-            "the existing entry and all entries after it.",
+            "the existing entry and all entries after it. Without a conflict, delete nothing.",
             (rules.first_conflict, rules.merge_entries),
             number=3,
         ),

@@ -36,7 +36,7 @@ ALL_SERVERS = Chapter(
         Rule(
             "step-down",
             "If a message contains a higher term than current_term, set current_term to the higher term "
-            "and become a follower.",
+            "and become a follower. An equal or lower term does not make a leader step down.",
             (step_down, rules.vote_in_term, handle_server_message),
         ),
         Rule(
@@ -151,7 +151,8 @@ LEADERS = Chapter(
         Rule(
             "own-term-only",
             "If a majority stores an entry of an earlier term, this is not enough to commit the entry. A "
-            "later leader could still replace the entry.",
+            "later leader could still replace the entry. But as soon as a majority stores an entry of the "
+            "leader's current term, commit that entry and all entries before it.",
             (rules.leader_commit_index,),
         ),
         Rule(

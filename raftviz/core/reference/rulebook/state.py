@@ -65,7 +65,8 @@ PERSISTENT = Chapter(
             "persist-first",
             "A server writes each change of its term, vote and log to disk before it sends a message that "
             "depends on the change. Until this write has finished, a candidate does not count its own "
-            "vote, and a leader does not count its own copy of an entry.",
+            "vote, and a leader does not count its own copy of an entry. If everything is already "
+            "on disk, the server responds at once.",
             (rules.must_persist, must_wait, note_durable, rules.first_write),
             section="Figure 2",
         ),
