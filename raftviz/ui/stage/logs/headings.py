@@ -81,7 +81,7 @@ def receipt_pieces(
                 box = box._replace(w=max(box.w, needed))
             text = fitting((receipt.text, receipt.result), size, box.w - 6)
             placed.append(Piece(CapsuleLook((text,), "receipt", size), box))
-        elif box and receipt is kept[-1] and receipt.entry:
+        elif box and receipt is kept[-1] and receipt.entry and box.x > placed[0].box.x:
             text = f"#{receipt.entry.index} {receipt.text}"
             start = max(other.x + other.w for other in taken) + 2
             box = box._replace(x=start, w=round(text_width(text, size)) + 8)
