@@ -7,7 +7,7 @@ from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Record
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientResponse
-from raftviz.raft.sentences import say
+from raftviz.raft.sentences import Phrase, say
 from raftviz.raft.state_machine import SESSION_EXPIRED
 
 
@@ -42,8 +42,8 @@ def correct_responses(context: CheckContext) -> Breach | None:
         ):
             return Breach(
                 say(
-                    "{server} sent {target} the result of request {serial}, but no server knows that the command "
-                    "of this request is <committed>.",
+                    "{server} sent {target} the result of request {serial}, but {fault}.",
+                    fault=_why_uncommitted(context, flight.target, message.serial),
                     server=context.naming.mention(context.new.id),
                     target=context.naming.mention(flight.target),
                     serial=message.serial,
@@ -67,6 +67,15 @@ def _is_committed(context: CheckContext, client: int, serial: int) -> bool:
         return False
     context.first(("told", client, serial), known.value)
     return True
+
+
+def _why_uncommitted(context: CheckContext, client: int, serial: int) -> Phrase:
+    """Say what is wrong with a response. Its sender can have committed the rival of a committed entry."""
+    for entry in context.new.log:
+        request = entry.command and (entry.command.client, entry.command.serial)
+        if request == (client, serial) and context.facts.find(("committed", entry.index)):
+            return say("a different entry had been <committed> at index {at}", at=entry.index)
+    return say("no server knows that the command of this request is <committed>")
 
 
 def fast_read(facts: BranchFacts, client: int, serial: int) -> Fact | None:

@@ -11,7 +11,7 @@ from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, FIGURE_8_D, WRITTE
     ("moves", "words"),
     [
         ("", "You play the network and the timers"),
-        ("elect S1", "asks all servers for their votes"),
+        ("elect S1", "asks for votes"),
         ("elect S1 with S2", "S1 has 2 votes in term 1, and needs 3."),
         (
             "elect S1 with S2 S3; elect S5 with S1 S2 S3",
@@ -49,7 +49,7 @@ def test_a_move_rests_on_its_most_important_result(moves, words):
 def test_a_whiteboard_without_buttons_invites_no_move():
     session = board("elect S1")
     session.spoilers.of_lesson = lambda: Secrecy(hides_moves=True)
-    assert sentence(session).endswith("for their votes in term 1.")
+    assert sentence(session).endswith("for votes in term 1.")
 
 
 def test_a_violation_matters_more_than_the_commit():

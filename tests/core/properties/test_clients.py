@@ -13,6 +13,7 @@ from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import ClientResponse
 from raftviz.raft.state_machine import Replica
 from tests.core.properties.forged_records import rules_with, watched_with_leader
+from tests.core.sim.whiteboards import COMMITTED, board
 from tests.core.sim.worlds import do, run, wait
 
 TOO_SOON = rules_with(may_answer=lambda index, commit_index: True)
@@ -99,3 +100,11 @@ def test_replacing_an_entry_after_the_response_to_its_client_is_a_violation() ->
     assert {1, 2} <= violation.servers
     answered = it.world.branch[violation.earlier]
     assert any(isinstance(flight.message, ClientResponse) for flight in answered.flights)
+
+
+def test_a_response_for_the_rival_of_a_committed_entry_names_this_conflict():
+    moves = f"{COMMITTED}; elect S5; elect S5 with S3 S4; request x=B to S5; copy S5 -> S3 S4"
+    violations = board(moves, "5\nvariant no_log_check").violations
+    assert "a different entry had been committed at index 1" in " ".join(
+        str(violation.account) for violation in violations
+    )

@@ -185,7 +185,7 @@ class _MoveTeller:
         if not isinstance(server.role, Candidate):
             template = "{me} gave up its <election>, because it learned of the higher <term> {now}."
         elif election.prospect is Prospect.OPEN and not answers:
-            template = "{me} timed out, and asks all servers for their <votes>[ in <term> {term}]."
+            template = "{me} timed out, and asks for <votes>[ in <term> {term}]."
             if not self._moment.secrecy.hides_moves:
                 template += " You are the network: which servers does its request reach?"
         elif election.prospect is Prospect.OPEN:
