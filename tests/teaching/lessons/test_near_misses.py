@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
-from tests.teaching.lessons.running.wanderer import make_move, outlook_of, wait
+from tests.teaching.lessons.running.wanderer import follow_way, make_move, outlook_of, wait
 
 pytestmark = pytest.mark.slow
 
@@ -54,3 +54,15 @@ def test_a_near_miss_gets_a_note_and_no_tick(lesson, step, moves):
 )
 def test_another_way_finishes_the_task(lesson, step, moves):
     assert played(lesson, step, [*moves, 200]).current.done_tasks
+
+
+def test_a_note_says_that_further_actions_finish_the_task():
+    run = played(15, 7, ["partition S1"])
+    outlook = outlook_of(run)
+    assert "can still finish" in outlook.dead_end.sentence
+    follow_way(run, outlook.way)
+    assert run.current.is_done
+
+
+def test_a_note_promises_no_way_after_a_wrong_action():
+    assert "no longer works" in outlook_of(played(13, 8, ["crash S2"])).dead_end.sentence

@@ -47,7 +47,7 @@ _MOST_SUSPECTS = 4
 """The cause of a dead end is searched among this number of the student's latest actions."""
 
 _SPOILED = "the lesson's own way no longer works"
-_NOT_ENOUGH = "waiting is not enough"
+_INCOMPLETE = "you can still finish the task, but you must act again"
 _NO_WAY = "raftviz finds no way to finish the task"
 
 
@@ -78,7 +78,7 @@ class Outlook:
     dead_end: DeadEnd | None = None
     next_move: NextMove | None = None
     way: Plan = ()
-    """With the clock: statements that finish the tasks if waiting does not."""
+    """With the clock: statements that finish the tasks if waiting does not. Then ``dead_end`` is not final."""
     repairs: tuple[Action, ...] = ()
     """The actions of ``way`` that take back the student's faults."""
 
@@ -140,7 +140,8 @@ class LookAhead:
         if done is not None:
             return Outlook(needs_time=True, stop_count=min(stop, done), done_count=done)
         yield Outlook(stop_count=stop)
-        return attrs.evolve((yield from self._judging(step, at, rest)), stop_count=stop)
+        judged = yield from self._judging(step, at, rest, plays_on=stop > at.count)
+        return attrs.evolve(judged, stop_count=stop)
 
     def _looking_for_moves(self, step: StepProgress, at: Cursor) -> Looking:
         """On the whiteboard, find the next move. The result of a short search stands until a long one ends."""
@@ -183,19 +184,24 @@ class LookAhead:
         return None
 
     def _judging(
-        self, step: StepProgress, at: Cursor, rest: Plan
+        self, step: StepProgress, at: Cursor, rest: Plan, *, plays_on: bool
     ) -> Generator[None, None, Outlook]:
-        """Find out whether the student's actions have missed a task that waiting does not finish."""
+        """If waiting does not finish a task, find out whether further actions do."""
+        waited = None
         if rest and not any(map(word_of, rest)):
-            trial, verdict = StepTrial(self._session, at, step), _NOT_ENOUGH
-            if (yield from trial.running(rest)) is None:
+            waited = StepTrial(self._session, at, step)
+            if (yield from waited.running(rest)) is None:
                 return Outlook(needs_time=True)
-        else:
-            trial, verdict = (yield from self._solving(step, at)), _SPOILED
-        if not trial.open:
-            needed = (placed for placed in self._repairs(step, at) if placed in trial.plan)
-            return Outlook(way=trial.plan, repairs=tuple(filter(None, map(action_of, needed))))
-        return Outlook(dead_end=(yield from self._dead_end(step, at, verdict, trial)))
+        trial = yield from self._solving(step, at, waits_first=plays_on and waited is not None)
+        if trial.open:
+            failed = waited if waited and waited.open else trial
+            return Outlook(dead_end=(yield from self._dead_end(step, at, _SPOILED, failed)))
+        needed = (placed for placed in self._repairs(step, at) if placed in trial.plan)
+        outlook = Outlook(way=trial.plan, repairs=tuple(filter(None, map(action_of, needed))))
+        if waited is None or not waited.open:
+            return outlook
+        note = yield from self._dead_end(step, at, _INCOMPLETE, waited)
+        return attrs.evolve(outlook, dead_end=note)
 
     def _effects(self, step: StepProgress, at: Cursor, rest: Plan) -> Generator[None, None, int]:
         """Return after how many events the cluster is quiet, or the solution must act before it is too late."""
@@ -254,7 +260,9 @@ class LookAhead:
         machine = self._session.history.settings.options.blank
         return "read" if isinstance(act, Request) and machine.is_read(act.command) else act.word
 
-    def _solving(self, step: StepProgress, at: Cursor) -> Generator[None, None, StepTrial]:
+    def _solving(
+        self, step: StepProgress, at: Cursor, *, waits_first: bool = False
+    ) -> Generator[None, None, StepTrial]:
         """Return a trial of the solution that finishes the tasks, or else the most probable one."""
         found = islice(self._plans(step, at), _MOST_PLANS**2)
         plans = [*{tuple(map(id, plan)): plan for plan in found}.values()][:_MOST_PLANS]
@@ -263,8 +271,9 @@ class LookAhead:
         quiet_us = max(0, settled.world.branch.time_at(quiet) - int(at.time_us))
         wait, repairs = NumberedStatement(RunFor(quiet_us), 0), self._repairs(step, at)
         later = (*plans, (*repairs, *plans[0]), (*repairs, *solution_of(step)))
+        at_once = () if waits_first else plans
         failed = []
-        for plan in (*plans, *((wait, *plan) for plan in later)):
+        for plan in (*at_once, *((wait, *plan) for plan in later)):
             trial = StepTrial(self._session, at, step)
             if (yield from trial.running(plan)):
                 return trial
@@ -322,7 +331,8 @@ class LookAhead:
                 naming = self._session.history.naming
                 words = event_words(event, at.branch[number].part, "a message", naming=naming)
                 unmet, cause = why_open(task.condition, failed.world, solved.world)
-                detail = f": {unmet}" if unmet and verdict == _NOT_ENOUGH else ""
+                only_waited = not reason and not any(map(word_of, failed.plan))
+                detail = f". If you only wait, {unmet}" if unmet and only_waited else ""
                 sentence = f"After “{words}”, {verdict}{detail}. {'' if reason else cause}"
                 undone = sum(later >= number for later in actions)
                 return DeadEnd(sentence.strip(), cursor, before, undone)

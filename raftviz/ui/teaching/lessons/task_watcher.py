@@ -190,7 +190,7 @@ class TaskWatcher(QObject):
         count = run.reveals.present.count
         if self._outlook is None or self._outlook.needs_time or count == self._judged_count:
             return
-        if self.dead_end and count > self._judged_count:
+        if self.dead_end and not self._outlook.way and count > self._judged_count:
             return
         expected = self._outlook.stop_count or self._judged_count
         is_due = not run.session.playback.playing or count > expected + _UNJUDGED_EVENTS

@@ -152,7 +152,7 @@ def finishes_or_is_told(run: LessonRun, block: int) -> bool:
         if run.current.block_index != block:
             return True
         outlook, done = outlook_of(run, is_paused=True), len(run.current.done_tasks)
-        if outlook.dead_end:
+        if outlook.dead_end and not outlook.way:
             return True
         if not outlook.needs_time:
             follow_way(run, outlook.way or solution_of(run.current))
