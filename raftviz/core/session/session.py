@@ -18,9 +18,10 @@ from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.moves import rests
 from raftviz.core.session.playback import LONGEST_TICK_S, Playback
 from raftviz.core.session.undo import Cursor, Edit, EditError, checked_name, free_name
+from raftviz.core.session.waiting_messages import longest_wait_us
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.moves import whiteboard_obstacle
-from raftviz.core.sim.actions.types import Action, ExchangeMove, Request, Whiteboard
+from raftviz.core.sim.actions.types import Action, Crash, ExchangeMove, Request, Whiteboard
 from raftviz.core.sim.history import Branch, BranchLabel, History, Moment, Record
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
@@ -276,6 +277,8 @@ class Session(HistoryCursor):
         from raftviz.core.sim.actions.apply import perform
 
         self.before_action()
+        if isinstance(act, Crash):
+            self._finish_hidden_writes(act)
         self._prepare_move(act)
         before, words = self.cursor, act_to_text(act.resolved(self.moment.state))
         if self.can_extend_branch:
@@ -295,6 +298,17 @@ class Session(HistoryCursor):
         self._stepped_to = None if isinstance(act, Whiteboard) else self.cursor
         self._add_edit(words, before)
         return record
+
+    def _finish_hidden_writes(self, crash: Crash) -> None:
+        """A lesson that hides disks shows a short write as finished. So a crash waits for its end."""
+        moment = self.moment
+        if self.spoilers.of_lesson is None or self.is_on_whiteboard or crash.why_not(moment.state):
+            return
+        host, latest_us = crash.host(moment.state), self.time_us + longest_wait_us(moment)
+        ends_us = [write.done_us for write in host.disk.writes if write.done_us <= latest_us]
+        if ends_us and host.can_write:
+            self.advance_to(max(ends_us))
+            self.before_action()  # The action now has another position.
 
     def _prepare_move(self, act: Action) -> None:
         """Go to the position in which a move is made. Raises ActionError if the move is impossible.
