@@ -13,7 +13,12 @@ import attrs
 
 from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.actions.possible_moves import next_command, possible_moves, reachable
+from raftviz.core.sim.actions.possible_moves import (
+    missing_indexes,
+    next_command,
+    possible_moves,
+    reachable,
+)
 from raftviz.core.sim.world import World
 from raftviz.raft.server import Candidate, Leader
 from raftviz.teaching.lessons.running.trials import Plan, StepTrial, action_of
@@ -171,6 +176,14 @@ def _up_to_term(world: World, servers: Sequence[int], term: int) -> tuple[int, .
     return tuple(server for server in servers if world.hosts[server].server.current_term <= term)
 
 
+def _partial_copies(world: World, leader: int, followers: tuple[int, ...]) -> Iterator[acts.Copy]:
+    """Yield the copies to all followers that leave out the latest entries, and so can commit only a part."""
+    server = world.hosts[leader].server
+    for index in reversed(range(server.commit_index + 1, server.log.last_index)):
+        if any(index in missing_indexes(world, leader, follower) for follower in followers):
+            yield acts.Copy(leader, followers, index)
+
+
 def _moves(world: World) -> Iterator[acts.Action]:
     """Yield the moves to try, first those that reach all servers or avoid a later term."""
     for server, host in world.hosts.items():
@@ -178,6 +191,7 @@ def _moves(world: World) -> Iterator[acts.Action]:
             yield acts.Copy(server, followers)
             if len(_up_to_term(world, followers, host.server.current_term)) < len(followers):
                 yield from (acts.Copy(server, (follower,)) for follower in followers)
+            yield from _partial_copies(world, server, followers)
     for server, host in world.hosts.items():
         if voters := _up_to_term(world, _others(world, server), host.server.current_term + 1):
             yield acts.Elect(server, voters)

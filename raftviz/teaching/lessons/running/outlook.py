@@ -49,6 +49,7 @@ _MOST_SUSPECTS = 4
 _SPOILED = "the lesson's own way no longer works"
 _INCOMPLETE = "you can still finish the task, but you must act again"
 _NO_WAY = "raftviz finds no way to finish the task"
+_NO_WAY_YET = "raftviz is still looking for a way to finish the task"
 
 
 @attrs.frozen
@@ -144,7 +145,7 @@ class LookAhead:
         return attrs.evolve(judged, stop_count=stop)
 
     def _looking_for_moves(self, step: StepProgress, at: Cursor) -> Looking:
-        """On the whiteboard, find the next move. The result of a short search stands until a long one ends."""
+        """On the whiteboard, find the next move. If a short search fails, say that a long one still runs."""
         dead_end = None
         for most_events in (FIRST_EVENTS, MOST_EVENTS):
             found = yield from self._ways.finding(step, at, most_events)
@@ -158,7 +159,9 @@ class LookAhead:
         self, step: StepProgress, at: Cursor, found: NoWay, most_events: int
     ) -> Generator[None, None, DeadEnd]:
         """Find the latest move before which a way was left, and say what this move has spoiled."""
-        verdict = f"the task is impossible: {found.proof}" if found.proof else _NO_WAY
+        verdict = _NO_WAY if most_events == MOST_EVENTS else _NO_WAY_YET
+        if found.proof:
+            verdict = f"the task is impossible: {found.proof}"
         history, moves, after = self._session.history, self.actions(step.position, at), at
         for undone, (number, event) in enumerate(reversed(moves.items()), 1):
             before = self._progress_before(number, step, at)

@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from raftviz.core.sim.actions.types import Action, Copy, Crash, Elect, ReachVoters
+from raftviz.core.sim.actions.types import Action, Copy, Crash, Elect, ReachVoters, Request
 from raftviz.teaching.lessons.running.dated_text import EARLIER, OTHER_WAY
 from raftviz.teaching.lessons.running.hints import whiteboard_hints
 from raftviz.teaching.lessons.running.outlook import DeadEnd
@@ -157,6 +157,7 @@ def test_a_dead_end_names_its_cause_before_the_search_ends() -> None:
     run = after(Copy(2, (1,)), Crash(3), text=text, head=head)
     first = next(filter(None, run.look_ahead.looking(run.current, run.session.cursor)))
     assert first.dead_end.sentence.endswith("the task. S1 has already replaced its entry 1.")
+    assert "still looking" in first.dead_end.sentence
 
 
 @pytest.mark.slow
@@ -221,3 +222,15 @@ def test_advice_leads_to_the_goal_after_random_moves(seed: int) -> None:
     wander(run, Random(seed))
     follow_advice(run, block)
     assert run.current.is_done
+
+
+@pytest.mark.slow
+def test_the_short_search_copies_a_part_of_a_log_to_a_majority() -> None:
+    head = BOARD.replace("no_op=off", "no_op=off reads=index").replace(
+        "to S1\n", "to S1\n  request get x to S1\n"
+    )
+    text = LOSE.replace('not has(leader, "x=1")', 'received("1")')
+    text = text.replace("elect S2 with S3 S4", "copy S1 -> S2 S3")
+    run = after(Request("x=2", 1), text=text, head=head)
+    assert not any(run.look_ahead.looking(run.current, run.session.cursor))
+    assert outlook_of(run).next_move
