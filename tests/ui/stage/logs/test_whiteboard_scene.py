@@ -229,3 +229,12 @@ def test_a_vote_that_a_crash_has_erased_leaves_its_row():
 def test_a_voter_that_has_lost_its_reason_to_refuse_can_be_asked_again(moves):
     offers = offers_of(board(f"{moves}; restart S2", "3")).all
     assert ("Ask S2 to vote",) in [offer.look.lines for offer in offers if offer.look]
+
+
+@pytest.mark.parametrize("height", [300, 540])
+def test_the_note_of_a_waiting_read_hides_no_button(height):
+    session = board(f"{COMMITTED}; request get x to S1; elect S3", "5 reads=index")
+    offers = offers_of(session, LogsRoom(950, height, has_buttons=True))
+    assert offers.table.facts[0].note
+    buttons = [offer.move for offer in offers.all if offer.look and not offer.is_quiet]
+    assert acts.ReachVoters(3, (1,)) in buttons

@@ -181,6 +181,13 @@ def asked_box(grid: LogGrid, at: int, lines: int) -> Box:
     return box._replace(y=min(box.y + (box.h - high) // 2, grid.room.height - high), h=high)
 
 
+def below_note(grid: LogGrid, at: int) -> Box | None:
+    """Return the rectangle of a button below a note, or None if the row is too low."""
+    note, high = note_box(grid, at), round(1.6 * grid.shape.small)
+    fits = note.h + 1.5 * high <= grid.places.pitch
+    return note._replace(y=note.y + note.h, h=high) if fits else None
+
+
 def note_box(grid: LogGrid, at: int, lines: int = 2) -> Box:
     """Return the rectangle of a note, a message or a button before the server in the row ``at``."""
     high = min(grid.places.pitch - 2, round((0.8 + 1.2 * lines) * grid.shape.small))

@@ -84,7 +84,7 @@ class MoveOffers:
     def _of_row(self, at: int) -> Iterator[MoveOffer]:
         server = self.table.rows[at].server
         yield from self._buttons(server, at)
-        yield from filter(None, [next(self._before_server(server, at), None)])
+        yield from self._before_server(server, at)
         election = self.table.election
         if election and server in election.unasked:
             move = acts.ReachVoters(election.candidate, (server,))
@@ -133,18 +133,29 @@ class MoveOffers:
             x += wide
 
     def _before_server(self, server: int, at: int) -> Iterator[MoveOffer]:
-        """Yield what can arrive at a server. There is room only for the first."""
+        """Yield a waiting message and a button. In a low row, the button includes the title of the note."""
+        note, box = self.table.facts[at].note, layout.note_box(self.grid, at)
+        if waiting := waiting_at(self.state, server):
+            yield MoveOffer(server, "note", acts.Release(selector_of(waiting[0])), box)
+        button = next(self._arrivals(server, at), None)
+        if button is None:
+            return
+        if note is None:
+            yield button
+        elif below := layout.below_note(self.grid, at):
+            yield attrs.evolve(button, box=below, place="below" if waiting else button.place)
+        elif not waiting and isinstance(button.look, CapsuleLook):
+            look = attrs.evolve(button.look, lines=(*button.look.lines, note.lines[0]))
+            yield attrs.evolve(button, box=box, look=look)
+
+    def _arrivals(self, server: int, at: int) -> Iterator[MoveOffer]:
+        """Yield buttons for what can arrive at a server. There is room only for the first."""
         election, box = self.table.election, layout.note_box(self.grid, at, 1)
 
         def button(title: str, move: acts.Action, *, is_quiet: bool = False) -> MoveOffer:
             look = CapsuleLook((title,), "offer", self.grid.shape.small)
             return MoveOffer(server, "note", move, box, look, is_quiet)
 
-        if waiting := waiting_at(self.state, server):
-            release = acts.Release(selector_of(waiting[0]))
-            yield MoveOffer(server, "note", release, layout.note_box(self.grid, at))
-        if self.table.facts[at].note:
-            return
         if has_held_write(self._cluster.hosts[server]):
             yield button("Finish the write", acts.FinishWrite(server))
         if election and (unasked := self._unasked()) and election.prospect is Prospect.OPEN:
