@@ -260,3 +260,15 @@ def test_a_floating_panel_stays_open_beside_another_panel(person: Person, panel:
 def test_each_step_of_a_lesson_has_the_step_buttons(person: Person, tmp_path: Path) -> None:
     row = view_of(person, file_with(tmp_path, CRASH), 1).time_row
     assert all(button.isVisible() for button in row.steps)
+
+
+@slow
+def test_read_asks_for_a_server_if_none_is_selected(person: Person) -> None:
+    view_of(person, "reads-with-read-index")
+    person.window.context.actions["read-from"].trigger()
+    menu = QApplication.activePopupWidget()
+    menu.actions()[1].trigger()
+    menu.close()
+    branch = person.session.branch
+    request = branch[next(branch.act_numbers(0, len(branch)))].event.act
+    assert (request.command, request.target) == ("get x", 2)

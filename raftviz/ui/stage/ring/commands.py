@@ -194,10 +194,10 @@ COMMANDS: tuple[WindowCommand, ...] = (
         acts=(acts.Request,),
     ),
     WindowCommand(
-        "read-from", "Read from the selected server", "Cluster", (),
-        "Let a client read from the selected server. The client asks for the value that was written last.",
-        lambda c: c.get(RequestController).send_read(c.session.selected_server),
-        has_server, says=naming_server("Read from {}", "Read from the selected server"),
+        "read-from", "Read from a server", "Cluster", (),
+        "Let a client read the value that was written last. If no server is selected, choose one.",
+        lambda c: c.get(RequestController).choose_read(),
+        says=naming_server("Read from {}", "Read from a server"), formerly=("Read from the selected server",),
         short="Read", acts=(acts.Request,),
     ),
     action_command(

@@ -1,8 +1,11 @@
 """The controller that sends the user's requests, and follows a typed request until its response."""
 
+from functools import partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, Signal
+from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtGui import QCursor
+from PySide6.QtWidgets import QMenu
 
 from raftviz.core.session.selection import Picked
 from raftviz.core.sim.actions.possible_moves import read_command
@@ -10,6 +13,7 @@ from raftviz.core.sim.actions.types import Request
 from raftviz.core.sim.clients.client import generate_command
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.widgets.plain_text import literal
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 
 if TYPE_CHECKING:
@@ -56,7 +60,20 @@ class RequestController(QObject):
         self._sent += 1
         self._session.dispatch(request)
 
-    def send_read(self, server: int | None) -> None:
+    def choose_read(self) -> None:
+        """Read from the selected server. If none is selected, open a menu of the servers."""
+        if (selected := self._session.selected_server) is not None:
+            self.send_read(selected)
+            return
+        menu = QMenu(self._context.window)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        for server, host in self._session.session.moment.state.hosts.items():
+            entry = menu.addAction(literal(f"Read from {self._session.naming.name(server)}"))
+            entry.setEnabled(host.is_up)
+            entry.triggered.connect(partial(self.send_read, server))
+        menu.popup(QCursor.pos())
+
+    def send_read(self, server: int) -> None:
         """Let a client read from a server. In a map, the client reads the key that was written last."""
         session = self._session.session
         text = read_command(session.moment.state, session.history.settings.options.machine)
