@@ -1,5 +1,6 @@
 """Decide whether a sentence about an earlier event still describes the displayed state."""
 
+from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.history import NETWORK, Moment
 from raftviz.core.sim.host import Host
@@ -7,6 +8,16 @@ from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft.sentences import Phrase
 
 _COUNTING_COPIES = (MilestoneKind.FIRST_COPY, MilestoneKind.COPY, MilestoneKind.MAJORITY)
+
+_POSITIONS = (MilestoneKind.CAMPAIGN, MilestoneKind.VOTE, MilestoneKind.TIE, MilestoneKind.WIN)
+"""The sentences about these events say how an election stands."""
+
+
+def is_outdated(milestone: Milestone, now: Moment) -> bool:
+    """Return whether a milestone states a position that has ended, so that playback must not hold it."""
+    if milestone.kind not in _POSITIONS:
+        return False
+    return not is_still_true(Phrase(()), milestone, moment_after(now, milestone.number + 1), now)
 
 
 def is_still_true(phrase: Phrase, milestone: Milestone | None, then: Moment, now: Moment) -> bool:

@@ -1,5 +1,7 @@
 """Choose the event that the sentence below the stage tells, and hold it long enough to be read."""
 
+from collections.abc import Callable
+
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
 from raftviz.core.session.session import Session
@@ -14,9 +16,11 @@ class HeldEvent:
     """Chooses the event that the sentence tells: a milestone, or the event onto which the user has stepped.
 
     Call ``follow`` whenever the displayed time changes, and when playback starts or stops.
+    A milestone for which ``is_outdated`` is true gives way to a later one at once.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, is_outdated: Callable[[Milestone, Moment], bool]) -> None:
+        self._is_outdated = is_outdated
         self._branch: Branch | None = None
         self._read = 0
         """The number of events in the branch that have been read so far."""
@@ -43,7 +47,7 @@ class HeldEvent:
         ):
             if self._read < count:
                 self._waiting += session.milestones.told_between(branch, self._read, count)
-            self._tell_next(now_s)
+            self._tell_next(session, now_s)
         else:
             told, moment = session.milestones.told(branch, count), session.told_moment
             is_told = told is not None and told.number + 1 == moment.count
@@ -65,11 +69,14 @@ class HeldEvent:
         )
         return self._branch, self._count, self._weight, hidden
 
-    def _tell_next(self, now_s: float) -> None:
+    def _tell_next(self, session: Session, now_s: float) -> None:
         if not self._waiting:
             return
-        last = self._waiting[-1]
-        best = max(reversed(self._waiting), key=lambda milestone: milestone.weight)
+        moment, last = session.moment, self._waiting[-1]
+        ranked = sorted(self._waiting, key=lambda milestone: milestone.weight)[::-1]
+        current = (milestone for milestone in ranked if not self._is_outdated(milestone, moment))
+        best = next(current, last)
+        told = session.milestones.at(session.branch, self._count - 1) if self._count else None
         if (
             best.weight > self._weight
             or (
@@ -79,6 +86,7 @@ class HeldEvent:
             )
             or now_s - self._since_s >= HOLD_S
             or not self._count
+            or (told is not None and self._is_outdated(told, moment))
         ):
             self._tell(best.number + 1, best.weight, now_s)
             self._waiting = [] if last is best else [last]

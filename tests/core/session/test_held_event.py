@@ -1,10 +1,14 @@
 """Tests of which event the *Why* panel explains during playback and while the session is paused."""
 
+from raftviz.core.explain.still_true import is_outdated
+from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.held_event import HOLD_S, HeldEvent
+from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.notability import is_notable
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.split_vote import split_votes
 from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
@@ -19,7 +23,7 @@ def playing_at(reason: Reason, requests_us: int = 0) -> tuple[Session, HeldEvent
     """Return a playing session at an event with this reason, which it shows since second 0."""
     session = Session.of_settings(Settings(seed=4, requests_us=requests_us))
     step_to(session, reason)
-    held = HeldEvent()
+    held = HeldEvent(is_outdated)
     held.follow(session, 0.0)
     session.playback.playing = True
     return session, held
@@ -27,7 +31,7 @@ def playing_at(reason: Reason, requests_us: int = 0) -> tuple[Session, HeldEvent
 
 def test_each_event_onto_which_the_user_steps_is_explained() -> None:
     session = Session.of_settings(Settings(seed=4))
-    held = HeldEvent()
+    held = HeldEvent(is_outdated)
     for _ in range(40):
         session.step()
         assert held.follow(session, 0.0)
@@ -49,6 +53,21 @@ def test_a_more_important_event_replaces_the_explained_event_immediately() -> No
     session.dispatch(acts.Crash("leader"))
     assert held.follow(session, 0.1)
     assert held.moment(session).count == session.count
+
+
+def test_a_split_vote_is_told_only_while_it_lasts() -> None:
+    text = "raft 1\ncluster 3 seed=1\nelection-timeout 100..150ms\nlatency 100ms"
+    session, held = Session.of_scenario(parse_scenario(text)), HeldEvent(is_outdated)
+    session.go_to_end()
+    session.playback.playing = True
+    is_split = set()
+    for _ in range(300):
+        session.play_to(session.time_us + ms(10))
+        held.follow(session, session.time_us / ms(200))
+        told = session.milestones.at(session.branch, held.moment(session).count - 1)
+        if told and told.kind is MilestoneKind.TIE:
+            is_split.add(bool(split_votes(session.history, session.branch, session.count)))
+    assert is_split == {True}
 
 
 def test_each_action_of_the_user_is_explained_immediately() -> None:

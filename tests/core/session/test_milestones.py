@@ -3,6 +3,7 @@
 import attrs
 import pytest
 
+from raftviz.core.explain.still_true import is_outdated
 from raftviz.core.session.auto_speed import HEARTBEAT_S, NOTABLE_SLOWDOWN, SpeedLimits, speed_at
 from raftviz.core.session.held_event import HOLD_S, HeldEvent
 from raftviz.core.session.milestone_index import MOST_STOPS
@@ -29,7 +30,7 @@ def first(session, kind):
     "name", ["quiet-cluster", "partition", "figure-7", "returning-server", "split-vote"]
 )
 def test_no_paused_frame_tells_a_heartbeat_or_a_latency(name):
-    session, held = shipped(name), HeldEvent()
+    session, held = shipped(name), HeldEvent(is_outdated)
     quiet = {why.SEND_HEARTBEAT, why.HEAR_HEARTBEAT, why.NOTHING_NEW, why.ALREADY_DURABLE}
     for time_us in range(0, session.time_us, ms(3)):
         session.seek(time_us)
@@ -40,7 +41,7 @@ def test_no_paused_frame_tells_a_heartbeat_or_a_latency(name):
 
 
 def test_a_latency_is_told_only_if_the_user_has_just_set_it():
-    session, held = played(ELECTED + "latency 5ms"), HeldEvent()
+    session, held = played(ELECTED + "latency 5ms"), HeldEvent(is_outdated)
     held.follow(session, 0.0)
     assert held.moment(session).count < session.count
     session.dispatch(acts.SetLatency((ms(7), ms(7))))
@@ -135,7 +136,7 @@ def test_overwritten_entries_are_still_told_after_other_commits():
 
 
 def test_playback_holds_overwritten_entries_long_enough_to_be_read():
-    session, held = played(OVERWRITTEN), HeldEvent()
+    session, held = played(OVERWRITTEN), HeldEvent(is_outdated)
     overwrite = first(session, MilestoneKind.OVERWRITE).number
     session.restore_cursor(attrs.evolve(session.cursor, count=overwrite))
     held.follow(session, 0.0)
@@ -159,7 +160,7 @@ def test_auto_speed_is_slow_at_the_first_copy_of_an_own_command():
 
 
 def test_the_sentence_changes_when_a_question_begins_to_hide_conclusions():
-    session, held = shipped("split-vote"), HeldEvent()
+    session, held = shipped("split-vote"), HeldEvent(is_outdated)
     held.follow(session, 0.0)
     session.spoilers.of_lesson = lambda: OPEN_QUESTION
     assert held.follow(session, 0.0)

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.explain.point import StagePoint, event_point, shown_point
+from raftviz.core.explain.still_true import is_outdated
 from raftviz.core.session.held_event import HeldEvent
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy import Viewpoint
@@ -27,7 +28,7 @@ class ExplainedEventFollower(QObject):
     def __init__(self, player: SessionPlayer, refresh: Callable[[], None]) -> None:
         super().__init__(player)
         self._player, self._refresh = player, refresh
-        self._held_event = HeldEvent()
+        self._held_event = HeldEvent(is_outdated)
         self.caption: Text = ""
         """A text that replaces the sentence about the event."""
         self._rest: object = None

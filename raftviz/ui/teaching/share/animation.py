@@ -10,6 +10,7 @@ from PySide6.QtGui import QColor, QImage, QPalette
 from PySide6.QtWidgets import QWidget
 
 from raftviz.core.explain.point import StagePoint, event_point
+from raftviz.core.explain.still_true import is_outdated
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.held_event import HeldEvent
 from raftviz.core.session.session import Session
@@ -122,7 +123,7 @@ class AnimationExport:
 
     def frames(self) -> Generator[Pixels, None, None]:
         """Paint one frame after the other."""
-        session, branch, held_event = self._session, self._branch, HeldEvent()
+        session, branch, held_event = self._session, self._branch, HeldEvent(is_outdated)
         # ``HeldEvent`` keeps each explanation visible for some time, but only during playback. So
         # start playback.
         session.playback.playing = True
