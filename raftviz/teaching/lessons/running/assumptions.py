@@ -23,6 +23,7 @@ from raftviz.teaching.lessons.blocks import Prose
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.questions import Question, message_words
 from raftviz.teaching.lessons.running.challenge import Part, is_in
+from raftviz.teaching.lessons.running.dated_text import describes_position
 from raftviz.teaching.lessons.running.explanations import (
     COMMAND,
     INDEX,
@@ -159,12 +160,13 @@ class AssumptionGuard:
         """At the start of a step, check whether actions in earlier steps contradict its text."""
         if number == 0:
             self._first = step.start.count
+        text = " ".join(block.text for block in step.step.all(Prose))
+        is_last = number == len(lesson.steps) - 1
         # Students search for a hidden bug in their own way, and a summary describes no cluster.
-        is_summary = number == len(lesson.steps) - 1 and step.is_done
+        is_summary = step.is_done and (is_last or not describes_position(text))
         is_free = is_summary or bool(lesson.candidates) or not self._has_acted(self._first)
         if not is_free and (assumed := self._assumed_at((number, None))):
             own = StepCircumstances.at(self._session, self._session.cursor, step)
-            text = " ".join(block.text for block in step.step.all(Prose))
             can_differ = own.actions - assumed.actions or own.state.network.is_whiteboard
             if can_differ and (sentence := _difference(text, own, assumed)):
                 step.start_departure = Departure(sentence, is_inherited=True)
