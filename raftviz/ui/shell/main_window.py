@@ -82,7 +82,11 @@ class MainWindow(WindowParts):
         self.requests = register(RequestController(context, self.canvas))
         self.network_timers = register(
             # The controller of the lessons does not exist yet.
-            NetworkTimersController(context, lambda: self.lessons.challenge_rules())  # noqa: PLW0108
+            NetworkTimersController(
+                context,
+                lambda: self.lessons.challenge_rules(),  # noqa: PLW0108
+                lambda: self.lessons.tasks.reminder,
+            )
         )
         self.mode_hint = ModeHint(self)
         self.updater = ViewUpdater(self, self.mode_hint)

@@ -16,9 +16,14 @@ if TYPE_CHECKING:
 class NetworkTimersController:
     """Creates the popover when it is first needed, so that the window appears sooner."""
 
-    def __init__(self, context: AppContext, rules: "Callable[[], ChallengeRules | None]") -> None:
-        """Create the object. ``rules`` returns the rules of the open challenge."""
-        self._context, self._rules = context, rules
+    def __init__(
+        self,
+        context: AppContext,
+        rules: "Callable[[], ChallengeRules | None]",
+        task: Callable[[], str],
+    ) -> None:
+        """Create the object. ``rules`` returns the rules of the open challenge, and ``task`` the lesson's task."""
+        self._context, self._rules, self._task = context, rules, task
         self.popover: NetworkTimers | None = None
 
     def is_open(self) -> bool:
@@ -34,7 +39,7 @@ class NetworkTimersController:
         if self.popover is None:
             from raftviz.ui.panels.network_timers.popover import NetworkTimers  # noqa: PLC0415 - not needed at start
 
-            self.popover = NetworkTimers(self._context, self._rules)
+            self.popover = NetworkTimers(self._context, self._rules, self._task)
             self.popover.close_wanted.connect(self.close)
         self.popover.open()
         mode = Mode("Close Network and timers", self.is_open, self.close)

@@ -43,6 +43,13 @@ def scope_of(selected: Picked | None) -> Scope:
     return PickedServer(server) if server else None
 
 
+def default_scope(moment: Moment, selected: Picked | None) -> Scope:
+    """Return ``scope_of``, but no stopped server, which is usually selected because the user stopped it."""
+    scope = scope_of(selected)
+    host = moment.state.hosts.get(scope.id) if isinstance(scope, PickedServer) else None
+    return None if host and not host.is_up else scope
+
+
 def scope_name(moment: Moment, scope: PickedServer | PickedLink) -> str:
     """Return the name of a server or a link, such as “S2” or “S1 ↔ S2”."""
     name = moment.naming.name

@@ -45,9 +45,17 @@ class NetworkTimers(QFrame):
 
     close_wanted = Signal()
 
-    def __init__(self, context: AppContext, rules: Callable[[], ChallengeRules | None]) -> None:
+    def __init__(
+        self,
+        context: AppContext,
+        rules: Callable[[], ChallengeRules | None],
+        task: Callable[[], str],
+    ) -> None:
         super().__init__(context.window)
         self._context, self._session, self._rules = context, context.session, rules
+        self._task_text = task
+        self.task = text_label(tone="accent")
+        """Repeats the task of a lesson, which the popover covers. It is last, so that no slider moves."""
         self.scope: model.Scope = None
         self._effects = Effects()
         self._error = ""
@@ -99,7 +107,9 @@ class NetworkTimers(QFrame):
             button.setProperty("small", "true")
             switch.addButton(button)
         self.for_all.clicked.connect(lambda: self._set_scope(None))
-        self.for_selected.clicked.connect(self.follow_selection)
+        self.for_selected.clicked.connect(
+            lambda: self._set_scope(model.scope_of(self._session.selected))
+        )
         add_items(
             column,
             row_layout(None, text_label(TITLE, bold=True, wraps=False), None, self.close_button),
@@ -151,7 +161,7 @@ class NetworkTimers(QFrame):
         self.note = text_label()
         """Shows a mistake in a typed value, why rows are disabled, or the warning about the timing."""
         self.note.setObjectName("hint")
-        add_items(column, self._results, self.note, None)
+        add_items(column, self._results, self.note, self.task, None)
 
     # Open and close
 
@@ -188,8 +198,8 @@ class NetworkTimers(QFrame):
             editor.cancel()
 
     def follow_selection(self) -> None:
-        """Apply the sliders to the selected server or link. Without such a selection, apply them to all."""
-        self._set_scope(model.scope_of(self._session.selected))
+        """Apply the sliders to the selected link or running server, or else to all."""
+        self._set_scope(model.default_scope(self._session.session.moment, self._session.selected))
 
     def _set_scope(self, scope: model.Scope) -> None:
         if self.isHidden():
@@ -270,6 +280,8 @@ class NetworkTimers(QFrame):
             self._effects.follow(moment)
             self.took.show_text(self._effects.requests_text(moment))
             self.leader.show_text(self._effects.leader_text(moment))
+            self.task.setText(self._task_text())
+            self.task.setVisible(bool(self.task.text()))
 
     # Position and appearance
 

@@ -149,6 +149,20 @@ class TaskCard(StepCard):
         self._theme = theme
         self.is_finished = True
         self.undo: QPushButton | None = None
+        self._stopwatches: dict[QLabel, Callable[[], str]] = {}
+
+    def add_stopwatch(self, text: Callable[[], str]) -> None:
+        """Add a line for the time that the last task limits. Without a text, it is hidden."""
+        label = text_label(tone="accent")
+        self._stopwatches[label] = text
+        self.add(label)
+        self.show_time()
+
+    def show_time(self) -> None:
+        """Update the stopwatches."""
+        for label, text in self._stopwatches.items():
+            label.setText(text())
+            label.setVisible(bool(label.text()))
 
     def add_dead_end(self, dead_end: DeadEnd, undo: Callable[[], None]) -> None:
         """Say why an action has missed the open task, and offer to go back."""

@@ -1,6 +1,7 @@
 """The Lessons panel: the current step of the open lesson."""
 
 from collections.abc import Callable, Iterator
+from functools import partial
 from itertools import pairwise
 
 from PySide6.QtCore import Qt, QTimer
@@ -23,6 +24,7 @@ from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.hints import OfferedHint
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.task_status import stopwatch_text
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.stylesheet import set_style_property
@@ -129,6 +131,12 @@ class LessonPanel(View):
         context.session.selection_changed.connect(self._suggest_selected)
         context.session.session_changed.connect(self._show_leave)
         context.session.state_changed.connect(self._show_outlook)
+        context.session.state_changed.connect(self._show_time)
+        context.session.time_advanced.connect(self._show_time)
+
+    def _show_time(self) -> None:
+        for card in self._page.findChildren(cards.TaskCard):
+            card.show_time()
 
     def _play_next_action(self) -> None:
         """At the end of the events so far, *Play* below the stage does the same as the main button."""
@@ -510,7 +518,9 @@ class LessonPanel(View):
                 if at >= run.seen_blocks:
                     break
             elif isinstance(block, Task):
-                self._card_for("Try it", widgets).add_task(block, done=at in step.done_tasks)
+                card = self._card_for("Try it", widgets)
+                card.add_task(block, done=at in step.done_tasks)
+                card.add_stopwatch(partial(stopwatch_text, step, at, run.session))
                 omits_prose |= at not in step.done_tasks
             elif not (omits_prose and isinstance(block, Prose)):
                 widgets += self._cards(block, at, run)

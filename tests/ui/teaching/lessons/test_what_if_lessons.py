@@ -7,14 +7,31 @@ from PySide6.QtWidgets import QLabel
 
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.parsing.futures_tasks import DRAW_TIMERS
 from raftviz.ui.tools.futures.groups import SectionKind, sections_of
+from tests.teaching.lessons.sample_lessons import FIVE
 from tests.ui.panels.network_timers.test_popover import type_value
 from tests.ui.teaching.lessons.test_shipped_lessons import Student
 from tests.ui.tools.futures.test_panel import finish
 
 pytestmark = pytest.mark.usefixtures("shared_plots")
+
+TIMED = """
+# Hurry
+
+S1 leads.
+
+```{until} Crash S1, and restart it within 2 seconds.
+did(restart) == 1 and time_since(crash) <= 2000
+```
+
+```{solution}
+crash S1
+restart S1
+```
+"""
 
 
 @pytest.fixture
@@ -82,3 +99,19 @@ def test_one_server_is_changed_in_the_popover(person, step, server, row, text, a
     student.press("Escape")
     assert student.answer(answer) == answer
     student.go_on()
+
+
+@pytest.mark.slow
+def test_a_timed_task_stays_in_view_while_the_timeouts_of_all_servers_are_chosen(person, tmp_path):
+    path = tmp_path / "timed.md"
+    path.write_text(FIVE + TIMED, encoding="utf-8")
+    student = Student(person, str(path))
+    person.click_server(1)
+    person.window.controller.dispatch(Crash(1))
+    person.session.play_to(person.session.time_us + 300_000)
+    person.window.controller.refresh()
+    assert shows(student, "since the crash: 300 ms")
+    student.press("Shift+R")
+    popover = person.window.network_timers.popover
+    assert "within 2 seconds" in popover.task.text()
+    assert popover.scope is None

@@ -1,0 +1,37 @@
+"""Say which task is open, and how much of its time limit has passed."""
+
+import re
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import BY_WORD
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.units import ms_text
+from raftviz.teaching.lessons.blocks import Task
+from raftviz.teaching.lessons.running.obstacles import parts_of
+from raftviz.teaching.lessons.running.step_progress import StepProgress
+
+_TIME_LIMIT = re.compile(r"time_since\('?(\w+)'?\) <=? [\d.]+")
+"""A part of a condition, as ``parts_of`` writes it."""
+
+
+def stopwatch_text(step: StepProgress, at: int, session: Session) -> str:
+    """Return the time that the task with this index limits, or an empty text. It stops when the task is done."""
+    task = step.step.blocks[at]
+    assert isinstance(task, Task)
+    end = step.done_tasks.get(at, session.cursor)
+    for limit in filter(None, map(_TIME_LIMIT.fullmatch, parts_of(task.condition))):
+        for record in end.branch.acts(step.student_start.count, end.count):
+            event, word = record.event, limit[1]
+            if isinstance(event, Acted) and type(event.act) is BY_WORD.get(word) and not event.note:
+                return f"Time since the {word}: {ms_text(end.time_us - record.time_us, 0)} ms"
+    return ""
+
+
+def task_reminder(step: StepProgress, session: Session) -> str:
+    """Return the open task, or else the last finished one, for a tool that covers the lesson."""
+    reached = step.step.blocks[: step.block_index + 1]
+    for at, block in reversed([*enumerate(reached)]):
+        if isinstance(block, Task):
+            title = "Done" if at in step.done_tasks else "Try it"
+            return f"{title}: {block.sentence}\n{stopwatch_text(step, at, session)}".rstrip()
+    return ""
