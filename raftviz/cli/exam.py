@@ -69,9 +69,9 @@ def exam(
 ) -> None:
     """Save an exam to print, and its key.
 
-    OUT is the new file, such as exam.pdf. It has one sheet for each group. The groups get the same rules of
-    Raft, with other numbers and different answers. The key is a separate file, such as exam-key.pdf. It has
-    the answers, their reasons and the points.
+    OUT is the new file, such as exam.pdf. It has one sheet for each group. All groups get the same cases,
+    with newly drawn numbers. Up to three groups differ in at least one of the three answers to each question.
+    The key is a separate file, such as exam-key.pdf. It has the answers, their reasons and the points.
     """
     if out.suffix.lower() != ".pdf":
         output.exit_with_error(f"the name of the exam must end in .pdf, not “{out.name}”")

@@ -51,7 +51,10 @@ RULES = {
 
 
 def applied_rule(decision: OpenDecision, after: Server, servers: int) -> str:
-    """Return the comparisons that decide. ``after`` is the server after it has handled the message."""
+    """Return the facts that decide. ``after`` is the server after it has handled the message.
+
+    A refusal needs only the check that fails, but consent needs all checks.
+    """
     me, message = decision.server, decision.flight.message
     if isinstance(message, messages.AppendEntriesResponse) and decision.name == d.COMMIT:
         return _copies(me, after, servers)
@@ -62,30 +65,33 @@ def applied_rule(decision: OpenDecision, after: Server, servers: int) -> str:
     if decision.case.topic == "terms":
         return f"{terms}, so the message is out of date."
     if isinstance(message, messages.RequestVoteResponse):
-        return f"{terms}. {_votes(me, decision.flight.source, message, servers)}"
-    if decision.name == d.SAVE:
+        votes = _votes(me, decision.flight.source, message, servers)
+        return votes if decision.case is d.TOO_FEW_VOTES else f"{terms}. {votes}"
+    if decision.case is d.UNSAVED:
         return f"{terms}. {_changes(me, after)}"
     return _request(decision, terms)
 
 
 def _request(decision: OpenDecision, terms: str) -> str:
     me, request = decision.server, decision.flight.message
+    if decision.case is d.ALL_SAVED:
+        return f"{terms}, and {_why_unchanged(me, request)}. So nothing must be saved."
     if isinstance(request, messages.RequestVoteRequest):
-        return f"{terms}, {_vote(decision, request)}"
+        return _vote(decision, request, terms)
     assert isinstance(request, messages.AppendEntriesRequest)
     if decision.name == d.COMMIT:
         return _follower_commit(me, request)
     if decision.name == d.DELETE:
         return _new_entries(me, request)
-    return f"{terms}, {_previous_entry(me, request)}"
+    return _previous_entry(me, request, terms)
 
 
 def _votes(me: Server, voter: int, response: messages.RequestVoteResponse, servers: int) -> str:
     assert isinstance(me.role, Candidate)
     if not response.vote_granted:
         return f"{name(voter)} refuses its vote. The votes are from {_counted({*me.role.granted}, servers)}."
-    again = f" The vote of {name(voter)} counts only once." * (voter in me.role.granted)
-    return f"The votes are from {_counted({*me.role.granted, voter}, servers)}.{again}"
+    again = f"The vote of {name(voter)} was already counted. " * (voter in me.role.granted)
+    return f"{again}The votes are from {_counted({*me.role.granted, voter}, servers)}."
 
 
 def _sign(left: int, right: int) -> str:
@@ -104,28 +110,31 @@ def _counted(group: set[int], servers: int) -> str:
     return f"{STANDARD_NAMING.names(sorted(group))}: {size} {sign} {needed} (the majority of {servers} servers)"
 
 
-def _vote(decision: OpenDecision, request: messages.RequestVoteRequest) -> str:
+def _vote(decision: OpenDecision, request: messages.RequestVoteRequest, terms: str) -> str:
     me, log = decision.server, decision.server.log
     if decision.case is d.ALREADY_VOTED:
-        return f"and votedFor is {name(me.voted_for)}, not {name(request.candidate_id)}."
+        return f"{terms}, and votedFor is {name(me.voted_for)}, not {name(request.candidate_id)}."
     logs = _compared("lastLogTerm", request.last_log_term, "the voter's last term", log.last_term)
     if request.last_log_term == log.last_term:
         lengths = _compared(
             "lastLogIndex", request.last_log_index, "its last index", log.last_index
         )
         logs += f", and {lengths}"
+    if decision.case is d.LOG_OUTDATED:
+        return f"{logs}."
     if decision.case is d.SAME_CANDIDATE:
-        return f"and votedFor is the candidate. {logs}."
-    return f"and {name(me.id)} has not voted in term {request.term}. {logs}."
+        return f"{terms}, and votedFor is the candidate. {logs}."
+    return f"{terms}, and {name(me.id)} has not voted in term {request.term}. {logs}."
 
 
-def _previous_entry(me: Server, request: messages.AppendEntriesRequest) -> str:
+def _previous_entry(me: Server, request: messages.AppendEntriesRequest, terms: str) -> str:
     index, wanted = request.prev_log_index, request.prev_log_term
     if index > me.log.last_index:
-        return f"but prevLogIndex {index} > {me.log.last_index}, the last index of {name(me.id)}."
+        return f"prevLogIndex {index} > {me.log.last_index}, the last index of {name(me.id)}."
     term = me.log.term_at(index)
-    word, sign = ("and", "=") if term == wanted else ("but", "≠")
-    return f"{word} entry {index} has term {term} {sign} prevLogTerm {wanted}."
+    if term != wanted:
+        return f"Entry {index} has term {term} ≠ prevLogTerm {wanted}."
+    return f"{terms}, and entry {index} has term {term} = prevLogTerm {wanted}."
 
 
 def _new_entries(me: Server, request: messages.AppendEntriesRequest) -> str:
@@ -159,9 +168,10 @@ def _copies(me: Server, after: Server, servers: int) -> str:
     holders = _counted({server for server, match in matches.items() if match >= index}, servers)
     if index > stored:
         return f"Entry {index} is only on {holders}. So commitIndex stays {me.commit_index}."
-    terms = _compared("Its term", me.log.term_at(index) or 0, "currentTerm", me.current_term)
-    result = "stays" if after.commit_index == me.commit_index else "becomes"
-    text = f"Entry {index} is on {holders}, and no later entry is on a majority. {terms}, so commitIndex {result} {after.commit_index}"
+    terms = _compared("term", me.log.term_at(index) or 0, "currentTerm", me.current_term)
+    if after.commit_index == me.commit_index:
+        return f"The last entry on a majority is entry {index}, and it has {terms}. So commitIndex stays {me.commit_index}."
+    text = f"Entry {index} is on {holders}, and no later entry is on a majority. Its {terms}, so commitIndex becomes {after.commit_index}"
     first = me.commit_index + 1
     if first < after.commit_index and (term := me.log.term_at(first)) != me.current_term:
         text += f", which includes entry {first} of term {term}"
@@ -176,6 +186,17 @@ def _changes(me: Server, after: Server) -> str:
         return f"{server} accepts the request, and replaces its entry {after.log.last_index}."
     if after.current_term > me.current_term and not after.voted_for:
         return f"{server} gives no vote and gains no entry, but it must save currentTerm = {after.current_term}."
-    if (after.current_term, after.voted_for) != (me.current_term, me.voted_for):
-        return f"{server} grants its vote, so it must save currentTerm = {after.current_term} and votedFor = {vote}."
-    return f"votedFor stays {vote if after.voted_for else 'null'}, and the log gains no entry. So nothing must be saved."
+    return f"{server} grants its vote, so it must save currentTerm = {after.current_term} and votedFor = {vote}."
+
+
+def _why_unchanged(me: Server, request: messages.Message) -> str:
+    if isinstance(request, messages.RequestVoteRequest):
+        if me.voted_for:
+            return f"votedFor is already {name(me.voted_for)}"
+        return f"{name(me.id)} refuses its vote"
+    assert isinstance(request, messages.AppendEntriesRequest)
+    if not request.entries:
+        return "the request has no entries"
+    if me.log.term_at(request.last_new_index) == request.entries[-1].term:
+        return f"the log already has entry {request.last_new_index} of the request"
+    return f"{name(me.id)} rejects the request"

@@ -110,3 +110,11 @@ def test_each_group_has_other_answers_to_its_puzzles() -> None:
     for question in draw_exam(ExamChoices(("puzzles",), 4, MOST_GROUPS, seed=1)).questions:
         keys = {tuple(part.answer for part in parts) for parts in question.parts}
         assert len(keys) == MOST_GROUPS
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("topic", ["up-to-date", "consistency", "majority"])
+def test_the_key_of_a_refusal_omits_the_check_of_terms_that_has_passed(topic: str) -> None:
+    (question,) = draw_exam(ExamChoices((topic,), 1, 1, seed=2)).questions
+    refusals = [part for part in question.parts[0] if not part.answer]
+    assert {"currentTerm" in part.reason for part in refusals} == {False}

@@ -40,7 +40,10 @@ class ExamDialog(Dialog):
         self.topics = {name: CheckBox(title) for name, (title, _) in exams.EXAM_SUBJECTS.items()}
         self.questions = SpinBox(1, exams.MOST_QUESTIONS, exams.QUESTIONS, "Each has three parts.")
         self.groups = SpinBox(
-            1, MOST_GROUPS, exams.GROUPS, "Groups get other numbers and different answers."
+            1,
+            MOST_GROUPS,
+            exams.GROUPS,
+            "Up to three groups differ in at least one answer to each question.",
         )
         self.seed = SpinBox(
             0, exams.MOST_SEED, exams.random_seed(), "The same seed gives the same exam."

@@ -32,7 +32,7 @@ def paint_part(
         top = _paint_decision(paper, box, part, is_key=is_key)
     if is_key:
         rest = QRectF(box.left(), top + 5, box.width(), box.bottom() - top - 5)
-        paper.text(rest, f"Rule (1 pt): {part.rule}\nApplied (1 pt): {part.reason}", 12, TOP)
+        paper.text(rest, f"Rule (1 pt): {part.rule}\nDeciding fact (1 pt): {part.reason}", 12, TOP)
         return
     lines = int((box.bottom() - top) // _WRITING_LINE)
     for line in range(1, lines + 1):
