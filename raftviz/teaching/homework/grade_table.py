@@ -1,6 +1,7 @@
 """Write a gradebook as CSV, for a spreadsheet or for the grade import of Moodle or Canvas."""
 
 import csv
+import html
 import io
 import re
 from collections.abc import Iterator
@@ -51,7 +52,9 @@ def import_hint(book: Gradebook, form: TableForm) -> str:
         hint += f" Canvas does not scale points, so set the assignment's possible points to {book.possible:g}."
     else:
         hint += f" Moodle does not scale points, so set the assignment's maximum grade to {book.possible:g}."
-    if any(change and change.remark for row in book.rows for change in row.changes):
+    if _has_remarks(book) and form is TableForm.MOODLE:
+        hint += " Map the column “Feedback” to the assignment's feedback. Students can then read your remarks."
+    elif _has_remarks(book):
         hint += " Your remarks are not in this table. The table for a spreadsheet has them."
     return hint
 
@@ -69,9 +72,11 @@ def _rows(book: Gradebook, form: TableForm) -> Iterator[list[Cell]]:
                 yield [*start, *row.points, row.final_total, book.possible, *end]
         case TableForm.MOODLE:
             title, field = _moodle_column(book)
-            yield [title, "Full name", book.title]
+            feedback = ["Feedback"] if _has_remarks(book) else []
+            yield [title, "Full name", *feedback, book.title]
             for row, student in students:
-                yield [getattr(student, field), row.name, row.final_total]
+                said = [_as_moodle_text(_remarks(book, row))] if feedback else []
+                yield [getattr(student, field), row.name, *said, row.final_total]
         case TableForm.CANVAS:
             # Canvas requires these five columns in this order, but only one id for each student.
             title = _CANVAS_TOTALS.sub(lambda words: words[0].capitalize(), book.title)
@@ -116,6 +121,15 @@ def _lacks_moodle_ids(book: Gradebook) -> bool:
 def _canvas_ids(book: Gradebook, student: RosterStudent) -> tuple[str, str, str]:
     is_canvas = book.roster is not None and book.roster.platform is TableForm.CANVAS
     return student.upload_id if is_canvas else "", student.number, student.login or student.email
+
+
+def _has_remarks(book: Gradebook) -> bool:
+    return any(change and change.remark for row in book.rows for change in row.changes)
+
+
+def _as_moodle_text(text: str) -> str:
+    """Escape what could begin a tag or an entity, because Moodle shows feedback as HTML."""
+    return re.sub(r"[<&](?=[\w/!?#])", lambda sign: html.escape(sign[0]), text)
 
 
 def _remarks(book: Gradebook, row: GradeRow) -> str:

@@ -79,3 +79,10 @@ def test_a_changed_item_is_listed_until_the_teacher_sets_points(changes, listed)
 def test_a_remark_stays_text_in_one_line():
     table = as_csv(gradebook_of(ADA, changes=[CHANGE])).decode()
     assert table.splitlines()[1].endswith(",Crash: =unclear;' @question")
+
+
+def test_moodle_gets_a_remark_as_feedback_before_the_points():
+    change = attrs.evolve(CHANGE, remark="<b> & a <= b")
+    table = as_csv(gradebook_of(ADA, changes=[change]), TableForm.MOODLE).decode()
+    head, row = (line.split(",") for line in table.splitlines())
+    assert (head[2], row[2:]) == ("Feedback", ["Crash: &lt;b> & a <= b", "4.5"])

@@ -22,7 +22,7 @@ class PointsDialog(ScrollingDialog):
         self.points = QLineEdit("" if points is None else f"{points:g}", maxLength=8)
         self.points.setFixedWidth(self.fontMetrics().horizontalAdvance("0" * 10))
         self.remark = QLineEdit(change.remark if change else "", maxLength=1000)
-        self.remark.setPlaceholderText("Why do you change the points?")
+        self.remark.setPlaceholderText("Your reason. In Moodle, the student can read it.")
         self.fault = text_label(tone="broken")
         self.fault.hide()
         self.saving = push_button("Save", self._save)
