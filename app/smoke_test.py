@@ -161,6 +161,14 @@ def _check_lesson(app: UnpackedApp) -> None:
     app.picture("lesson.png")
 
 
+def _check_whiteboard(app: UnpackedApp) -> None:
+    """The app opens the whiteboard, and answers questions about logs."""
+    app.run("screenshot", "whiteboard.png", "--session", "figure-8-moves")
+    app.picture("whiteboard.png")
+    answers = json.loads(app.run("analyze", "1,2 | 1,2 | 1", "--json"))
+    _expect(answers["can_win"] == ["S1", "S2"], f"the app lets {answers['can_win']} win")
+
+
 def _check_lab(app: UnpackedApp) -> None:
     """The app creates a lab file, and checks a solution."""
     app.run("lab", "new", "exercises.py")
@@ -210,6 +218,7 @@ _CHECKS: tuple[Callable[[UnpackedApp], None], ...] = (
     _check_search_paths,
     _check_window,
     _check_lesson,
+    _check_whiteboard,
     _check_lab,
     _check_search,
     _check_futures,

@@ -1,9 +1,11 @@
 # Checks the code, runs the tests and builds the app on Linux, Windows and macOS.
+# For a tag, it attaches the three apps to a release.
 name: Test and build
 
 on:
   push:
     branches: [main]
+    tags: ["**"]
   pull_request:
   workflow_dispatch:
 
@@ -110,3 +112,34 @@ jobs:
             dist/*.tar.gz
           compression-level: 0 # The archive is already compressed.
           if-no-files-found: error
+
+  release:
+    name: attach the apps to the release
+    if: github.ref_type == 'tag'
+    needs: [check, system]
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v6
+        with:
+          pattern: raftviz-*
+          path: dist
+          merge-multiple: true
+
+      - name: Create the release, or add the apps to it
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          tag=$GITHUB_REF_NAME
+          apps=(dist/*-linux-* dist/*-windows-* dist/*-macos-*)
+          guide=$GITHUB_SERVER_URL/$GH_REPO/blob/$tag/assets/guides/installing-the-app.md
+          # The release already exists if the tag was created on its page, or if this job runs again.
+          if gh release view "$tag" >/dev/null 2>&1; then
+            gh release upload "$tag" "${apps[@]}" --clobber
+          else
+            gh release create "$tag" "${apps[@]}" --verify-tag --title "raftviz $tag" \
+              --notes "Download the archive for your system, and [install the app]($guide)."
+          fi
