@@ -37,7 +37,7 @@ _INSTRUCTIONS = (
 _SCORING = (
     "1 point for the decision, as marked.",
     "1 point for stating the rule, in any words. The section of the Raft paper is not required.",
-    "1 point for applying the rule: the answer compares or counts the values that decide.",
+    "1 point for the deciding fact: the answer compares or counts the values that decide.",
     "A wrong decision can still earn the point for the rule. Any other correct reason earns full points.",
 )
 
