@@ -107,7 +107,8 @@ def keys_in(value: Any, *path: str) -> Iterator[str]:
 def test_the_guide_describes_each_key_of_the_json_output(clone: Path, scenario: Write) -> None:
     guide = (clone / "assets" / "guides" / "commands.md").read_text(encoding="utf-8")
     section = guide.partition("## Results as JSON\n")[2].partition("\n## ")[0]
-    documented = set(re.findall(r"^\| `([a-z_.]+)` \|", section, re.MULTILINE))
+    first_cells = re.findall(r"^\| (.+?) \|", section, re.MULTILINE)
+    documented = set(re.findall(r"`([a-z_.]+)`", " ".join(first_cells)))
     file = scenario('heal\nrequest get\nexpect leader\nbookmark "a"\nbranch "b" from "a"')
     found = {
         *keys_in(as_json("stale-read")),

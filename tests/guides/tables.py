@@ -1,4 +1,4 @@
-"""Tables in the guides that repeat the code: settings, conditions, exit codes, limits and others.
+"""Tables in the guides that repeat the code: settings, conditions, commands, limits and others.
 
 In a guide, a line such as ``[//]: # (table: Actions)`` stands above each of these tables. Readers do
 not see this line. After a change of the code, run ``python -m tests.guides.tables`` to update the tables.
@@ -60,14 +60,6 @@ def commands(group: click.Group, path: str = "") -> Iterator[tuple[str, click.Co
             yield " ".join((f"{path}{name}", *words)), command
 
 
-def exit_codes() -> Iterator[tuple[str, str]]:
-    """Yield the paragraphs about exit codes in the help of each command."""
-    for usage, command in commands(command_line):
-        for paragraph in str(command.help).split("\n\n"):
-            if "exit code" in paragraph:
-                yield code(usage), prose(" ".join(paragraph.split()))
-
-
 def table(name: str) -> str:
     """Return a table in Markdown."""
     rows: Iterable[tuple[str, ...]]
@@ -86,7 +78,6 @@ def table(name: str) -> str:
                     for usage, command in commands(command_line)
                 ],
             ),
-            "Exit codes": ("command, exit code", exit_codes()),
             "Scenarios": (
                 "scenario, title",
                 [

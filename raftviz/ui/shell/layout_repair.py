@@ -2,6 +2,9 @@
 
 Version 0 had the cluster in the middle, and docks with the titles of the panels. Version 1 had a dock for
 the logs, and a second layout for low windows.
+
+Of version 0, raftviz keeps which panels were open. Version 1 gets the default sizes, and one row
+below the stage.
 """
 
 from PySide6.QtCore import QByteArray, Qt

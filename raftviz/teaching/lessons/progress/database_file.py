@@ -4,6 +4,9 @@ If raftviz cannot use the file, it continues with a copy in memory. When the fil
 raftviz writes all changes to the file. Damaged files are never changed.
 
 Only a change creates the file or converts its tables. Until then, queries read a converted copy in memory.
+
+While the file is locked or cannot be written, the window tries again each second. It asks before
+closing would lose the changes.
 """
 
 import errno

@@ -1,4 +1,7 @@
-"""The place at which a student has left a lesson. ``resuming.py`` finds it in a run, and replays it."""
+"""The place at which a student has left a lesson. ``resuming.py`` finds it in a run, and replays it.
+
+If the place is missing or cannot be replayed, the lesson opens at the first unfinished step.
+"""
 
 import json
 from typing import NamedTuple

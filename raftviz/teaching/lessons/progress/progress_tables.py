@@ -7,6 +7,10 @@ a lesson, with the first answer or the forfeit. Version 7 adds the place at whic
 Version 8 adds the reviews, from which the schedule of practice follows. Version 9 adds the versions of opened assignments.
 Version 10 adds the questions and tasks that have become homework, and the edition of each answer.
 Version 11 adds to each review the number of its round, and what it says about wrong rules.
+
+``assets/progress/version-2.json`` maps positions to ids. Attempts of version 5 name no edition, and
+belong to the first one. A row of ``assigned`` without a lesson names an assignment that was opened
+before version 10, for which all earlier attempts count.
 """
 
 import json
