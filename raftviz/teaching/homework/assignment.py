@@ -8,14 +8,16 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from enum import StrEnum
 from functools import cache, partial
-from hashlib import blake2b
+from hashlib import blake2b, sha256
 
 import attrs
 
 from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.system.text_rules import normal_id
 from raftviz.teaching.homework.item_versions import AssignmentVersion, read_version
 from raftviz.teaching.homework.own_question import question_lesson, read_question
 from raftviz.teaching.lessons import weekly_bug
+from raftviz.teaching.lessons.blocks import MeasurementTask
 from raftviz.teaching.lessons.editions import (
     EXPLANATION,
     OWN_LESSON,
@@ -35,7 +37,7 @@ from raftviz.teaching.lessons.final_test.numbers import (
 from raftviz.teaching.lessons.hidden_variants import draw_number
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
-from raftviz.teaching.lessons.progress.evidence import step_ids
+from raftviz.teaching.lessons.progress.evidence import is_task_id, step_ids
 from raftviz.teaching.lessons.slides.class_plan import Slide, read_plan
 from raftviz.teaching.lessons.slides.embedded_files import homework_lesson, lesson_directive
 from raftviz.teaching.lessons.source import (
@@ -50,6 +52,9 @@ from raftviz.teaching.write_raft.exercises import EXERCISES
 
 FORMER_VERSION = "# former version: "
 """The beginning of a line in the front matter that describes a version which students may have."""
+
+POOL_SIZE = 6
+"""How many variants of a personal test a web page contains. Handed-in files depend on this number."""
 
 
 class ItemKind(StrEnum):
@@ -88,6 +93,8 @@ class AssignmentItem:
     """Whether the assignment contains the text, so that the teacher can correct it."""
     unclear_places: tuple[int, ...] | None = None
     """For a personal test, what the student's file says about it. See ``Submission.unclear_places``."""
+    is_page: bool = False
+    """Whether the item is also on a web page. Then tasks give no points, and tests come from the ``pool``."""
 
     @property
     def is_personal_test(self) -> bool:
@@ -98,9 +105,43 @@ class AssignmentItem:
         """Return the number of this student's test. Case and spaces in the id do not matter."""
         if self.source is not None:
             return number_of_test(str(self.source))
-        key = f"{self.assignment_id}\0{_normalized(student_id)}"
+        if self.is_page:
+            return self.pool[self.variant(student_id)]
+        return self._drawn_number(_normalized(student_id))
+
+    def _drawn_number(self, student: str, offset: int = 0) -> int:
+        digest = blake2b(f"{self.assignment_id}\0{student}".encode(), digest_size=8).digest()
         numbers = numbers_of_link(self.id)
-        return numbers[int.from_bytes(blake2b(key.encode(), digest_size=8).digest()) % len(numbers)]
+        return numbers[(int.from_bytes(digest) + offset) % len(numbers)]
+
+    @property
+    def pool(self) -> list[int]:
+        """The numbers of the variants of a personal test that a web page contains."""
+        return [self._drawn_number("", offset) for offset in range(POOL_SIZE)]
+
+    def variant(self, student_id: str) -> int:
+        """Return the index of this student's test in the ``pool``, as ``assets/page/hand_in.js`` does."""
+        # JavaScript has no ``casefold``.
+        student = normal_id(student_id).replace(" ", "").lower().upper()
+        digest = sha256(f"{self.assignment_id}\0{self.id}\0{student}".encode()).digest()
+        return int.from_bytes(digest[:4]) % POOL_SIZE
+
+    @property
+    def window_need(self) -> str:
+        """Why a web page cannot offer this item, such as “is a challenge”, or an empty text."""
+        if self.kind is ItemKind.EXERCISE:
+            return "runs the student's code"
+        if self.kind is ItemKind.CHALLENGE:
+            return "is a challenge"
+        if self.kind in (ItemKind.TEST, ItemKind.QUESTION):
+            return ""
+        lesson = self.lesson_for("", 0)
+        steps = [lesson.steps[at] for at in self.steps_of(lesson)]
+        if lesson.candidates:
+            return "is a search for a hidden bug"
+        if any(step.all(MeasurementTask) for step in steps):
+            return "has a measurement"
+        return "" if any(step.predictions for step in steps) else "has only tasks"
 
     def source_for(self, student_id: str) -> LessonSource:
         """Return where this student's lesson comes from."""
@@ -108,7 +149,10 @@ class AssignmentItem:
             raise LessonNotFoundError(f"the exercise “{self.title}” has no lesson")
         if self.source is not None:
             return self.source
-        number = self.test_number(student_id)
+        return self.test_source(self.test_number(student_id))
+
+    def test_source(self, number: int) -> LessonSource:
+        """Return the personal test with this number."""
         # With the number from the title, a student could open the same test outside of the homework.
         title = PERSONAL_TEST if number <= MAX_NUMBER else ""
         return final_test_source(number, self.unclear_places, title)
@@ -129,7 +173,8 @@ class AssignmentItem:
         if self.kind is ItemKind.TEST:
             return {*ids_of_test(self.test_number(student_id)).questions}
         lesson = self.lesson_for(student_id)
-        return {id_ for at in self.steps_of(lesson) for id_ in step_ids(lesson.steps[at])}
+        ids = (id_ for at in self.steps_of(lesson) for id_ in step_ids(lesson.steps[at]))
+        return {id_ for id_ in ids if not (self.is_page and is_task_id(id_))}
 
     def edition(self, student_id: str) -> str:
         """Return the edition of this student's lesson."""
@@ -178,6 +223,11 @@ class Assignment:
         """The possible points."""
         return sum(item.points for item in self.items)
 
+    @property
+    def is_page(self) -> bool:
+        """Whether students can also do the assignment on a web page. See ``page_form.py``."""
+        return any(item.is_page for item in self.items)
+
     def item(self, item_id: str) -> AssignmentItem | None:
         """Return the item with this id, or None."""
         return next((item for item in self.items if item.id == item_id), None)
@@ -199,17 +249,24 @@ def read_assignment(data: bytes) -> Assignment:
         if first := items.get(item.id):
             message = f"“{item.title}” is the same homework as “{first.title}”; delete one of them"
             raise ScriptError(message, slide.line, 1)
+        if plan.is_page and (need := item.window_need):
+            message = (
+                f"“{item.title}” {need}, so a web page cannot offer it; remove its points, or delete "
+                "the line “form: page”"
+            )
+            raise ScriptError(message, slide.line, 1)
         items[item.id] = attrs.evolve(
             item,
             text_hash=_digest(slide.content),
             is_embedded=bool(item.source and slide.directives),
+            is_page=plan.is_page,
         )
         text = _graded_text(slide)
         if slide.lesson and lessons.setdefault(slide.lesson_name, text) != text:
             message = f"the file contains two different lessons “{slide.lesson_name}”; rename one"
             raise ScriptError(message, slide.line, 1)
         contents.append((item.id, item.points, text))
-    fingerprint = _digest(sorted(contents))
+    fingerprint = _digest(["page", *sorted(contents)] if plan.is_page else sorted(contents))
     lines = (line for line in plan.head.splitlines() if line.startswith(FORMER_VERSION))
     former = tuple(
         filter(None, (read_version(line.removeprefix(FORMER_VERSION)) for line in lines))

@@ -38,10 +38,12 @@ def identical_groups(
         mistakes = sum(
             bool(a.answer) and not a.is_correct for score in items for a in score.answers
         )
+        # All files from a web page contain the actions of the lessons' solutions.
+        moments = () if assignment.is_page else _chosen_moments(work)
         chance = (
             _SAME_MISTAKE**mistakes
             * _SAME_CODE ** sum(bool(evidence.code) for evidence in work)
-            * _SAME_MOMENT ** sum(uses[moment] == 1 for moment in _chosen_moments(work))
+            * _SAME_MOMENT ** sum(uses[moment] == 1 for moment in moments)
         )
         if chance * len(works) < _UNLIKELY:
             yield keys

@@ -72,6 +72,7 @@ class AssignmentVersion:
     items: tuple[ItemVersion, ...]
     lists_rewordings: bool = False
     """False in corrections of an earlier release, in which saving confirmed all similar spellings."""
+    is_page: bool = False
 
     def reworded(
         self,
@@ -87,7 +88,7 @@ class AssignmentVersion:
                     pairs = sorted({*question.old.rewordings, *pairs_of(question)})
                     questions.append(attrs.evolve(question.old, rewordings=tuple(pairs)))
                 items[old.id] = attrs.evolve(old, questions=tuple(questions))
-        return AssignmentVersion(self.fingerprint, tuple(items.values()), lists_rewordings=True)
+        return attrs.evolve(self, items=tuple(items.values()), lists_rewordings=True)
 
     @property
     def text(self) -> str:

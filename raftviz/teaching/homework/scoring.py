@@ -12,7 +12,7 @@ from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, Ite
 from raftviz.teaching.homework.code_checks import RuleCode
 from raftviz.teaching.homework.gradebook import AnswerResult, Effort, ItemScore, Score
 from raftviz.teaching.homework.submission import Submission
-from raftviz.teaching.homework.work_matching import FormerWork, former_work
+from raftviz.teaching.homework.work_matching import FormerWork, former_work, item_as_given
 from raftviz.teaching.lessons.answers import answer_words, belief_text
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.evidence import Evidence, Forfeit, task_id
@@ -38,7 +38,8 @@ def score(
             scores.append(attrs.evolve(known[item.id], possible=item.points))
         else:
             former = former_work(assignment, submission, item)
-            scores.append(_confirmed_score(item, submission, former))
+            given = item_as_given(assignment, submission, item)
+            scores.append(_confirmed_score(given, submission, former))
     return Score(tuple(scores))
 
 
@@ -48,14 +49,13 @@ def _confirmed_score(item: AssignmentItem, submission: Submission, work: FormerW
         return ItemScore(
             item.id, item.points, 1, 0, is_checked=False, effort=effort, is_changed=True
         )
-    item = attrs.evolve(item, unclear_places=submission.unclear_places.get(item.id))
     student_id, seen = submission.student_id, submission.results.get(work.version.id)
     result = score_item(item, work.evidence, student_id)
     fault = result.fault
     if seen and not fault and item.kind is not ItemKind.EXERCISE:
         if seen.edition != (work.version.edition or item.edition(student_id)):
             fault = "the student's raftviz has asked other questions"
-        elif seen.correct_parts not in (counts := _former_counts(item, result, work)):
+        elif seen.correct_parts not in (None, *(counts := _former_counts(item, result, work))):
             fault = (
                 f"the student's raftviz has counted {seen.correct_parts} correct questions and "
                 f"tasks, but the replay counts {counts[0]}"
@@ -118,9 +118,8 @@ def score_item(item: AssignmentItem, evidence: Evidence, student_id: str) -> Ite
         for step in steps
         for question in step.predictions
     )
-    parts = [
-        task_id(step.id, at) in replayed.tasks for step in steps for at in range(len(step.tasks))
-    ]
+    tasks = (task_id(step.id, at) for step in steps for at in range(len(step.tasks)))
+    parts = [] if item.is_page else [id_ in replayed.tasks for id_ in tasks]
     parts += (answer.is_correct for answer in answers)
     if item.kind is ItemKind.CHALLENGE:
         parts = [all(parts)]

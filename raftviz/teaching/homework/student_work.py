@@ -11,7 +11,7 @@ from raftviz.system.generators import result_of
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, ItemKind
 from raftviz.teaching.homework.graded_file import GradedFile
 from raftviz.teaching.homework.item_versions import ItemChange
-from raftviz.teaching.homework.work_matching import FormerWork, former_work
+from raftviz.teaching.homework.work_matching import FormerWork, former_work, item_as_given
 from raftviz.teaching.lessons.answers import SolvedLesson, answer_words, solving_lesson
 from raftviz.teaching.lessons.blocks import Task
 from raftviz.teaching.lessons.progress.evidence import Evidence, task_id
@@ -67,7 +67,7 @@ def work_on(assignment: Assignment, file: GradedFile, item_id: str) -> ItemWork:
         return ItemWork(tuple(_former_answers(work)), note=_CHANGED if work.version else _ADDED)
     if item.kind is ItemKind.EXERCISE:
         return ItemWork(code=work.evidence.code)
-    item = attrs.evolve(item, unclear_places=submission.unclear_places.get(item.id))
+    item = item_as_given(assignment, submission, item)
     fault = "".join(score.fault for score in file.score.items if score.item_id == item_id)
     parts = tuple(_parts(item, work.evidence, submission.student_id))
     return ItemWork(parts, note=fault and f"{fault[0].upper()}{fault[1:]}.")
@@ -114,6 +114,8 @@ def _parts(
         for index, block in enumerate(step.blocks):
             if isinstance(block, Question):
                 yield _question(block, replayed.answers.get(block.id), solved, block.id in shown)
+            elif item.is_page:
+                continue
             elif isinstance(block, Task) and (id_ := next(ids)) not in replayed.tasks:
                 yield TaskRun(block.sentence, is_shown=id_ in shown)
             elif isinstance(block, Task):

@@ -42,7 +42,8 @@ class SeenResult(NamedTuple):
     """The edition on which a student worked, and how many parts were correct on the student's computer."""
 
     edition: str
-    correct_parts: int
+    correct_parts: int | None
+    """None if the file comes from a web page, which counts nothing."""
 
 
 @attrs.frozen

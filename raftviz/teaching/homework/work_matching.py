@@ -48,7 +48,10 @@ _UNKNOWN = "unknown"
 def version_of(assignment: Assignment) -> AssignmentVersion:
     """Describe the current version of an assignment."""
     return AssignmentVersion(
-        assignment.fingerprint, tuple(map(_item_version, assignment.items)), lists_rewordings=True
+        assignment.fingerprint,
+        tuple(map(_item_version, assignment.items)),
+        lists_rewordings=True,
+        is_page=assignment.is_page,
     )
 
 
@@ -140,6 +143,18 @@ def former_work(assignment: Assignment, submission: Submission, item: Assignment
         return FormerWork(old, evidence)
     translated = change.evidence(evidence) if item.is_embedded else evidence
     return FormerWork(old, evidence, translated, change)
+
+
+def item_as_given(
+    assignment: Assignment, submission: Submission, item: AssignmentItem
+) -> AssignmentItem:
+    """Return an item with the test and the form that the student had, also if the form has changed since."""
+    is_page = item.is_page
+    if submission.fingerprint != assignment.fingerprint:
+        version = _known(assignment, submission.fingerprint, submission.version)
+        is_page = version is not None and version.is_page
+    unclear = submission.unclear_places.get(item.id)
+    return attrs.evolve(item, unclear_places=unclear, is_page=is_page)
 
 
 def why_unmatched(

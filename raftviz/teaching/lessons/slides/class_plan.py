@@ -131,6 +131,8 @@ class ClassPlan:
     head: str = ""
     id: str = ""
     """Identifies an assignment, even if its title changes. It can be empty."""
+    is_page: bool = False
+    """Whether students can also do the assignment on a web page. See ``homework/page_form.py``."""
 
     @property
     def assignment_id(self) -> str:
@@ -140,7 +142,7 @@ class ClassPlan:
     def renamed(self, title: str) -> "ClassPlan":
         """Return the plan with another title. An assignment keeps its id."""
         own_id = self.assignment_id if self.has_points else self.id
-        return ClassPlan(title, self.slides, id=own_id)
+        return ClassPlan(title, self.slides, id=own_id, is_page=self.is_page)
 
     @property
     def has_points(self) -> bool:
@@ -152,16 +154,19 @@ class ClassPlan:
         """The text of the file."""
         title = " ".join(self.title.replace('"', "'").replace("\\", "/").split())
         own_id = f"id: {self.id}\n" if self.id else ""
-        head = self.head or f'---\ntitle: "{title}"\n{own_id}---'
+        form = "form: page\n" if self.is_page else ""
+        head = self.head or f'---\ntitle: "{title}"\n{own_id}{form}---'
         return "\n\n".join((head, *(slide.text for slide in self.slides))) + "\n"
 
 
 def read_plan(data: bytes) -> ClassPlan:
     """Read a class plan from the bytes of its file. Raises ScriptError."""
     lines = decode_text(data, MAX_SIZE, "class plan").splitlines()
-    head = FrontMatter(lines, ("id",))
+    head = FrontMatter(lines, ("id", "form"))
     if not _ID.fullmatch(own_id := head.words("id", "")):
         raise head.error("“id” must be one word of at most 80 letters, digits and hyphens", "id")
+    if (form := head.words("form", "window").lower()) not in ("window", "page"):
+        raise head.error("“form” must be window or page", "form")
     starts: list[int] = []
     for at, line in enumerate(lines[head.end :], head.end):
         if _SLIDE.fullmatch(list_item(line).rstrip()):
@@ -183,7 +188,9 @@ def read_plan(data: bytes) -> ClassPlan:
         )
     ends = (*starts[1:], len(lines))
     slides = (_slide(lines[at:end], at + 1) for at, end in zip(starts, ends, strict=True))
-    return ClassPlan(head.title, tuple(slides), "\n".join(lines[: head.end]), own_id)
+    return ClassPlan(
+        head.title, tuple(slides), "\n".join(lines[: head.end]), own_id, form == "page"
+    )
 
 
 def read_plan_bytes(path: Path) -> bytes:

@@ -1,0 +1,140 @@
+"""Prepare an assignment for a web page, which has no simulator and computes no points.
+
+The run of a lesson does not depend on a student's answers. So the page gets the moves of the lesson's solution
+without their answers, and ``assets/page/hand_in.js`` inserts those of the student. Grading replays these moves
+like all others. A page cannot offer tasks, so in this form they give no points in the window either.
+"""
+
+from collections.abc import Iterable, Iterator
+from hashlib import blake2b
+
+import attrs
+
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
+from raftviz.teaching.homework.submission import FORMAT, SUFFIX, VERSION
+from raftviz.teaching.homework.work_matching import version_of
+from raftviz.teaching.lessons.editions import edition_of
+from raftviz.teaching.lessons.final_test.generator import unclear_places
+from raftviz.teaching.lessons.final_test.numbers import number_of_test
+from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.progress.evidence import LessonMove
+from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import Answer
+from raftviz.teaching.lessons.source import LessonText
+
+
+@attrs.frozen
+class PageQuestion:
+    """A question in the step with the index ``step``, with its ``answer`` in the lesson's solution."""
+
+    step: int
+    answer: Answer
+    key: str
+    """The name under which the page stores the first answer. It stays while the answer keeps its meaning."""
+    move: int
+    """The index of the answer in ``PageLesson.moves``."""
+
+
+@attrs.frozen
+class PageLesson:
+    """A lesson, a test or a teacher's question. ``steps`` has the indexes of the steps that the page shows."""
+
+    text: LessonText
+    lesson: Lesson
+    steps: range
+    questions: tuple[PageQuestion, ...]
+    moves: tuple[LessonMove, ...]
+    """The moves of the solution from the start of the lesson. Each answer has the value 0."""
+    unclear_places: tuple[int, ...] | None
+
+
+@attrs.frozen
+class PageItem:
+    """An item on the page. A personal test has the variants of its pool, and each other item has one."""
+
+    item: AssignmentItem
+    variants: tuple[PageLesson, ...]
+
+
+def page_items(assignment: Assignment) -> Iterator[PageItem]:
+    """Solve the lessons of an assignment that ``is_page``. Raises LessonNotFoundError or ScriptError."""
+    for item in assignment.items:
+        yield PageItem(item, tuple(page_variants(item)))
+
+
+def page_variants(item: AssignmentItem) -> Iterator[PageLesson]:
+    """Yield the variants of one item. Each can take a second. Raises the errors of ``page_items``."""
+    if item.is_personal_test:
+        for number in item.pool:
+            yield _solved(item, LessonText.read(item.test_source(number)), unclear_places(number))
+    else:
+        yield _solved(item, item.text_for("", 0), None)
+
+
+def _solved(item: AssignmentItem, text: LessonText, unclear: tuple[int, ...] | None) -> PageLesson:
+    lesson = text.parse_with_pictures()
+    steps, run = item.steps_of(lesson), LessonRun(lesson, solved=iter(()))
+    answers: list[tuple[int, Answer]] = []
+    for at, step in enumerate(lesson.steps[: steps.stop]):
+        if at:
+            run.next()
+        run.solve(step)
+        if not run.current.is_done:
+            message = (
+                f"“{item.title}”: a web page needs a solution that finishes the step “{step.title}”"
+            )
+            raise ScriptError(message, item.line, 1)
+        answers += ((at, answer) for answer in run.current.answers.values())
+    moves = run.current.log.moves
+    places = (place for place, move in enumerate(moves) if move.kind == "answer")
+    questions = tuple(
+        PageQuestion(at, answer, _key(item, lesson, answer.question), place)
+        for (at, answer), place in zip(answers, places, strict=True)
+        if at in steps
+    )
+    blank = tuple(move._replace(value=0) if move.kind == "answer" else move for move in moves)
+    return PageLesson(text, lesson, steps, questions, blank, unclear)
+
+
+def _key(item: AssignmentItem, lesson: Lesson, question: Question) -> str:
+    """If a lesson and one of its steps are both items, they share their first answers, as in the window."""
+    meaning = (
+        item.id.partition("#")[0],
+        number_of_test(lesson.name),
+        edition_of(lesson.data, with_questions=False),
+        question.id,
+        [option.text for option in question.options],
+    )
+    return blake2b(ascii(meaning).encode(), digest_size=8).hexdigest()
+
+
+def hand_in_data(assignment: Assignment, items: Iterable[PageItem]) -> dict[str, object]:
+    """Return the JSON object from which ``hand_in.js`` writes a student's file."""
+    return {
+        "head": {
+            "format": FORMAT,
+            "version": VERSION,
+            "assignment": assignment.id,
+            "title": assignment.title,
+            "fingerprint": assignment.fingerprint,
+        },
+        "suffix": SUFFIX,
+        "version": version_of(assignment).text,
+        "items": {
+            page_item.item.id: [*map(_variant_data, page_item.variants)] for page_item in items
+        },
+    }
+
+
+def _variant_data(variant: PageLesson) -> dict[str, object]:
+    return {
+        "edition": edition_of(variant.text.data),
+        "unclear": variant.unclear_places,
+        "moves": variant.moves,
+        "questions": [
+            {"id": question.answer.question.id, "key": question.key, "move": question.move}
+            for question in variant.questions
+        ],
+    }
