@@ -2,6 +2,10 @@
 
 The uploader, the typed name and the typed id can each identify a student. If they identify different students,
 the file does not count. If only a part of them fits, the file counts unless another file competes with it.
+
+If several students have typed one id that no roster has, none of their files counts. The file of a
+group in Moodle counts only for the student whom it names. If the number of the platform shows a
+namesake outside the roster, the file gets its own row.
 """
 
 from collections import defaultdict

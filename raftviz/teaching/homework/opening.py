@@ -1,4 +1,9 @@
-"""Prepare the stored progress when a student opens an assignment."""
+"""Prepare the stored progress when a student opens an assignment.
+
+Earlier correct answers and finished tasks count, unless the lesson's answers or actions have changed.
+Earlier wrong answers, shown solutions and skipped steps are open again. This happens once for each
+question, also if several assignments contain it.
+"""
 
 from contextlib import suppress
 

@@ -1,4 +1,11 @@
-"""The files of one student: which of them counts, and what the teacher should know."""
+"""The files of one student: which of them counts, and what the teacher should know.
+
+The order of the files comes from Canvas's file names, or else from the clock of the student's computer.
+If the files show no order, the best one counts.
+
+A file that omits wrong answers is graded and listed. The student has reset them or left them without a
+name, but on a shared computer they can be the answers of another student.
+"""
 
 from collections.abc import Iterator
 

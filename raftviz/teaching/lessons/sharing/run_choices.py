@@ -2,6 +2,10 @@
 
 A page cannot simulate, so raftviz simulates each choice in advance. It does so in a copy of the history,
 which shares the existing events. The user's session gets no new branch and no new event.
+
+A short branch continues for five election timeouts after the choice, even past the end of a part.
+Isolating a server keeps an existing partition. If the branches exceed the limits, the page offers those
+that fit. The run that raftviz opens from the page lacks the added choices.
 """
 
 import copy
