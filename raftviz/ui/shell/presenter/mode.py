@@ -171,7 +171,9 @@ class PresenterMode(QObject):
         window.headline.setVisible(show is not None and show.slide.title != in_panel)
         title = show.slide.title if show and show.is_only_title else ""
         # The status bar is hidden, so say here why a slide has no cluster.
-        self.title_card.show_title(title, show.faults.get(show.slide.content, "") if show else "")
+        self.title_card.show_title(
+            title, show.cache.faults.get(show.slide.content, "") if show else ""
+        )
         # A lesson or a slide leaves no room for larger text in the *Why* band.
         before, self._reasons = self._reasons, 1.0 if teaches or show else _WHY_SCALE
         if before != self._reasons:

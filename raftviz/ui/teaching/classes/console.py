@@ -41,7 +41,7 @@ _LINES_FOR_PICTURES = 32
 def note_of(plans: ClassPlans, lessons: LessonController) -> str:
     """Return the notes of the current slide and of the lesson's step, in Markdown."""
     show, run = plans.show, lessons.run
-    texts = [show.faults.get(show.slide.content, ""), show.slide.note] if show else []
+    texts = [show.cache.faults.get(show.slide.content, ""), show.slide.note] if show else []
     if run is not None and (show is None or show.is_visible) and not lessons.hides_solutions:
         texts += [block.text for block in run.current.step.all(Notes)]
     return "\n\n".join(filter(None, texts))
@@ -138,7 +138,7 @@ class Console(QWidget):
             set_html(self.note, html)
         later = show.slides[show.number + 1 :]
         self.following.setText(later[0].title[:80] if later else "This is the last slide.")
-        preview = show.previews.get(later[0].content) if later else None
+        preview = show.cache.previews.get(later[0].content) if later else None
         self._preview.setPixmap(self._fitted(preview) if preview else QPixmap())
         run = self._lessons.run
         self.cluster.setVisible(not show.is_only_title and (run is None or run.lesson.has_cluster))

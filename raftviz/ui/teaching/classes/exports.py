@@ -40,7 +40,7 @@ def _with_slides(
                 continue
             try:
                 shown = with_example_test(slide)
-                if prepared := (yield from show.fresh(shown)):
+                if prepared := (yield from show.cache.fresh(shown)):
                     prepared.session.spoilers.level = context.session.level
                 yield from take(shown, prepared) or ()
             except (SlideError, ScriptError) as error:

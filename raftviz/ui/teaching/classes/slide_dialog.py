@@ -336,7 +336,7 @@ def edit_slide(context: AppContext, plans: ClassPlans, number: int) -> None:
     found: list[moments.ShownMoment] = []
 
     def reading() -> Generator[None, None, None]:
-        prepared = (yield from show.fresh(slide)) if slide.directives else None
+        prepared = (yield from show.cache.fresh(slide)) if slide.directives else None
         found.extend(filter(None, [prepared.moment if prepared else None]))
 
     def save(changed: Slide) -> None:

@@ -21,8 +21,9 @@ from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import literal
 from raftviz.ui.teaching.classes.exports import ask_for_class_page, ask_for_handout, ask_for_stops
 from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.classes.slide_cache import PREVIEW
 from raftviz.ui.teaching.classes.slide_dialog import SlideDialog, TitleDialog, edit_slide
-from raftviz.ui.teaching.classes.slide_show import PREVIEW, SlideShow
+from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.step_preview import StepDialog
 from raftviz.ui.teaching.classes.stops_dialog import edit_stops
 from raftviz.ui.teaching.lessons.controller import LessonController
@@ -102,7 +103,7 @@ class SlideList(QToolBar):
         minutes = counted(sum(slide.minutes for slide in show.slides), "minute")
         self._title.setText(plan.title)
         self.time.setText(show.progress_text if show.has_begun else f"{minutes} in all")
-        listed = (*show.slides, show.number, len(show.previews), *show.faults)
+        listed = (*show.slides, show.number, len(show.cache.previews), *show.cache.faults)
         if listed == self._listed:
             return
         self._listed, scrolled = listed, self.list.verticalScrollBar().value()
@@ -110,7 +111,10 @@ class SlideList(QToolBar):
         blank = QPixmap(PREVIEW)
         blank.fill(Qt.GlobalColor.white)
         for number, slide in enumerate(show.slides, 1):
-            fault, preview = show.faults.get(slide.content), show.previews.get(slide.content, blank)
+            fault, preview = (
+                show.cache.faults.get(slide.content),
+                show.cache.previews.get(slide.content, blank),
+            )
             about = "⚠ cannot be shown" if fault else f"{slide.minutes} min"
             small = preview.scaled(_THUMBNAIL * 2, mode=Qt.TransformationMode.SmoothTransformation)
             icon = QIcon(small)

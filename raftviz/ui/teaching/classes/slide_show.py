@@ -1,45 +1,27 @@
 """Shows the slides of a class plan, moves between their stops, and measures the time."""
 
-from collections.abc import Callable, Generator, Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 
 import attrs
-from PySide6.QtCore import QObject, QSize, Qt, QTimer, Signal
-from PySide6.QtGui import QPixmap
+from PySide6.QtCore import QObject, QTimer, Signal
 
-from raftviz.core.explain.point import resting_point
 from raftviz.core.session.undo import Cursor
 from raftviz.files.session_file import SessionFile
-from raftviz.teaching.lessons.running.step_progress import Poll
-from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError, Stop
-from raftviz.teaching.lessons.slides.slides import preparing
-from raftviz.teaching.lessons.slides.stop_pages import StopPage
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.base.widgets.plain_text import as_sentence
-from raftviz.ui.panels.compare.controller import CompareController
+from raftviz.ui.teaching.classes.slide_cache import Content, SlideCache
 from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.share.animation import AnimationPicture
-from raftviz.ui.teaching.share.stop_painter import page_picture
-
-PREVIEW = QSize(640, 400)
 
 _LAST = -1
 """Stands for the index of a slide's last stop."""
 
-Content = tuple[str, ...]
-
 
 class SlideShow(QObject):
-    """The slides of the open plan. ``number`` is the index of the current one.
-
-    The slides are prepared in the background, so that they open at once. If a teacher changes the run of
-    a slide, the slide is prepared again.
-    """
+    """The slides of the open plan. ``number`` is the index of the current one."""
 
     ticked = Signal()
     """Emitted each second, and when a preview is ready."""
@@ -53,16 +35,13 @@ class SlideShow(QObject):
     ) -> None:
         """Create the object. ``folder`` returns the folder that contains the plan's file."""
         super().__init__(parent)
-        self._context, self._folder, self._session = context, folder, context.session
+        self._context, self._session = context, context.session
         self._lessons, self._filing = context.get(LessonController), context.get(DocumentController)
         self.slides: Sequence[Slide] = ()
         self.number = 0
-        self.previews: dict[Content, QPixmap] = {}
-        self.faults: dict[Content, str] = {}
-        """For each slide that cannot be shown, a sentence that says why."""
+        self.cache = SlideCache(context, folder, self)
+        self.cache.progressed.connect(self.ticked)
         self.shown: PreparedSlide | None = None
-        self._prepared: dict[Content, PreparedSlide | None] = {}
-        self._polls: dict[Content, dict[tuple[int, int], Poll]] = {}
         self._opened: Content | None = None
         self._index = 0
         """The index of the last stop that the class has seen."""
@@ -71,7 +50,6 @@ class SlideShow(QObject):
         self._started_s = self._session.clock()
         self.has_begun = False
         """Whether the teacher has begun the class, and no longer only prepares it."""
-        self._background = BackgroundSteps(self, self._session.clock)
         self._seconds = QTimer(self, interval=1000)
         self._seconds.timeout.connect(self.ticked)
         self._seconds.start()
@@ -89,9 +67,7 @@ class SlideShow(QObject):
     def take(self, slides: Sequence[Slide], number: int) -> None:
         """Replace the slides. The window still shows the same cluster."""
         self.slides, self.number = slides, number
-        contents = {slide.content for slide in slides}
-        self._prepared = {key: slide for key, slide in self._prepared.items() if key in contents}
-        self._background.begin(self._preparing_all())
+        self.cache.take((*slides[number:], *slides[:number]))
         self._retitle()
         self.changed.emit()
 
@@ -105,7 +81,7 @@ class SlideShow(QObject):
     def end(self) -> None:
         """Stop showing slides."""
         self._stop_playing()
-        self._background.stop()
+        self.cache.stop()
         self._seconds.stop()
         for connection in self._connections:
             QObject.disconnect(connection)
@@ -164,55 +140,12 @@ class SlideShow(QObject):
         words = f"{minutes}:{seconds:02} {'left' if self.left_s >= 0 else 'over time'}"
         return f"Slide {self.number + 1} of {len(self.slides)} · {words}"
 
-    # Prepare slides
-
-    def fresh(self, slide: Slide) -> Generator[None, None, PreparedSlide | None]:
-        """Prepare a slide that no window shows. Raises SlideError."""
-        folders = self._context.preferences.lesson_folders
-        prepared = yield from preparing(slide, self._folder(), folders)
-        run = prepared.run if prepared and prepared.text else None
-        if run is not None and self._lessons.is_open_homework(run.lesson):
-            raise SlideError(
-                f"“{run.lesson.title}” gives points in the open homework, and a slide shows its "
-                "solutions. Close the homework first"
-            )
-        return prepared
-
-    def _preparing(self, slide: Slide) -> Generator[None, None, None]:
-        key = slide.content
-        known = self._prepared.get(key)
-        if key in self._prepared and key not in self.faults and not (known and known.is_outdated):
-            return
-        try:
-            prepared = yield from self.fresh(slide)
-        except SlideError as error:
-            self._prepared[key], self.faults[key] = None, as_sentence(str(error))
-            return
-        if self._prepared.get(key) is known:  # Otherwise, the teacher has opened it meanwhile.
-            self._prepared[key] = prepared
-        self.faults.pop(key, None)
-        if prepared is not None and prepared.run is not None:
-            prepared.run.progress.polls = self._polls.setdefault(key, {})
-
-    def _preparing_all(self) -> Generator[None, None, None]:
-        for slide in (*self.slides[self.number :], *self.slides[: self.number]):
-            yield from self._preparing(slide)
-            yield
-            prepared = self._prepared.get(slide.content)
-            has_cluster = prepared and (prepared.run is None or prepared.run.lesson.has_cluster)
-            if prepared is not None and has_cluster and slide.content not in self.previews:
-                self.previews[slide.content] = _preview(slide.title, prepared)
-                if prepared.session.compared is not None:
-                    self._context.get(CompareController).prepared_view()
-            self.ticked.emit()
-
     def _forget_edited(self) -> None:
         shown = self.shown
         is_edited = shown is not None and shown.session is self._filing.session
-        if is_edited and self._opened is not None and self._prepared.get(self._opened) is shown:
+        if is_edited and self._opened is not None and self.cache.get(self._opened) is shown:
             self._stop_playing()
-            del self._prepared[self._opened]
-            self._background.begin(self._preparing_all())
+            self.cache.renew(self._opened)
 
     # Move between slides and stops
 
@@ -223,13 +156,13 @@ class SlideShow(QObject):
 
         def show() -> None:
             self.number, self._opened = number, slide.content
-            self.shown = self._prepared.get(slide.content)
+            self.shown = self.cache.get(slide.content)
             self._retitle()
             if self.shown is not None:
                 self._enter(self.shown, index)
             self.slide_shown.emit()
             self.changed.emit()
-            if fault := self.faults.get(slide.content):
+            if fault := self.cache.faults.get(slide.content):
                 self._session.show_status(f"Slide {number + 1} cannot be shown. {fault}")
             then()
 
@@ -240,7 +173,7 @@ class SlideShow(QObject):
             and not filing.autosave.save_now()
         ):
             filing.let_go()
-        steps = self._preparing(slide)
+        steps = self.cache.preparing(slide)
         self._context.run_task("Opening the slide …", steps, done=lambda: filing.keep_before(show))
 
     def _enter(self, prepared: PreparedSlide, index: int) -> None:
@@ -295,7 +228,7 @@ class SlideShow(QObject):
 
     @property
     def _is_edited(self) -> bool:
-        return self._prepared.get(self.slide.content) is not self.shown
+        return self.cache.get(self.slide.content) is not self.shown
 
     def forward(self) -> None:
         """Play to the next stop. After the last stop, show the next slide."""
@@ -400,19 +333,3 @@ def _leads_to(start: Stop, end: Stop) -> bool:
     )
     is_ahead = here.time_us < there.time_us and here.branch.shared_with(there.branch) >= here.count
     return is_same_step and is_ahead
-
-
-def _preview(title: str, prepared: PreparedSlide) -> QPixmap:
-    """Return a picture of the cluster at the start of a slide."""
-    cursor = prepared.session.second_cursor()
-    cursor.restore_cursor(prepared.stops[0].cursor)
-    if not prepared.has_cluster or prepared.picture == "figure":
-        sides = (PictureSide(cursor.moment, (), "", is_violation=False),) * prepared.has_cluster
-        return page_picture(StopPage(title, sides, "figure"), PREVIEW, LIGHT)
-    picture = AnimationPicture((3 * PREVIEW.width() // 2, 3 * PREVIEW.height() // 2 + 70), LIGHT)
-    picture.show_moment(cursor.moment, resting_point(cursor), cursor.violations)
-    preview = picture.grab().scaledToWidth(
-        PREVIEW.width(), Qt.TransformationMode.SmoothTransformation
-    )
-    picture.deleteLater()
-    return preview.copy(0, 0, PREVIEW.width(), PREVIEW.height())

@@ -153,7 +153,7 @@ def edit_stops(context: AppContext, plans: ClassPlans, number: int) -> None:
         if earlier := lesson_of_stops(slide):
             files = file_directives(earlier.name, LessonText.read(earlier).data.decode(), {})
             unchanged = attrs.evolve(unchanged, directives=files)
-        if (prepared := (yield from show.fresh(unchanged))) is None:
+        if (prepared := (yield from show.cache.fresh(unchanged))) is None:
             raise SlideError("only a slide with a cluster has stops")
         prepared.session.spoilers.level = context.session.level
         found = yield from pages_by_stop(slide.title, prepared)

@@ -1,0 +1,125 @@
+"""Prepares the slides of a class plan in the background, so that they open at once."""
+
+from collections.abc import Callable, Generator, Sequence
+from pathlib import Path
+
+from PySide6.QtCore import QObject, QSize, Qt, Signal
+from PySide6.QtGui import QPixmap
+
+from raftviz.core.explain.point import resting_point
+from raftviz.teaching.lessons.running.step_progress import Poll
+from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
+from raftviz.teaching.lessons.slides.class_plan import Slide
+from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError
+from raftviz.teaching.lessons.slides.slides import preparing
+from raftviz.teaching.lessons.slides.stop_pages import StopPage
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.plain_text import as_sentence
+from raftviz.ui.panels.compare.controller import CompareController
+from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.share.animation import AnimationPicture
+from raftviz.ui.teaching.share.stop_painter import page_picture
+
+PREVIEW = QSize(640, 400)
+
+Content = tuple[str, ...]
+
+
+class SlideCache(QObject):
+    """The runs, previews and typed votes of slides. Slides with the same content share them."""
+
+    progressed = Signal()
+    """Emitted when another slide is ready."""
+
+    def __init__(
+        self, context: AppContext, folder: Callable[[], Path | None], parent: QObject
+    ) -> None:
+        """Create the object. ``folder`` returns the folder that contains the plan's file."""
+        super().__init__(parent)
+        self._context, self._folder = context, folder
+        self._lessons = context.get(LessonController)
+        self._slides: Sequence[Slide] = ()
+        self.previews: dict[Content, QPixmap] = {}
+        self.faults: dict[Content, str] = {}
+        """For each slide that cannot be shown, a sentence that says why."""
+        self._prepared: dict[Content, PreparedSlide | None] = {}
+        self._polls: dict[Content, dict[tuple[int, int], Poll]] = {}
+        self._background = BackgroundSteps(self, context.session.clock)
+
+    def take(self, slides: Sequence[Slide]) -> None:
+        """Prepare these slides in this order, and forget all others."""
+        self._slides, contents = slides, {slide.content for slide in slides}
+        self._prepared = {key: slide for key, slide in self._prepared.items() if key in contents}
+        self._background.begin(self._preparing_all())
+
+    def get(self, content: Content) -> PreparedSlide | None:
+        """Return a slide if it is ready and has a run."""
+        return self._prepared.get(content)
+
+    def renew(self, content: Content) -> None:
+        """Prepare a slide again, because the teacher has changed its run."""
+        del self._prepared[content]
+        self._background.begin(self._preparing_all())
+
+    def stop(self) -> None:
+        """Stop the work in the background."""
+        self._background.stop()
+
+    def fresh(self, slide: Slide) -> Generator[None, None, PreparedSlide | None]:
+        """Prepare a slide that no window shows. Raises SlideError."""
+        folders = self._context.preferences.lesson_folders
+        prepared = yield from preparing(slide, self._folder(), folders)
+        run = prepared.run if prepared and prepared.text else None
+        if run is not None and self._lessons.is_open_homework(run.lesson):
+            raise SlideError(
+                f"“{run.lesson.title}” gives points in the open homework, and a slide shows its "
+                "solutions. Close the homework first"
+            )
+        return prepared
+
+    def preparing(self, slide: Slide) -> Generator[None, None, None]:
+        """Prepare a slide in small steps, unless it is ready. Note an error in ``faults``."""
+        key = slide.content
+        known = self._prepared.get(key)
+        if key in self._prepared and key not in self.faults and not (known and known.is_outdated):
+            return
+        try:
+            prepared = yield from self.fresh(slide)
+        except SlideError as error:
+            self._prepared[key], self.faults[key] = None, as_sentence(str(error))
+            return
+        if self._prepared.get(key) is known:  # Otherwise, the teacher has opened it meanwhile.
+            self._prepared[key] = prepared
+        self.faults.pop(key, None)
+        if prepared is not None and prepared.run is not None:
+            prepared.run.progress.polls = self._polls.setdefault(key, {})
+
+    def _preparing_all(self) -> Generator[None, None, None]:
+        for slide in self._slides:
+            yield from self.preparing(slide)
+            yield
+            prepared = self._prepared.get(slide.content)
+            has_cluster = prepared and (prepared.run is None or prepared.run.lesson.has_cluster)
+            if prepared is not None and has_cluster and slide.content not in self.previews:
+                self.previews[slide.content] = _preview(slide.title, prepared)
+                if prepared.session.compared is not None:
+                    self._context.get(CompareController).prepared_view()
+            self.progressed.emit()
+
+
+def _preview(title: str, prepared: PreparedSlide) -> QPixmap:
+    """Return a picture of the cluster at the start of a slide."""
+    cursor = prepared.session.second_cursor()
+    cursor.restore_cursor(prepared.stops[0].cursor)
+    if not prepared.has_cluster or prepared.picture == "figure":
+        sides = (PictureSide(cursor.moment, (), "", is_violation=False),) * prepared.has_cluster
+        return page_picture(StopPage(title, sides, "figure"), PREVIEW, LIGHT)
+    picture = AnimationPicture((3 * PREVIEW.width() // 2, 3 * PREVIEW.height() // 2 + 70), LIGHT)
+    picture.show_moment(cursor.moment, resting_point(cursor), cursor.violations)
+    preview = picture.grab().scaledToWidth(
+        PREVIEW.width(), Qt.TransformationMode.SmoothTransformation
+    )
+    picture.deleteLater()
+    return preview.copy(0, 0, PREVIEW.width(), PREVIEW.height())
