@@ -1,4 +1,8 @@
-"""Turn the outcomes of all situations into a report. If raftviz is in doubt, it reports no finding."""
+"""Turn the outcomes of all situations into a report. If raftviz is in doubt, it reports no finding.
+
+For each rule, the report has at most one mistake without snapshots and one with them. In a Go lab, a
+leader that backs up one entry at a time gets a note, because the course's tests often fail on it.
+"""
 
 from collections import Counter
 from collections.abc import Mapping, Sequence

@@ -1,4 +1,8 @@
-"""Turn a finding into a short recording that opens on the stage."""
+"""Turn a finding into a short recording that opens on the stage.
+
+It stops on the message with the mistake, and omits the requests with which raftviz then found out the
+state of the server. Of a long run of copies, it has only the end.
+"""
 
 import json
 from collections.abc import Iterable, Iterator

@@ -1,4 +1,8 @@
-"""Use a lab as the course's tests and the next lab do: read ``applyCh``, and call Start and GetState."""
+"""Use a lab as the course's tests and the next lab do: read ``applyCh``, and call Start and GetState.
+
+The service reads slowly, and calls leaders, candidates and followers. Calls also come from the
+goroutine that reads ``applyCh``, from several goroutines at once, and while a leader steps down.
+"""
 
 from collections.abc import Callable, Sequence
 from functools import partial

@@ -1,4 +1,8 @@
-"""Find out whether the tested server still has its entries, with requests that a real leader sends."""
+"""Find out whether the tested server still has its entries, with requests that a real leader sends.
+
+A right response can hide a wrong log. So after each situation, a leader sends one more entry, and backs
+up until the server accepts it.
+"""
 
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import AppendEntriesResponse
