@@ -13,7 +13,7 @@ import click
 from raftviz.cli.commands import main as command_line
 from raftviz.cli.scenario_language import LANGUAGE
 from raftviz.core.reference.panel_titles import PANEL_TITLES, panel_title
-from raftviz.core.reference.rulebook import RULES
+from raftviz.core.reference.rulebook import CHAPTERS
 from raftviz.core.sim.server_fields import SERVER_FIELDS
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.tools.log_files.patterns.log_facts import EVENTS, FACTS
@@ -24,13 +24,15 @@ GUIDES = Path(__file__).parents[2] / "assets" / "guides"
 TABLE = re.compile(r"^(\[//\]: # \(table: (.+)\)\n)\n*(?:\|.*\n)*\n*", re.MULTILINE)
 
 HEADINGS = {
-    "Actions": "action, effect, example",
-    "Other lines": "line, effect, example",
+    "Actions": "action, effect",
+    "Other lines": "line, effect",
     "Settings with their default values": "setting and default, meaning",
     "Values of the setting reads": "`reads`, how servers answer",
     "State machines": "`machine`, commands",
     "Names in conditions": "name, value",
     "Fields of a server in conditions": "field, value",
+    "Fields of a log entry in conditions": "field, value",
+    "Fields of a message in conditions": "field, value",
     "Functions in conditions": "function, value",
     "Properties": "property, meaning",
 }
@@ -65,7 +67,7 @@ def table(name: str) -> str:
     rows: Iterable[tuple[str, ...]]
     if name in LANGUAGE:
         headings = HEADINGS[name]
-        rows = [(code(word), prose(text), *map(code, more)) for word, text, *more in LANGUAGE[name]]
+        rows = [(code(word), prose(text)) for word, text, *_examples in LANGUAGE[name]]
     elif name in LIMITS:
         headings = "limit, value"
         rows = [(limit, limit_value(*value)) for limit, value in LIMITS[name].items()]
@@ -103,8 +105,11 @@ def table(name: str) -> str:
             ),
             "Panels": ("id, title", [(code(title), panel_title(title)) for title in PANEL_TITLES]),
             "Rules": (
-                "id, rule",
-                [(code(rule_id), rule.text) for rule_id, rule in RULES.items()],
+                "chapter, ids",
+                [
+                    (chapter.title, ", ".join(code(rule.id) for rule in chapter.rules))
+                    for chapter in CHAPTERS
+                ],
             ),
         }[name]
     heads = headings.split(", ")

@@ -1,4 +1,9 @@
-"""Find the actions that deleted data from a disk, and whether the leader repaired the loss in time."""
+"""Find the actions that deleted data from a disk, and whether the leader repaired the loss in time.
+
+A loss does not count if the server had its data again before it voted or followed a stale leader. A
+leader cannot tell a rejection of confirmed entries from a late message. So it believes such
+rejections only after ``wipe`` or ``restore-backup``.
+"""
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.history import Branch, Record

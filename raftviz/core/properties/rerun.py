@@ -1,4 +1,7 @@
-"""Simulate a branch again without some possible causes of a violation, and see whether it happens again."""
+"""Simulate a branch again without some possible causes of a violation, and see whether it happens again.
+
+This is not possible for a recording, a run with a student's rules, or a check of liveness.
+"""
 
 from collections.abc import Callable, Collection, Sequence
 from typing import Protocol

@@ -3,9 +3,6 @@
 Only the answers are stored. The library ``fsrs`` calculates the schedule from them each time, so the
 stored progress does not depend on its version, and a wrong system clock cannot overwrite anything.
 ``fsrs`` counts only whole periods of 24 hours, so it gets the local calendar day of each answer.
-
-A gap of more than a year counts as no time, and so does a jump of the clock that other answers
-contradict.
 """
 
 from collections.abc import Iterator, Sequence

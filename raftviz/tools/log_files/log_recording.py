@@ -2,6 +2,8 @@
 
 Each line about Raft becomes an event, which quotes it. ``log_states`` says which values the event contains. Further
 events name the violations that the lines prove, and say from when the state of a server is unknown.
+
+If the logs cover more than three years, the recording has only the order of the lines.
 """
 
 import json

@@ -1,6 +1,15 @@
 """Deliver a message, and let the server follow a user's answer to one decision instead of Raft's answer.
 
 The algorithm does not know about this. It runs with other rules, or with a prepared state, for one event.
+
+A vote for a candidate of an old term counts in this old term, and the response to a leader of an
+old term has this old term. A log cannot have a gap, so accepted entries after a gap directly follow
+the last entry. After deleting, the server appends what it lacks; each answer that gives Raft's log
+is right. A leader that does not step down leads the higher term.
+
+A server that ignores its majority counts again at the next response. A leader also does so at a
+heartbeat if no follower responds. After a wrong decision, followers no longer refuse to delete
+committed entries, because this extra check would hide the harm.
 """
 
 from functools import partial

@@ -4,6 +4,11 @@ An author writes the text for the run of the lesson's solutions, so this run def
 Students may differ from it: they act at other times, and a task can let them choose a server. So the
 comparison uses only the correct answer, the servers that the text names, and the effects of actions that the
 solutions do not contain. Authors do not have to declare anything.
+
+The runs are compared at the start of a step and at each question. An answer that is a server or a
+number may differ, unless the explanation names it. A student who acts between an answer and its
+result, or while the message of a decision is on its way, must restart, too. If the cause lies in an
+earlier step, the restart first runs the solutions of the earlier steps.
 """
 
 from collections import Counter

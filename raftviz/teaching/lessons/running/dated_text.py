@@ -2,6 +2,10 @@
 
 raftviz cannot know what a sentence claims, and a paragraph can also contain what the task needs. So such a
 paragraph stays, below a caption that says which cluster it describes.
+
+An earlier paragraph gets a caption if it names servers, terms, entries, durations or “this
+cluster”. A paragraph after the task gets one if its servers or terms differ from the solution. On
+the whiteboard, commands and indexes count, too.
 """
 
 import re

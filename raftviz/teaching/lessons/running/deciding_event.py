@@ -3,6 +3,10 @@
 A question is judged when its ``until`` is true or its time is over. By then, the cluster often shows
 something else, such as the retry after a rejection. The deciding event changes only what students see: the
 correct answer, and the position from which the lesson continues, do not depend on it.
+
+If ``until`` becomes true, this event decides, or the last important event before it. If the answer
+changes, the event from which it stays the same decides. If the answer says that something does not
+happen, the last important event decides, such as a refused vote.
 """
 
 from raftviz.core.session.milestones import MilestoneKind, milestone_at

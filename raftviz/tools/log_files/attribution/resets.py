@@ -2,6 +2,10 @@
 
 Terms never decrease, and each term has one election. Two things look similar, and are no reset: a server that
 returns with an old term and catches up, and the log of a server with a wrong clock or another time zone.
+
+Terms that begin again after more than a day are a reset. So are votes in one term with such a
+pause, and a first term that is won again after an hour. If the servers had found no leader and all
+lose their terms, a minute is enough.
 """
 
 from bisect import bisect_left, bisect_right

@@ -3,6 +3,10 @@
 People join logs with ``cat`` or sort them by time. If the second server never names itself, the result looks like
 the log of one server. So in a file of unknown origin, a line without a name is certain only between two lines of
 a process that name its server, and only if all lines fit the sequence of one server.
+
+A line is also certain as part of the same event. If the file shows a second writer or no roles,
+only this counts. If no server is likely, the report still lists a problem, with an unknown server.
+If the roles fit no single server, it lists only problems, or else asks for headings.
 """
 
 from collections.abc import Collection, Generator, Iterator, Mapping, Sequence

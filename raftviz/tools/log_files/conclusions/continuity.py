@@ -5,6 +5,9 @@ to contradict the previous one.
 
 Two leaders of one term need less continuity, because a vote that is lost in a restart is their usual cause. It is
 enough that both servers name the same cluster, or that the pattern is the user's own, which can mark boundaries.
+
+With the same cluster, one server must run from before the first victory until the second one. Or
+the lines must show neither a start without data nor older data on both servers.
 """
 
 from bisect import bisect_right

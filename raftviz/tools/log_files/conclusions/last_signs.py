@@ -11,6 +11,9 @@ The rules, and why they hold:
   but a paused follower times out late.
 - A server that votes and learns the winner at the same moment handles messages that have waited.
 - A server that has started again can close a connection to a process that never was its leader.
+
+If the clocks may differ, the upper limit begins at least two election timeouts before the winner
+timed out.
 """
 
 from bisect import bisect_left, bisect_right

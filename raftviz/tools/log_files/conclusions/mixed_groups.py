@@ -2,6 +2,9 @@
 
 Programs such as Dgraph run several groups in one process, with the same id in each. Their lines do not name the
 group. So a term, a role or a leader in one line says nothing about the next line.
+
+If the lines of one id contradict each other, the report lists only victories and the problems of
+the process.
 """
 
 from raftviz.core.sim.units import US_PER_S

@@ -1,4 +1,7 @@
-"""Quote the lines about Raft that the report does not explain."""
+"""Quote the lines about Raft that the report does not explain.
+
+The routine of healthy servers is omitted, and so is the level DEBUG, except in excerpts.
+"""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

@@ -1,4 +1,8 @@
-"""Read the times in logs, in the forms of many programs and languages."""
+"""Read the times in logs, in the forms of many programs and languages.
+
+A time has the precision of its line, and durations allow for it. Of a date with two meanings, such
+as 03/04/2026, only the time of day is used.
+"""
 
 import re
 from datetime import date

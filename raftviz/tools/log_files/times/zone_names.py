@@ -1,4 +1,8 @@
-"""The names of time zones, such as “CEST”, and their offsets from UTC."""
+"""The names of time zones, such as “CEST”, and their offsets from UTC.
+
+A name with several meanings, such as “PST”, counts if the logs also contain its other season, such
+as “PDT”. Otherwise, its times have no zone. If their file also has other zones, they are unknown.
+"""
 
 from collections.abc import Collection
 

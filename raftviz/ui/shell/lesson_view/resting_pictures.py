@@ -2,6 +2,8 @@
 
 The student uses the controllers of the window, so this module knows nothing about where playback stops or
 what the stage then shows. Only the clock is replaced, and no frame is painted on the way.
+
+In the pictures of wrong answers, a number is too high by 1, and a selection has at most one item.
 """
 
 from collections.abc import Iterator
