@@ -1,29 +1,10 @@
 // Plays a run that raftviz has saved. This script knows nothing about Raft: raftviz has listed which symbols
 // are where after each event (raftviz/ui/teaching/share). Times are in simulated microseconds from the start of a slide.
 // A track is a list of pairs: a number of events, and the value after these events.
-// Texts are only ever added as text nodes, never as HTML.
-// This file and the styles must be ASCII, because a web server can name any encoding for the page.
-"use strict";
 (async () => {
-  const $ = (id) => document.getElementById(id);
-  const bytes = (text) => {
-    const binary = atob(text);
-    const result = new Uint8Array(binary.length);
-    for (let i = 0; i < binary.length; i++) result[i] = binary.charCodeAt(i);
-    return result;
-  };
-  const unpacked = new Blob([bytes($("data").textContent)]).stream().pipeThrough(new DecompressionStream("deflate"));
-  const data = await new Response(unpacked).json();
+  await unpackData();
   const { texts, levels } = data;
 
-  function element(name, ...children) {
-    const [tag, ...classes] = name.split(".");
-    const made = document.createElement(tag);
-    made.classList.add(...classes);
-    made.append(...children.filter(Boolean));
-    return made;
-  }
-  const button = (name, run, ...children) => Object.assign(element(name, ...children), { onclick: run });
   const write = (node, text) => node.textContent === text || (node.textContent = text);
   const clamp = (value, low, high) => Math.max(low, Math.min(high, value));
   const decimal = (number) => `${Math.floor(number)}`.replace(/\B(?=(\d{3})+$)/g, ",");
@@ -48,41 +29,7 @@
 
   // Symbols
 
-  const darkness = matchMedia("(prefers-color-scheme: dark)");
-  const stillness = matchMedia("(prefers-reduced-motion: reduce)");
-  const theme = () => data.themes[+darkness.matches];
-  const SANS = '"DejaVu Sans", Verdana, system-ui, sans-serif';
   const MOST_SPRITES = 1500;
-  const paths = [];
-
-  function newCanvas(width, height) {
-    return Object.assign(document.createElement("canvas"), { width, height }).getContext("2d");
-  }
-
-  function brush(context, fill) {
-    if (typeof fill === "string") return fill;
-    const tile = Object.assign(newCanvas(8, 8), { fillStyle: fill[0] });
-    tile.fill(new Path2D(fill[1]));
-    return context.createPattern(tile.canvas, "repeat");
-  }
-
-  function paintPart(context, [style, shape, x, y, width], numbers) {
-    const { fill, dashes, font, ...line } = data.styles[style];
-    context.save();
-    Object.assign(context, line).setLineDash(dashes);
-    if (typeof shape === "string") {
-      // The reader's font can differ from the font with which raftviz has placed the text.
-      context.font = `${font} ${SANS}`;
-      context.fillStyle = line.strokeStyle;
-      context.textAlign = "center";
-      context.fillText(shape.replace(/\d+/g, (old) => numbers?.[old] ?? old), x + width / 2, y, width + 0.5);
-    } else {
-      const path = (paths[shape] ??= new Path2D(data.paths[shape]));
-      if (fill) Object.assign(context, { fillStyle: brush(context, fill) }).fill(path, "evenodd");
-      if (line.strokeStyle) context.stroke(path);
-    }
-    context.restore();
-  }
 
   /** Return the left, top, right and bottom edge of a symbol at a position, with a margin. */
   function edgesOf(symbol, x, y, margin = 3) {
@@ -706,17 +653,6 @@
     return open ? (open.answer === undefined ? open.asked : open.known) : [Infinity, slide.duration];
   }
 
-  function prose(tree) {
-    if (typeof tree === "string") return tree;
-    const [tag, ...contents] = tree;
-    if (tag !== "picture") return element(tag, ...contents.map(prose));
-    const canvas = element("canvas", contents[1]);
-    createImageBitmap(new Blob([bytes(contents[0])])).then((image) => {
-      Object.assign(canvas, { width: image.width, height: image.height }).getContext("2d").drawImage(image, 0, 0);
-    });
-    return canvas;
-  }
-
   function questionCard(passage) {
     const { answer, correct, choices, isRevealed } = passage;
     const choose = (value) => {
@@ -934,7 +870,7 @@
   }
 
   function resize() {
-    for (const [name, color] of Object.entries(theme())) document.documentElement.style.setProperty(`--${name}`, color);
+    applyTheme();
     for (const pane of panes) pane.resize();
     show();
     showLegend();
@@ -1032,11 +968,7 @@
   $("slides").hidden = data.slides.length < 2;
   addEventListener("scroll", () => ($("tip").hidden = true));
 
-  // The security policy of the page allows no style element, so the script adds the styles.
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync($("style").textContent);
-  document.adoptedStyleSheets = [sheet];
-  $("page").hidden = false;
+  showPage();
   open(0);
   darkness.onchange = onresize = resize;
   // A frame, as in a notebook, can get its first size after this script has run. Chromium then sends no resize event.

@@ -9,6 +9,8 @@ from functools import cache, lru_cache
 from operator import attrgetter
 from typing import Any, NamedTuple, cast
 
+import attrs
+
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import qt_path
 from raftviz.ui.base.theme.primitives import (
@@ -183,10 +185,11 @@ class Drawings:
 
     @property
     def data(self) -> dict[str, object]:
-        """The symbols, as the script of the page reads them."""
+        """The symbols and the colors, as the script of the page reads them."""
         styles = [_canvas_style(*style) for style in self._styles.rows]
         tables = {"styles": styles, "paths": self._paths.rows, "parts": self._parts.rows}
-        return {**tables, "symbols": self._symbols}
+        themes = [attrs.asdict(theme, filter=lambda _, it: isinstance(it, str)) for theme in THEMES]
+        return {**tables, "symbols": self._symbols, "themes": themes}
 
     def _new_part(self, primitive: Primitive) -> int:
         """Add a style with a text, its position and its width, or a style with a path."""

@@ -4,17 +4,12 @@ The page contains no Raft. raftviz lists which symbols are where after each even
 ``assets/page`` only paints them and moves them between two events.
 """
 
-import base64
-import hashlib
-from collections.abc import Generator, Iterator, Mapping, Sequence
-from html import escape
+from collections.abc import Generator, Iterator, Sequence
 from itertools import islice
 from pathlib import Path
-from string import Template
 from typing import Any
 
 import attrs
-from markdown_it.tree import SyntaxTreeNode
 from PySide6.QtGui import QFont
 
 from raftviz.core.explain.hidden_ideas import shown_text
@@ -39,9 +34,8 @@ from raftviz.core.sim.secrecy import Secrecy
 from raftviz.files import page_file
 from raftviz.files.session_writer import UnwritableError
 from raftviz.raft.variants import VARIANTS
-from raftviz.resources import asset_path
 from raftviz.system.atomic_write import write_atomically
-from raftviz.teaching.lessons.parsing.markdown import markdown, without_markup
+from raftviz.teaching.lessons.parsing.markdown import without_markup
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, ShareError
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
@@ -59,7 +53,8 @@ from raftviz.ui.teaching.help import legend_samples, ring_samples
 from raftviz.ui.teaching.help.legend_model import LEGEND, LegendRow
 from raftviz.ui.teaching.help.legend_panel import paint_timeline_sample
 from raftviz.ui.teaching.share.chart_tracks import ChartSymbols, timelines
-from raftviz.ui.teaching.share.drawings import THEMES, Drawings, Table
+from raftviz.ui.teaching.share.drawings import Drawings, Table
+from raftviz.ui.teaching.share.page_html import page_html, text_tree
 from raftviz.ui.teaching.share.sentence_tracks import SentenceTracks
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 from raftviz.ui.teaching.share.stage_tracks import StageTracks
@@ -120,9 +115,6 @@ class PageExport:
             "slides": slides,
             "legend": [*self._legend()],
             "texts": self._texts.rows,
-            "themes": [
-                attrs.asdict(theme, filter=lambda _, it: isinstance(it, str)) for theme in THEMES
-            ],
             "speeds": [(speed_text(speed), float(speed)) for speed in SPEEDS],
             "levels": {level.name: level.value for level in Notability},
             "hold": HOLD_S,
@@ -131,7 +123,7 @@ class PageExport:
             **self._drawings.data,
         }
         runs = {"version": page_file.VERSION, "runs": embedded}
-        write_atomically(self._path, _html(self._title, data, runs))
+        write_atomically(self._path, page_html("page", self._title, data=data, runs=runs))
         self.progress = 1.0
 
     def _slide(
@@ -172,7 +164,7 @@ class PageExport:
             "passages": [
                 _question(passage, first)
                 if isinstance(passage, Prediction)
-                else {"text": _tree(passage, run.pictures)}
+                else {"text": text_tree(passage, run.pictures)}
                 for passage in run.passages
             ],
         }
@@ -356,44 +348,3 @@ def _question(prediction: Prediction, stretch: Stretch) -> dict[str, object]:
         "asked": _place(stretch, prediction.asked),
         "known": _place(stretch, prediction.known),
     }
-
-
-def _tree(text: str, pictures: Mapping[str, str]) -> object:
-    """Return Markdown as nested lists of a tag and its contents. Texts stay texts, and links become texts."""
-
-    def convert(node: SyntaxTreeNode) -> object:
-        match node.type:
-            case "text":
-                return node.content
-            case "softbreak" | "hardbreak":
-                return " "
-            case "code_inline" | "fence" | "code_block":
-                return ["code" if node.type == "code_inline" else "pre", node.content]
-            case "image":
-                picture = pictures.get(str(node.attrs["src"]))
-                return (
-                    ["picture", picture.partition(",")[2], node.content]
-                    if picture
-                    else node.content
-                )
-        is_plain = node.type in ("root", "inline", "link")
-        return ["span" if is_plain else node.tag, *map(convert, node.children)]
-
-    return convert(SyntaxTreeNode(markdown().parse(text)))
-
-
-def _html(title: str, data: object, runs: object) -> bytes:
-    """Return the page in ASCII, so that it stays the same if a web server names another encoding."""
-    page, script, style = (
-        asset_path("page", name).read_text(encoding="utf-8")
-        for name in ("page.html", "page.js", "page.css")
-    )
-    text = Template(page).substitute(
-        title=escape(title),
-        hash=base64.b64encode(hashlib.sha256(script.encode()).digest()).decode(),
-        script=script,
-        style=style,
-        data=page_file.packed(data),
-        runs=page_file.packed(runs),
-    )
-    return text.encode("ascii", "xmlcharrefreplace")

@@ -150,13 +150,14 @@ class TestContents:
         monkeypatch.setattr(glyphs, "server", lambda *_: [label])
         assert "new symbol" in everything_in(write_page(out, whole(crash(), 0, ms(20))))
 
-    @pytest.mark.parametrize("name", ["page.js", "page.css"])
+    @pytest.mark.parametrize("name", sorted(path.name for path in asset_path("page").glob("*.*s")))
     def test_the_script_and_the_styles_are_the_same_in_each_encoding(self, name):
         assert asset_path("page", name).read_bytes().isascii()
 
     def test_the_page_that_the_readme_names_has_the_current_script(self):
         page = asset_path("lost-entry.html")
-        script = asset_path("page", "page.js").read_text(encoding="utf-8")
+        parts = (asset_path("page", name) for name in ("common.js", "page.js"))
+        script = "".join(part.read_text(encoding="utf-8") for part in parts)
         assert script in page.read_text(encoding="utf-8")
         assert reopened(page).compared is not None
 
