@@ -13,29 +13,32 @@ from raftviz.teaching.lessons.authoring.checker import check_lesson
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.slides.class_plan import read_plan, read_plan_bytes
 from raftviz.teaching.lessons.slides.embedded_files import embedded_lesson, lesson_directive
+from raftviz.teaching.lessons.slides.slides import stop_faults
 from raftviz.teaching.lessons.source import LessonSource, LessonText
 
 
 def check_with_homework(
     source: LessonSource, lessons: set[str], runs: int = 0
 ) -> list[LessonFault]:
-    """Return the errors of ``catalog.check_file``. In a class plan, also check the homework."""
+    """Return the errors of ``catalog.check_file``. In a class plan, also check the stops and the homework."""
     faults = catalog.check_file(source, lessons, runs)
     if faults or not (isinstance(source, Path) and catalog.is_plan(source)):
         return faults
     try:
-        return [*_faults(read_plan_bytes(source), lessons, runs)]
+        return [*_faults(source, lessons, runs)]
     except ScriptError as error:
         return [LessonFault(error.line, error.message)]
     except OSError as error:
         return [LessonFault(0, f"cannot be read: {error.strerror or error}")]
 
 
-def _faults(data: bytes, lessons: set[str], runs: int) -> Iterator[LessonFault]:
+def _faults(path: Path, lessons: set[str], runs: int) -> Iterator[LessonFault]:
+    data = read_plan_bytes(path)
     plan, checked = read_plan(data), set[str]()
     if plan.has_points:
         read_assignment(data)
     for slide in plan.slides:
+        yield from stop_faults(slide, path.parent)
         name = slide.lesson_name
         file, source = (
             lesson_directive(slide.directives, name),

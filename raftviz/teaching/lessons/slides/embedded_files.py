@@ -68,10 +68,10 @@ def lesson_of_stops(slide: Slide) -> GeneratedLesson | None:
     """
     name, _, step = slide.lesson.partition("#")
     choices = read_choices(slide.stops)
-    steps = {stop.partition(" ")[0] for stop in (*choices.sentences, *choices.removed)}
-    if not steps or choices.edition == TODAYS_EDITION or slide.directives:
+    steps = {stop.partition(" ")[0] for stop in choices.names}
+    if not steps or choices.seen_edition == TODAYS_EDITION or slide.directives:
         return None
-    if not (text := archived_text(ARCHIVED[choices.edition - 1], name)):
+    if not (text := archived_text(ARCHIVED[choices.seen_edition - 1], name)):
         return None
     ids = lesson_summary(Path(name), text).ids
     fits = steps <= {*ids.steps} and (not step or ids.step_index(step) is not None)

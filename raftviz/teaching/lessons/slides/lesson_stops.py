@@ -1,8 +1,7 @@
 """Find the stops of a slide that shows a lesson."""
 
 import re
-from collections import Counter
-from collections.abc import Generator, Iterable, Iterator, Sequence
+from collections.abc import Generator, Iterator, Sequence
 from pathlib import Path
 
 import attrs
@@ -11,6 +10,7 @@ from raftviz.core.session.moves import end_of_move
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.teaching.lessons import catalog
+from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.slides.class_plan import Slide
@@ -28,6 +28,7 @@ from raftviz.teaching.lessons.slides.stop_choices import (
     check_names,
     read_choices,
 )
+from raftviz.teaching.lessons.slides.stop_names import named_stops
 from raftviz.teaching.lessons.source import LessonText, errors_of
 
 
@@ -45,31 +46,38 @@ def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, N
         at = lesson.ids.step_index(step)
         steps = range(len(lesson.steps)) if at is None else range(at, at + 1)
         yield
-        run = LessonRun(lesson)
-        run.is_slide = True
-        if steps.start:
-            run.go(steps.start)
-    ids = "|".join(re.escape(step.id) for step in lesson.steps)
-    check_names(slide.stops, [f"{step.id} 1" for step in lesson.steps], rf"(?:{ids}) \d+")
-    coming = _named(_lesson_stops(run, steps))
+        run = _begun(lesson, steps)
+    yield from _checking_names(slide, lesson, steps)
+    coming = named_stops(run.session.history, _lesson_stops(run, steps))
     prepared = PreparedSlide(run.session, read_choices(slide.stops), run, None, text, steps, coming)
     prepared.add(next(coming))
     return prepared
 
 
-def _named(groups: Iterable[list[Stop]]) -> Iterator[list[Stop]]:
-    """Number the stops in each step of a lesson, and find the main stops."""
-    counts, before = Counter[str](), None
-    for group in groups:
-        for at, stop in enumerate(group):
-            assert stop.state is not None
-            step = stop.state.steps[stop.state.number]
-            counts[step.step.id] += 1
-            now = step.step.id, step.block_index, stop.state.is_asking, stop.state.revealed
-            is_main = now != before and step.hidden_answer is None
-            name, before = f"{step.step.id} {counts[step.step.id]}", now
-            group[at] = attrs.evolve(stop, name=name, is_main=is_main)
-        yield group
+def _begun(lesson: Lesson, steps: range) -> LessonRun:
+    run = LessonRun(lesson)
+    run.is_slide = True
+    if steps.start:
+        run.go(steps.start)
+    return run
+
+
+def _checking_names(slide: Slide, lesson: Lesson, steps: range) -> Iterator[None]:
+    """Raise ScriptError if the teacher names a stop that the steps lack. A separate run finds their stops."""
+    ids = [re.escape(step.id) for step in lesson.steps]
+    unchecked = "|".join(
+        rf"{step} \d+" if number in steps else f"{step} .+" for number, step in enumerate(ids)
+    )
+    wanted = {name for name in read_choices(slide.stops).names if not re.fullmatch(unchecked, name)}
+    if not wanted:
+        return
+    run, names = _begun(lesson, steps), []
+    for group in named_stops(run.session.history, _lesson_stops(run, steps)):
+        names += [stop.name for stop in group]
+        if wanted.issubset(names):
+            return
+        yield
+    check_names(slide.stops, names, unchecked)
 
 
 def _lesson_stops(run: LessonRun, steps: range) -> Iterator[list[Stop]]:

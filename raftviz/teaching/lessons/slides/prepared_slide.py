@@ -44,7 +44,9 @@ class Stop:
     state: LessonState | None = None
     approach: LessonState | None = None
     name: str = ""
-    """The name in the plan's file: a bookmark, a time, or the step of a lesson and a number."""
+    """The name in the plan's file: a bookmark, a time, or the step of a lesson and what the stop shows."""
+    numbered_name: str = ""
+    """The step of a lesson, and the stop's position in it. Older plans have this name."""
     sentence: str = ""
     """The teacher's sentence, or else the note of the bookmark. It replaces the sentence about the event."""
     is_main: bool = True
@@ -70,8 +72,8 @@ class PreparedSlide:
 
     def add(self, stops: Iterable[Stop]) -> None:
         """Append stops, with the teacher's choices."""
-        choices = self.choices
         for stop in stops:
+            choices = self.choices = self.choices.renamed({stop.numbered_name: stop.name})
             chosen = attrs.evolve(stop, sentence=choices.sentences.get(stop.name, stop.sentence))
             self.all_stops.append(chosen)
             if stop.name not in choices.removed and (stop.is_main or not choices.only_bookmarks):

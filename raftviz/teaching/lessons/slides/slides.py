@@ -4,13 +4,15 @@ A slide stops at its start, at each important event, at each question, at each a
 The teacher can choose other stops (``stop_choices.py``).
 """
 
-from collections.abc import Generator, Iterable
+from collections.abc import Generator, Iterable, Iterator
 from pathlib import Path
 
 import attrs
 
+from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons import model
+from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.lesson_stops import preparing_lesson
@@ -66,6 +68,20 @@ def preparing(
         raise SlideError("all stops of the slide are removed; keep at least one")
     prepared.restore(prepared.stops[0])
     return prepared
+
+
+def stop_faults(slide: Slide, folder: Path) -> Iterator[LessonFault]:
+    """Yield the error with which a slide's ``{stops}`` cannot be shown. ``folder`` contains the plan."""
+    if slide.stops is None:
+        return
+    try:
+        result_of(preparing(slide, folder, ()))
+    except SlideError as error:
+        cause = error.__cause__
+        if isinstance(cause, ScriptError):
+            yield LessonFault(cause.line, cause.message)
+        elif not isinstance(cause, LessonNotFoundError):  # The lesson can be in another folder.
+            yield LessonFault(slide.stops.line, str(error))
 
 
 def lesson_slide(lesson: model.Lesson, step: model.LessonStep | None = None) -> Slide:

@@ -33,8 +33,27 @@ class StopChoices:
     only_bookmarks: bool = False
     sentences: Mapping[str, str] = attrs.field(factory=dict)
     removed: frozenset[str] = frozenset()
-    edition: int = UNNAMED_EDITION
-    """If the slide shows a lesson of raftviz, the edition whose stops the teacher has seen."""
+    edition: int | None = None
+    """The edition that the directive names."""
+
+    @property
+    def names(self) -> set[str]:
+        """The names of the stops that have a sentence or are removed."""
+        return {*self.sentences, *self.removed}
+
+    @property
+    def seen_edition(self) -> int:
+        """If the slide shows a lesson of raftviz, the edition whose stops the teacher has seen."""
+        has_numbers = any(name.partition(" ")[2].isdigit() for name in self.names)
+        return self.edition or (UNNAMED_EDITION if has_numbers else TODAYS_EDITION)
+
+    def renamed(self, names: Mapping[str, str]) -> "StopChoices":
+        """Return the same choices, with the values of ``names`` in place of its keys."""
+        return attrs.evolve(
+            self,
+            sentences={names.get(name, name): text for name, text in self.sentences.items()},
+            removed=frozenset(names.get(name, name) for name in self.removed),
+        )
 
     @property
     def directive(self) -> Directive | None:
@@ -42,7 +61,7 @@ class StopChoices:
         lines = [f"{name}: {' '.join(text.split())}" for name, text in self.sentences.items()]
         lines += [f"{name}: {_REMOVE}" for name in sorted(self.removed)]
         rest = _BOOKMARKS * self.only_bookmarks
-        if self.edition != UNNAMED_EDITION and lines:
+        if self.edition and lines:
             rest = f"{rest} edition {self.edition}".strip()
         return Directive(STOPS, rest, lines, 0) if lines or rest else None
 
@@ -64,9 +83,8 @@ def read_choices(directive: Directive | None) -> StopChoices:
     lines = [(name, text) for name, text, _ in _lines(directive)]
     removed = frozenset(name for name, text in lines if keyword(text) == _REMOVE)
     sentences = {name: text for name, text in lines if keyword(text) != _REMOVE}
-    return StopChoices(
-        bool(first_line[1]), sentences, removed, int(first_line[2] or UNNAMED_EDITION)
-    )
+    edition = int(first_line[2]) if first_line[2] else None
+    return StopChoices(bool(first_line[1]), sentences, removed, edition)
 
 
 def check_names(directive: Directive | None, names: Collection[str], others: str) -> None:

@@ -44,8 +44,10 @@ class StopsDialog(ScrollingDialog):
     ) -> None:
         super().__init__("Edit stops", context.window, width=900)
         choices, self._rows, self._theme = read_choices(slide.stops), rows, chosen_theme(context)
-        is_todays = slide.lesson and not lesson_of_stops(slide)
-        self._edition = TODAYS_EDITION if is_todays else choices.edition
+        self._edition = None
+        if slide.lesson:
+            self._edition = choices.seen_edition if lesson_of_stops(slide) else TODAYS_EDITION
+        choices = choices.renamed({stop.numbered_name: stop.name for stop, _ in rows[False]})
         self._sentences, self._removed = dict(choices.sentences), set(choices.removed)
         places = "new texts, questions and answers" if slide.lesson else "bookmarks"
         self.only_bookmarks = CheckBox(f"Stop only at {places}")
@@ -83,10 +85,12 @@ class StopsDialog(ScrollingDialog):
         return self._rows[self.only_bookmarks.isChecked()]
 
     def _choices(self) -> StopChoices:
-        sentences = {name: text for name, text in self._sentences.items() if text}
-        return StopChoices(
-            self.only_bookmarks.isChecked(), sentences, frozenset(self._removed), self._edition
-        )
+        # A slide cannot be shown while it names a stop that its lesson has lost.
+        names = {stop.name for rows in self._rows.values() for stop, _ in rows}
+        kept = names if self._edition else {*self._sentences, *self._removed}
+        sentences = {name: text for name, text in self._sentences.items() if text and name in kept}
+        removed = frozenset(self._removed & kept)
+        return StopChoices(self.only_bookmarks.isChecked(), sentences, removed, self._edition)
 
     def _fill_list(self) -> None:
         self.list.clear()
