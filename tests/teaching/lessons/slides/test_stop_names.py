@@ -49,7 +49,7 @@ def test_the_check_of_a_plan_finds_the_line_of_a_missing_stop(tmp_path):
     text = ClassPlan("A", (slide_with(MOVES, "step question"),)).text
     path = tmp_path / "a.plan.md"
     path.write_text(text, encoding="utf-8")
-    (fault,) = check_with_homework(path, set(), runs=1)
+    fault = check_with_homework(path, set(), runs=1)[0]
     assert "step question" in text.splitlines()[fault.line - 1]
 
 

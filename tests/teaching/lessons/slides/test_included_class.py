@@ -1,0 +1,73 @@
+"""The included class is written for a hall, and prepares it for the exams."""
+
+import re
+
+import pytest
+
+from raftviz.resources import lesson_path
+from raftviz.teaching.exams.exam import ExamChoices, draw_exam
+from raftviz.teaching.lessons.blocks import Prose
+from raftviz.teaching.lessons.catalog import lessons_in, read_file
+from raftviz.teaching.lessons.pointing import lettered_choices
+from raftviz.teaching.lessons.questions import DecisionQuestion
+from raftviz.teaching.lessons.slides.class_plan import read_plan
+from raftviz.teaching.lessons.slides.stop_choices import read_choices
+from raftviz.teaching.rounds.topics import TOPICS
+from tests.teaching.lessons.slides.test_slides import prepared
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+
+PAPER_NAME = re.compile(r"\b[A-Za-z][a-z]+(?:[A-Z][a-z]+)+\b|\bsuccess\b")
+
+
+@pytest.fixture
+def slides():
+    return read_plan(lesson_path("class-of-45-minutes.plan.md").read_bytes()).slides
+
+
+@pytest.fixture
+def stops(slides):
+    return [stop for slide in slides if slide.stops for stop in prepared(slide).stops]
+
+
+@pytest.fixture(scope="module")
+def names_in_exams():
+    names = set()
+    for topic in TOPICS:
+        (question,) = draw_exam(ExamChoices((topic,), 1, 1, seed=1)).questions
+        for part in question.parts[0]:
+            given = part.given
+            texts = (given.message, *dict(given.state), *dict(given.fields), part.rule, part.reason)
+            names.update(PAPER_NAME.findall(" ".join(texts)))
+            if given.progress:
+                names.add("matchIndex")
+    assert {"RequestVote", "prevLogIndex", "voteGranted"} < names
+    return names
+
+
+def test_the_class_takes_45_minutes(slides):
+    assert sum(slide.minutes for slide in slides) == 45
+
+
+def test_the_plan_names_each_stop_in_its_order(slides, stops):
+    written = [name for slide in slides for name in read_choices(slide.stops).sentences]
+    assert [stop.name for stop in stops] == written
+
+
+def test_the_hall_makes_six_decisions_with_at_most_four_choices(stops):
+    states = (stop.state for stop in stops if stop.state and stop.state.is_asking)
+    questions = [state.steps[state.number].question for state in states]
+    assert [type(question) for question in questions] == [DecisionQuestion] * 6
+    assert all(2 <= len(lettered_choices(question, 5)) <= 4 for question in questions)
+
+
+def test_the_slides_introduce_the_names_in_exams(slides, names_in_exams):
+    texts = (text for slide in slides for text in read_choices(slide.stops).sentences.values())
+    assert names_in_exams <= {*PAPER_NAME.findall(" ".join(texts))}
+
+
+def test_the_first_twelve_lessons_introduce_the_names_in_exams(names_in_exams):
+    steps = [step for path in [*lessons_in(lesson_path())][:12] for step in read_file(path).steps]
+    texts = [block.text for step in steps for block in step.all(Prose)]
+    texts += [question.because for step in steps for question in step.predictions]
+    assert names_in_exams <= {*re.findall(r"\*(\w+)\*", " ".join(texts))}
