@@ -203,7 +203,7 @@ def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAIL
 
     passages: list[str | Prediction] = []
     for at, block in enumerate(step.blocks):
-        passage: str | Prediction = _text_of(block)
+        passage: str | Prediction = block_text(block)
         if answer := run.current.answers.get(at):
             judged = Cursor(answer.branch, answer.count, answer.correct.time_us)
             known = on_branch(stop_position(session.history, answer) or judged)
@@ -218,7 +218,7 @@ def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAIL
     return attrs.evolve(shared, secrecy=secrecy, has_cluster=lesson.has_cluster)
 
 
-def _text_of(block: Block) -> str:
+def block_text(block: Block) -> str:
     """Return what readers see of a block. They see no hints, no solutions and no notes for teachers."""
     match block:
         case Prose():

@@ -46,15 +46,25 @@ CODE_LINES = 6
 _MOST_MESSAGES = 4
 
 
-def messages_html(moment: Moment) -> str:
-    """Return the contents of the messages in flight, which students otherwise read in the *Inspector*."""
+def needs_inspector(step: model.LessonStep) -> bool:
+    """Return whether a step sends students to the *Inspector*."""
+    return any("(view:inspector)" in block.text for block in step.all(Prose))
+
+
+def message_contents(moment: Moment) -> list[tuple[str, str]]:
+    """Return the title and the fields of each message in flight, as the *Inspector* shows them."""
     moment = attrs.evolve(as_seen(moment), secrecy=OPEN_QUESTION)
     messages = (inspect(moment, PickedMessage(number), ()) for number in moment.state.flights)
-    return "".join(
-        f"<p><b>{escape(str(inspection.title))}</b>: "
-        + escape("; ".join(f"{row.title}: {row.text}" for row in inspection.rows))
-        + "</p>"
+    return [
+        (str(inspection.title), "; ".join(f"{row.title}: {row.text}" for row in inspection.rows))
         for inspection in islice(messages, _MOST_MESSAGES)
+    ]
+
+
+def messages_html(moment: Moment) -> str:
+    """Return the contents of the messages in flight."""
+    return "".join(
+        f"<p><b>{escape(title)}</b>: {escape(text)}</p>" for title, text in message_contents(moment)
     )
 
 

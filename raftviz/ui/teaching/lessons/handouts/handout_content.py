@@ -38,6 +38,7 @@ from raftviz.ui.teaching.lessons.handouts.handout_blocks import (
     block_html,
     empty_lines,
     messages_html,
+    needs_inspector,
     solution_html,
     text_html,
     without_keys,
@@ -202,7 +203,7 @@ class _Composer:
                 has_picture = lesson.has_cluster and not block.about_bug
                 asked = solved.moments.get(block.line) if has_picture else None
                 sheet += self._new_picture([asked] if asked else [])
-                sheet += messages_html(asked) if asked and _needs_inspector(step) else ""
+                sheet += messages_html(asked) if asked and needs_inspector(step) else ""
                 answer = solved.answers.get(block.line)
                 self._add_question(sheet, block, lesson.settings.servers, answer)
                 self._asked.add(lesson.name)
@@ -362,7 +363,3 @@ def _for_students(lesson: model.Lesson, step: model.LessonStep, numbers: range) 
     if is_summary and not (tasks and (lesson.is_challenge or lesson.hidden_variant)):
         return tasks
     return tasks + [block for block in before if isinstance(block, Prose | PlayedAction)]
-
-
-def _needs_inspector(step: model.LessonStep) -> bool:
-    return any("(view:inspector)" in block.text for block in step.all(Prose))

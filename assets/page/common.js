@@ -1,0 +1,98 @@
+// What all pages need: their data, elements, texts, and the painting of symbols. It precedes the script of each page.
+// Texts are only ever added as text nodes, never as HTML.
+// All scripts and styles must be ASCII, because a web server can name any encoding for the page.
+"use strict";
+const $ = (id) => document.getElementById(id);
+const bytes = (text) => {
+  const binary = atob(text);
+  const result = new Uint8Array(binary.length);
+  for (let i = 0; i < binary.length; i++) result[i] = binary.charCodeAt(i);
+  return result;
+};
+
+/** What raftviz has prepared for this page. */
+const data = {};
+
+async function unpackData() {
+  const unpacked = new Blob([bytes($("data").textContent)]).stream().pipeThrough(new DecompressionStream("deflate"));
+  Object.assign(data, await new Response(unpacked).json());
+}
+
+function showPage() {
+  // The security policy of the page allows no style element, so the script adds the styles.
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync($("style").textContent);
+  document.adoptedStyleSheets = [sheet];
+  $("page").hidden = false;
+}
+
+function element(name, ...children) {
+  const [tag, ...classes] = name.split(".");
+  const made = document.createElement(tag);
+  made.classList.add(...classes);
+  made.append(...children.filter(Boolean));
+  return made;
+}
+const button = (name, run, ...children) => Object.assign(element(name, ...children), { onclick: run });
+
+/** Return a word of the glossary. A click shows its meaning after it. */
+function glossaryWord(meaning, ...contents) {
+  const explanation = Object.assign(element("span.meaning", meaning), { hidden: true });
+  const toggle = () => {
+    explanation.hidden = !explanation.hidden;
+    word.setAttribute("aria-expanded", !explanation.hidden);
+  };
+  const word = button("button.word", toggle, ...contents.map(prose));
+  return element("span", word, explanation);
+}
+
+function prose(tree) {
+  if (typeof tree === "string") return tree;
+  const [tag, ...contents] = tree;
+  if (tag === "word") return glossaryWord(...contents);
+  if (tag !== "picture") return element(tag, ...contents.map(prose));
+  const canvas = element("canvas", contents[1]);
+  createImageBitmap(new Blob([bytes(contents[0])])).then((image) => {
+    Object.assign(canvas, { width: image.width, height: image.height }).getContext("2d").drawImage(image, 0, 0);
+  });
+  return canvas;
+}
+
+const darkness = matchMedia("(prefers-color-scheme: dark)");
+const stillness = matchMedia("(prefers-reduced-motion: reduce)");
+const theme = () => data.themes[+darkness.matches];
+const SANS = '"DejaVu Sans", Verdana, system-ui, sans-serif';
+const paths = [];
+
+function applyTheme() {
+  for (const [name, color] of Object.entries(theme())) document.documentElement.style.setProperty(`--${name}`, color);
+}
+
+function newCanvas(width, height) {
+  return Object.assign(document.createElement("canvas"), { width, height }).getContext("2d");
+}
+
+function brush(context, fill) {
+  if (typeof fill === "string") return fill;
+  const tile = Object.assign(newCanvas(8, 8), { fillStyle: fill[0] });
+  tile.fill(new Path2D(fill[1]));
+  return context.createPattern(tile.canvas, "repeat");
+}
+
+function paintPart(context, [style, shape, x, y, width], numbers) {
+  const { fill, dashes, font, ...line } = data.styles[style];
+  context.save();
+  Object.assign(context, line).setLineDash(dashes);
+  if (typeof shape === "string") {
+    // The reader's font can differ from the font with which raftviz has placed the text.
+    context.font = `${font} ${SANS}`;
+    context.fillStyle = line.strokeStyle;
+    context.textAlign = "center";
+    context.fillText(shape.replace(/\d+/g, (old) => numbers?.[old] ?? old), x + width / 2, y, width + 0.5);
+  } else {
+    const path = (paths[shape] ??= new Path2D(data.paths[shape]));
+    if (fill) Object.assign(context, { fillStyle: brush(context, fill) }).fill(path, "evenodd");
+    if (line.strokeStyle) context.stroke(path);
+  }
+  context.restore();
+}

@@ -1,0 +1,136 @@
+// The screens of an assignment: the student's name, the list of items, and a step. hand_in.js writes the student's file.
+(async () => {
+  await unpackData();
+  const store = new AnswerStore(() => ($("warning").hidden = false));
+  /** The student's `id`, and the open `item` and `step`. A reload keeps the place, but a new tab asks for the student. */
+  let place = history.state ?? {};
+  let view = null;
+
+  const counted = (number, noun) => `${number} ${noun}${number === 1 ? "" : "s"}`;
+  const lessonOf = (item, student) => item.variants[HandIn.variant(data.handIn, item.id, student.id)];
+  const questionsOf = (steps) => steps.flatMap((step) => step.parts.flatMap((part) => part.question ?? []));
+  const openIn = (steps, student) => questionsOf(steps).filter((question) => student.answers[question.key] === undefined).length;
+  const showCard = (...children) => $("main").replaceChildren(element("section.card", ...children));
+
+  function go(next) {
+    place = next;
+    show();
+    $("title").focus();
+    try {
+      history.replaceState(place, "");
+    } catch {
+      // Some frames forbid this. After a reload, the student then chooses the name again.
+    }
+  }
+
+  function show() {
+    view?.stage.stop();
+    applyTheme();
+    const student = place.id && store.student(place.id);
+    const item = student && data.items.find(({ id }) => id === place.item);
+    $("home").hidden = !item;
+    $("title").textContent = item ? item.title : data.title;
+    if (item) showStep(item, student);
+    else if (student) showList(student);
+    else askForName();
+  }
+
+  /** Ask who works on the page, or let the student `corrected` change the name and the id. */
+  function askForName(corrected) {
+    const field = (id, value = "") => Object.assign(element("input"), { id, value, autocomplete: "off", spellcheck: false });
+    const fields = [field("name", corrected?.name), field("student-id", corrected?.id)];
+    const message = element("p.broken");
+    message.setAttribute("role", "alert");
+    const begin = () => {
+      const [name, id] = fields.map(({ value }) => value.trim());
+      let fault = HandIn.nameFault(name) || HandIn.idFault(id);
+      const known = !fault && store.student(id);
+      const isTaken = known && (corrected ? known.id !== corrected.id : known.name.toLowerCase() !== name.toLowerCase());
+      if (isTaken) fault = `${known.name} already uses this id in this browser`;
+      message.textContent = fault && `Check your name and id: ${fault}.`;
+      if (fault) return;
+      if (corrected) store.rename(store.student(corrected.id) ?? corrected, name, id);
+      else if (!known) store.write({ name, id, answers: {} });
+      go({ id });
+    };
+    for (const input of fields) input.onkeydown = (event) => event.key === "Enter" && begin();
+    const others = corrected ? [] : store.students.map(({ name, id }) => button("button.student", () => go({ id }), `Continue as ${name}`));
+    const note = corrected ? "With another id, you may have to answer other tests and rounds." : "Your id determines your questions, so check it now.";
+    showCard(
+      element("h2", corrected ? "Correct your name or id" : "Who are you?"),
+      element("div.buttons", ...others),
+      element("label", "Name", fields[0]),
+      element("label", "Student id", fields[1]),
+      data.items.some((item) => item.variants.length > 1) && element("p", note),
+      element("p.muted", "Your answers stay in this browser, and the page sends nothing. A private tab forgets them when you close it."),
+      message,
+      element("div.buttons", button("button.primary", begin, corrected ? "Save" : "Begin"), corrected && button("button", show, "Cancel")),
+    );
+  }
+
+  function itemButton(item, student) {
+    const { steps, isTest } = lessonOf(item, student);
+    const [all, open] = [questionsOf(steps).length, openIn(steps, student)];
+    const firstOpen = steps.findIndex((step) => openIn([step], student));
+    // The steps between the last answer and the next question prepare this question.
+    const afterAnswers = steps.slice(0, firstOpen).findLastIndex((step) => questionsOf([step]).length) + 1;
+    const step = isTest ? firstOpen : afterAnswers;
+    const state = element(open ? "span.muted" : "span.good", `${all - open} of ${counted(all, "question")} answered \u00b7 worth ${counted(item.points, "point")}`);
+    return button("button.item", () => go({ id: student.id, item: item.id, step: open ? step : 0 }), element("b", item.title), state);
+  }
+
+  function showList(student) {
+    const open = openIn(data.items.flatMap((item) => lessonOf(item, student).steps), student);
+    const status = element("p.status", "Hand in saves a file, which you upload to your course. Your teacher's raftviz computes the points.");
+    status.setAttribute("role", "status");
+    const handIn = () => {
+      const { name, id, answers } = store.student(student.id) ?? student;
+      const file = HandIn.file(data.handIn, name, id, answers);
+      const href = URL.createObjectURL(new Blob([file.text], { type: "application/octet-stream" }));
+      Object.assign(element("a"), { href, download: file.name }).click();
+      const rest = open ? ` The file lacks ${counted(open, "answer")}. If you answer more, hand in again.` : "";
+      status.replaceChildren("Look for ", element("b", file.name), ` in your downloads, and upload it to your course. Do not edit it.${rest}`);
+    };
+    showCard(
+      element("h2", element("bdi", student.name), ` (${student.id})`),
+      ...data.items.map((item) => itemButton(item, student)),
+      status,
+      element(
+        "div.buttons",
+        button(open ? "button.hand-in" : "button.hand-in.primary", handIn, "Hand in"),
+        button("button.correct", () => askForName(student), "Correct name or id"),
+        button("button.leave", () => go({}), "Change student"),
+      ),
+    );
+  }
+
+  function showStep(item, student) {
+    const { steps, isTest } = lessonOf(item, student);
+    const at = Math.min(place.step, steps.length - 1);
+    const isLast = at === steps.length - 1;
+    const next = () => go(isLast ? { id: student.id } : { ...place, step: at + 1 });
+    // In a lesson, later steps show the answers of earlier ones.
+    const links = { next, nextText: isLast ? "Finish" : "Next", skip: isTest ? next : null, back: at ? () => go({ ...place, step: at - 1 }) : null };
+    if (steps.length > 1) $("title").append(element("span.muted", ` \u00b7 ${at + 1} of ${steps.length}`));
+    view = new StepView(steps[at], steps[at].title, student, store, links);
+  }
+
+  function showWords() {
+    const has = (text) => text.toLowerCase().includes($("search").value.trim().toLowerCase());
+    const entries = data.glossary.filter((entry) => entry.some(has)).sort(([a], [b]) => has(b) - has(a));
+    $("words").replaceChildren(...entries.flatMap(([word, meaning]) => [element("dt", word), element("dd", meaning)]));
+    if (!entries.length) $("words").append("The glossary does not contain this word.");
+  }
+
+  $("home").onclick = () => go({ id: place.id });
+  $("search").oninput = showWords;
+  $("open-glossary").onclick = () => {
+    showWords();
+    $("glossary").showModal();
+  };
+  $("close-glossary").onclick = () => $("glossary").close();
+  addEventListener("beforeunload", (event) => store.unstored.size && event.preventDefault());
+  darkness.onchange = show;
+  showPage();
+  show();
+})();

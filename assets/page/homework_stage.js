@@ -1,0 +1,95 @@
+// Shows the pictures that raftviz/ui/teaching/share/still_pictures.py has prepared. A film is a list of pictures.
+const FADE_MS = 450;
+const PICTURE_MS = 1500;
+const WORD_MS = 220;
+
+function paintedCanvas(picture) {
+  const scale = Math.min(3, 1.5 * devicePixelRatio);
+  const context = newCanvas(...picture.size.map((length) => Math.round(length * scale)));
+  context.fillStyle = theme().surface;
+  context.fillRect(0, 0, context.canvas.width, context.canvas.height);
+  for (const spot of picture.spots) {
+    const [symbol, x, y] = data.spots[spot];
+    const [light, dark, numbers] = data.symbols[symbol].slice(5);
+    context.setTransform(scale, 0, 0, scale, x * scale, y * scale);
+    for (const part of darkness.matches ? dark : light) paintPart(context, data.parts[part], numbers);
+  }
+  context.canvas.setAttribute("role", "img");
+  context.canvas.setAttribute("aria-label", picture.words ?? picture.caption);
+  return context.canvas;
+}
+
+/** Return the scale below which a finger would touch two targets. Messages can be too close for any scale. */
+function leastScale(targets) {
+  const distances = targets.flatMap((a, at) => targets.slice(0, at).map((b) => Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y))));
+  return Math.min(1.5, data.finger / Math.min(...distances));
+}
+
+class HomeworkStage {
+  constructor() {
+    this.node = element("section.card.stage");
+  }
+
+  stop() {
+    clearTimeout(this.timer);
+  }
+
+  /** Show a picture with elements below it. `buttonOf` returns the button for the value of a target. */
+  show(picture, below, buttonOf) {
+    this.stop();
+    const [width, height] = picture.size;
+    const frame = element("div.picture", paintedCanvas(picture));
+    const targets = buttonOf ? picture.targets : [];
+    for (const { value, x, y, wide, high, isTile } of targets) {
+      const target = frame.appendChild(buttonOf(value));
+      target.classList.toggle("tile", isTile);
+      const shares = { left: x / width, top: y / height, width: wide / width, height: high / height };
+      for (const [name, share] of Object.entries(shares)) target.style[name] = `${100 * share}%`;
+    }
+    frame.style.minWidth = `${Math.ceil(width * Math.max(0.7, leastScale(targets)))}px`;
+    frame.style.maxWidth = `calc((100dvh - 210px) * ${width / height})`;
+    const previous = this.node.querySelector(".picture canvas");
+    if (previous && !stillness.matches) {
+      frame.firstChild.after(Object.assign(previous, { className: "fading", ariaHidden: true }));
+      previous.animate({ opacity: [1, 0] }, { duration: FADE_MS, fill: "forwards" }).onfinish = () => previous.remove();
+    }
+    const caption = element(picture.isHarm ? "p.caption.broken" : "p.caption", picture.caption);
+    this.replace(element("div.view", frame), caption, below ?? "");
+  }
+
+  /** Replace the contents. A button with the same name keeps the focus. */
+  replace(...children) {
+    const focused = this.node.contains(document.activeElement) && document.activeElement.name;
+    this.node.replaceChildren(...children);
+    if (focused) this.node.querySelector(`[name=${focused}]`)?.focus({ preventScroll: true });
+  }
+
+  /** Show the picture `at` of a film. If the film has a `sequel`, this function shows what follows it. */
+  showFilm(film, at, isPlaying = false) {
+    const { pictures, title, sequel, onEnd } = film;
+    if (at === pictures.length) return sequel();
+    const isEnd = at === pictures.length - 1 && !sequel;
+    const plays = isPlaying && !isEnd;
+    const control = (name, text, disabled, ...place) => Object.assign(button("button", () => this.showFilm(film, ...place), text), { name, disabled });
+    const controls = element(
+      "div.row",
+      element("span.muted", `${title} ${at + 1} of ${pictures.length}`),
+      control("earlier", "Earlier", !at, at - 1),
+      isEnd ? control("play", "Replay", false, 0, true) : control("play", plays ? "Pause" : "Play", false, at, !plays),
+      control("later", "Later", isEnd, at + 1),
+    );
+    this.show(pictures[at], controls);
+    if (plays) this.timer = setTimeout(() => this.showFilm(film, at + 1, true), PICTURE_MS + WORD_MS * pictures[at].caption.split(" ").length);
+    if (isEnd) onEnd?.();
+  }
+
+  /** Show two endings side by side. `play` gets the index of a side. */
+  showEndings(endings, play) {
+    this.stop();
+    const sides = endings.map((ending, side) => {
+      const caption = element(ending.isHarm ? "p.broken" : "p", ending.caption);
+      return element("div", element("h2", ending.title), paintedCanvas(ending), caption, button("button", () => play(side), "Play this side"));
+    });
+    this.replace(element("div.endings", ...sides));
+  }
+}

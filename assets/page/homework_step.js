@@ -1,0 +1,173 @@
+// Shows one step of a lesson. Each of its parts has texts, and then a question or a film, except for the last part.
+// The first answer counts and fingers slip, so a tap only marks an answer, and the main button gives it.
+
+/** Return the choices in an order that depends on the student. */
+function orderedChoices(question, student) {
+  const mix = (hash, letter) => Math.imul(hash ^ (hash >>> 15) ^ letter.codePointAt(0), 16777619);
+  const rank = (choice) => [...`${choice.text}${student.id}${question.text}`].reduce(mix, 1);
+  return question.isShuffled ? question.choices.toSorted((a, b) => rank(a) - rank(b)) : question.choices;
+}
+
+const containsChoice = (question, answer, value) => (question.kind === "several" && value ? Boolean(answer & value) : answer === value);
+
+class StepView {
+  /** `links` has the functions `back`, `skip` and `next`, and the `nextText`. The first two can be missing. */
+  constructor(step, heading, student, store, links) {
+    Object.assign(this, { parts: step.parts, heading, student, store, links });
+    this.stage = new HomeworkStage();
+    this.story = Object.assign(element("div.story"), { tabIndex: -1 });
+    this.main = Object.assign(element("button.primary"), { id: "go" });
+    this.skip = button("button", links.skip, "Answer later");
+    const back = Object.assign(button("button", links.back, "Back"), { disabled: !links.back });
+    const lesson = element("section.card.lesson", this.story, element("div.row", back, this.skip, this.main));
+    $("main").replaceChildren(...(this.parts[0].rest ? [this.stage.node, lesson] : [lesson]));
+    this.open(Math.max(0, this.parts.findLastIndex((part) => this.answerTo(part) !== undefined)));
+  }
+
+  answerTo({ question }) {
+    return question && this.student.answers[question.key];
+  }
+
+  choiceIn(part) {
+    return part.question?.choices.find((choice) => choice.value === this.answerTo(part));
+  }
+
+  offer(text, run) {
+    // The second tap of a double tap must not press the button with its next meaning.
+    Object.assign(this.main, { textContent: text, disabled: !run, onclick: (event) => event.detail < 2 && run() });
+  }
+
+  /** Show the story up to the texts of the part `at`, and then `current` and `later`. */
+  tell(at, current, later = []) {
+    const sections = this.parts.slice(0, at + 1).map((part, index) => element("div", ...part.texts.map(prose), index < at ? this.result(part) : current));
+    const following = element("div", ...later);
+    this.story.replaceChildren(element("h2", this.heading), ...sections, following);
+    this.story.scrollTop = at ? sections[at].offsetTop : 0;
+    const news = current?.querySelector(".verdict") ?? current ?? (later.length ? following : null);
+    const { scrollTop, clientHeight } = this.story;
+    if (news) this.story.scrollTop = Math.min(news.offsetTop, Math.max(scrollTop, news.offsetTop + news.offsetHeight - clientHeight));
+    this.skip.hidden = true;
+  }
+
+  open(at) {
+    const part = this.parts[at];
+    if (this.answerTo(part) !== undefined) return this.play(at, false);
+    if (part.question) return this.ask(at);
+    this.tell(at);
+    if (part.rest) this.stage.show(part.rest);
+    if (at === this.parts.length - 1) this.offer(this.links.nextText, this.links.next);
+    else this.offer("Play", () => this.play(at, true));
+  }
+
+  ask(at) {
+    const { question, rest } = this.parts[at];
+    const buttons = [];
+    let marked = null;
+    const give = () => {
+      this.store.answer(this.student, question.key, marked);
+      this.play(at, true);
+    };
+    const mark = (answer) => {
+      marked = answer;
+      const isEntry = rest?.targets.some((target) => target.value === marked);
+      for (const choice of buttons) {
+        const isReached = { from: +choice.value > marked, "up to": +choice.value < marked }[question.reach];
+        choice.setAttribute("aria-pressed", containsChoice(question, marked, +choice.value));
+        choice.classList.toggle("reached", Boolean(isEntry && isReached));
+      }
+      this.offer("Answer", marked === null ? null : give);
+    };
+    const buttonOf = (name, { value, text }, label = text) => {
+      const toggle = () => mark(question.kind === "several" && value ? marked ^ value || null : value);
+      const choice = Object.assign(button(name, toggle, label), { value });
+      choice.setAttribute("aria-label", text);
+      buttons.push(choice);
+      return choice;
+    };
+    const choices = element("div.choices", ...orderedChoices(question, this.student).map((choice) => buttonOf(question.isCode ? "button.code" : "button", choice)));
+    if (question.kind === "number") {
+      const field = Object.assign(element("input"), { inputMode: "numeric" });
+      field.oninput = () => mark(/^\s*(\d{1,6}|1000000)\s*$/.test(field.value) ? +field.value : null);
+      field.onkeydown = (event) => event.key === "Enter" && this.main.click();
+      choices.append(element("label", "Your answer, a whole number from 0 to 1000000", field));
+    }
+    const isDecision = question.kind === "decide";
+    const how = question.kind === "several" ? "Mark all that apply" : "Mark your answer";
+    const where = rest?.targets.length ? ", in the diagram or with the buttons" : "";
+    const card = element(
+      "div.question",
+      isDecision && element("p", element("b", question.you), ` ${question.premises}`),
+      element("p", element("b", question.text)),
+      !isDecision && choices,
+      element("p.muted", question.choices.length && `${how}${where}. `, "Your first answer counts."),
+      isDecision && element("details", element("summary", "Describe the diagram in words"), question.facts),
+    );
+    const targetOf = (value) => buttonOf("button.target", question.choices.find((choice) => choice.value === value), "");
+    if (rest) this.stage.show(rest, isDecision ? choices : null, targetOf);
+    this.tell(at, card);
+    this.skip.hidden = !this.links.skip;
+    mark(null);
+  }
+
+  /** Play what follows the part `at`, or show only the end of it. */
+  play(at, isWatched) {
+    const part = this.parts[at];
+    const consequence = this.choiceIn(part)?.consequence;
+    const isLast = at === this.parts.length - 2;
+    const onEnd = () => {
+      this.tell(at, this.result(part, true), isLast ? this.parts[at + 1].texts.map(prose) : []);
+      if (isLast) this.offer(this.links.nextText, this.links.next);
+      else this.offer(consequence ? "Continue with Raft's answer" : "Continue", () => this.open(at + 1));
+    };
+    if (!part.film.length) return onEnd();
+    const sideFilm = (side) => ({ pictures: consequence.films[side], title: side ? "Raft's answer:" : "Your answer:", sequel: compare });
+    const compare = () => {
+      this.stage.showEndings(consequence.endings, (side) => this.stage.showFilm(sideFilm(side), 0, true));
+      onEnd();
+    };
+    const film = consequence ? sideFilm(0) : { pictures: [part.rest, ...part.film], title: "Picture", onEnd };
+    const finish = consequence ? compare : () => this.stage.showFilm(film, part.film.length);
+    if (!isWatched) return finish();
+    const watch = consequence ? [this.verdict(part), element("p", "Watch what your answer causes.")] : [element("p", "Watch what happens.")];
+    this.tell(at, part.question && element("div", element("p", element("b", part.question.text)), ...watch));
+    this.offer(consequence ? "Show both endings" : "Skip to the end", finish);
+    this.stage.showFilm(film, consequence ? 0 : 1, !stillness.matches);
+    this.stage.node.scrollIntoView({ block: "nearest" });
+  }
+
+  verdict(part) {
+    const { right, correct } = part.question;
+    const title = this.choiceIn(part)?.verdict;
+    if (!right.length) return element("p", "None of the answers is correct in this run.");
+    if (right.includes(this.answerTo(part))) return element("p.good", element("b", `\u2713 ${title ?? "Correct"}`));
+    return element("p.broken", element("b", `\u2717 ${title ?? `Correct answer: ${correct}`}`));
+  }
+
+  /** Return an answered question with its explanation. Only the `isCurrent` question can use the stage. */
+  result(part, isCurrent) {
+    const { question } = part;
+    const answer = this.answerTo(part);
+    if (answer === undefined) return null;
+    const offered = question.kind === "number" ? [{ value: answer, text: `${answer}` }] : orderedChoices(question, this.student);
+    const marks = offered.map(({ value, text }) => {
+      const isChosen = containsChoice(question, answer, value);
+      const isRight = question.right.some((right) => containsChoice(question, right, value));
+      const mark = element(isRight ? "button.right" : "button.wrong", text, isChosen && " \u00b7 your answer");
+      return (isChosen || isRight) && Object.assign(mark, { disabled: true });
+    });
+    const { why, belief, consequence } = this.choiceIn(part) ?? {};
+    const watchBelief = () => this.stage.showFilm({ pictures: belief.film, title: "With this bug:" }, 0, true);
+    const verdict = element(
+      "div.verdict",
+      this.verdict(part),
+      why && prose(why),
+      prose(question.because),
+      consequence?.background && element("p", element("b", "What you could not see: "), consequence.background),
+      belief && element("p", belief.text),
+      belief && isCurrent && part.rest && element("p", button("button.belief", watchBelief, "Watch this run")),
+      question.rule && element("p.muted", question.rule),
+    );
+    if (isCurrent) verdict.setAttribute("role", "status");
+    return element("div", element("p", element("b", question.text)), element("div.choices", ...marks), verdict);
+  }
+}

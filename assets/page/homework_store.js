@@ -1,0 +1,71 @@
+// Keeps the first answers of each student in the browser. Another tab can change them, so each access reads them again.
+class AnswerStore {
+  /** `onFailure` is called if the browser cannot store answers. They then stay in memory. */
+  constructor(onFailure) {
+    this.prefix = `raftviz-homework/${data.id}/`;
+    this.onFailure = onFailure;
+    this.unstored = new Map();
+    this.attempt(() => {
+      localStorage.setItem(this.prefix, " ".repeat(10000));
+      localStorage.removeItem(this.prefix);
+    });
+  }
+
+  attempt(access) {
+    try {
+      return access();
+    } catch {
+      this.onFailure();
+    }
+  }
+
+  keyOf(id) {
+    return this.prefix + HandIn.studentKey(data.handIn, id);
+  }
+
+  read(key) {
+    if (this.unstored.has(key)) return this.unstored.get(key);
+    try {
+      const student = JSON.parse(localStorage.getItem(key));
+      return typeof student.name === "string" && typeof student.id === "string" && student.answers ? student : null;
+    } catch {
+      return null;
+    }
+  }
+
+  /** Return whether the browser has stored the student. */
+  write(student) {
+    const key = this.keyOf(student.id);
+    this.unstored.set(key, student);
+    return this.attempt(() => {
+      localStorage.setItem(key, JSON.stringify(student));
+      return this.unstored.delete(key);
+    });
+  }
+
+  /** Return the `name`, the `id` and the `answers` of a student, or null. */
+  student(id) {
+    return this.read(this.keyOf(id));
+  }
+
+  get students() {
+    const keys = new Set([...(this.attempt(() => Object.keys(localStorage)) ?? []), ...this.unstored.keys()]);
+    const students = [...keys].filter((key) => key.startsWith(this.prefix)).map((key) => this.read(key));
+    return students.filter(Boolean).sort((a, b) => a.name.localeCompare(b.name));
+  }
+
+  /** Give a student another name and id. The answers stay. */
+  rename(student, name, id) {
+    const key = this.keyOf(student.id);
+    const isStored = this.write({ name, id, answers: student.answers });
+    if (key === this.keyOf(id)) return;
+    this.unstored.delete(key);
+    if (isStored) localStorage.removeItem(key);
+  }
+
+  /** Store an answer, unless the question already has one. */
+  answer(student, key, value) {
+    student.answers = { [key]: value, ...student.answers, ...this.student(student.id)?.answers };
+    this.write(student);
+  }
+}

@@ -1,0 +1,146 @@
+"""Prepares a question for the page of an assignment: its answers, and what each wrong answer causes."""
+
+from collections.abc import Generator
+
+from raftviz.core.explain import decision_text
+from raftviz.core.reference.rulebook import RULES
+from raftviz.core.session.selection import Picked, PickedEntry
+from raftviz.core.session.session import Session
+from raftviz.core.session.state_cursor import StateCursor
+from raftviz.core.sim.decisions.decision import OpenDecision
+from raftviz.teaching.lessons.answers import answer_words, belief_text
+from raftviz.teaching.lessons.hidden_variants import hidden_variants
+from raftviz.teaching.lessons.pointing import targets_of
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import Answer
+from raftviz.teaching.lessons.sharing.films import shown_still, stills_before
+from raftviz.tools.consequences.consequence import find_consequence
+from raftviz.tools.search.results import SearchFinding
+from raftviz.tools.search.search_process import search_of
+from raftviz.ui.teaching.decisions.cards import picture_question
+from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
+from raftviz.ui.teaching.decisions.ending_tables import ending_tables
+from raftviz.ui.teaching.lessons.belief_runs import request_for
+from raftviz.ui.teaching.lessons.belief_session import BeliefSession
+from raftviz.ui.teaching.share.page_html import text_tree
+from raftviz.ui.teaching.share.still_pictures import StillPictures
+
+Preparing = Generator[None, None, dict[str, object]]
+
+
+def tapped_answers(session: Session, answer: Answer) -> dict[Picked, float]:
+    """Return the objects on the stage with which students answer a question, and their values."""
+    question, asked = answer.question, answer.asked_at
+    if decision := answer.decision:
+        candidates = picture_question(decision, lambda _: None).candidates
+        entries = [picked for picked in candidates if isinstance(picked, PickedEntry)]
+        return {entry: entry.index for entry in sorted(entries, key=lambda entry: entry.index)}
+    scene = StateCursor(session.history, asked.branch, asked.count)
+    targets = targets_of(question, len(scene.hosts))
+    return {picked: value for value, target in targets.items() if (picked := target.picked(scene))}
+
+
+class HomeworkQuestions:
+    """Returns questions as the script of the page reads them. The methods yield while they search."""
+
+    def __init__(self, pictures: StillPictures) -> None:
+        self._pictures = pictures
+        self._findings: dict[str, SearchFinding] = {}
+
+    def preparing(self, run: LessonRun, answer: Answer) -> Preparing:
+        """Return the question to which ``answer`` is the correct answer."""
+        question, correct = answer.question, answer.correct.value
+        if decision := answer.decision:
+            details = yield from self._decision(run.session, answer, decision)
+        else:
+            details = yield from self._prediction(run, answer)
+        return {
+            "text": question.question,
+            "kind": question.kind,
+            "correct": "" if correct is None else answer_words(question, correct),
+            "because": text_tree(question.because, run.lesson.pictures),
+            **details,
+        }
+
+    def _prediction(self, run: LessonRun, answer: Answer) -> Preparing:
+        question, correct = answer.question, answer.correct.value
+        servers, choices = run.lesson.settings.servers, []
+        has_targets = bool(targets_of(question, servers))
+        for value, text in question.choices(servers).items():
+            choice: dict[str, object] = {"value": value, "text": text}
+            if question.kind == "choose" and value != correct:
+                choice["why"] = text_tree(question.why_wrong(value), run.lesson.pictures)
+                variant = question.belief(value)
+                if variant and variant not in hidden_variants(run.lesson, run.steps):
+                    choice |= yield from self._belief(run.session, variant)
+            choices.append(choice)
+        return {
+            "choices": choices,
+            "right": [] if correct is None else [correct],
+            "isShuffled": question.is_shuffled and not has_targets,
+            "isCode": question.about_bug == "code",
+        }
+
+    def _belief(self, session: Session, variant: str) -> Preparing:
+        """Return the run in which Raft works as a wrong answer assumes, if the search finds a harm."""
+        search = search_of(request_for(variant))
+        while variant not in self._findings:
+            try:
+                next(search)
+            except StopIteration as end:
+                self._findings[variant] = end.value
+            yield
+        if not self._findings[variant].found:
+            return {}
+        run = BeliefSession.of_finding(self._findings[variant], session)
+        run.seek(run.end_us)
+        stills = *stills_before(run, 0, run.cursor, run.moment.secrecy), shown_still(run)
+        text = f"Suppose that {belief_text(variant)}. {run.ending}"
+        return {"belief": {"text": text, "film": [*map(self._pictures.stage, stills)]}}
+
+    def _decision(self, session: Session, answer: Answer, decision: OpenDecision) -> Preparing:
+        choices, rule = [], RULES[decision.case.rule]
+        for value in decision.answers:
+            choice: dict[str, object] = {
+                "value": value,
+                "text": str(decision_text.answer_text(decision, value)),
+                "verdict": str(decision_text.verdict_title(decision, value)),
+            }
+            if not decision.is_right(value):
+                choice["consequence"] = yield from self._consequence(
+                    session, answer, decision, value
+                )
+            choices.append(choice)
+        return {
+            "choices": choices,
+            "right": [*filter(decision.is_right, decision.answers)],
+            "you": f"You are {session.history.naming.name(decision.server.id)}.",
+            "premises": " ".join(map(str, decision_text.premises(decision))),
+            "facts": " ".join(answer.question.facts),
+            "reach": picture_question(decision, lambda _: None).reach,
+            "rule": f"The rule ({rule.section}): {rule.text}",
+        }
+
+    def _consequence(
+        self, session: Session, answer: Answer, decision: OpenDecision, value: int
+    ) -> Preparing:
+        start, me = answer.asked_at, decision.server.id
+        found = yield from find_consequence(session.checker, start, decision, value)
+        yours = ContinuationSession(session, start, found.yours, "your answer", me)
+        rafts = ContinuationSession(session, start, found.rafts, "Raft's answer", me)
+        films = []
+        for run in (yours, rafts):
+            film = [self._pictures.stage(shown_still(run, "Now you see all servers."))]
+            for scene, text in enumerate(run.continuation.texts):
+                run.finish(scene)
+                film.append(self._pictures.stage(shown_still(run, text)))
+                yield
+            films.append(film)
+        titles, tables = ending_tables(yours, rafts, decision, found.kind)
+        reach = max(table.last_index for table in tables)
+        endings = [
+            {"title": title, "caption": str(told.ending), **self._pictures.ending(table, reach)}
+            for title, table, told in zip(titles, tables, (found.yours, found.rafts), strict=True)
+        ]
+        endings[0]["isHarm"] = found.kind == "harm"
+        return {"films": films, "endings": endings, "background": str(found.background)}

@@ -1,0 +1,63 @@
+"""Joins the files of ``assets/page`` and the data of a page into one HTML file."""
+
+import base64
+import hashlib
+from collections.abc import Mapping
+from html import escape
+from string import Template
+from urllib.parse import unquote
+
+from markdown_it.tree import SyntaxTreeNode
+
+from raftviz.core.reference.glossary import entry_of, plain_meaning
+from raftviz.files import page_file
+from raftviz.resources import asset_path
+from raftviz.teaching.lessons.parsing.markdown import markdown
+
+
+def text_tree(text: str, pictures: Mapping[str, str]) -> object:
+    """Return Markdown as nested lists of a tag and its contents. Only links to the glossary stay links."""
+
+    def convert(node: SyntaxTreeNode) -> object:
+        match node.type:
+            case "text":
+                return node.content
+            case "softbreak" | "hardbreak":
+                return " "
+            case "code_inline" | "fence" | "code_block":
+                return ["code" if node.type == "code_inline" else "pre", node.content]
+            case "link":
+                scheme, _, word = unquote(str(node.attrs["href"])).partition(":")
+                if scheme == "word" and (entry := entry_of(word)):
+                    return ["word", plain_meaning(entry), *map(convert, node.children)]
+            case "image":
+                picture = pictures.get(str(node.attrs["src"]))
+                return (
+                    ["picture", picture.partition(",")[2], node.content]
+                    if picture
+                    else node.content
+                )
+        is_plain = node.type in ("root", "inline", "link")
+        return ["span" if is_plain else node.tag, *map(convert, node.children)]
+
+    return convert(SyntaxTreeNode(markdown().parse(text)))
+
+
+def page_html(name: str, title: str, *libraries: str, **contents: object) -> bytes:
+    """Return the page whose template, styles and script have this name. ``libraries`` are further scripts.
+
+    The result is ASCII, so that it stays the same if a web server names another encoding.
+    """
+    script = "".join(_asset(f"{part}.js") for part in ("common", *libraries, name))
+    text = Template(_asset(f"{name}.html")).substitute(
+        {key: page_file.packed(content) for key, content in contents.items()},
+        title=escape(title),
+        hash=base64.b64encode(hashlib.sha256(script.encode()).digest()).decode(),
+        script=script,
+        style=_asset(f"{name}.css"),
+    )
+    return text.encode("ascii", "xmlcharrefreplace")
+
+
+def _asset(name: str) -> str:
+    return asset_path("page", name).read_text(encoding="utf-8")

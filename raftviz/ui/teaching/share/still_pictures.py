@@ -1,0 +1,162 @@
+"""Stores still pictures of the stage for a page, with the places that a finger can tap."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+import attrs
+from PySide6.QtGui import QFont
+
+from raftviz.core.session.selection import Picked, PickedEntry, PickedMessage, PickedServer
+from raftviz.teaching.lessons.sharing.films import Still
+from raftviz.ui.base.theme.answer_mark import AnswerMark
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitive_painter import QtTypeface
+from raftviz.ui.stage.layout import StageLayout, stage_layout
+from raftviz.ui.stage.logs.forms import grid_of, pieces_of, table_of
+from raftviz.ui.stage.logs.glyphs import draw_look
+from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom
+from raftviz.ui.stage.logs.model import LogsTable
+from raftviz.ui.stage.logs.pieces import CapsuleLook, Piece
+from raftviz.ui.stage.logs.scene import answer_marks
+from raftviz.ui.stage.logs.whiteboard.layout import server_box
+from raftviz.ui.stage.logs.whiteboard.model import WhiteboardTable
+from raftviz.ui.stage.logs.words import row_words
+from raftviz.ui.stage.model.frame import StageFrame, still_frame
+from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring.scene import cluster_picture
+from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.teaching.share.drawings import Drawings, Table
+from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
+
+FINGER_PX = 44
+"""The least width and height of what a student taps."""
+
+_WIDTH, _HEIGHT = 720, 400
+"""The size of the stage. It fills the width of an upright tablet."""
+
+_HEADINGS_PX, _ROW_PX = 120, 50
+_RING_HEIGHT, _WIDEST = 300, 2400
+_ENDING_WIDTH, _ENDING_ROW_PX = 360, 34
+_TEXT_PX = 13
+
+Spot = tuple[int, float, float]
+"""A symbol and its position."""
+
+
+class StillPictures:
+    """Converts moments to pictures. A picture is a list of symbols with their positions."""
+
+    def __init__(self) -> None:
+        family = QFont().family()
+        self._drawings, self._spots = Drawings(), Table()
+        self._shapes, self._typeface = ShapeSymbols(self._drawings, family), QtTypeface(family)
+
+    @property
+    def data(self) -> dict[str, object]:
+        """What all pictures share, as the script of the page reads it."""
+        return {**self._drawings.data, "spots": self._spots.rows, "finger": FINGER_PX}
+
+    def stage(self, still: Still, answers: Mapping[Picked, float] | None = None) -> dict[str, Any]:
+        """Return the picture of the stage. ``answers`` has the value of each object that students can tap."""
+        answers = answers or {}
+        frame = still_frame(still.moment, still.violations, still.point.subject)
+        table = table_of(frame.state, frame.subject)
+        entries = [picked for picked in answers if isinstance(picked, PickedEntry)]
+        areas, grid = _layout(frame, table, entries)
+        marks: dict[Picked, AnswerMark] = dict.fromkeys(entries, "candidate")
+        pieces = [*_at_rest(pieces_of(table, grid), frame), *answer_marks(table, grid, marks)]
+        spots = [self._spot(piece, areas.logs) for piece in pieces]
+        boxes = {
+            picked: box.moved(areas.logs.x, areas.logs.y)
+            for picked in answers
+            if (box := _box_in_logs(picked, table, grid, pieces))
+        }
+        if areas.ring.w:
+            ring = cluster_picture(frame, (areas.ring.w, areas.ring.h))
+            spots += map(self._shapes.spot, shapes.whole(ring))
+            others = (picked for picked in answers if picked not in entries)
+            boxes |= {picked: sign.box for picked in others if (sign := ring.sign(picked))}
+        rows = (str(row_words(frame.state, row)) for row in table.rows)
+        return {
+            "size": areas.size,
+            "spots": [*map(self._spots.number, spots)],
+            "caption": str(still.point.phrase),
+            "isHarm": still.point.headline.is_violation,
+            "words": " ".join((summary(still.moment), *rows)),
+            "targets": [_target(picked, answers[picked], box) for picked, box in boxes.items()],
+        }
+
+    def ending(self, table: LogsTable, reach: int) -> dict[str, object]:
+        """Return a picture for half of the stage, with columns up to the index ``reach``."""
+        area = Box(0, 0, _ENDING_WIDTH, _HEADINGS_PX + _ENDING_ROW_PX * len(table.rows))
+        pieces = _at_rest(pieces_of(table, grid_of(table, LogsRoom(area.w, area.h), reach)))
+        spots = [self._spots.number(self._spot(piece, area)) for piece in pieces]
+        return {"size": area[2:], "spots": spots}
+
+    def _spot(self, piece: Piece, area: Box) -> Spot:
+        look, box = piece.look, Box(0, 0, round(piece.box.w, 1), round(piece.box.h, 1))
+        symbol = self._drawings.symbol(
+            (look, box), box, lambda theme: draw_look(look, box, theme, self._typeface)
+        )
+        return symbol, round(area.x + piece.box.x, 1), round(area.y + piece.box.y, 1)
+
+
+def _target(picked: Picked, value: float, box: Box) -> dict[str, object]:
+    """Return the center and the size of a button. A tile already has a ring, and others get a frame."""
+    is_tile = isinstance(picked, PickedEntry)
+    (x, y), frame = box.at(0.5, 0.5), box if is_tile else box.grown(4, 4)
+    return {"value": value, "x": x, "y": y, "wide": frame.w, "high": frame.h, "isTile": is_tile}
+
+
+def _layout(
+    frame: StageFrame, table: LogsTable, entries: Sequence[PickedEntry]
+) -> tuple[StageLayout, LogGrid]:
+    """Return the first layout in which a finger fits on each of the entries.
+
+    While a question is asked, no entry is folded either, because students cannot scroll the logs.
+    """
+    is_asked = frame.state.moment.secrecy.shows_only_facts
+    reach = max((entry.index for entry in entries), default=0)
+    needed = {*range(table.extent.compacted + 1, table.last_index + 1)} if is_asked else set()
+    for areas in _layouts(len(table.rows), has_ring=not frame.state.is_whiteboard):
+        grid = grid_of(table, LogsRoom(areas.logs.w, areas.logs.h, _TEXT_PX), reach)
+        columns = (grid.shape.column_of(entry.index) for entry in entries)
+        fits = all(column and not column.is_fold and column.w >= FINGER_PX for column in columns)
+        if fits and (needed <= {*grid.indexes} or areas.logs.w >= _WIDTH):
+            break
+    return areas, grid
+
+
+def _layouts(rows: int, *, has_ring: bool) -> Iterator[StageLayout]:
+    """Yield the usual layout, and then layouts with more and more room for the logs."""
+    height = _HEADINGS_PX + _ROW_PX * rows
+    yield stage_layout((_WIDTH, max(_HEIGHT, height)), has_ring=has_ring)
+    ring = Box(0, 0, _WIDTH, _RING_HEIGHT) if has_ring else Box(0, 0, 0, 0)
+    for width in range(_WIDTH, _WIDEST, FINGER_PX):
+        yield StageLayout(ring, Box(0, ring.h, width, height))
+
+
+def _at_rest(pieces: Sequence[Piece], frame: StageFrame | None = None) -> Iterator[Piece]:
+    """Yield the pieces that a still picture shows, where it shows them."""
+    for piece in pieces:
+        if (motion := piece.motion) is None:
+            yield piece
+        elif motion.kind not in ("fly", "fall"):
+            ahead = motion.remaining(frame) if frame else 0
+            yield attrs.evolve(piece, box=piece.box.moved(0, ahead * motion.distance))
+
+
+def _box_in_logs(
+    picked: Picked, table: LogsTable, grid: LogGrid, pieces: Sequence[Piece]
+) -> Box | None:
+    if isinstance(picked, PickedEntry):
+        return grid.cell(picked.index, table.place_of(picked.server))
+    if not isinstance(table, WhiteboardTable):
+        return None
+    if isinstance(picked, PickedServer):
+        return server_box(grid, table.place_of(picked.server))
+    if table.message and picked == PickedMessage(table.message[0].id):
+        for piece in pieces:
+            if isinstance(piece.look, CapsuleLook) and piece.look.kind == "message":
+                return piece.box
+    return None
