@@ -3,6 +3,9 @@
 Only some runs contain these actions, because most bugs need none of them. If a run loses data or has a
 wrong clock, the correct algorithm can violate properties. Each of these violations must name the broken
 assumption.
+
+A search does not count such a violation as a counterexample. If a bug is enabled, it never wipes a
+disk.
 """
 
 import attrs
