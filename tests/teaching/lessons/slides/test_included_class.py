@@ -5,6 +5,7 @@ import re
 import pytest
 
 from raftviz.resources import lesson_path
+from raftviz.system.generators import result_of
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam
 from raftviz.teaching.lessons.blocks import Prose
 from raftviz.teaching.lessons.catalog import lessons_in, read_file
@@ -12,7 +13,9 @@ from raftviz.teaching.lessons.pointing import lettered_choices
 from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.slides.stop_choices import read_choices
+from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.teaching.rounds.topics import TOPICS
+from raftviz.tools.consequences.consequence import find_consequence
 from tests.teaching.lessons.slides.test_slides import prepared
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
@@ -59,6 +62,17 @@ def test_the_hall_makes_six_decisions_with_at_most_four_choices(stops):
     questions = [state.steps[state.number].question for state in states]
     assert [type(question) for question in questions] == [DecisionQuestion] * 6
     assert all(2 <= len(lettered_choices(question, 5)) <= 4 for question in questions)
+
+
+def test_each_wrong_vote_causes_harm_or_delay(slides):
+    kinds = []
+    for slide in (prepared(slide) for slide in slides if slide.lesson):
+        slide.restore(slide.stops[-1])
+        (answer,) = slide.run.current.answers.values()
+        decision, checker = answer.decision, slide.session.checker
+        finding = find_consequence(checker, answer.asked_at, decision, other_answer(decision))
+        kinds.append(result_of(finding).kind)
+    assert kinds == ["harm", "delay", "delay", "harm", "harm", "harm"]
 
 
 def test_the_slides_introduce_the_names_in_exams(slides, names_in_exams):

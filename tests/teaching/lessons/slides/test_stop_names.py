@@ -58,3 +58,22 @@ def test_named_stops_show_todays_lesson_unless_they_name_an_edition(edition, is_
     stops = StopChoices(sentences={"an-entry start": "Mine."}, edition=edition).directive
     slide = Slide(1, "A", lesson="replicating-a-command", stops=stops)
     assert bool(lesson_of_stops(slide)) == is_archived
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("shipped")
+@pytest.mark.parametrize(
+    ("lesson", "step", "number", "subject"),
+    [
+        ("why-agree", "one-server", 6, "done"),
+        ("why-agree", "the-disk-fails", 2, "S1 stops"),
+        ("a-leader-falls", "a-candidate", 3, "S3 campaigns in term 2"),
+        ("replicating-a-command", "one-too-many", 5, "question"),
+        ("partitions", "create-two-leaders-yourself", 7, "done"),
+        ("partitions", "the-cut-heals", 2, "answer"),
+    ],
+)
+def test_the_numbered_stops_of_saved_plans_have_not_shifted(lesson, step, number, subject):
+    stops = StopChoices(sentences={f"{step} {number}": "Mine."}, edition=5).directive
+    slide = Slide(1, "A", lesson=f"{lesson}#{step}", stops=stops)
+    assert stops_with_a_sentence(slide) == [(f"{step} {subject}", f"{step} {number}")]
