@@ -34,7 +34,7 @@ class StepView {
 
   offer(text, run) {
     // The second tap of a double tap must not press the button with its next meaning.
-    Object.assign(this.main, { textContent: text, disabled: !run, onclick: (event) => event.detail < 2 && run() });
+    Object.assign(this.main, { textContent: text, disabled: !run, onclick: (event) => event.detail !== 2 && run() });
   }
 
   /** Show the story up to the texts of the part `at`, and then `current` and `later`. */
@@ -136,11 +136,11 @@ class StepView {
   }
 
   verdict(part) {
-    const { right, correct } = part.question;
+    const { right } = part.question;
     const title = this.choiceIn(part)?.verdict;
     if (!right.length) return element("p", "None of the answers is correct in this run.");
     if (right.includes(this.answerTo(part))) return element("p.good", element("b", `\u2713 ${title ?? "Correct"}`));
-    return element("p.broken", element("b", `\u2717 ${title ?? `Correct answer: ${correct}`}`));
+    return element("p.broken", element("b", `\u2717 ${title ?? "Not correct"}`));
   }
 
   /** Return an answered question with its explanation. Only the `isCurrent` question can use the stage. */
@@ -148,11 +148,12 @@ class StepView {
     const { question } = part;
     const answer = this.answerTo(part);
     if (answer === undefined) return null;
-    const offered = question.kind === "number" ? [{ value: answer, text: `${answer}` }] : orderedChoices(question, this.student);
+    const numbers = [...new Set([answer, ...question.right])].map((value) => ({ value, text: `${value}` }));
+    const offered = question.kind === "number" ? numbers : orderedChoices(question, this.student);
     const marks = offered.map(({ value, text }) => {
       const isChosen = containsChoice(question, answer, value);
       const isRight = question.right.some((right) => containsChoice(question, right, value));
-      const mark = element(isRight ? "button.right" : "button.wrong", text, isChosen && " \u00b7 your answer");
+      const mark = element(isRight ? "button.right" : "button.wrong", text, isChosen ? " \u00b7 your answer" : " \u00b7 missed");
       return (isChosen || isRight) && Object.assign(mark, { disabled: true });
     });
     const { why, belief, consequence } = this.choiceIn(part) ?? {};

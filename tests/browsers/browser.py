@@ -33,7 +33,7 @@ def _program(*names: str) -> str:
     return found
 
 
-def _start(kind: str, *, dark: bool) -> webdriver.Remote:
+def _start(kind: str, *, dark: bool, downloads: Path | None) -> webdriver.Remote:
     if kind == "chromium":
         chromium = webdriver.ChromeOptions()
         chromium.binary_location = _program("chromium", "chromium-browser", "google-chrome")
@@ -44,6 +44,10 @@ def _start(kind: str, *, dark: bool) -> webdriver.Remote:
             *["--force-dark-mode"] * dark,
         ):
             chromium.add_argument(option)
+        if downloads:
+            chromium.add_experimental_option(
+                "prefs", {"download.default_directory": str(downloads)}
+            )
         chromium.enable_bidi = True
         return webdriver.Chrome(chromium, webdriver.ChromeService(_program("chromedriver")))
     firefox = webdriver.FirefoxOptions()
@@ -51,6 +55,9 @@ def _start(kind: str, *, dark: bool) -> webdriver.Remote:
     firefox.add_argument("-headless")
     firefox.set_preference("network.dns.disabled", True)
     firefox.set_preference("layout.css.prefers-color-scheme.content-override", 0 if dark else 1)
+    if downloads:
+        firefox.set_preference("browser.download.folderList", 2)
+        firefox.set_preference("browser.download.dir", str(downloads))
     firefox.enable_bidi = True
     return webdriver.Firefox(firefox, webdriver.FirefoxService(_program("geckodriver")))
 
@@ -58,9 +65,9 @@ def _start(kind: str, *, dark: bool) -> webdriver.Remote:
 class Browser:
     """A browser with one page. Tests use it as a reader would, with the mouse and the keyboard."""
 
-    def __init__(self, kind: str, *, dark: bool = False) -> None:
+    def __init__(self, kind: str, *, dark: bool = False, downloads: Path | None = None) -> None:
         self.kind = kind
-        self.driver = _start(kind, dark=dark)
+        self.driver = _start(kind, dark=dark, downloads=downloads)
         self.resize(LAPTOP)
 
     def resize(self, size: tuple[int, int], ratio: float = 1) -> None:

@@ -8,9 +8,10 @@ from raftviz.core.session.selection import Picked, PickedEntry
 from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.decisions.decision import OpenDecision
-from raftviz.teaching.lessons.answers import answer_words, belief_text
+from raftviz.teaching.lessons.answers import belief_text
 from raftviz.teaching.lessons.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.pointing import targets_of
+from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.lessons.sharing.films import shown_still, stills_before
@@ -49,7 +50,7 @@ class HomeworkQuestions:
 
     def preparing(self, run: LessonRun, answer: Answer) -> Preparing:
         """Return the question to which ``answer`` is the correct answer."""
-        question, correct = answer.question, answer.correct.value
+        question = answer.question
         if decision := answer.decision:
             details = yield from self._decision(run.session, answer, decision)
         else:
@@ -57,7 +58,6 @@ class HomeworkQuestions:
         return {
             "text": question.question,
             "kind": question.kind,
-            "correct": "" if correct is None else answer_words(question, correct),
             "because": text_tree(question.because, run.lesson.pictures),
             **details,
         }
@@ -99,7 +99,8 @@ class HomeworkQuestions:
         return {"belief": {"text": text, "film": [*map(self._pictures.stage, stills)]}}
 
     def _decision(self, session: Session, answer: Answer, decision: OpenDecision) -> Preparing:
-        choices, rule = [], RULES[decision.case.rule]
+        question, choices, rule = answer.question, [], RULES[decision.case.rule]
+        assert isinstance(question, DecisionQuestion)
         for value in decision.answers:
             choice: dict[str, object] = {
                 "value": value,
@@ -116,9 +117,9 @@ class HomeworkQuestions:
             "right": [*filter(decision.is_right, decision.answers)],
             "you": f"You are {session.history.naming.name(decision.server.id)}.",
             "premises": " ".join(map(str, decision_text.premises(decision))),
-            "facts": " ".join(answer.question.facts),
+            "facts": " ".join(question.facts),
             "reach": picture_question(decision, lambda _: None).reach,
-            "rule": f"The rule ({rule.section}): {rule.text}",
+            "rule": "" if question.own_because else f"The rule ({rule.section}): {rule.text}",
         }
 
     def _consequence(

@@ -154,7 +154,7 @@ def _box_in_logs(
     if not isinstance(table, WhiteboardTable):
         return None
     if isinstance(picked, PickedServer):
-        return server_box(grid, table.place_of(picked.server))
+        return server_box(grid, table.place_of(picked.id))
     if table.message and picked == PickedMessage(table.message[0].id):
         for piece in pieces:
             if isinstance(piece.look, CapsuleLook) and piece.look.kind == "message":
