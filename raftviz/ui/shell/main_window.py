@@ -7,7 +7,6 @@ from PySide6 import QtGui
 from PySide6.QtCore import QEvent, QPoint, Qt, QTimer
 from PySide6.QtWidgets import QWidget
 
-from raftviz.core.session.selection import Picked, PickedServer
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.qt.button_keys import press_buttons_with_keys
@@ -17,6 +16,7 @@ from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.shell.window_parts import WindowParts, preferred_theme
 
 if TYPE_CHECKING:
+    from raftviz.core.session.selection import Picked
     from raftviz.ui.base.session.controller import SessionController
     from raftviz.ui.stage.logs.widget import LogsView
     from raftviz.ui.stage.ring.widget import ClusterCanvas
@@ -202,8 +202,10 @@ class MainWindow(WindowParts):
         self.context.show_panel("write-raft")
         self.lab.open_file(Path(file))
 
-    def _show_for_lesson(self, panels: tuple[str, ...], marked: list[Picked]) -> None:
+    def _show_for_lesson(self, panels: tuple[str, ...], marked: "list[Picked]") -> None:
         """Show the panels that a lesson step needs, and highlight what the step mentions."""
+        from raftviz.core.session.selection import PickedServer
+
         self.layouts.show_for_step(panels)
         self.stage.set_highlighted(frozenset(marked))
         servers = (picked for picked in marked if isinstance(picked, PickedServer))
