@@ -93,7 +93,7 @@ class PresenterMode(QObject):
         if show is not None:
             is_hasty = controller.clock() - self._moved_s < _REST_S
             is_shown = show.is_visible and not controller.session.playback.playing
-            if not (is_asking and is_shown and is_hasty):
+            if show.vote.story or not (is_asking and is_shown and is_hasty):
                 show.forward()
         elif is_asking:
             controller.pause()
@@ -238,6 +238,8 @@ class PresenterMode(QObject):
         window = self._window
         assert self._before is not None
         state, area, layout = self._before
+        if self._plans.show is not None:
+            self._plans.show.vote.close()
         self._put_back()
         self._close_console()
         self._lessons.audience.set_polling(polling=False, enlarged=False)

@@ -113,6 +113,7 @@ class Console(QWidget):
             plans.changed,
             lessons.changed,
             show.ticked,
+            show.vote.changed,
             context.session.playback_changed,
         )
         for signal in self._signals:
@@ -129,9 +130,10 @@ class Console(QWidget):
         self.time.setText(show.progress_text)
         self._clock.setText(QTime.currentTime().toString("hh:mm"))
         self.title.setText(show.slide.title)
+        forward_text = show.vote.forward_text if show.vote.is_active else show.forward_text
         self.keys.setText(
             native_keys("Page Down")
-            + f": {show.forward_text}. To try something else, click in the cluster."
+            + f": {forward_text}. To try something else, click in the cluster."
         )
         note = note_of(self._plans, self._lessons) or "*This slide has no note.*"
         if (html := rich_text(note, self._theme, {})) != self.note.text():
@@ -200,7 +202,8 @@ class Console(QWidget):
 
     def _show_poll(self) -> None:
         run = self._lessons.run
-        question = run.current.question if run and self._show.is_visible else None
+        takes_votes = self._show.is_visible and not self._show.vote.is_active
+        question = run.current.question if run and takes_votes else None
         asked = (question, run.progress.poll.first) if run and question else None
         answers = (
             lettered_choices(question, run.lesson.settings.servers) if run and question else {}

@@ -14,6 +14,7 @@ from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.classes.slide_cache import Content, SlideCache
+from raftviz.ui.teaching.classes.vote_playback import VotePlayback, playable_vote
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 _LAST = -1
@@ -53,6 +54,8 @@ class SlideShow(QObject):
         self._seconds = QTimer(self, interval=1000)
         self._seconds.timeout.connect(self.ticked)
         self._seconds.start()
+        self.vote = VotePlayback(context, self)
+        self._lessons.steps.plays_vote = self._begin_vote
         session = self._session
         self._connections = [
             *(
@@ -80,6 +83,8 @@ class SlideShow(QObject):
 
     def end(self) -> None:
         """Stop showing slides."""
+        self.vote.close()
+        self._lessons.steps.plays_vote = lambda: False
         self._stop_playing()
         self.cache.stop()
         self._seconds.stop()
@@ -151,6 +156,7 @@ class SlideShow(QObject):
 
     def open(self, number: int, index: int = 0, then: Callable[[], object] = lambda: None) -> None:
         """Show a slide at the stop with this index. If the slide cannot be shown, say why."""
+        self.vote.close()
         self._stop_playing()
         slide, filing = self.slides[number], self._filing
 
@@ -217,8 +223,8 @@ class SlideShow(QObject):
         if not self.is_only_title and (not self.is_visible or self._is_edited):
             return "return to the slide"
         run = shown.run if shown else None
-        if run is not None and run.current.question is not None:
-            return "show what happens"
+        if shown is not None and run is not None and run.current.question is not None:
+            return "follow the class's answer" if playable_vote(shown) else "show what happens"
         if shown is not None and shown.text is not None and run is not None:
             if not run.current.is_done:
                 return "play on"
@@ -234,13 +240,24 @@ class SlideShow(QObject):
         """Play to the next stop. After the last stop, show the next slide."""
         if self._target is not None and self.shown is not None:
             self._arrive(self.shown, self._target)
-        else:
+        elif not (self.vote.forward() if self.vote.is_active else self._begin_vote()):
             self._move(1)
+
+    def _begin_vote(self, *, at_end: bool = False) -> bool:
+        """At a question, play the wrong answer of the class. Return False if there is nothing to play."""
+        shown = self.shown
+        return shown is not None and self.is_visible and self.vote.begin(shown, at_end=at_end)
 
     def back(self) -> None:
         """Go to the previous stop. At the first stop, show the end of the previous slide."""
         self._stop_playing()
+        if self.vote.is_active:
+            self.vote.back()
+            return
+        index = self._index
         self._move(-1)
+        if self._index == index - 1:
+            self._begin_vote(at_end=True)
 
     def _move(self, by: int) -> None:
         shown = self.shown

@@ -4,6 +4,7 @@ import attrs
 
 from raftviz.core.explain.receipts import receipts_at
 from raftviz.core.properties.properties import ELECTION_SAFETY
+from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.sim.decisions.decision import LEAD, SAVE, STEP_DOWN, VOTE, OpenDecision
 from raftviz.tools.consequences.consequence import Kind
 from raftviz.ui.stage.logs.model import LogsTable, logs_table
@@ -41,6 +42,13 @@ def ending_tables(
     return [f"Right after {run.branch.name}" for run in runs], early
 
 
+def harm_tables(harmed: HistoryCursor, correct: HistoryCursor) -> list[LogsTable]:
+    """Return the pictures of a run that has violated a property, and of a correct run."""
+    is_about_roles = any(harm.property is ELECTION_SAFETY for harm in harmed.violations)
+    form = _roles_table if is_about_roles else _commands_table
+    return [form(harmed), form(correct)]
+
+
 def _content(table: LogsTable) -> object:
     """Return what a reader compares in two pictures. The times of events do not count."""
     return (
@@ -50,18 +58,18 @@ def _content(table: LogsTable) -> object:
     )
 
 
-def _state(run: ContinuationSession, *, is_whiteboard: bool) -> StageState:
+def _state(run: HistoryCursor, *, is_whiteboard: bool) -> StageState:
     network = attrs.evolve(run.moment.network, is_whiteboard=is_whiteboard)
     return stage_state(run.moment, run.violations, preview=network)
 
 
-def _roles_table(run: ContinuationSession) -> WhiteboardTable:
+def _roles_table(run: HistoryCursor) -> WhiteboardTable:
     state, me = _state(run, is_whiteboard=True), run.moment.secrecy.own_server
     labels = ["you" if server == me else "" for server in state.cluster.hosts]
     return figure_table(state, labels, has_dashes=True)
 
 
-def _disk_table(run: ContinuationSession) -> WhiteboardTable:
+def _disk_table(run: HistoryCursor) -> WhiteboardTable:
     """Return the servers, with a note that tells where the response of the deciding server is."""
     table, me = _roles_table(run), run.moment.secrecy.own_server
     if any(write.messages for write in run.moment.state.hosts[me].disk.writes):
@@ -73,7 +81,7 @@ def _disk_table(run: ContinuationSession) -> WhiteboardTable:
     return attrs.evolve(table, facts=tuple(facts), is_figure=False, labels=(), own_server=me)
 
 
-def _commands_table(run: ContinuationSession) -> LogsTable:
+def _commands_table(run: HistoryCursor) -> LogsTable:
     """Return the logs and all receipts. Only the servers that the ending names have red entries."""
     table = logs_table(_state(run, is_whiteboard=False))
     table = attrs.evolve(table, receipts=tuple(receipts_at(run.moment)))

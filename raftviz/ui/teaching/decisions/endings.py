@@ -1,12 +1,15 @@
 """Covers the stage with two endings side by side: that of a wrong answer, and that of Raft's answer."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 
-from PySide6.QtCore import QEvent, QObject
+import attrs
+from PySide6.QtCore import QEvent, QObject, QRectF
 from PySide6.QtGui import QColor, QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
 
+from raftviz.core.sim.decisions.decision import OpenDecision
+from raftviz.tools.consequences.consequence import Kind
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.labels import text_label
@@ -17,6 +20,7 @@ from raftviz.ui.stage.logs.model import LogsTable
 from raftviz.ui.stage.logs.painter import logs_room, paint_pieces
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
+from raftviz.ui.teaching.decisions.ending_tables import ending_tables
 from raftviz.ui.teaching.decisions.scene_item import SceneListItem
 
 _FEW_SCENES = 2
@@ -26,8 +30,42 @@ _HEADINGS_PX, _ROW_PX = 80, 24
 """The least heights with which a picture shows all servers."""
 
 
+@attrs.frozen
+class RunEnding:
+    """The last picture of a run, and a sentence about it in this ``tone``."""
+
+    title: str
+    table: LogsTable
+    text: str
+    tone: str
+
+
+def decision_endings(
+    yours: ContinuationSession, rafts: ContinuationSession, decision: OpenDecision, kind: Kind
+) -> tuple[RunEnding, RunEnding]:
+    """Return the endings with a wrong answer and with Raft's answer. This moves both sessions."""
+    titles, tables = ending_tables(yours, rafts, decision, kind)
+    tone = "broken" if kind == "harm" else "strong"
+    return (
+        RunEnding(titles[0], tables[0], str(yours.continuation.ending), tone),
+        RunEnding(titles[1], tables[1], str(rafts.continuation.ending), "good"),
+    )
+
+
+def paint_ending(
+    painter: QPainter, area: QRectF, stage: Stage, table: LogsTable, reach: int
+) -> None:
+    """Paint servers and logs in the style of the stage, with columns up to the index ``reach``."""
+    style = Style.of(stage.theme, stage.logs.font())
+    grid = grid_of(table, logs_room(area.width(), area.height(), style), reach)
+    painter.save()
+    painter.translate(area.topLeft())
+    paint_pieces(painter, pieces_of(table, grid), style, NoCache())
+    painter.restore()
+
+
 class EndingPicture(QWidget):
-    """A still picture of servers and logs in the style of the stage, with columns up to the index ``reach``."""
+    """A widget with the picture of ``paint_ending``."""
 
     def __init__(self, stage: Stage, table: LogsTable, reach: int) -> None:
         super().__init__()
@@ -36,10 +74,8 @@ class EndingPicture(QWidget):
 
     @guarded
     def paintEvent(self, _: QPaintEvent) -> None:
-        style = Style.of(self._stage.theme, self._stage.logs.font())
-        grid = grid_of(self.table, logs_room(self.width(), self.height(), style), self._reach)
         with QPainter(self) as painter:
-            paint_pieces(painter, pieces_of(self.table, grid), style, NoCache())
+            paint_ending(painter, QRectF(self.rect()), self._stage, self.table, self._reach)
 
 
 def _scene_words(run: ContinuationSession, scene: int) -> str:
@@ -50,30 +86,29 @@ def _scene_words(run: ContinuationSession, scene: int) -> str:
     return f"{told.openings[scene]} Click here to watch what follows."
 
 
+def scene_rows(run: ContinuationSession, play: Callable[..., None]) -> list[SceneListItem]:
+    """Return the numbered scenes of a run. ``play`` gets the index of a chosen scene."""
+    scenes = range(len(run.continuation.scenes))
+    rows = [SceneListItem(at + 1, _scene_words(run, at), scale=1) for at in scenes]
+    for at, row in enumerate(rows):
+        row.chosen.connect(partial(play, scene=at))
+    return rows
+
+
 class EndingColumn(QWidget):
-    """The picture, the result and the numbered scenes of one run. ``play`` gets the index of a chosen scene."""
+    """The picture, the result and the numbered scenes of one run."""
 
     def __init__(
-        self,
-        run: ContinuationSession,
-        title: str,
-        picture: EndingPicture,
-        tone: str,
-        play: Callable[..., None],
+        self, ending: RunEnding, picture: EndingPicture, rows: Sequence[SceneListItem]
     ) -> None:
         super().__init__()
-        told, self.picture = run.continuation, picture
-        self.heading = text_label(title, scale=1.12, bold=True)
-        self.ending = text_label(str(told.ending), tone=tone)
-        self.rows = [
-            SceneListItem(at + 1, _scene_words(run, at), scale=1) for at in range(len(told.scenes))
-        ]
-        for at, row in enumerate(self.rows):
-            row.chosen.connect(partial(play, scene=at))
+        self.picture, self.rows = picture, rows
+        self.heading = text_label(ending.title, scale=1.12, bold=True)
+        self.ending = text_label(ending.text, tone=ending.tone)
         page, area = QWidget(), StretchingPageArea()
         column_layout(page, self.ending, 6, *self.rows, None, margins=0, spacing=0)
         area.show_page(page)
-        area.setAccessibleName(f"{title}. {told.ending}")
+        area.setAccessibleName(f"{ending.title}. {ending.text}")
         self.column = column_layout(
             self, self.heading, (picture, 1), (area, 1), margins=0, spacing=4
         )

@@ -17,16 +17,17 @@ from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
-from raftviz.ui.teaching.decisions.ending_tables import ending_tables
 from raftviz.ui.teaching.decisions.endings import (
     EndingColumn,
     EndingPicture,
     EndingsView,
+    decision_endings,
+    scene_rows,
 )
 
 _SLICE_S = 0.006
 
-_UNCOVERED = say("Now you see all servers.")
+UNCOVERED = say("Now you see all servers.")
 
 _BOTH_ENDINGS = say("Compare the two endings. To watch a move, click it.")
 
@@ -102,11 +103,6 @@ class DecisionReview(QObject):
         return "the other answer" if self.is_imagined else "your answer"
 
     @property
-    def tone(self) -> str:
-        """The tone of the text about the ending of the wrong answer."""
-        return "broken" if self.consequence and self.consequence.kind == "harm" else "strong"
-
-    @property
     def is_playing(self) -> bool:
         """Whether a continuation plays now."""
         return self.run is not None and self.run.playback.playing
@@ -168,7 +164,7 @@ class DecisionReview(QObject):
         still = Continuation((scene,), (NOTHING_SAID,), (NOTHING_SAID,), NOTHING_SAID)
         me = self.decision.server.id
         self._waiting = ContinuationSession(self._home, self._start, still, self.answer_name, me)
-        self._controller.show_caption(_UNCOVERED)
+        self._controller.show_caption(UNCOVERED)
         self._controller.show_aside(self._waiting)
         self.changed.emit()
 
@@ -210,13 +206,13 @@ class DecisionReview(QObject):
 
     def _show_endings(self, found: Consequence) -> None:
         yours, rafts = (self._new_run(found, by_raft=by_raft) for by_raft in (False, True))
-        titles, tables = ending_tables(yours, rafts, self.decision, found.kind)
-        reach = max(table.last_index for table in tables)
-        left, right = (EndingPicture(self._stage, table, reach) for table in tables)
+        endings = decision_endings(yours, rafts, self.decision, found.kind)
+        reach = max(ending.table.last_index for ending in endings)
+        left, right = (EndingPicture(self._stage, ending.table, reach) for ending in endings)
         self.endings = EndingsView(
             self._stage,
-            EndingColumn(yours, titles[0], left, self.tone, partial(self.play, by_raft=False)),
-            EndingColumn(rafts, titles[1], right, "good", partial(self.play, by_raft=True)),
+            EndingColumn(endings[0], left, scene_rows(yours, partial(self.play, by_raft=False))),
+            EndingColumn(endings[1], right, scene_rows(rafts, partial(self.play, by_raft=True))),
         )
         self.endings.show()
 
@@ -264,7 +260,7 @@ class DecisionReview(QObject):
             return
         self._told, at = told, run.scene + run.is_over
         self.seen[self.shows_raft] = max(self.seen[self.shows_raft], at)
-        before = _UNCOVERED if self.seen[False] < 0 else say("Back at your decision.")
+        before = UNCOVERED if self.seen[False] < 0 else say("Back at your decision.")
         self._remove_endings()
         if run.is_over:
             self._show_endings(found)

@@ -1,6 +1,7 @@
 """A short run that shows the harm of a bug, and ends with one sentence."""
 
 from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.playback import nearest_speed
 from raftviz.core.session.session import Session
 from raftviz.core.sim.secrecy import Secrecy
@@ -32,12 +33,16 @@ class BeliefSession(Session):
     variant = ""
     ending = ""
     end_us = 0.0
+    without_bug: HistoryCursor
+    """The same actions with the correct rule, at the time of the harm."""
 
     @classmethod
     def of_finding(cls, finding: SearchFinding, home: Session) -> "BeliefSession":
         """Return the run of a search, with the details that the session ``home`` shows."""
         run = cls.of_scenario(parse_scenario(finding.session))
         assert isinstance(run, BeliefSession)
+        assert run.compared is not None
+        run.without_bug = run.compared
         run.compared, run.variant = None, finding.variant
         known = home.spoilers.secrecy
         secrecy = Secrecy(hides_terms=known.hides_terms, details=known.details)
@@ -50,6 +55,7 @@ class BeliefSession(Session):
         harm = _HARMS.get(first.property.name if first else finding.property)
         run.ending = f"With this bug, {harm}." if harm else ""
         run.end_us = first.time_us if first else run.bookmarks[0].time_us
+        run.without_bug.advance_to(run.end_us)
         run.playback.speed = nearest_speed(run.end_us / US_PER_S / _DURATION_S)
         return run
 

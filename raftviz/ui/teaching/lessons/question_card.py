@@ -12,6 +12,7 @@ from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
+from raftviz.teaching.lessons.slides.class_vote import wrong_vote, wrong_vote_text
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import (
     CodeButton,
@@ -272,8 +273,15 @@ class PredictCard(QuestionCard):
             correct = "Correct."
         elif question.about_bug:
             correct = "The answer with the check mark is correct."
-        wrong = "" if answer.is_right or answer.by_lesson else question.why_wrong(answer.value)
-        return "\n\n".join(filter(None, (wrong, f"{correct} {question.because}")))
+        return "\n\n".join(filter(None, (self._why_wrong(answer), f"{correct} {question.because}")))
+
+    def _why_wrong(self, answer: Answer) -> str:
+        """Return what speaks against the answer of the student, or of most students of a class."""
+        question, run = self._question, self._lessons.run
+        if answer.poll is None or run is None:
+            return "" if answer.is_right or answer.by_lesson else question.why_wrong(answer.value)
+        vote = wrong_vote(question, run.lesson.settings.servers, answer.poll, answer.correct.value)
+        return wrong_vote_text(vote, has_cluster=run.lesson.has_cluster) if vote else ""
 
 
 def _is_judged(answer: Answer) -> bool:

@@ -54,6 +54,8 @@ class StepController(QObject):
         """Receives a command after which the steps with these indexes give no points. Homework asks first."""
         self.steps_at_stake: Callable[[], set[int]] = set
         """Returns the indexes of the steps in which the student can still earn points of the homework."""
+        self.plays_vote: Callable[[], bool] = lambda: False
+        """Lets a slide play the wrong answer of a class before the right one. Returns whether it does."""
 
     @property
     def _run(self) -> "LessonRun | None":
@@ -69,6 +71,8 @@ class StepController(QObject):
 
     def answer(self, value: float, poll: "Poll | None" = None) -> None:
         """Answer the question. Then play the simulation up to the event that decides the answer."""
+        if poll is not None and self.plays_vote():
+            return
         if self._active.text is None:
             self.answered_on_slide.emit()
         elif poll is not None and self._run is not None:

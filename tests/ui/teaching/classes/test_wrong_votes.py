@@ -1,0 +1,141 @@
+"""A server follows the wrong answer of a class, and then Raft's ending stands beside its ending."""
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from raftviz.teaching.lessons.slides.class_vote import NOT_PLAYABLE
+from raftviz.ui.teaching.classes.slide_show import SlideShow
+from raftviz.ui.teaching.lessons.polls.widgets import PollForm
+from tests.ui.teaching.classes.test_class import (
+    begin,
+    one_screen,
+    person,
+    press,
+    projected,
+    to_next_stop,
+)
+from tests.ui.teaching.lessons.test_beliefs import searches
+from tests.ui.user import Person
+
+pytestmark = pytest.mark.slow
+
+__all__ = ["one_screen", "person", "searches"]
+
+DECISION = "[A voter](lesson:who-may-lead#what-a-candidate-tells)"
+
+MOMENT = """**A moment**
+
+  ```{moment}
+  scenario: leader-crashes
+  to: 1 ms
+  ```
+
+  ```{predict} Can a server win without a committed entry?
+  - [x] No
+  - [ ] Yes `believes: no_log_check`
+  - [ ] Only on Mondays
+  shuffle: no
+  ```
+"""
+
+
+def ask(person: Person, folder: Path, slide: str) -> SlideShow:
+    plan = f"---\ntitle: My class\n---\n\n- 5 min: {slide}\n- 1 min: The end\n"
+    (folder / "class.plan.md").write_text(plan, encoding="utf-8")
+    show = begin(person)
+    press(person, "present")
+    QApplication.processEvents()
+    return show
+
+
+def vote(person: Person, *hands: int) -> PollForm:
+    screen = person.window.presenter.console or person.window
+    form = next(form for form in screen.findChildren(PollForm) if form.isVisible())
+    for field, number in zip(form.hands, hands, strict=True):
+        field.setValue(number)
+    return form
+
+
+def decide(person: Person, *, right: int, wrong: int) -> PollForm:
+    decision = person.window.lessons.run.current.question.decision
+    return vote(person, *(right if decision.is_right(at) else wrong for at in decision.answers))
+
+
+def finish_search(show: SlideShow) -> None:
+    while show.vote.is_active and show.vote.story is None:
+        QApplication.processEvents()
+
+
+def skip_to_endings(person: Person, show: SlideShow) -> None:
+    press(person, "present-next")
+    finish_search(show)
+    for _ in range(2 * show.vote.story.moves + 1):
+        if show.vote.endings is None:
+            person.window.command_actions["present-next"].trigger()
+    assert show.vote.endings.isVisible()
+
+
+@pytest.mark.usefixtures("one_screen")
+def test_page_down_leads_through_the_harm_to_the_answer(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, DECISION)
+    decide(person, right=35, wrong=80)
+    skip_to_endings(person, show)
+    assert person.session.violations
+    assert "80 of 115" in projected(person)
+    to_next_stop(person)
+    assert not person.session.violations
+    assert "35 of 115" in projected(person)
+
+
+def test_page_up_returns_through_the_endings_to_the_votes(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, DECISION)
+    decide(person, right=35, wrong=80)
+    skip_to_endings(person, show)
+    to_next_stop(person)
+    press(person, "present-back")
+    finish_search(show)
+    assert show.vote.endings.isVisible()
+    press(person, *["present-back"] * (show.vote.story.moves + 2))
+    assert {field.value() for field in person.window.presenter.console.poll.hands} == {35, 80}
+
+
+def test_the_button_of_the_poll_follows_the_class_too(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, DECISION)
+    decide(person, right=1, wrong=2).done.click()
+    assert show.vote.is_active
+    assert person.window.presenter.console.poll is None
+
+
+def test_a_right_vote_leads_directly_to_the_answer(person: Person, tmp_path: Path) -> None:
+    ask(person, tmp_path, DECISION)
+    decide(person, right=80, wrong=35)
+    to_next_stop(person)
+    assert person.window.lessons.run.state.revealed
+
+
+@pytest.mark.parametrize("command", ["next-part", "present"])
+def test_leaving_the_slide_ends_the_playback(person: Person, tmp_path: Path, command: str) -> None:
+    show = ask(person, tmp_path, DECISION)
+    decide(person, right=1, wrong=2)
+    skip_to_endings(person, show)
+    press(person, command)
+    assert show.vote.endings is None
+    assert person.session is person.window.controller.own_session
+
+
+@pytest.mark.usefixtures("searches")
+def test_a_prediction_that_implies_a_bug_plays_this_bug(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, MOMENT)
+    vote(person, 1, 9, 0)
+    skip_to_endings(person, show)
+    assert person.session.violations
+    assert not person.session.without_bug.violations
+
+
+def test_the_slide_says_if_no_server_follows_the_vote(person: Person, tmp_path: Path) -> None:
+    ask(person, tmp_path, MOMENT)
+    vote(person, 1, 0, 9)
+    to_next_stop(person)
+    assert NOT_PLAYABLE in projected(person)
