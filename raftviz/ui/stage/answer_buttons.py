@@ -57,9 +57,11 @@ class AnswerButtons(QWidget):
         return free_place(picture, server, (self.width(), self.height()), room) if picture else None
 
     def _beside_row(self, server: int) -> Box | None:
-        table, grid = self._logs.table, self._logs.grid
+        if (table := self._logs.table) is None:  # A new stage has not shown its first frame yet.
+            return None
+        grid = self._logs.grid
         x, lowest = grid.shape.right + 3 * _GAP, grid.places.bottom - self.height()
-        if table is None or lowest < 0 or x + self.width() > grid.room.width:
+        if lowest < 0 or x + self.width() > grid.room.width:
             return None
         middle = grid.head(table.place_of(server)).at(0, 0.5)[1]
         return Box(x, min(max(0, middle - self.height() / 2), lowest), self.width(), self.height())
