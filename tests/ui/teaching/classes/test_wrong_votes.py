@@ -23,7 +23,31 @@ pytestmark = pytest.mark.slow
 
 __all__ = ["one_screen", "person", "searches"]
 
-DECISION = "[A voter](lesson:who-may-lead#what-a-candidate-tells)"
+VOTER = """---
+title: A voter
+servers: 3
+cluster: no_op=off
+start: |
+  whiteboard on
+  elect S1 with S2 S3
+  request x=1 to S1
+  copy S1 -> S2
+  crash S1
+---
+
+# A shorter log
+
+```{do}
+timeout S3
+reach S3 -> S2
+```
+
+```{decide}
+message: RequestVote S3 -> S2
+```
+"""
+
+DECISION = "[A voter](lesson:voter)"
 
 MOMENT = """**A moment**
 
@@ -44,6 +68,7 @@ MOMENT = """**A moment**
 def ask(person: Person, folder: Path, slide: str) -> SlideShow:
     plan = f"---\ntitle: My class\n---\n\n- 5 min: {slide}\n- 1 min: The end\n"
     (folder / "class.plan.md").write_text(plan, encoding="utf-8")
+    (folder / "voter.md").write_text(VOTER, encoding="utf-8")
     show = begin(person)
     press(person, "present")
     QApplication.processEvents()
@@ -83,7 +108,7 @@ def test_page_down_leads_through_the_harm_to_the_answer(person: Person, tmp_path
     decide(person, right=35, wrong=80)
     skip_to_endings(person, show)
     assert person.session.violations
-    assert "80 of 115" in projected(person)
+    assert "80 of 115" in show.vote.headline
     to_next_stop(person)
     assert not person.session.violations
     assert "35 of 115" in projected(person)
