@@ -65,7 +65,8 @@ const HandIn = (() => {
   // Names and ids, as in text_rules.py
 
   const normalName = (name) => name.split(SPACES).filter(Boolean).join(" ");
-  const normalId = (id) => normalName(id.normalize("NFKC"));
+  // Firefox's "normalize" would replace an unpaired surrogate, which must be refused.
+  const normalId = (id) => normalName(id.replace(/\P{Cs}+/gu, (part) => part.normalize("NFKC")));
 
   function fault(text, what) {
     if (INVISIBLE.test(text)) return `${what} is empty`;

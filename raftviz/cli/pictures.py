@@ -19,7 +19,7 @@ from raftviz.files.document_kind import LESSONS, DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.system.garbage_collection import without_gc
-from raftviz.system.input_errors import did_you_mean
+from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import run_with_progress
 from raftviz.teaching.lessons.catalog import find_lesson
@@ -29,6 +29,7 @@ from raftviz.ui.base.theme.theme import LIGHT, THEMES
 
 if TYPE_CHECKING:
     from raftviz.core.session.session import Session
+    from raftviz.teaching.homework.assignment import Assignment
     from raftviz.teaching.lessons.sharing.shared_run import SharedRun
 
 # Import Qt only when one of these commands runs, because the import is slow.
@@ -223,7 +224,8 @@ def export(
 
     OUT is the new file: a page (.html), an animation (.gif), or a picture of the ring and the logs (.pdf, .svg
     or .png). Without --from and --to, a page contains the whole session, so that raftviz can open and continue
-    it. The page of a lesson or a class plan has a slide for each step.
+    it. The page of a lesson or a class plan has a slide for each step. On the page of an assignment with the
+    setting “form: page”, students do their homework.
     """
     kind = _kind_of(out)
     is_page, has_range = kind is OutputKind.PAGE, (from_ms, to_ms) != (None, None)
@@ -234,6 +236,10 @@ def export(
     source = attrs.evolve(RunSource.of(run, pattern, step), level=level)
     if choices_ms is not None and (not is_page or source.kind in LESSONS):
         exit_with_error("--choices-at is for the page (.html) of a scenario or a session")
+    if is_page and not (step or has_range) and (assignment := source.page_assignment()):
+        titled = attrs.evolve(assignment, title=title or assignment.title)
+        _export_homework(titled, checked(OutputFile(out, OutputKind.HOMEWORK_PAGE, source.files)))
+        return
     file = checked(OutputFile(out, kind, source.files))
     need_libraries()
     from raftviz.teaching.lessons.sharing.shared_run import ShareError
@@ -257,6 +263,20 @@ def export(
             _save_page([shared], title or shared.title, path)
         written = path.stat().st_size
     print_saved(file, f"Saved {out}: {length}{written:,} bytes.")
+
+
+def _export_homework(assignment: "Assignment", file: OutputFile) -> None:
+    need_libraries()
+    from raftviz.teaching.lessons.sharing.shared_run import ShareError
+    from raftviz.ui.qapplication import application
+    from raftviz.ui.teaching.share.homework_page import HomeworkPageExport
+
+    application(screen=False)
+    with exit_on(LessonNotFoundError, ScriptError, ShareError), writing(file) as path:
+        run_with_progress("Writing", HomeworkPageExport(assignment, path))
+        written = path.stat().st_size
+    items = counted(len(assignment.items), "item")
+    print_saved(file, f"Saved {file.path}: homework with {items}, {written:,} bytes.")
 
 
 def _kind_of(out: Path) -> OutputKind:

@@ -41,6 +41,7 @@ from raftviz.teaching.lessons.source import GeneratedLesson, LessonNotFoundError
 
 if TYPE_CHECKING:
     from raftviz.core.session.session import Session
+    from raftviz.teaching.homework.assignment import Assignment
     from raftviz.teaching.lessons.slides.stop_pages import StopPage
 
 
@@ -182,6 +183,15 @@ class RunSource:
         if not runs:
             raise UnreadableError(f"{self.name}: a page needs at least one slide with a cluster")
         return runs[0].title if self.step else title, runs
+
+    def page_assignment(self) -> "Assignment | None":
+        """Return the assignment if students can do it on a web page, or else None."""
+        if self.kind is not DocumentKind.CLASS_PLAN or not self._plan().is_page:
+            return None
+        from raftviz.teaching.homework.assignment import read_assignment  # noqa: PLC0415 - rarely needed
+
+        with _as_unreadable(Path(self.file)):
+            return read_assignment(read_plan_bytes(Path(self.file)))
 
     def prepared_plan(self) -> tuple[ClassPlan, list[PreparedSlide | None]]:
         """Return a class plan, and the run of each slide."""

@@ -42,6 +42,7 @@ class OutputKind(Enum):
         ),
     )
     PAGE = "a shared page", r"""(?is:\s*<[!h].*<script\b[^<>]{0,200}\bid=["']?raftviz-runs\b)"""
+    HOMEWORK_PAGE = "a page of homework", r"(?is:\s*<[!h].*\nconst HandIn =)"
     HTML_HANDOUT = (
         "a handout",
         r'<!DOCTYPE html><html><head><meta charset="utf-8"><title>[^<]*</title><style>\s*body \{ font',
@@ -147,7 +148,7 @@ class OutputFile:
 
 def _size_to_read(kind: OutputKind) -> int:
     """Return how many bytes show whether a file is of this kind. The run of a page is near its end."""
-    return -1 if kind is OutputKind.PAGE else MAX_SIZE
+    return -1 if kind in (OutputKind.PAGE, OutputKind.HOMEWORK_PAGE) else MAX_SIZE
 
 
 def _is_plain_text(path: Path) -> bool:

@@ -24,6 +24,7 @@ from raftviz.core.sim.events import Acted, Noted
 from raftviz.core.sim.history import History, Record, Recording
 from raftviz.core.sim.history_tail import HistoryTail
 from raftviz.core.sim.links.network import Network
+from raftviz.files.output_file import OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.session_file import SessionLoader
 from raftviz.files.session_writer import SessionWriter, outline_of
@@ -206,7 +207,13 @@ class PageOpening(RunsOpening):
         except OSError as error:
             reason = error.strerror or error
             raise UnreadableError(f"{self.name} cannot be read: {reason}") from error
-        found = _RUNS.search(data.decode(encoding_of(data[: 1 << 16]), "replace"))
+        html = data.decode(encoding_of(data[: 1 << 16]), "replace")
+        found = _RUNS.search(html)
+        if found is None and re.match(OutputKind.HOMEWORK_PAGE.start, html):
+            raise UnreadableError(
+                f"{self.name} is homework for a browser. In raftviz, open the file of the assignment, "
+                "whose name ends in .plan.md"
+            )
         if found is None:
             raise UnreadableError(
                 f"{self.name} contains no run. raftviz opens only pages that “File › Export…” has saved, "

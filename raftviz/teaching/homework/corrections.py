@@ -88,6 +88,7 @@ def _with_versions(data: bytes, versions: list[AssignmentVersion]) -> bytes:
 
 def _sentences(old: Assignment, new: Assignment) -> Iterator[str]:
     before, after = version_of(old), version_of(new)
+    yield from _form_sentences(old, new)
     dropped = {item.id: item for item in old.items}
     for item, version in zip(new.items, after.items, strict=True):
         name = f"“{item.title}”"
@@ -106,6 +107,16 @@ def _sentences(old: Assignment, new: Assignment) -> Iterator[str]:
         if found:
             yield f"{name}: {' '.join(found)}"
     yield from (f"“{item.title}” is dropped, and gives no points." for item in dropped.values())
+
+
+def _form_sentences(old: Assignment, new: Assignment) -> Iterator[str]:
+    if old.is_page != new.is_page:
+        tasks = "give no points" if new.is_page else "give points"
+        yield f"From now on, tasks {tasks}. Files from the former version are graded as before."
+        if any(item.is_personal_test for item in new.items):
+            yield "Students who open this version get other tests and rounds, and must answer them again."
+    elif new.is_page and old.fingerprint != new.fingerprint:
+        yield "Files from the former web page count, too. The new page asks a question again if its text or its choices have changed."
 
 
 def _question_sentences(change: QuestionChange) -> Iterator[str]:

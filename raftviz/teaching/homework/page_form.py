@@ -32,7 +32,7 @@ class PageQuestion:
     step: int
     answer: Answer
     key: str
-    """The name under which the page stores the first answer. It stays while the answer keeps its meaning."""
+    """The name under which the page stores the first answer. Other texts or choices change it."""
     move: int
     """The index of the answer in ``PageLesson.moves``."""
 
@@ -105,6 +105,7 @@ def _key(item: AssignmentItem, lesson: Lesson, question: Question) -> str:
         number_of_test(lesson.name),
         edition_of(lesson.data, with_questions=False),
         question.id,
+        question.question,
         [option.text for option in question.options],
     )
     return blake2b(ascii(meaning).encode(), digest_size=8).hexdigest()

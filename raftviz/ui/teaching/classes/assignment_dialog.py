@@ -21,7 +21,7 @@ from raftviz.files.scenario_files import file_name_for
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
-from raftviz.teaching.homework.assignment import read_assignment
+from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.corrections import Correction, correction_of
 from raftviz.teaching.homework.own_question import WrittenQuestion, question_lesson, question_of
 from raftviz.teaching.homework.packing import packed
@@ -47,12 +47,17 @@ from raftviz.ui.base.widgets.number_input import SpinBox
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.classes.homework_choices import HomeworkChoices, target_of
 from raftviz.ui.teaching.classes.own_question_dialog import OwnQuestionDialog
+from raftviz.ui.teaching.classes.page_choice import PageChoice, page_beside, save_page
 from raftviz.ui.teaching.classes.quiz_dialog import QuizDialog
 from raftviz.ui.teaching.classes.step_preview import StepPreview
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 _KINDS = f"Assignments and class plans (*{ENDING})"
 _NEW = ClassPlan("Homework", ())
+_SAME_POINTS = (
+    "Students with the web page could not reach their points. "
+    "You can set these items in a second assignment without a page."
+)
 
 
 def _listed_title(slide: Slide) -> str:
@@ -93,6 +98,8 @@ class AssignmentDialog(Dialog):
         self.list.header().setSectionResizeMode(1, QHeaderView.ResizeMode.ResizeToContents)
         self.list.currentItemChanged.connect(self._show_state)
         self.list.itemDoubleClicked.connect(self.edit)
+        self.page = PageChoice(lambda plan: self._packed(plan, self._opened.slides))
+        self.page.box.toggled.connect(self._show_state)
         self.total, self.fault = text_label(tone="muted"), text_label(tone="broken")
         self._editing = push_button(
             "Edit…", self.edit, tip="Edit your own question, or the topics of a test."
@@ -125,6 +132,7 @@ class AssignmentDialog(Dialog):
             self,
             row_layout(None, field_label("Title", self.title), (self.title, 1)),
             (row_layout(None, (left, 1), (right, 1), spacing=14), 1),
+            self.page,
             self.fault,
             row_layout(None, opening, (self.total, 1), cancel, self._save_as, self._save),
             margins=18,
@@ -166,6 +174,10 @@ class AssignmentDialog(Dialog):
         self._show_state()
 
     def _show_state(self) -> None:
+        for number, listed in enumerate(self.slides):
+            if entry := self.list.topLevelItem(number):
+                mark = "Needs the window: " if self.page.window_need(listed) else ""
+                entry.setText(0, mark + _listed_title(listed))
         given = [slide.points for slide in self.slides if slide.points]
         self.total.setText(f"{counted(len(given), 'item')}, {points_text(sum(given))}")
         slide = self.slides[self._row] if 0 <= self._row < len(self.slides) else None
@@ -291,6 +303,7 @@ class AssignmentDialog(Dialog):
         self._opened_data = data
         self.setWindowTitle(f"Correct {path.name}" if plan.has_points else "Set homework")
         self.title.setText(plan.title)
+        self.page.box.setChecked(plan.is_page)
         self._show_slides(0)
 
     def save(self, path: Path) -> None:
@@ -303,7 +316,9 @@ class AssignmentDialog(Dialog):
             if path.exists():  # The file dialog has not asked about this name.
                 self._fail(f"{path.name} already exists; to replace it, choose its whole name")
                 return
-
+        if needs := self.page.need_sentences(self.slides):
+            self._ask_to_omit(path, needs)
+            return
         found: list[Correction] = []
         self._context.run_task(
             "Saving the assignment …",
@@ -313,6 +328,24 @@ class AssignmentDialog(Dialog):
             failures=(OSError, ScriptError),
         )
 
+    def _ask_to_omit(self, path: Path, needs: list[str]) -> None:
+        others = [slide for slide in self.slides if not self.page.window_need(slide)]
+
+        def omit() -> None:
+            self.slides = others
+            self._show_slides(-1)
+            self.save(path)
+
+        answers: list[Answer] = [("keep", "Keep editing", nothing)]
+        if any(slide.points for slide in others):
+            answers.insert(0, ("omit", "Save without these items", omit))
+        details = "\n".join((*needs, "", _SAME_POINTS))
+        ConfirmDialog("These items need the window", details, answers, self).open()
+
+    def _packed(self, plan: ClassPlan, earlier: tuple[Slide, ...]) -> ClassPlan:
+        folder = self.path.parent if self.path else None
+        return packed(plan, folder, self._context.preferences.lesson_folders, earlier)
+
     def _checking(
         self, path: Path, take: Callable[[Correction], None]
     ) -> Generator[None, None, None]:
@@ -320,10 +353,9 @@ class AssignmentDialog(Dialog):
         # With another title in another file, an old assignment is only the model for a new one.
         is_same = old.has_points and (self._title == old.title or path.absolute() == self.path)
         own_id = old.assignment_id if is_same else secrets.token_hex(6)
-        plan = ClassPlan(self._title, tuple(self.slides), id=own_id)
-        folder = self.path.parent if self.path else None
-        folders = self._context.preferences.lesson_folders
-        plan = packed(plan, folder, folders, old.slides if is_same else ())
+        is_page = self.page.box.isChecked()
+        plan = ClassPlan(self._title, tuple(self.slides), id=own_id, is_page=is_page)
+        plan = self._packed(plan, old.slides if is_same else ())
         data = plan.text.encode()
         read_assignment(data)
         for slide in plan.slides:
@@ -349,19 +381,26 @@ class AssignmentDialog(Dialog):
         ConfirmDialog(f"Save the changes in {path.name}?", details, answers, self).open()
 
     def _write(self, path: Path, data: bytes) -> None:
+        """Write the page first, because this can fail or be cancelled."""
+        assignment = read_assignment(data)
+        finish = partial(self._write_plan, path, assignment)
+        if assignment.is_page:
+            save_page(self._context, assignment, page_beside(path), finish, self._report)
+        else:
+            finish()
+
+    def _write_plan(self, path: Path, assignment: Assignment) -> None:
         try:
-            write_atomically(path, data)
+            write_atomically(path, assignment.data)
         except OSError as error:
             self._report(error)
             return
-        is_known = (
-            read_assignment(data).id == self._opened.assignment_id and self._opened.has_points
-        )
-        advice = (
-            "Grading uses it from now on. Students who are still working can open it, and keep their work."
-            if is_known
-            else "Give this one file to your students."
-        )
+        if assignment.is_page:
+            advice = f"Give your students this file, and the web page {page_beside(path).name} beside it."
+        elif assignment.id == self._opened.assignment_id and self._opened.has_points:
+            advice = "Grading uses it from now on. Students who are still working can open it, and keep their work."
+        else:
+            advice = "Give this one file to your students."
         self.path = path.absolute()
         self._context.preferences.add_recent(str(path))
         self.accept()
@@ -382,7 +421,8 @@ class AssignmentDialog(Dialog):
         self._after_discarding(partial(self.done, QDialog.DialogCode.Rejected))
 
     def _after_discarding(self, go_on: Callable[[], object]) -> None:
-        if (self._title, tuple(self.slides)) == (self._opened.title, self._opened.slides):
+        shown = self._title, tuple(self.slides), self.page.box.isChecked()
+        if shown == (self._opened.title, self._opened.slides, self._opened.is_page):
             go_on()
             return
         answers = ("discard", "Discard changes", go_on), ("keep", "Keep editing", nothing)

@@ -56,6 +56,7 @@ class HomeworkController(QObject):
         self._path_at_start = self._preferences.homework
         self._lessons.changed.connect(self._follow_student)
         self._lessons.homework_steps = lambda: self._counted_steps(self._own_lesson)
+        self._lessons.tasks_give_points = self._tasks_give_points
         self._lessons.is_open_homework = lambda lesson: bool(self._steps_at_stake(lesson))
         self._lessons.steps.confirm_loss = self._confirm_loss
         self._lessons.steps.steps_at_stake = lambda: self._steps_at_stake(self._own_lesson)
@@ -273,13 +274,17 @@ class HomeworkController(QObject):
 
         return counted_steps(assignment, lesson, self._lessons.progress.store.student_id())
 
+    def _tasks_give_points(self) -> bool:
+        return self.assignment is None or not self.assignment.is_page
+
     def _steps_at_stake(self, lesson: "Lesson | None") -> set[int]:
         from raftviz.ui.teaching.lessons.homework_step import open_steps
 
         counted_steps = self._counted_steps(lesson)
         if lesson is None or not counted_steps:
             return set()
-        return counted_steps & open_steps(self._lessons.progress.store, lesson)
+        store = self._lessons.progress.store
+        return counted_steps & open_steps(store, lesson, with_tasks=self._tasks_give_points())
 
     def unsolved_lessons(self) -> "list[Lesson]":
         """Return the lessons that can still give points. This generates no test."""

@@ -18,6 +18,10 @@ _RULES = (
     "Click an item to work on it. Your first answer to each question counts. "
     "If you click “Show me” or skip a step, its open questions and tasks give no points."
 )
+_RULES_WITH_PAGE = (
+    "Click an item to work on it. Only questions give points, and your first answer counts. "
+    "If you click “Show me” or skip a step, its open questions give no points."
+)
 
 
 class ItemList(ScrollingDialog):
@@ -68,7 +72,7 @@ class ItemList(ScrollingDialog):
             text_label(assignment.title, scale=1.3, bold=True),
             self.summary,
             grid,
-            text_label(_RULES, tone="muted"),
+            text_label(_RULES_WITH_PAGE if assignment.is_page else _RULES, tone="muted"),
             *([text_label(store.problem, tone="broken")] if store.problem else []),
             None,
             foot=(None, push_button("Close", self.reject), self.hand_in),

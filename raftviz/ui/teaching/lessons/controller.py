@@ -71,6 +71,8 @@ class LessonController(QObject):
         self.last_series: LessonSeries | None = None
         self.homework_steps: Callable[[], set[int]] = set
         """Returns the indexes of the open lesson's steps that give points, however the lesson was opened."""
+        self.tasks_give_points: Callable[[], bool] = lambda: True
+        """Returns False if the open homework is also a web page."""
         self.is_open_homework: Callable[[Lesson], bool] = lambda _: False
         """Returns whether a lesson, which need not be open, can still give points."""
         for signal in (

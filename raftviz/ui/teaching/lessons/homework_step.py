@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from raftviz.system.immutable import value
-from raftviz.teaching.lessons.progress.evidence import step_ids, task_id
+from raftviz.teaching.lessons.progress.evidence import is_task_id, step_ids, task_id
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 
 if TYPE_CHECKING:
@@ -40,10 +40,15 @@ def first_tries(store: ProgressStore, lesson: "Lesson") -> "dict[str, FirstTry]"
     return store.evidence.stored(work_keys(lesson))
 
 
-def open_steps(store: ProgressStore, lesson: "Lesson") -> set[int]:
+def open_steps(store: ProgressStore, lesson: "Lesson", *, with_tasks: bool = True) -> set[int]:
     """Return the indexes of the steps in which a question or a task can still give points."""
-    finished = first_tries(store, lesson).keys()
-    return {at for at, step in enumerate(lesson.steps) if not {*step_ids(step)} <= finished}
+    finished = first_tries(store, lesson)
+    return {
+        at
+        for at, step in enumerate(lesson.steps)
+        for id_ in step_ids(step)
+        if id_ not in finished and (with_tasks or not is_task_id(id_))
+    }
 
 
 def answer_note(

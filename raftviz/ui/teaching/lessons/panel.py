@@ -555,7 +555,8 @@ class LessonPanel(View):
         is_said = any(isinstance(widget, PredictCard) and widget.departure for widget in widgets)
         if step.start_departure is not None and not is_said:
             widgets.insert(0, cards.DepartureCard(step.start_departure, self.lessons))
-        if self.lessons.is_homework and (note := tasks_note(self.lessons.progress.store, run)):
+        tasks_count = self.lessons.is_homework and self.lessons.tasks_give_points()
+        if tasks_count and (note := tasks_note(self.lessons.progress.store, run)):
             widgets.insert(0, text_label(note, tone="accent"))
         return [*widgets, *self._at_the_end(run)]
 
