@@ -75,7 +75,7 @@ class Layouts:
         if is_wanted != self._whiteboard.is_shown:
             self.note_sizes()
             (self._whiteboard.show if is_wanted else self._whiteboard.put_back)()
-            self._size_panels()
+            self.size_panels()
 
     def _cover_stage(self) -> None:
         """Among all tools, the stage keeps its room beside a question without a run."""
@@ -165,7 +165,7 @@ class Layouts:
         self._whiteboard.put_back()
         self._step_panels.put_back()
         if had_room:
-            self._size_panels()
+            self.size_panels()
 
     def follow_lesson(self) -> None:
         """Show the panel with the open lesson.
@@ -189,7 +189,7 @@ class Layouts:
         else:
             self.note_sizes()
             self._step_panels.show(panels)
-            self._size_panels()
+            self.size_panels()
 
     def show_slide(self) -> None:
         """Show the title and the panels of the current slide."""
@@ -197,7 +197,7 @@ class Layouts:
         if self.presenter.showing:
             self._put_back()
             self.presenter.arrange()
-            self._size_panels()
+            self.size_panels()
         elif self.is_focused != self._wants_focus:
             self._follow_focus()
         moment = show.shown.moment if show and show.shown and show.is_visible else None
@@ -293,14 +293,14 @@ class Layouts:
         if window.context.get(LessonController).run is not None:
             window.docks["lessons"].show()
         self._sizes.adopt(name)
-        self._size_panels()
+        self.size_panels()
 
     def _enter_lesson_view(self) -> None:
         from raftviz.ui.shell.lesson_view.view import LessonView  # noqa: PLC0415 - not needed at start
 
         self.lesson_view = self.lesson_view or LessonView(self._window)
         self.lesson_view.enter()
-        self._size_panels()
+        self.size_panels()
 
     # React to changes of the window size and the text size
 
@@ -313,7 +313,8 @@ class Layouts:
         if self._has_stage and not self.is_focused:
             self._sizes.note(self.name)
 
-    def _size_panels(self) -> None:
+    def size_panels(self) -> None:
+        """Give the open panels their sizes."""
         if not self._has_stage:
             return
         if self.lesson_view is not None and self.is_focused:
@@ -325,7 +326,7 @@ class Layouts:
     def _fit_tab(self) -> None:
         if self._window.isVisible() and not self.is_focused:
             self.note_sizes()
-            self._size_panels()
+            self.size_panels()
 
     def fit(self) -> None:
         """Adapt the sizes of the panels to the size of the window."""
@@ -337,7 +338,7 @@ class Layouts:
             return
         if not self.is_focused:
             self._sizes.note(self.name, after_resize=True)
-        self._size_panels()
+        self.size_panels()
 
     def _restore_at_full_size(self, saved: dict[str, QByteArray]) -> None:
         """Restore the layouts again, because the desktop has enlarged the window after its start."""
@@ -354,7 +355,7 @@ class Layouts:
     def set_text_scale(self, scale: float) -> None:
         """Adapt the sizes of the panels to a text size, given as a factor of the normal size."""
         self._sizes.text_scale = scale
-        self._size_panels()
+        self.size_panels()
 
     # Save and restore the layouts
 

@@ -193,8 +193,10 @@ class MainWindow(WindowParts):
         self.compare.closed.connect(self.layouts.leave_comparison)
 
     def _show_stops(self) -> None:
+        from raftviz.ui.shell.presenter.slide_layout import SlideLayout
         from raftviz.ui.shell.stop_view import StopView
 
+        SlideLayout(self, self.layouts.size_panels)
         StopView(self)
 
     def _open_rules(self, file: str) -> None:

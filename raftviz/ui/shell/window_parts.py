@@ -136,6 +136,7 @@ class WindowParts(QtWidgets.QMainWindow):
         TabOverflow(self)
         self.setDockNestingEnabled(True)
         reasons, title = FixedHeightContainer(self.why), panel_title("cluster")
+        self.below_stage = reasons
         # While the user plans a partition, hide the *Why* band. A bar with buttons for the
         # partition takes its place.
         planner = self.canvas.planner

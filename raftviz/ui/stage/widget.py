@@ -40,7 +40,7 @@ class Stage(QWidget):
         super().__init__()
         self.rests_slowly = False
         """Whether the motions of a paused stage come to rest in real time. Otherwise they end at once."""
-        self._text_scale = 1.0
+        self._text_scale = self._zoom = 1.0
         self._moment: Moment | None = None
         self._state: StageState | None = None
         self._state_of: tuple[object, ...] = ()
@@ -248,8 +248,14 @@ class Stage(QWidget):
     def set_text_scale(self, scale: float) -> None:
         """Set the text size, as a factor of the normal size. The logs use the widget's font."""
         self._text_scale = scale
-        self.canvas.set_text_scale(scale)
+        self.canvas.set_text_scale(scale * self._zoom)
         self._place_parts()
+
+    def set_slide_zoom(self, zoom: float | None) -> None:
+        """Show the picture as a slide, with texts that are larger by this factor. None ends this."""
+        self._zoom = zoom or 1.0
+        self.logs.set_slide_zoom(zoom)
+        self.set_text_scale(self._text_scale)
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -258,7 +264,7 @@ class Stage(QWidget):
         super().resizeEvent(event)
 
     def _place_parts(self) -> None:
-        areas = stage_layout((self.width(), self.height()), self._text_scale)
+        areas = stage_layout((self.width(), self.height()), self._text_scale * self._zoom)
         # The ring itself leaves room for the bar with which the user plans a partition.
         self.canvas.planner.place_bar()
         logs = areas.logs._replace(h=areas.logs.h - self.canvas.planner.bar_height)

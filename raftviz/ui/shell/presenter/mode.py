@@ -164,11 +164,9 @@ class PresenterMode(QObject):
             dock.setVisible(panel == "lessons" and teaches)
         # A student who shows the homework on the whole screen still answers alone.
         polls = teaches and not self._lessons.hides_solutions
-        self._lessons.audience.set_polling(polling=polls, enlarged=teaches)
+        self._lessons.audience.set_polling(polling=polls, enlarged=teaches or show is not None)
         window.headline.setText(show.slide.title if show else "")
-        # The panel *Lessons* shows the title of the lesson, or of a question about a moment.
-        in_panel = run.lesson.title if run else None
-        window.headline.setVisible(show is not None and show.slide.title != in_panel)
+        window.headline.setVisible(show is not None)
         title = show.slide.title if show and show.is_only_title else ""
         # The status bar is hidden, so say here why a slide has no cluster.
         self.title_card.show_title(

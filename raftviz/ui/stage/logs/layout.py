@@ -52,6 +52,8 @@ class LogsRoom(NamedTuple):
     is_centered: bool = False
     has_buttons: bool = False
     """Whether the rows of a whiteboard leave room for the buttons that make moves."""
+    is_slide: bool = False
+    """Whether large text matters more than room for later entries and values."""
 
 
 @frequent_value

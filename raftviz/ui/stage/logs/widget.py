@@ -68,6 +68,7 @@ class LogsView(PaintedArea):
 
     def __init__(self) -> None:
         super().__init__()
+        self._slide_zoom: float | None = None
         self.is_in_lesson = False
         self.answers = PictureInput(self, (PickedEntry,), self._show_answers, _key_of)
         self.moves = WhiteboardInput(self, self._repaint)
@@ -269,6 +270,11 @@ class LogsView(PaintedArea):
     def _skipped(self) -> int:
         return layout.skipped_indexes(self._last_index)
 
+    def set_slide_zoom(self, zoom: float | None) -> None:
+        """Show the logs as a slide, with texts that are larger by this factor. None ends this."""
+        self._slide_zoom = zoom
+        self._fit()
+
     def _fit(self) -> None:
         """Calculate the grid and the ranges of the scroll bars, which count columns and rows.
 
@@ -280,6 +286,10 @@ class LogsView(PaintedArea):
         state = self._frame.state if self._frame and self.offers_moves else None
         has_buttons = bool(state and state.is_whiteboard and not state.moment.history.is_recording)
         room = logs_room(size.width(), size.height(), self._style)._replace(has_buttons=has_buttons)
+        if self._slide_zoom is not None:
+            room = room._replace(size=round(room.size * self._slide_zoom), is_slide=True)
+            if not isinstance(table, WhiteboardTable):  # The whiteboard grows by itself.
+                room = room._replace(least=round(room.least * self._slide_zoom))
         across, down = self.horizontalScrollBar(), self.verticalScrollBar()
         grid = grid_of(table, room, self._reach, (None, down.value()))
         count, rows = grid.column_count, len(grid.places.visible)

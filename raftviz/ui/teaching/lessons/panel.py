@@ -25,6 +25,7 @@ from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.hints import OfferedHint
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.task_status import stopwatch_text
+from raftviz.teaching.lessons.slides.slide_text import SlideText
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.stylesheet import set_style_property
@@ -40,6 +41,7 @@ from raftviz.ui.teaching.lessons import cards
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.decide_card import decide_card, is_due
 from raftviz.ui.teaching.lessons.homework_step import first_tries, open_steps, tasks_note
+from raftviz.ui.teaching.lessons.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from raftviz.ui.teaching.lessons.recap_card import RecapCard
@@ -54,7 +56,10 @@ from raftviz.ui.teaching.lessons.step_navigation import StepButtons, StepIndicat
 
 _PROJECTOR_SCALE = 1.3
 """The size of a lesson's text on a projector, relative to the normal size."""
-_SCALE_WITHOUT_STAGE = 1.5 * _PROJECTOR_SCALE
+_SLIDE_SCALE = 1.6
+"""The largest size of the text beside the picture of a slide, at 1280×720 pixels."""
+_WITHOUT_STAGE = 1.5
+"""Without a cluster, the text is larger by this factor."""
 
 
 class LessonPanel(View):
@@ -64,11 +69,11 @@ class LessonPanel(View):
         super().__init__()
         self.lessons = lessons = context.get(LessonController)
         self._session = context.session
-        self._show_homework = context.actions["homework"].trigger
         self._theme: Theme = LIGHT
         self._shown: tuple[object, ...] = ()
         self._outlook: tuple[object, ...] = (False, None, "", [], None, "")
         self._shown_run: LessonRun | None = None
+        self._zoom: PageZoom | None = None
         self.counter = cards.ActionCounter()
         self._hint: QWidget | None = None
         """The card with the latest hint, or None."""
@@ -123,6 +128,8 @@ class LessonPanel(View):
         lessons = self.lessons
         lessons.changed.connect(self.refresh)
         self._page.focus_changed.connect(self.update)
+        self._page.resized.connect(self._enlarge)
+        lessons.audience.slide_text_changed.connect(self.refresh)
         lessons.tasks.changed.connect(self._show_outlook)
         lessons.active.view.focus_changed.connect(self.refresh)
         context.actions["lesson-tools"].enabledChanged.connect(self._show_hide_tools)
@@ -250,7 +257,7 @@ class LessonPanel(View):
             return
         if self.lessons.ends_homework:
             self.lessons.steps.skip_rules()
-            self._show_homework()
+            self._actions["homework"].trigger()
             return
         if run is None or not run.is_finished:
             self.lessons.steps.next()
@@ -328,11 +335,12 @@ class LessonPanel(View):
         """Show the current step of the open lesson."""
         run = self._shown_run = self.lessons.run
         # The question of a slide has no other steps, and a class needs no buttons on its projector.
-        is_bare = self.lessons.source is None or self.lessons.audience.votes_elsewhere
+        is_slide = self.lessons.audience.slide_text is not None
+        is_bare = is_slide or self.lessons.source is None or self.lessons.audience.votes_elsewhere
         # The lesson view has the title and the way to the course in its own row.
         is_focused = self.lessons.active.view.is_focused
-        self._page.setHidden(run is None)
-        self._title.setHidden(run is None or is_focused)
+        self._page.setHidden(run is None and not is_slide)
+        self._title.setHidden(run is None or is_focused or is_slide)
         for control in (self._segments, self.buttons):
             control.setHidden(run is None or is_bare)
         self._part.setHidden(
@@ -340,10 +348,10 @@ class LessonPanel(View):
         )
         self.series_bar.setHidden(self.lessons.series is None)
         self._show_hide_tools()
-        self.new_run.setVisible(run is not None and run.is_new_run)
-        self.empty.setVisible(run is None)
+        self.new_run.setVisible(run is not None and run.is_new_run and not is_slide)
+        self.empty.setVisible(self._page.isHidden())
         self.all_lessons.setText(self.lessons.up_text)
-        self.all_lessons.setVisible(run is None or not (is_bare or is_focused))
+        self.all_lessons.setVisible(self._page.isHidden() or not (is_bare or is_focused))
         self.start_again.setVisible(not is_bare and self.lessons.active.is_resumed)
         self._show_leave()
         self._show_counter()
@@ -352,6 +360,8 @@ class LessonPanel(View):
         if run is None:
             self._shown = ()
             self.step_title.hide()
+            if text := self.lessons.audience.slide_text:
+                self._fill_page([text_label(text.sentence)])
             return
         self._show_head(run)
         had_focus, before = self._page_has_focus, self._shown
@@ -420,7 +430,8 @@ class LessonPanel(View):
         self._part.setToolTip(self.lessons.homework_title if item else lesson.part)
         self._title.setText(item.title if item and run.number in item.steps else lesson.title)
         self.step_title.setText(run.current.step.title)
-        self.step_title.setVisible(bool(run.current.step.title) and not (item and item.is_question))
+        has_other_title = self.lessons.audience.slide_text or (item and item.is_question)
+        self.step_title.setVisible(bool(run.current.step.title) and not has_other_title)
         self._segments.show_steps([step.title for step in lesson.steps], run.number, done)
 
     def _show_buttons(self, run: LessonRun) -> None:
@@ -448,7 +459,7 @@ class LessonPanel(View):
 
     def _show_page(self, run: LessonRun) -> None:
         """If the current step has changed, replace the widgets that show the step."""
-        step = run.current
+        step, text = run.current, self.lessons.audience.slide_text
         state = (
             (run.number, id(step.start)),  # Python can reuse the id for another step
             run.seen_blocks,
@@ -466,6 +477,7 @@ class LessonPanel(View):
             self.lessons.audience.votes_elsewhere,
             self.lessons.audience.polling,
             self.lessons.audience.is_enlarged,
+            (text, self.lessons.audience.slide_zoom),
             self.lessons.progress.store.student,
             self.lessons.is_homework and first_tries(self.lessons.progress.store, run.lesson),
             tuple((at, a.value, a.is_revealed) for at, a in step.answers.items()),
@@ -475,12 +487,8 @@ class LessonPanel(View):
         same_step = bool(self._shown) and self._shown[0] == state[0]
         self._shown = state
         at = self._page.verticalScrollBar().value()
-        page = QWidget()
-        widgets = self._widgets(run)
-        column_layout(page, *widgets, None, margins=(0, 2, 8, 0), spacing=10)
-        if self.lessons.audience.is_enlarged:
-            _enlarge(page, _PROJECTOR_SCALE if run.lesson.has_cluster else _SCALE_WITHOUT_STAGE)
-        self._page.show_page(page)
+        widgets = self._slide_widgets(run, text) if text else self._widgets(run)
+        page = self._fill_page(widgets)
         if same_step:
             page.adjustSize()
             self._page.verticalScrollBar().setValue(at)
@@ -502,6 +510,45 @@ class LessonPanel(View):
         elif same_step and len(finished) > before[1]:
             scroll_past(self._page, widgets[finished[-1]], widgets[finished[-1] + 1 :])
         self._page.pin(next_to_do(widgets))
+
+    def _fill_page(self, widgets: list[QWidget]) -> QWidget:
+        """Show a new page with these widgets. On a slide, they are at half its height."""
+        page, audience = QWidget(), self.lessons.audience
+        above = [None] if audience.slide_text else []
+        column_layout(page, *above, *widgets, None, margins=(0, 2, 8, 0), spacing=10)
+        self._zoom = None
+        self._page.show_page(page)
+        if audience.is_enlarged:
+            self._zoom = PageZoom(page)
+            self._enlarge()
+        return page
+
+    def _enlarge(self) -> None:
+        """Enlarge the text for a projector. A slide fits without scrolling."""
+        run, audience = self.lessons.run, self.lessons.audience
+        if self._zoom is None:
+            return
+        scale = 1.0 if run is None or run.lesson.has_cluster else _WITHOUT_STAGE
+        if audience.slide_text is None:
+            self._zoom.set_scale(scale * _PROJECTOR_SCALE)
+        else:
+            self._zoom.fit(self._page.size(), scale * _SLIDE_SCALE * audience.slide_zoom)
+
+    def _slide_widgets(self, run: LessonRun, text: SlideText) -> list[QWidget]:
+        """Return the text of a slide's stop, before its open question or after its answer."""
+        self._hint = None
+        texts: list[QWidget] = [text_label(text.sentence)] if text.sentence else []
+        for block in text.blocks:
+            if isinstance(block, Prose):
+                texts.append(self._prose(block.text, run, scale=1.0))
+            else:
+                texts += self._cards(block, 0, run)
+        step, at = run.current, text.question
+        # The lesson reaches another stop before its text does.
+        if at is None or not (at in step.answers or (step.question and at == step.block_index)):
+            return texts
+        card = next(self._cards(step.step.blocks[at], at, run))
+        return [card, *texts] if at in step.answers else [*texts, card]
 
     def _block_widgets(self, run: LessonRun) -> list[QWidget]:
         """Return the widgets for the blocks of the current step.
@@ -625,21 +672,10 @@ class LessonPanel(View):
             return cards.StepCard("Your result", self._prose(result, run))
         return RecapCard(run, self.lessons, lambda text: self._prose(text, run))
 
-    def _prose(self, text: str, run: LessonRun) -> QLabel:
-        label = cards.linked_label(self.lessons, scale=READING_SCALE)
+    def _prose(self, text: str, run: LessonRun, scale: float = READING_SCALE) -> QLabel:
+        label = cards.linked_label(self.lessons, scale=scale)
         set_html(label, rich_text(text, self._theme, run.lesson.pictures))
         has_links = "href=" in label.text()
         label.setProperty("links", has_links)
         label.setFocusPolicy(Qt.FocusPolicy.TabFocus if has_links else Qt.FocusPolicy.ClickFocus)
         return label
-
-
-def _enlarge(page: QWidget, scale: float) -> None:
-    """Enlarge the text of a page so that a class can read it on a projector."""
-    fonts = [(widget, widget.font()) for widget in page.findChildren(QWidget)]
-    for widget, font in fonts:
-        if font.pointSizeF() > 0:
-            font.setPointSizeF(font.pointSizeF() * scale)
-            widget.setFont(font)
-    for mark in page.findChildren(QLabel, cards.MARK):
-        mark.setFixedSize(mark.size() * scale)

@@ -32,6 +32,7 @@ from raftviz.ui.teaching.lessons.cards import (
 )
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.homework_step import answer_note
+from raftviz.ui.teaching.lessons.page_zoom import keep_small
 from raftviz.ui.teaching.lessons.picture_answers_form import PointForm
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm, PollResult
 
@@ -41,6 +42,7 @@ _LARGEST_NUMBER = 1_000_000
 
 TASK_FIRST = "Finish the task above first. Then you can answer."
 NO_MISTAKE = "So the explanation does not apply, and your answer does not count as a mistake."
+_WATCH = "Watch the simulation. The correct answer will appear here."
 TRY_AGAIN = "Try another answer."
 STILL_COUNTS = "So the explanation does not apply. Your answer still counts."
 RESTART_FIRST = "The question is about another cluster. Restart the step before you answer."
@@ -79,7 +81,9 @@ class PredictCard(QuestionCard):
     def __init__(
         self, question: Question, at: int, run: LessonRun, lessons: LessonController, theme: Theme
     ) -> None:
-        super().__init__(_title(question, lessons))
+        slide_text = lessons.audience.slide_text
+        super().__init__("" if slide_text else _title(question, lessons))
+        self._slide_text = slide_text
         self._add_question(question, is_answered=at in run.current.answers)
         step, self._is_test = run.current, run.lesson.is_test
         self._answer = answer = step.answers.get(at)
@@ -123,20 +127,30 @@ class PredictCard(QuestionCard):
         if question.about_bug == "code":  # Code needs every pixel of a narrow panel.
             self.column.setContentsMargins(6, 8, 6, 8)
             self.column.setSpacing(5)
-        is_muted = answer is None and self.departure is None and not self._tried
-        self.verdict = explanation_label(self._verdict(), lessons, theme, tone="muted" * is_muted)
-        self.add(self.verdict)
+        self._add_verdict()
         self.restart = self._add_restart_button()
         self.again = self._add_again_button(run)
 
     def _add_question(self, question: Question, *, is_answered: bool) -> None:
-        if question.facts and not is_answered:
+        explains = self._slide_text is None or self._slide_text.explains
+        if question.facts and explains and not is_answered:
             self.add(text_label(" ".join(question.facts)))
         self.add(text_label(native_keys(question.question), bold=True))
+
+    def _add_verdict(self) -> None:
+        is_muted = self._answer is None and self.departure is None and not self._tried
+        text = self._verdict()
+        self.verdict = explanation_label(text, self._lessons, self._theme, tone="muted" * is_muted)
+        self.add(self.verdict)
+        self.verdict.setHidden(not text)
+        if self.poll is not None and self._slide_text is not None:
+            keep_small(self.verdict)
 
     def _add_again_button(self, run: LessonRun) -> QPushButton | None:
         answer = self._answer
         if answer is None or not _is_judged(answer) or self._lessons.audience.votes_elsewhere:
+            return None
+        if self._slide_text is not None:
             return None
         if run.is_demonstrating or stop_position(run.session.history, answer) is None:
             return None
@@ -235,7 +249,7 @@ class PredictCard(QuestionCard):
             else ""
         )
         if self.poll is not None:
-            return f"{self.poll.task}{then}"
+            return self.poll.task if self._slide_text else f"{self.poll.task}{then}"
         if self._lessons.audience.votes_elsewhere:
             run = self._lessons.run
             again = "Convince your neighbor. Then vote again."
@@ -261,10 +275,16 @@ class PredictCard(QuestionCard):
         if answer is None:
             return TASK_FIRST if self._waits else self._instruction()
         if not answer.is_revealed:
-            return "Watch the simulation. The correct answer will appear here."
-        truth = answer.correct.value
+            return "" if self._slide_text else _WATCH
+        return self._explanation(answer)
+
+    def _explanation(self, answer: Answer) -> str:
+        question, truth = self._question, answer.correct.value
         if truth is None:
             return "None of the answers is correct in this run."
+        if self._slide_text is not None and self.marked:  # The marks show the correct answer.
+            because = question.because if self._slide_text.explains else ""
+            return f"{self._why_wrong(answer)} {because}".strip()
         correct = f"Correct answer: {answer_words(question, truth)}."
         if answer.poll is not None and question.kind != "several":
             place = [*self._answers].index(truth) if truth in self._answers else None
@@ -281,6 +301,8 @@ class PredictCard(QuestionCard):
         if answer.poll is None or run is None:
             return "" if answer.is_right or answer.by_lesson else question.why_wrong(answer.value)
         vote = wrong_vote(question, run.lesson.settings.servers, answer.poll, answer.correct.value)
+        if vote and vote.is_playable and self._slide_text and not self._slide_text.explains:
+            return ""  # The class has watched the effects.
         return wrong_vote_text(vote, has_cluster=run.lesson.has_cluster) if vote else ""
 
 

@@ -23,6 +23,7 @@ class StepArea(StretchingPageArea):
     """Shows the page of a step. The open task or question stays at the lower edge until the text reaches it."""
 
     focus_changed = Signal()
+    resized = Signal()
 
     def __init__(self) -> None:
         super().__init__()
@@ -136,6 +137,7 @@ class StepArea(StretchingPageArea):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Move the pinned card to the new lower edge, and keep the clicked line above it."""
         super().resizeEvent(event)
+        self.resized.emit()
         self._arrange()
         self._show_clicked()
 

@@ -26,7 +26,10 @@ def paint_figure_and_texts(
     """Paint a figure with room for ``columns`` entries. The texts are beside it, or below it if it needs the width."""
     table, unit = figure_table(state, labels), area.height() / 600
     grid = grid_of(table, LogsRoom(0.66 * area.width(), area.height()), columns)
-    if area.width() < 1.4 * area.height() or len(grid.indexes) < columns:
+    if not texts.parts:
+        grid = grid_of(table, LogsRoom(area.width(), area.height(), is_slide=True), columns)
+        rest = area = area.translated((area.width() - grid.shape.right) // 2, 0)
+    elif area.width() < 1.4 * area.height() or len(grid.indexes) < columns:
         grid = grid_of(table, LogsRoom(area.width(), 0.76 * area.height()), columns)
         rest = area.adjusted(0, grid.room.height, 0, 0)
     else:

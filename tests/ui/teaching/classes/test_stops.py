@@ -7,6 +7,7 @@ from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.ui.shell.stop_view import StopView
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.stops_dialog import StopsDialog, edit_stops
+from raftviz.ui.teaching.lessons.question_card import PredictCard
 from tests.ui.teaching.classes import test_class
 from tests.ui.teaching.classes.test_class import press, to_next_stop
 from tests.ui.user import Person
@@ -30,7 +31,7 @@ def test_the_class_sees_five_figures_and_the_question_only_around_the_vote(
     for stop in show.shown.stops:
         assert view.isVisible()
         assert view.accessibleDescription() == stop.sentence
-        seen.append(person.window.docks["lessons"].isVisible())
+        seen.append(any(card.isVisible() for card in person.window.findChildren(PredictCard)))
         to_next_stop(person)
     assert seen == [False, False, True, True, False]
     person.window.layouts.presenter.back()

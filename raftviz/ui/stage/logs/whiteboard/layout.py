@@ -28,9 +28,9 @@ BUTTONS = (7.0, 5.0, 2.2)
 _COLUMN, _LOWEST, _USUAL, _HIGHEST = 4.0, 1.9, 2.9, 5.6
 """The width of a column and the heights of rows, as multiples of the text size."""
 
-_SMALL, _LARGEST_PX = 0.76, 44
+_SMALL, _LARGEST_PX, _LARGEST_SLIDE_PX = 0.76, 44, 110
 
-_FEWEST_COLUMNS = 4
+_FEWEST_COLUMNS, _FEWEST_SLIDE_COLUMNS = 4, 3
 """There is room for this number of commands from the start, so that the first moves change no size."""
 
 
@@ -51,7 +51,7 @@ class Margins:
 
 def button_size(room: LogsRoom, small: int) -> int:
     """Return the text size of the buttons. They do not grow with the picture."""
-    return max(room.least, min(small, room.size + 1))
+    return room.least if room.is_slide else max(room.least, min(small, room.size + 1))
 
 
 def margins_of(table: WhiteboardTable, room: LogsRoom, small: int) -> Margins:
@@ -64,6 +64,9 @@ def margins_of(table: WhiteboardTable, room: LogsRoom, small: int) -> Margins:
         round(_NOTE * small),
         max(values_width(table, small), round(USUAL_VALUES * small)),
     )
+    if room.is_slide:
+        buttons = 0 if table.you else buttons
+        values = values if values_width(table, small) else 0
     has_values = table.harm.values or room.width - note - server - values - buttons >= 14 * small
     return Margins(note, server, values if has_values else 0, buttons)
 
@@ -75,8 +78,9 @@ def whiteboard_grid(
     extent = table.whole_extent or table.extent
     # A leader's next entry needs a column, too.
     last = max(extent.last_index + (not table.is_figure), reach, 1, *table.harmed_indexes)
+    largest = _LARGEST_SLIDE_PX if room.is_slide else _LARGEST_PX
     size = next(
-        (size for size in range(_LARGEST_PX, room.least, -1) if _fits(table, room, size, last)),
+        (size for size in range(largest, room.least, -1) if _fits(table, room, size, last)),
         room.least,
     )
     small = _small(room, size)
@@ -122,7 +126,8 @@ def _fits(table: WhiteboardTable, room: LogsRoom, size: int, last: int) -> bool:
     logs: float = min(last, 16) * _narrow(size)
     # The text size that the user has chosen matters more than room for later entries.
     if not table.is_figure and size > room.size:
-        logs = max(logs, _FEWEST_COLUMNS * _COLUMN * size)
+        commands = _FEWEST_SLIDE_COLUMNS if room.is_slide else _FEWEST_COLUMNS
+        logs = max(logs, commands * _COLUMN * size)
     is_low_enough = sum(_lines(table, small)) + len(table.rows) * _USUAL * size <= room.height
     return is_low_enough and margins_of(table, room, small).total + small + 4 + logs <= room.width
 

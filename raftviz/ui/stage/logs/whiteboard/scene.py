@@ -143,7 +143,13 @@ def _beside_logs(table: WhiteboardTable, grid: LogGrid) -> Iterator[Piece]:
             yield Piece(CapsuleLook((facts.disk,), "plain", small), layout.note_box(grid, at, 1))
         if table.rows[at].server == table.own_server:
             wide = max(3 * small, text_width(table.own_label, small))
-            corner = Box(grid.names_x + 0.1 * small, y - 1 - 0.7 * small, wide, 1.4 * small)
+            # In a low row, the label must not cover the name of the server.
+            above = (
+                max(0.7 * small, 2.6 * small - grid.shape.high / 2)
+                if grid.room.is_slide
+                else 0.7 * small
+            )
+            corner = Box(grid.names_x + 0.1 * small, y - 1 - above, wide, 1.4 * small)
             yield Piece(CapsuleLook((table.own_label,), "offer", small), corner)
         if at < len(table.labels):
             box = Box(0, y, grid.names_x, grid.shape.high)

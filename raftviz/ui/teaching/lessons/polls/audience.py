@@ -7,6 +7,7 @@ from PySide6.QtCore import QObject, Signal
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.runner import LessonRun
     from raftviz.teaching.lessons.running.step_progress import Poll
+    from raftviz.teaching.lessons.slides.slide_text import SlideText
 
 
 class Audience(QObject):
@@ -14,6 +15,7 @@ class Audience(QObject):
 
     changed = Signal()
     """Emitted when a setting has changed, or when a second vote begins."""
+    slide_text_changed = Signal()
     poll_wanted = Signal()
     """Emitted when the teacher wants to type the numbers of a poll."""
 
@@ -25,6 +27,16 @@ class Audience(QObject):
         """Whether the text of the lesson is enlarged for a projector."""
         self.votes_elsewhere = False
         """Whether the teacher enters the votes on another screen."""
+        self.slide_text: SlideText | None = None
+        """While a slide is presented, the only part of the step that the panel shows."""
+        self.slide_zoom = 1.0
+        """How much larger the projector's picture is than 1280×720 pixels."""
+
+    def show_slide_text(self, text: "SlideText | None", zoom: float = 1.0) -> None:
+        """Show only this part of the step. After None, show the whole step again."""
+        if (text, zoom) != (self.slide_text, self.slide_zoom):
+            self.slide_text, self.slide_zoom = text, zoom
+            self.slide_text_changed.emit()
 
     def set_polling(self, *, polling: bool, enlarged: bool | None = None) -> None:
         """Set whether a whole class answers the questions in a poll, instead of one student.

@@ -12,6 +12,7 @@ from raftviz.ui.base.widgets.buttons import option_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.number_input import DigitsInput, NumberInput
 from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.page_zoom import keep_small
 from raftviz.ui.teaching.lessons.polls.vote_keys import VoteKeys
 
 _SHORT_ANSWER = 8
@@ -56,6 +57,7 @@ class PollForm(QWidget):
             grid.addWidget(words, row, 0)
             if first is not None:
                 before = text_label(f"first vote: {first.hands[row]}", tone="muted", wraps=False)
+                keep_small(before)
                 grid.addWidget(before, row, 1)
             grid.addWidget(hands, row, 2)
             self.hands.append(hands)
@@ -69,6 +71,7 @@ class PollForm(QWidget):
         self.again.setHidden(first is not None)
         for row, button in enumerate((self.done, self.again), len(answers)):
             grid.addWidget(button, row, 0, 1, 3)
+        keep_small(self.done, self.again)
         VoteKeys(self, self.hands, self.done)
 
 

@@ -1,0 +1,126 @@
+"""Choose the one text that a class reads at a stop of a slide.
+
+The teacher's sentence replaces the lesson's texts. Otherwise, the class reads only what the lesson has added
+since the previous stop. A short text stands below the picture. A question or a long text stands beside it.
+"""
+
+from collections.abc import Iterator
+from itertools import takewhile
+
+import attrs
+
+from raftviz.teaching.lessons.blocks import Block, Bugfix, PlayedAction, Prose, RunComparison, Task
+from raftviz.teaching.lessons.parsing.markdown import markdown, text_of
+from raftviz.teaching.lessons.running.step_progress import StepProgress
+from raftviz.teaching.lessons.sharing.paper_text import on_paper
+from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, Stop
+
+LONGEST_CAPTION = 200
+"""The number of characters that fit below the picture in large text."""
+
+
+@attrs.frozen
+class SlideText:
+    """What a slide says. If it says nothing, the sentence about the last event is below the picture."""
+
+    caption: str = ""
+    """The plain text below the picture."""
+    sentence: str = ""
+    """The teacher's plain text, if it is beside the picture."""
+    blocks: tuple[Block, ...] = ()
+    """The lesson's texts and code beside the picture."""
+    question: int | None = None
+    """The index of the question beside the picture, among the blocks of the step."""
+    explains: bool = False
+    """Whether the question shows its facts, or the explanation of its answer."""
+    keeps_column: bool = False
+    """Whether the room for the text is beside the picture, even if there is no text."""
+
+    @property
+    def is_beside(self) -> bool:
+        """Whether the text is beside the picture, so that no sentence is below it."""
+        return bool(self.sentence or self.blocks or self.explains or self.keeps_column)
+
+    @property
+    def has_column(self) -> bool:
+        """Whether anything is beside the picture."""
+        return self.is_beside or self.question is not None
+
+
+def slide_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
+    """Return the text at the slide's current stop. Between two stops, ``stop`` is None."""
+    text = _text(slide, stop)
+    # A figure is high and narrow. It keeps its place while the texts beside it change.
+    if slide.picture == "figure" and any(other.sentence for other in slide.stops):
+        text = attrs.evolve(text, keeps_column=True)
+    if text.caption and (text.keeps_column or len(text.caption) > LONGEST_CAPTION):
+        return attrs.evolve(text, caption="", sentence=text.caption)
+    return text
+
+
+def _text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
+    sentence = stop.sentence if stop else ""
+    if slide.run is None:
+        return SlideText(caption=sentence)
+    step = slide.run.current
+    if step.hidden_answer is not None or (stop is None and step.question is not None):
+        return SlideText(caption=sentence, question=step.block_index)
+    return _text_of_step(slide, stop, step) if stop else SlideText()
+
+
+def _text_of_step(slide: PreparedSlide, stop: Stop, step: StepProgress) -> SlideText:
+    sentence, before = stop.sentence, _step_before(slide, stop)
+    blocks = () if sentence else tuple(_new_blocks(step, before))
+    if step.question is not None:
+        return SlideText("", sentence, blocks, step.block_index, explains=not (sentence or blocks))
+    answered = [at for at in step.answers if not (before and before.is_revealed(at))]
+    if answered:
+        # The teacher has also written the explanation of a question about a moment.
+        explains = not sentence or slide.moment is not None
+        return SlideText("", sentence, blocks, max(answered), explains)
+    caption = sentence or _plain_text(blocks)
+    if caption and len(caption) <= LONGEST_CAPTION and slide.has_cluster:
+        return SlideText(caption=caption)
+    return SlideText(sentence=sentence, blocks=blocks)
+
+
+def _step_before(slide: PreparedSlide, stop: Stop) -> StepProgress | None:
+    """Return the progress of the stop's step at the previous stop, or None if the step begins here."""
+    earlier = [*takewhile(lambda other: other is not stop, slide.stops)]
+    state = earlier[-1].state if earlier else None
+    if state is None or stop.state is None or state.number != stop.state.number:
+        return None
+    return state.steps[state.number]
+
+
+def _new_blocks(step: StepProgress, before: StepProgress | None) -> Iterator[Block]:
+    """Yield what the step has added, without instructions for the window. Tasks become paragraphs."""
+    first = before.block_index if before else 0
+    for at, block in enumerate(step.step.blocks[first : step.block_index + 1], first):
+        is_passed, text = at < step.block_index, ""
+        match block:
+            case Prose() if is_passed:
+                text = block.text
+            case PlayedAction() if is_passed:
+                text = block.sentence
+            case Task() if not is_passed and (before is None or at > first):
+                text = block.sentence
+            case Bugfix() | RunComparison() if is_passed:
+                yield block
+        if text := on_paper(text, {}):
+            yield Prose(block.line, text)
+
+
+def _plain_text(blocks: tuple[Block, ...]) -> str:
+    """Return paragraphs as one text. With code, a list, a table or a picture, return an empty text."""
+    paragraphs = []
+    for block in blocks:
+        if not isinstance(block, Prose):
+            return ""
+        for token in markdown().parse(block.text):
+            has_picture = any(child.type == "image" for child in token.children or ())
+            if has_picture or token.type not in ("paragraph_open", "inline", "paragraph_close"):
+                return ""
+            if token.type == "inline":
+                paragraphs.append(text_of(token))
+    return " ".join(paragraphs)

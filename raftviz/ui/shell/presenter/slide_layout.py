@@ -1,0 +1,114 @@
+"""Arranges a slide for a hall: its title, a large picture, and one text below or beside the picture."""
+
+from collections.abc import Callable
+
+from PySide6.QtCore import QEvent, QObject
+
+from raftviz.teaching.lessons.slides.slide_text import SlideText, slide_text
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.shell.window_parts import WindowParts
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.lessons.controller import LessonController
+
+_WIDTH, _HEIGHT = 1280, 720
+"""On a larger screen, everything grows, because the wall of the hall has the same size."""
+
+_TEXT_SCALE = 1.35
+"""How much larger the title and the sentence are than without slides."""
+
+
+class SlideLayout(QObject):
+    """Shows the text of the current stop. It exists while a plan is open."""
+
+    def __init__(self, window: WindowParts, size_panels: Callable[[], None]) -> None:
+        super().__init__(window)
+        self._window, self._size_panels = window, size_panels
+        self._controller = controller = window.context.session
+        self._plans = plans = window.context.get(ClassPlans)
+        self._lessons = window.context.get(LessonController)
+        self._caption = ""
+        self._zoom: float | None = None
+        self._text_scale = 1.0
+        assert plans.show is not None
+        self._signals = (
+            plans.show.vote.changed,
+            controller.state_changed,
+            controller.time_advanced,
+            controller.playback_changed,
+            plans.slide_shown,
+            plans.changed,
+        )
+        for signal in self._signals:
+            signal.connect(self._follow)
+        window.installEventFilter(self)
+        plans.show.ended.connect(self._remove)
+
+    def _remove(self) -> None:
+        for signal in self._signals:
+            signal.disconnect(self._follow)
+        self._window.removeEventFilter(self)
+        self._say("")
+        self._leave_hall()
+        self.deleteLater()
+
+    @guarded(default=False)
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:  # noqa: ARG002
+        if event.type() == QEvent.Type.Resize and self._zoom is not None:
+            self._follow()
+        return False
+
+    @guarded
+    def _follow(self) -> None:
+        show, session, window = self._plans.show, self._controller.session, self._window
+        slide = show.shown if show and show.is_visible else None
+        is_aside = slide is not None and slide.session is not session
+        is_resting = not (is_aside or session.playback.playing)
+        stop = slide.current_stop if slide and is_resting else None
+        if show is None or slide is None or not self._plans.is_presenting:
+            text = SlideText(caption=stop.sentence if stop else "")
+            self._leave_hall()
+        else:
+            text = SlideText() if show.vote.is_active else slide_text(slide, stop)
+            self._set_zoom(max(1.0, min(window.width() / _WIDTH, window.height() / _HEIGHT)))
+            step_title = slide.run.current.step.title if slide.run and len(slide.steps) > 1 else ""
+            title = "  ·  ".join(filter(None, (show.slide.title, step_title)))
+            window.headline.setText(show.vote.headline or title)
+            self._arrange(text, has_band=is_aside or not text.is_beside)
+        if is_aside:  # The other run has its own sentence.
+            self._caption = ""
+        else:
+            self._say(text.caption)
+
+    def _say(self, caption: str) -> None:
+        if caption != (self._controller.caption if caption else self._caption):
+            self._caption = caption
+            self._controller.show_caption(caption)
+
+    def _arrange(self, text: SlideText, *, has_band: bool) -> None:
+        window, column = self._window, self._window.docks["lessons"]
+        self._lessons.audience.show_slide_text(text, self._zoom or 1.0)
+        window.below_stage.setVisible(has_band and not window.canvas.planner.bar_height)
+        if column.isHidden() == text.has_column:
+            column.setVisible(text.has_column)
+            self._size_panels()
+
+    def _leave_hall(self) -> None:
+        if self._zoom is None:
+            return
+        self._set_zoom(None)
+        self._lessons.audience.show_slide_text(None)
+        self._window.below_stage.show()
+        if self._plans.is_presenting:
+            self._window.docks["lessons"].setVisible(self._lessons.run is not None)
+
+    def _set_zoom(self, zoom: float | None) -> None:
+        if zoom == self._zoom:
+            return
+        window, scale = self._window, _TEXT_SCALE * zoom if zoom else 1.0
+        ratio = scale / self._text_scale
+        self._zoom, self._text_scale = zoom, scale
+        window.why.set_plain(plain=zoom is not None, shows_steps=zoom is None)
+        window.why.enlarge(ratio)
+        window.headline.setFont(changed_font(window.headline.font(), ratio))
+        window.stage.set_slide_zoom(zoom)
