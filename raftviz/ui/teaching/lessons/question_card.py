@@ -282,10 +282,10 @@ class PredictCard(QuestionCard):
         question, truth = self._question, answer.correct.value
         if truth is None:
             return "None of the answers is correct in this run."
-        if self._slide_text is not None and self.marked:  # The marks show the correct answer.
-            because = question.because if self._slide_text.explains else ""
-            return f"{self._why_wrong(answer)} {because}".strip()
-        correct = f"Correct answer: {answer_words(question, truth)}."
+        is_marked = self._slide_text is not None and bool(self.marked)
+        if is_marked and self._slide_text and not self._slide_text.explains:
+            return self._why_wrong(answer)
+        correct = "" if is_marked else f"Correct answer: {answer_words(question, truth)}."
         if answer.poll is not None and question.kind != "several":
             place = [*self._answers].index(truth) if truth in self._answers else None
             correct = f"{answer.poll.words(place)} {correct}"
@@ -293,7 +293,8 @@ class PredictCard(QuestionCard):
             correct = "Correct."
         elif question.about_bug:
             correct = "The answer with the check mark is correct."
-        return "\n\n".join(filter(None, (self._why_wrong(answer), f"{correct} {question.because}")))
+        explanation = f"{correct} {question.because}".strip()
+        return "\n\n".join(filter(None, (self._why_wrong(answer), explanation)))
 
     def _why_wrong(self, answer: Answer) -> str:
         """Return what speaks against the answer of the student, or of most students of a class."""
