@@ -33,7 +33,9 @@ _COLON = re.compile("[:：]")
 _COMMENT = re.compile(r"(?:^| )#.*")
 _COMMENT_IN_TEXT = re.compile(r"(?:^| )#(?!\d).*")
 _LIST = re.compile(r"\[(.*)\]\s*(?:#.*)?", re.DOTALL)
-_LIST_ITEM = re.compile(r"""\s*("(?:\\.|[^"\\])*"|'(?:''|[^'])*'|[^,]*)\s*(?:,|$)""")
+_QUOTED_ITEM = r"""(?:"(?:\\.|[^"\\])*"|'(?:''|[^'])*')"""
+_LIST_ITEM = re.compile(rf"\s*({_QUOTED_ITEM}|[^,]*)\s*(?:,|$)")
+_QUOTED_ITEM_OR_COMMENT = re.compile(rf"(?<![^\s\[,])({_QUOTED_ITEM})|(?<![^\s\]])#.*")
 _LIST_LINE = re.compile(r"^\s*-(?:\s|$)", re.MULTILINE)
 _MARKS = ("#", "`", "~", " ")
 """The first characters of headings and of blocks of code. All other lines are skipped to save time.
@@ -85,9 +87,10 @@ class FrontMatter:
             key, *rest = _COLON.split(line, maxsplit=1)
             key = keyword(key).strip(" \"'")
             is_setting = rest and key in keys and not (self._lines and _is_unfinished(value))
-            if is_in_brackets or (line[:1] in ("", " ", "\t", "-", "#") and not is_setting):
+            is_item = is_in_brackets and not (rest and key.isidentifier())
+            if is_item or (line[:1] in ("", " ", "\t", "-", "#") and not is_setting):
                 value.append(line)
-                is_in_brackets = is_in_brackets and "]" not in line
+                is_in_brackets = is_in_brackets and "]" not in _without_comments(line)
             elif rest:
                 if key not in keys:
                     hint = did_you_mean(key, keys)
@@ -96,7 +99,7 @@ class FrontMatter:
                     message = f"“{key}” is set twice; delete one of the lines"
                     raise ScriptError(message, number, 1)
                 value = [rest[0].strip()]
-                is_in_brackets = value[0].startswith("[") and "]" not in value[0]
+                is_in_brackets = value[0].startswith("[") and "]" not in _without_comments(line)
                 self._lines[key], self._values[key] = number, value
             else:
                 message = "expected a setting such as “title: A leader crashes”"
@@ -179,7 +182,8 @@ class FrontMatter:
         """Return the value of this key as a list. Raises ScriptError if the value is not a list."""
         lines = self._values.get(key, [])
         text = "\n".join(line for line in lines if not line.lstrip().startswith("#")).strip()
-        in_brackets = _LIST.fullmatch(text)
+        # Unlike YAML, this also accepts a list whose only closing bracket is in a comment.
+        in_brackets = _LIST.fullmatch(_without_comments(text)) or _LIST.fullmatch(text)
         if in_brackets:
             items = _LIST_ITEM.findall(in_brackets[1])
         elif not text or _LIST_LINE.match(text):
@@ -187,6 +191,11 @@ class FrontMatter:
         else:
             raise self.error(f"“{key}” must be a list of words, such as {example}", key)
         return tuple(filter(None, map(_plain, items)))
+
+
+def _without_comments(text: str) -> str:
+    """Remove the comments from a list in brackets, because they can contain brackets and commas."""
+    return _QUOTED_ITEM_OR_COMMENT.sub(r"\1", text)
 
 
 def _is_unfinished(value: list[str]) -> bool:

@@ -32,6 +32,11 @@ def test_texts_in_the_front_matter_can_have_quotes(written: str, title: str) -> 
     "written",
     [
         " [term, split vote]  # two",
+        " [term, split vote]  # or [log]",
+        " [term, split vote]# or [log]",
+        " [term, split vote  # two]",
+        " [term,  # first, because it's easy\n  split vote]  # it's hard",
+        " [  # not [log]\n  term,  # see [1]\nsplit vote\n]",
         " ['term', \"split vote\"]",
         " [\n  term,  # one\nsplit vote,\n]",
         "\n- term\n- split vote",
@@ -47,6 +52,16 @@ def test_a_list_can_have_brackets_or_one_line_for_each_item(written: str) -> Non
 @pytest.mark.parametrize("written", [" ['a, b', \"c - d #1\"]", "\n- a, b\n- 'c - d #1'"])
 def test_an_item_of_a_list_can_contain_commas_and_dashes(written: str) -> None:
     assert front_matter(f"goals:{written}").several("goals", "") == ("a, b", "c - d #1")
+
+
+def test_an_item_in_quotes_can_look_like_the_end_of_a_list() -> None:
+    head = front_matter("goals: ['a] # b', leader's log]  # or ['c']")
+    assert head.several("goals", "") == ("a] # b", "leader's log")
+
+
+def test_a_title_that_begins_with_a_bracket_ends_at_the_next_setting() -> None:
+    head = front_matter("title: [Week #1] Votes\norder: 3")
+    assert (head.title, head.order) == ("[Week #1] Votes", 3)
 
 
 @pytest.mark.parametrize(
