@@ -40,14 +40,14 @@ _NO_FUTURES = {DocumentKind.LOG: OF_LOGS, DocumentKind.RECORDING: OF_RECORDING}
     type=option_types.IntRange(),
     metavar="N",
     default=RUNS,
-    help=f"The number of futures, at most {MAX_RUNS:,}.",
+    help=f"The number of futures, at most {MAX_RUNS:,}. The default is {RUNS}.",
 )
 @click.option(
     "--for",
     "duration",
     metavar="DURATION",
     default="2s",
-    help="How long each future lasts, such as 500ms or 10s.",
+    help="How long each future lasts, such as 500ms or 10s. The default is 2s.",
 )
 @click.option(
     "--fresh-timers",

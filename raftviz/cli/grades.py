@@ -40,7 +40,7 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     type=click.Choice([form.value for form in TableForm]),
     default=TableForm.SPREADSHEET.value,
     show_default=True,
-    help="The program that reads the saved table. Moodle and Canvas get only the total of each student.",
+    help="The program that reads the saved table. Moodle and Canvas get the total of each student, without the items.",
 )
 @click.option(
     "--roster",

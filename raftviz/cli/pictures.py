@@ -187,7 +187,8 @@ def screenshot(
 @click.option(
     "--size",
     type=_Size(),
-    help="The size in pixels of an animation (default: 800x500), or of a picture before it is cropped (900x500).",
+    help="The size in pixels of an animation (default: 800x500), or of a picture before it is cropped (900x500). "
+    "With --stops, this is the size of a page (1280x720).",
 )
 @click.option(
     "--theme",

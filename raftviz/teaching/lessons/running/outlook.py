@@ -2,7 +2,7 @@
 
 raftviz cannot try everything that a student could do. So a dead end only means that the lesson's own way
 worked before an action of the student, and no longer works after it. Authors declare nothing for this.
-On the whiteboard, ``WayFinder`` also tries other moves.
+On the whiteboard, ``WayFinder`` also tries other moves. A task is called impossible only with a proof.
 
 An action plays until the task is done or the cluster is quiet. Playback pauses earlier if the
 solution must act before then.
