@@ -6,13 +6,20 @@ import pytest
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.corrections import correction_of
+from raftviz.teaching.homework.gradebook import Score
 from raftviz.teaching.homework.hand_in import submission_with
 from raftviz.teaching.homework.identical_work import identical_groups
 from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.homework.page_form import PageLesson, hand_in_data, page_items
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import SeenResult
-from raftviz.teaching.lessons.progress.evidence import Evidence, is_task_id
+from raftviz.teaching.lessons.progress.evidence import (
+    Attempt,
+    Evidence,
+    LessonMove,
+    TimedAction,
+    is_task_id,
+)
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from tests.teaching.homework.graded_class import HEAD, PLAN, assignment, submission, work
 from tests.teaching.homework.test_corrections import FOUR, KEY, QUESTION, THREE
@@ -83,10 +90,12 @@ def test_the_questions_of_a_lesson_with_tasks_give_all_its_points() -> None:
     assert in_window < with_page == 6
 
 
-@pytest.mark.slow
-def test_equal_actions_are_not_listed_as_identical_work() -> None:
-    page, made = assignment(as_page(PLAN)), submission(text=as_page(PLAN))
-    assert not [*identical_groups(page, dict.fromkeys("ab", (made, score(page, made))))]
+def test_equal_actions_are_listed_as_identical_work_only_without_a_page() -> None:
+    actions = TimedAction(1, 100, "crash S1"), TimedAction(2, 200, "restart S1")
+    evidence = Evidence((Attempt(("task",), (LessonMove("observe", actions=actions),)),))
+    works = dict.fromkeys("ab", (submission(evidence=evidence), Score(())))
+    assert [*identical_groups(assignment(PLAN), works)] == [["a", "b"]]
+    assert not [*identical_groups(assignment(as_page(PLAN)), works)]
 
 
 def test_the_prepared_moves_do_not_show_the_key() -> None:
