@@ -279,7 +279,7 @@
       this.steps = element("span.steps");
       this.section = button("button.section", () => {
         const card = this.cards[this.violations.findIndex(({ at }) => at[0] === this.told)];
-        if (card) Object.assign(card, { open: true }).scrollIntoView({ block: "center" });
+        if (card && slide.shows.violations) Object.assign(card, { open: true }).scrollIntoView({ block: "center" });
         else this.more.hidden = !this.more.hidden;
         go(this.told ? this.times[this.told] : time, this, this.told, true);
       });
@@ -310,6 +310,8 @@
         timeline: element("section.card.timeline", this.name && title("Timeline"), timeline.canvas),
         chapters: element("section.card.chapters", title("Story"), element("ul.links", ...this.links)),
       };
+      this.parts.timeline.hidden = !slide.shows.timeline;
+      this.steps.hidden = this.section.hidden = !slide.shows.reasons;
       timeline.onDrag((x) => go(((x - this.chart.left) / this.chart.wide) * slide.duration));
       logs.onDrag((_, change) => this.scrollBy(-change));
       logs.canvas.tabIndex = 0;
@@ -341,8 +343,8 @@
       if (!this.isWhiteboard) diagram.resize(...this.diagram.size, wide);
       logs.resize(...(this.isWhiteboard ? this.logs.whole : this.logs.size), logsWide);
       const misfit = (chart) => Math.abs(Math.log(chart.size[0] / chartWide));
-      this.chart = this.timelines.reduce((best, chart) => (misfit(chart) < misfit(best) ? chart : best));
-      timeline.resize(...this.chart.size, chartWide);
+      this.chart = this.timelines.reduce((best, chart) => (misfit(chart) < misfit(best) ? chart : best), this.timelines[0]);
+      if (this.chart) timeline.resize(...this.chart.size, chartWide);
       this.shown = {};
     }
 
@@ -370,7 +372,7 @@
       // On the whiteboard, each message has its sentence, and the last one tells the result of the move.
       if (this.isWhiteboard) this.told = count;
       else this.showDiagram();
-      const cursor = this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
+      const cursor = this.chart && this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
       // After a change of its size, a canvas is black until it is painted.
       const isBlank = !this.shown.logs;
       const [before, parts] = [this.logParts, this.motions.map(([motion]) => this.remainingOf(motion))];
@@ -383,7 +385,7 @@
       }
       if (!playing && !this.isMoving) this.settled = count;
       if (this.changes("busy", this.isMoving && !playing)) this.boards.diagram.canvas.setAttribute("aria-busy", this.shown.busy);
-      if ((isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
+      if (this.chart && (isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
       if (isDue(2) && this.changes("texts", count, this.scroll, this.told, !this.point, stage(), playing || time)) this.showTexts();
     }
 
@@ -606,7 +608,7 @@
       this.why.classList.toggle("broken", level === levels.VIOLATION);
       this.reached = Math.max(this.reached ?? 0, count);
       // A violation stays visible after the reader has gone back to its causes.
-      const newest = isAsking() ? -1 : this.violations.findLastIndex(({ at }) => at[0] <= this.reached);
+      const newest = isAsking() || !slide.shows.violations ? -1 : this.violations.findLastIndex(({ at }) => at[0] <= this.reached);
       if (this.changes("cards", newest)) this.cards.forEach((card, at) => Object.assign(card, { hidden: at > newest, open: at === newest }));
       this.allWell.hidden = this.cards.length > 0 || !!question() || !panes.some((pane) => pane.cards.length);
       this.why.classList.toggle("playing", playing);
@@ -625,7 +627,7 @@
         // Scroll only the list, not the page.
         const link = this.links[current];
         if (link) link.parentNode.scrollTop = link.offsetTop - link.parentNode.clientHeight / 2;
-        this.parts.chapters.hidden = !this.chapters.some(isOpen);
+        this.parts.chapters.hidden = !slide.shows.story || !this.chapters.some(isOpen);
         for (const part of [this.noteLine, ...this.bugCards]) part.hidden = !!question();
       }
       const lines = playing ? [] : [...(this.isWhiteboard ? [] : boards.diagram.descriptions), ...boards.logs.descriptions];
@@ -961,7 +963,9 @@
   $("previous-slide").onclick = () => turn(-1);
   $("next-slide").onclick = () => turn(1);
   // A browser can have saved this page while it played. So replace everything that the script has added.
-  $("about").open = $("legend").open = false;
+  $("about").open = $("legend").open = $("glossary").open = false;
+  $("glossary").hidden = !data.glossary.length;
+  $("glossary").lastElementChild.replaceChildren(...data.glossary.map(([word, meaning]) => element("p", element("b", `${word}: `), meaning)));
   $("tip").hidden = true;
   $("speed").replaceChildren(...[["Auto", 0], ...data.speeds].map((speed) => new Option(...speed)));
   $("slide").replaceChildren(...data.slides.map(({ title }, at) => new Option(`${at + 1}. ${title}`)));

@@ -1,9 +1,11 @@
 """Plays a page with a decision in real browsers."""
 
+import attrs
 from selenium.webdriver import Keys
 
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.questions import DecisionQuestion
+from raftviz.teaching.lessons.sharing.lesson_parts import PagePart
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from tests.browsers.test_pages import browser, started  # noqa: F401 - fixtures
 from tests.ui.teaching.share.pages import write_page
@@ -14,7 +16,8 @@ from tests.ui.teaching.share.pages import write_page
 def test_a_deciding_reader_sees_neither_the_past_nor_the_network(qapp, browser, tmp_path):
     lesson = read_file(find_lesson("a-leader-falls"))
     at = next(at for at, step in enumerate(lesson.steps) if [*step.all(DecisionQuestion)])
-    browser.open(write_page(tmp_path / "page.html", shared_step(lesson, at)))
+    shared = attrs.evolve(shared_step(lesson, at), parts=frozenset(PagePart))
+    browser.open(write_page(tmp_path / "page.html", shared))
     browser.press(Keys.END)
     browser.wait_until(lambda: browser.texts(".question"))
     asked = browser.time_ms, browser.text(".unseen li")

@@ -23,6 +23,7 @@ from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.addresses import STANDARD_NAMING, name
+from raftviz.teaching.lessons.sharing.lesson_parts import PagePart
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.stage.layout import stage_layout
@@ -348,7 +349,8 @@ def test_a_comparison_needs_no_horizontal_scrolling(browser, tmp_path, size):
 
 
 def test_a_step_hides_the_outcome_until_the_reader_has_answered(browser, tmp_path):
-    browser.open(write_page(tmp_path / "a.html", step_of("what-is-committed", 4)))
+    shared = attrs.evolve(step_of("what-is-committed", 4), parts=frozenset(PagePart))
+    browser.open(write_page(tmp_path / "a.html", shared))
     asked_ms = browser.time_ms
     browser.press(Keys.END, Keys.RIGHT, "+" * 12)
     assert browser.time_ms == asked_ms
@@ -357,6 +359,16 @@ def test_a_step_hides_the_outcome_until_the_reader_has_answered(browser, tmp_pat
     browser.wait_until(lambda: browser.text(".verdict"))
     assert "Correct answer: Yes" in browser.text(".verdict")
     assert "S5: leader, term 5" in browser.texts(".unseen li")
+
+
+def test_a_step_has_its_glossary_and_no_panels_that_it_does_not_use(browser, tmp_path):
+    shared = shared_step(sample_lessons.lesson(sample_lessons.CRASH), 0)
+    browser.open(write_page(tmp_path / "a.html", shared))
+    browser.press(Keys.END)
+    browser.click("#glossary summary")
+    assert "leader: " in browser.text("#glossary p")
+    parts = (".cluster", ".timeline", ".chapters", ".section")
+    assert [part for part in parts if browser.find(part).is_displayed()] == [".cluster"]
 
 
 def test_readers_mark_several_servers_and_then_answer(browser, tmp_path):

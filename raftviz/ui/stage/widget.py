@@ -25,7 +25,7 @@ from raftviz.ui.stage.logs.whiteboard.model import whiteboard_table
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import AT_REST, REST_MS, MotionClock
-from raftviz.ui.stage.model.state import StageState, stage_state
+from raftviz.ui.stage.model.state import StageState, stage_state, without_bug_badge
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 from raftviz.ui.stage.switch_glide import SwitchGlide
 
@@ -145,8 +145,8 @@ class Stage(QWidget):
             elif moment.secrecy.keeps_rows and not moment.network.is_whiteboard:
                 preview = attrs.evolve(moment.network, is_whiteboard=True)
             state = stage_state(moment, self._violations, self._state, preview)
-            if state.setting.bug_words and not self._has_bug_badge:
-                state = attrs.evolve(state, setting=attrs.evolve(state.setting, bug_words=()))
+            if not self._has_bug_badge:
+                state = without_bug_badge(state)
             self._state, self._state_of = state, of
         clock = AT_REST
         if not self._has_reduced_motion and not moment.secrecy.viewpoint:

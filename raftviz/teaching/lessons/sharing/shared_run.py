@@ -20,12 +20,13 @@ from raftviz.core.sim.units import US_PER_S, ms_text
 from raftviz.raft.server import Candidate
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.blocks import Block, Bugfix, PlayedAction, Prose, Task
-from raftviz.teaching.lessons.hidden_variants import hidden_variants
+from raftviz.teaching.lessons.hidden_variants import hidden_variants, is_bug_hunt
 from raftviz.teaching.lessons.pointing import without_answers
 from raftviz.teaching.lessons.questions import DecisionQuestion, Option, Question
 from raftviz.teaching.lessons.running.concerns import answer_concern, asked_messages
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.sharing.lesson_parts import PagePart, parts_of_step
 
 MAX_SHARED_EVENTS = 100_000
 """The maximum number of events that a page shows in each branch. A browser would need too long for more."""
@@ -116,6 +117,15 @@ class SharedRun:
     """The number of branches and faults that readers cannot choose, because of the limits of a page."""
     has_cluster: bool = True
     """See ``Lesson.has_cluster``."""
+    parts: frozenset[PagePart] = frozenset(PagePart)
+
+    @property
+    def texts(self) -> list[str]:
+        """The passages, with the words of each question in its place."""
+        return [
+            passage if isinstance(passage, str) else passage.question.question
+            for passage in self.passages
+        ]
 
     def concern_at(self, moment: Moment, stretch: Stretch) -> Concern | None:
         """If a page stops after these events for a question, an answer or its end, return what this is about."""
@@ -186,13 +196,15 @@ def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAIL
         run.go(number)
     session, step = run.session, lesson.steps[number]
     start, asked = session.cursor, dict[int, Cursor]()
+    # An answer can reveal a bug, but the page has the same pictures before and after the answer.
+    hidden, hides_bug = hidden_variants(lesson, run.steps), is_bug_hunt(lesson, run.steps)
     solving = run.solving(step)
     while True:
         if run.current.question is not None:
             asked.setdefault(run.current.block_index, session.cursor)
         if next(solving, True):
             break
-    session.history.hidden_variants = hidden_variants(lesson, run.steps)
+    session.history.hidden_variants, session.history.is_bug_hunt = hidden, hides_bug
     end = session.cursor
 
     def on_branch(position: Cursor) -> Cursor:
@@ -215,7 +227,8 @@ def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAIL
     title = f"{lesson.title}: {step.title}"
     shared = SharedRun(title, (stretch,), tuple(passages), lesson.pictures, shows_notes=False)
     secrecy = without_answers(run.secrecy, step.predictions)
-    return attrs.evolve(shared, secrecy=secrecy, has_cluster=lesson.has_cluster)
+    parts = parts_of_step(lesson, number, hides_bug=hides_bug)
+    return attrs.evolve(shared, secrecy=secrecy, has_cluster=lesson.has_cluster, parts=parts)
 
 
 def block_text(block: Block) -> str:

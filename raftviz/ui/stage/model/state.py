@@ -99,6 +99,13 @@ class StageState:
         return self.setting.network.is_whiteboard
 
 
+def without_bug_badge(state: StageState) -> StageState:
+    """Return a state that does not say that bugs are enabled."""
+    if not state.setting.bug_words:
+        return state
+    return attrs.evolve(state, setting=attrs.evolve(state.setting, bug_words=()))
+
+
 def stage_state(
     moment: Moment,
     violations: Sequence[Violation] = (),

@@ -51,7 +51,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "share", "Export web page…", "File", ("Ctrl+Shift+X",),
-        "Save the run, the comparison or the step of the lesson as one file that plays in every browser.",
+        "Save the run, the comparison, the lesson or its step as one file that plays in every browser.",
         _export("page"), _can_share, formerly=("Share",), short="Export…",
     ),
     WindowCommand(

@@ -16,6 +16,7 @@ from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.pages.page_builder import violation_page
 from raftviz.core.explain.point import point_at
 from raftviz.core.properties.properties import FIGURE_3, Violation
+from raftviz.core.reference.glossary import plain_meaning
 from raftviz.core.reference.variant_pages import story_of
 from raftviz.core.session.auto_speed import speed_changes
 from raftviz.core.session.bookmarks import Bookmark
@@ -36,6 +37,7 @@ from raftviz.files.session_writer import UnwritableError
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.parsing.markdown import without_markup
+from raftviz.teaching.lessons.sharing.lesson_parts import PagePart, glossary_of
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, ShareError
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
@@ -74,14 +76,8 @@ _AT_A_TIME = 250
 Each of them reads many events in a row, so that its code and its data stay in the processor's cache.
 """
 
-_IN_EACH_LEGEND = (
-    "cell:",
-    "mark:",
-    "band:follower",
-    "band:candidate",
-    "band:leader",
-    "act",
-)
+_OF_LOGS = ("cell:", "mark:")
+_OF_TIMELINE = ("band:follower", "band:candidate", "band:leader", "act")
 """The beginnings of the ids of symbols that the legend explains even if a run does not show them."""
 
 
@@ -111,9 +107,11 @@ class PageExport:
             embedded = yield from whole if first.is_whole else part
         except UnwritableError as error:
             raise ShareError(str(error)) from error
+        glossary = glossary_of(text for run in self._runs for text in run.texts)
         data = {
             "slides": slides,
             "legend": [*self._legend()],
+            "glossary": [(entry.word, plain_meaning(entry)) for entry in glossary],
             "texts": self._texts.rows,
             "speeds": [(speed_text(speed), float(speed)) for speed in SPEEDS],
             "levels": {level.name: level.value for level in Notability},
@@ -160,6 +158,7 @@ class PageExport:
             "auto": speeds,
             "panes": panes,
             "hasCluster": run.has_cluster,
+            "shows": {part.value: part in run.parts for part in PagePart},
             "forks": forks,
             "passages": [
                 _question(passage, first)
@@ -177,6 +176,7 @@ class PageExport:
         violations = stretch.violations
         size, text_scale = (STAGE, TEXT_SCALE) if len(run.stretches) == 1 else (COMPARED_STAGE, 1.0)
         stage = StageTracks(self._drawings, self._family, stretch, stage_layout(size), text_scale)
+        stage.has_bug_badge = PagePart.BUG_BADGE in run.parts
         sentences = SentenceTracks(self._texts, stretch)
         chapters: list[tuple[Any, ...]] = [
             (*_place(stretch, bookmark), bookmark.name, bookmark.note, "bookmark")
@@ -215,14 +215,18 @@ class PageExport:
         chapters += [
             (*card["at"], card["title"], card["reasons"][0], "violation") for card in cards
         ]
+        has_timeline = PagePart.TIMELINE in run.parts
+        charts = (yield from timelines(self._charts, stretch, marks, run)) if has_timeline else []
         return {
             **sentences.data,
             **stage.data,
             "rests": rests,
-            "timelines": (yield from timelines(self._charts, stretch, marks, run)),
+            "timelines": charts,
             "chapters": sorted(chapters, key=lambda chapter: chapter[:2]),
             "violations": cards,
-            "bugs": [*_bugs(stretch.moment(stretch.end.count))],
+            "bugs": [*_bugs(stretch.moment(stretch.end.count))]
+            if PagePart.BUGS in run.parts
+            else [],
         }
 
     def _check_size(self) -> None:
@@ -234,11 +238,12 @@ class PageExport:
     def _legend(self) -> Iterator[object]:
         """Yield the titles of groups, and the rows with their symbols."""
         box = Box(0, 0, ring_samples.WIDTH, ring_samples.HEIGHT)
-        group = None
+        has_timeline = any(PagePart.TIMELINE in run.parts for run in self._runs)
+        group, always = None, _OF_LOGS + (_OF_TIMELINE if has_timeline else ())
         for row in LEGEND:
             if not isinstance(row, LegendRow):
                 group = row
-            elif self._kinds.intersection(row.kinds) or row.kinds[0].startswith(_IN_EACH_LEGEND):
+            elif self._kinds.intersection(row.kinds) or row.kinds[0].startswith(always):
                 yield from [group] if group else []
                 group, sample = None, row.sample
                 if isinstance(sample, ClusterPicture):

@@ -1,6 +1,6 @@
 """The options for exporting a run as a page."""
 
-from collections.abc import Sequence
+from collections.abc import Generator, Sequence
 
 import attrs
 from PySide6.QtWidgets import QLineEdit
@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QLineEdit
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.sim.units import ms
 from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.sharing import shared_run
 from raftviz.teaching.lessons.sharing.run_choices import with_choices
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun, ShareError
@@ -31,6 +32,13 @@ _CONTENTS = {
             "steps and no notes for teachers."
         ),
     ),
+    "lesson": (
+        "The whole lesson",
+        (
+            "Readers go through all steps, answer their questions, and watch the solutions of their tasks. The "
+            "page has the lesson's glossary, and no notes for teachers."
+        ),
+    ),
     "whole": (
         "The whole run",
         (
@@ -43,6 +51,8 @@ _CONTENTS = {
         "The page contains only the events between these times. raftviz opens it as a recording.",
     ),
 }
+
+_OF_LESSON = ("step", "lesson")
 
 _AFTER_ANSWER_US = ms(50)
 """How long a run continues after the answer to its question, so that readers can see the effects."""
@@ -58,7 +68,7 @@ class PageForm(ExportForm):
         session, beside = context.session.session, context.session.comparing.beside
         self._sides: Sequence[HistoryCursor] = beside.cursors if beside else (session,)
         self._title = session.title or UNTITLED
-        kinds = [kind for kind in _CONTENTS if kind != "step" or self._lesson]
+        kinds = [kind for kind in _CONTENTS if kind not in _OF_LESSON or self._lesson]
         self.contents = ComboBox("Contents", [(_CONTENTS[kind][0], kind) for kind in kinds])
         self.title = QLineEdit(maxLength=200)
         self.start, self.end = time_boxes(session, "page")
@@ -83,8 +93,8 @@ class PageForm(ExportForm):
         for field, is_shown in (
             (self.start, kind == "part"),
             (self.end, kind == "part"),
-            (self.question, kind != "step"),
-            (self.faults, kind != "step" and self._can_add_faults),
+            (self.question, kind not in _OF_LESSON),
+            (self.faults, kind not in _OF_LESSON and self._can_add_faults),
         ):
             self.rows.setRowVisible(field, is_shown)
         step = f": {lesson.current.step.title}" if lesson and kind == "step" else ""
@@ -114,12 +124,35 @@ class PageForm(ExportForm):
 
     def save(self) -> None:
         """Ask for a file name, and save the page. If an option is wrong, say so instead."""
+        title = self.title.text().strip() or self.title.placeholderText()
+        if self.contents.currentData() == "lesson" and self._lesson:
+            self.confirmed.emit()
+            _save_lesson(self.context, title, self._lesson.lesson)
+            return
         try:
             shared = self._shared()
         except (ShareError, ScriptError) as error:
             self.fault.setText(as_sentence(str(error)))
             self.fault.show()
             return
-        title = self.title.text().strip() or self.title.placeholderText()
         self.confirmed.emit()
         save_page(self.context, title, [attrs.evolve(shared, title=title)])
+
+
+def _save_lesson(context: AppContext, title: str, lesson: Lesson) -> None:
+    """Solve all steps of a lesson. Then ask for a file name, and save them as one page."""
+    runs: list[SharedRun] = []
+    titled = attrs.evolve(lesson, title=title)
+
+    def solving() -> Generator[None, None, None]:
+        for number in range(len(lesson.steps)):
+            runs.append(shared_run.shared_step(titled, number, context.session.level))
+            yield
+
+    context.run_task(
+        "Reading the lesson …",
+        solving(),
+        done=lambda: save_page(context, title, runs),
+        failed=lambda error: context.session.show_status(as_sentence(str(error))),
+        failures=(ScriptError,),
+    )

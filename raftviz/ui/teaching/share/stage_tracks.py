@@ -11,7 +11,7 @@ from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import shown_log
 from raftviz.ui.stage.layout import StageLayout
-from raftviz.ui.stage.model.state import StageState, stage_state
+from raftviz.ui.stage.model.state import StageState, stage_state, without_bug_badge
 from raftviz.ui.teaching.share.diagram_tracks import DiagramTracks
 from raftviz.ui.teaching.share.drawings import Drawings, Track
 from raftviz.ui.teaching.share.log_tracks import LogTracks
@@ -42,6 +42,7 @@ class StageTracks:
             milestone.number + 1: milestone for milestone in milestones.between(*period)
         }
         self._told = {milestone.number + 1 for milestone in milestones.told_between(*period)}
+        self.has_bug_badge = True
         self._subjects = Track()
         self._violations: tuple[Violation, ...] = ()
         self._state: StageState | None = None
@@ -74,6 +75,8 @@ class StageTracks:
             if violated := violations.get(count, ()):
                 self._violations += tuple(violated)
             self._state = state = stage_state(moment, self._violations, self._state)
+            if not self.has_bug_badge:
+                state = without_bug_badge(state)
             if state.is_whiteboard and rests(moment):
                 point = point_at(moment, self._stretch.cursor.milestones)
                 self._told_subject = subject = point.subject

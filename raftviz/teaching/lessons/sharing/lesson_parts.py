@@ -1,0 +1,50 @@
+"""Which parts of a shared page a lesson uses, and which words of the glossary."""
+
+from collections.abc import Iterable
+from enum import StrEnum
+from urllib.parse import unquote
+
+from raftviz.core.reference.glossary import GLOSSARY, GlossaryEntry, entry_of, words_in
+from raftviz.teaching.lessons import model, step_needs
+from raftviz.teaching.lessons.parsing.markdown import markdown, text_of
+
+
+class PagePart(StrEnum):
+    """What a page can show besides the stage, its sentence and the texts."""
+
+    TIMELINE = "timeline"
+    STORY = "story"
+    REASONS = "reasons"
+    """The steps of each decision, and the button *Why?*."""
+    VIOLATIONS = "violations"
+    """The explanations of violated properties."""
+    BUGS = "bugs"
+    """The descriptions of enabled bugs."""
+    BUG_BADGE = "badge"
+
+
+def parts_of_step(lesson: model.Lesson, number: int, *, hides_bug: bool) -> frozenset[PagePart]:
+    """Return the parts that the window shows in the step with this index."""
+    step = lesson.steps[number]
+    panels = step_needs.panels_of(step)
+    is_shown = {
+        PagePart.TIMELINE: step_needs.mentions_timeline(step),
+        PagePart.STORY: "story" in panels,
+        PagePart.REASONS: step_needs.uses_rules(lesson, step) or "why" in panels,
+        PagePart.VIOLATIONS: "why" in panels,
+        PagePart.BUGS: "variants" in panels,
+        PagePart.BUG_BADGE: step_needs.has_mentioned_bugs(lesson, number) or not hides_bug,
+    }
+    return frozenset(part for part in PagePart if is_shown[part])
+
+
+def glossary_of(texts: Iterable[str]) -> list[GlossaryEntry]:
+    """Return the entries for the words that texts in Markdown use or link to, in the glossary's order."""
+    used: set[GlossaryEntry | None] = set()
+    for paragraph in (token for text in texts for token in markdown().parse(text)):
+        used.update(words_in(text_of(paragraph)))
+        for token in paragraph.children or ():
+            scheme, _, word = unquote(str(token.attrs.get("href", ""))).partition(":")
+            if scheme == "word":
+                used.add(entry_of(word))
+    return [entry for entry in GLOSSARY if entry in used]
