@@ -147,9 +147,7 @@ def pages_by_stop(
             answered = (at + 1 for at, answer in step.answers.items() if answer.is_revealed)
             told[run.number] = max((step.block_index, *answered))
         if stop.sentence:
-            first = own[0] if own else page
-            shown = first.sides if first.answer and slide.text else _unmarked(sides)
-            own[:1] = [attrs.evolve(first.with_prose(stop.sentence), sides=shown)]
+            own[:1] = [_with_sentence(own[0] if own else page, stop.sentence, slide, sides)]
         if slide.text:
             own = [*map(_with_fitting_picture, own)]
         if len(sides) == 1 and not (own or (slide.text and stop.is_main)):
@@ -158,6 +156,16 @@ def pages_by_stop(
         found.append((stop, own or [page]))
         yield
     return found
+
+
+def _with_sentence(
+    page: StopPage, sentence: str, slide: PreparedSlide, sides: PicturePage
+) -> StopPage:
+    """Replace the paragraphs of a page, or a lesson's explanation of its answer, by the teacher's sentence."""
+    if page.answer and slide.text:
+        topics = page.because_topics | page_topics.of_prose(sentence)
+        return attrs.evolve(page, because=sentence, because_topics=topics)
+    return attrs.evolve(page.with_prose(sentence), sides=_unmarked(sides))
 
 
 def _with_fitting_picture(page: StopPage) -> StopPage:

@@ -23,7 +23,7 @@ from raftviz.ui.stage.drawing import paint_stage
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom, RowShape, grid_for, values_width
 from raftviz.ui.stage.logs.model import LogsTable, logs_table
-from raftviz.ui.stage.logs.painter import paint_pieces
+from raftviz.ui.stage.logs.painter import paint_logs, paint_pieces
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.words import partition_words
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
@@ -37,8 +37,9 @@ from raftviz.ui.teaching.share.slide_text_column import TextColumn, TextPart
 PAGE_SIZE = (1280, 720)
 """The width and the height of a page, in pixels of 1/96 inch. All other sizes are for this page."""
 
-_MARGIN, _GAP, _TITLE = 44, 28, 62
+_MARGIN, _GAP, _TITLE, _CAPTION = 44, 28, 62, 84
 _RING_WIDTH, _ISLANDS_WIDTH = 580, 660
+_WHITEBOARD_SHARE = 0.66
 _LOGS_PX, _COLUMN, _LOGS_ZOOM = 14, 72, 2.6
 """The text size and the width of a column of the logs, and how much they can be enlarged."""
 
@@ -89,11 +90,17 @@ def _parts(page: StopPage) -> list[TextPart]:
 def _whiteboard_and_texts(
     painter: QPainter, area: QRectF, page: StopPage, texts: TextColumn
 ) -> None:
-    high = max(0.55 * area.height(), area.height() - texts.height(area.width(), 30) - _GAP)
+    """Paint a short text below the rows. A question or a long text would leave them too little height."""
+    frame = still_frame(page.sides[0].moment)
+    if page.question or texts.height(area.width(), 27) > _CAPTION:
+        room = LogsRoom(_WHITEBOARD_SHARE * area.width(), area.height(), is_slide=True)
+        rest = area.adjusted(room.width + _GAP, 0, 0, 0)
+    else:
+        room = LogsRoom(area.width(), area.height() - _CAPTION, is_slide=True)
+        rest = area.adjusted(0, room.height, 0, 0)
     with _enlarged(painter, area.topLeft(), 1):
-        frame = still_frame(page.sides[0].moment)
-        paint_stage(painter, frame, stage_layout((area.width(), high)), texts.theme)
-    texts.paint(painter, area.adjusted(0, high, 0, 0), 30)
+        paint_logs(painter, frame, room, Style.of(texts.theme, QFont()))
+    texts.paint(painter, rest, 30)
 
 
 def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: TextColumn) -> None:
