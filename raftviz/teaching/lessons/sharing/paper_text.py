@@ -7,6 +7,9 @@ a later question can depend on it. A sentence that only operates the window is o
 import re
 from collections.abc import Mapping
 
+from raftviz.teaching.lessons.pointing import PointQuestion
+from raftviz.teaching.lessons.questions import Question
+
 _LINK = re.compile(r"\[([^\]]*)\]\((?:view|server|word|rule|variant|lesson|https):[^)]*\)")
 _CODE = re.compile(r"(^(?:```|~~~).*?^(?:```|~~~) *$)", re.DOTALL | re.MULTILINE)
 _SENTENCE = re.compile(
@@ -46,6 +49,15 @@ _REWRITES = tuple(
         (r" with `(?:Space|(?:\w+\+)*[A-Z])`", ""),
     )
 )
+
+_VERBS_FOR_CLASS = {"Click": "Choose", "click": "choose", "Drag": "Move", "drag": "move"}
+
+
+def question_for_class(question: Question) -> str:
+    """Return an author's question for students who vote, and have no mouse."""
+    if not isinstance(question, PointQuestion):
+        return question.question
+    return re.sub(r"\w+", lambda word: _VERBS_FOR_CLASS.get(word[0], word[0]), question.question)
 
 
 def on_paper(markdown: str, commands: Mapping[str, str]) -> str:

@@ -5,7 +5,6 @@ questions and for steps without a task. A moment has no page for an event that c
 network. A stop with the teacher's own sentence always has a page.
 """
 
-import re
 from collections.abc import Generator, Iterator, Sequence
 from itertools import chain
 
@@ -28,7 +27,7 @@ from raftviz.teaching.lessons.pointing import (
 )
 from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
-from raftviz.teaching.lessons.sharing.paper_text import on_paper
+from raftviz.teaching.lessons.sharing.paper_text import on_paper, question_for_class
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_page
 from raftviz.teaching.lessons.slides import page_topics
 from raftviz.teaching.lessons.slides.page_topics import PageTopic
@@ -303,7 +302,7 @@ def _answer_page(
 
 
 def _asked(question: Question) -> str:
-    return re.sub(r"\bClick\b", "Choose", without_markup(question.question))
+    return without_markup(question_for_class(question))
 
 
 def _paragraphs(blocks: Sequence[Block]) -> tuple[str, ...]:

@@ -12,6 +12,7 @@ from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
+from raftviz.teaching.lessons.sharing.paper_text import question_for_class
 from raftviz.teaching.lessons.slides.class_vote import wrong_vote, wrong_vote_text
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import (
@@ -135,7 +136,8 @@ class PredictCard(QuestionCard):
         explains = self._slide_text is None or self._slide_text.explains
         if question.facts and explains and not is_answered:
             self.add(text_label(" ".join(question.facts)))
-        self.add(text_label(native_keys(question.question), bold=True))
+        text = question.question if self._slide_text is None else question_for_class(question)
+        self.add(text_label(native_keys(text), bold=True))
 
     def _add_verdict(self) -> None:
         is_muted = self._answer is None and self.departure is None and not self._tried

@@ -1,7 +1,10 @@
 """A teacher shows Figure 8, and edits its stops."""
 
+import re
+
 import pytest
 from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QAbstractButton, QLabel
 
 from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.ui.shell.stop_view import StopView
@@ -62,3 +65,16 @@ def test_the_dialog_writes_the_names_of_existing_stops(person: Person, tmp_path,
     person.window.findChild(StopsDialog).save.click()
     written = plans.show.slide.stops
     assert (written.rest, written.lines) == ("edition 4", ["an-entry start: Mine."])
+
+
+@pytest.mark.usefixtures("one_screen", "shipped")
+@pytest.mark.parametrize("step", ["one-server", "one-side-continues"])
+def test_a_slide_has_no_instructions_for_a_single_student(person: Person, tmp_path, step) -> None:
+    path = tmp_path / "a.plan.md"
+    path.write_text(f"---\ntitle: A\n---\n- 1 min: [B](lesson:why-agree#{step})", encoding="utf-8")
+    person.window.class_plans.open(str(path))
+    press(person, "present")
+    widgets = (*person.window.findChildren(QLabel), *person.window.findChildren(QAbstractButton))
+    texts = " ".join(widget.text() for widget in widgets if widget.isVisible())
+    assert "seat" in texts
+    assert not re.search(r"[Cc]lick|Hint|Show me", texts)
