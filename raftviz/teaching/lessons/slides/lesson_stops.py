@@ -48,7 +48,7 @@ def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, N
         yield
         run = _begun(lesson, steps)
     yield from _checking_names(slide, lesson, steps)
-    coming = named_stops(run.session.history, _lesson_stops(run, steps))
+    coming = named_stops(run, _lesson_stops(run, steps))
     prepared = PreparedSlide(run.session, read_choices(slide.stops), run, None, text, steps, coming)
     prepared.add(next(coming))
     return prepared
@@ -72,7 +72,7 @@ def _checking_names(slide: Slide, lesson: Lesson, steps: range) -> Iterator[None
     if not wanted:
         return
     run, names = _begun(lesson, steps), []
-    for group in named_stops(run.session.history, _lesson_stops(run, steps)):
+    for group in named_stops(run, _lesson_stops(run, steps)):
         names += [stop.name for stop in group]
         if wanted.issubset(names):
             return

@@ -15,6 +15,7 @@ from raftviz.core.sim.host import Host
 from raftviz.raft.addresses import name as server_name
 from raftviz.teaching.lessons.model import LessonStep
 from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.slides.prepared_slide import Stop
 from raftviz.teaching.lessons.slides.stop_choices import stop_name
 
@@ -41,7 +42,7 @@ _EVENTS = {
 _OTHER_EVENT = "event"
 
 
-def named_stops(history: History, groups: Iterable[list[Stop]]) -> Iterator[list[Stop]]:
+def named_stops(run: LessonRun, groups: Iterable[list[Stop]]) -> Iterator[list[Stop]]:
     """Name the stops of a lesson, and find the main stops. A repeated name ends with “(2)”, “(3)” and so on."""
     positions, uses = Counter[str](), Counter[str]()
     previous, before = None, None
@@ -52,8 +53,9 @@ def named_stops(history: History, groups: Iterable[list[Stop]]) -> Iterator[list
             step = progress.step.id
             positions[step] += 1
             if positions[step] == 1:
-                previous, whole_step = None, progress.step
-            name = stop_name(f"{step} {_subject(history, whole_step, previous, stop)}")
+                previous = None
+            whole_step = run.lesson.steps[stop.state.number]
+            name = stop_name(f"{step} {_subject(run.session.history, whole_step, previous, stop)}")
             uses[name] += 1
             now = step, progress.block_index, stop.state.is_asking, stop.state.revealed
             group[at] = attrs.evolve(
