@@ -22,6 +22,7 @@ from raftviz.resources import asset_path
 from raftviz.teaching.homework.submission import submission_bytes
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from tests.guides.code_blocks import blocks
 from tests.guides.tables import GUIDES
 from tests.teaching.homework import graded_class
 
@@ -39,8 +40,6 @@ PAGES = [
     GUIDES.parents[1] / "README.md",
     *(page for page in sorted(GUIDES.glob("*.md")) if page.stem not in NOT_RUN),
 ]
-
-BLOCK = re.compile(r"^(```|~~~~)(\w*)\n(.*?)^\1$", re.MULTILINE | re.DOTALL)
 
 OTHER_LANGUAGES = ("go", "java", "rust")
 """The languages of examples that ``python -m tests.guides.recorders`` runs."""
@@ -67,11 +66,6 @@ crashed(S1)
 crash S1
 ```
 """
-
-
-def blocks(page: Path) -> list[tuple[str, str]]:
-    """Return the language and the text of each block of code."""
-    return [(kind, text) for _, kind, text in BLOCK.findall(page.read_text(encoding="utf-8"))]
 
 
 class Terminal:

@@ -72,6 +72,8 @@ class _Renderer(RendererHTML):
         token = tokens[idx]
         token.hidden = False  # Show lists with and without empty lines alike.
         token.attrs = _ATTRIBUTES.get(token.type, {})
+        if token.type == "paragraph_open" and tokens[idx + 1].content.startswith("!["):
+            token.attrs = {}  # The spacing of lines would add a third of the picture's height.
         if token.type.startswith("heading"):
             token.tag = f"h{min(4, int(token.tag[1:]) + 1)}"
         return super().renderToken(tokens, idx, options, env)

@@ -13,8 +13,7 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.layouts import row_layout
-from raftviz.ui.base.widgets.markdown import rich_text
-from raftviz.ui.base.widgets.safe_html import PageBrowser
+from raftviz.ui.teaching.help.guide_page import GuidePage
 
 _READERS = {
     "Student": (
@@ -56,7 +55,7 @@ class GuidesDialog(Dialog):
             self._add_group(reader, guides)
         self.list.setSpacing(3)
         self.list.setFixedWidth(self.list.sizeHintForColumn(0) + 40)
-        self.page = PageBrowser("Guide")
+        self.page = GuidePage()
         row_layout(self, self.list, (self.page, 1))
         self.list.currentRowChanged.connect(lambda _: self._show(self.guide))
         self.page.anchorClicked.connect(self._follow)
@@ -87,7 +86,7 @@ class GuidesDialog(Dialog):
     def _show(self, guide: str) -> None:
         theme = self._theme()
         self._shown = guide, theme
-        self.page.setHtml(rich_text(self._texts[guide], theme, {}, is_link=self._is_link))
+        self.page.show_guide(self._texts[guide], theme, self._is_link)
 
     def _is_link(self, href: str) -> bool:
         """Return whether a link leads to a guide or a website. Links to other files become text."""

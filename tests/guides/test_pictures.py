@@ -1,0 +1,38 @@
+"""Tests that the guides begin with pictures, which are small and come from one command."""
+
+import pytest
+
+from raftviz.ui.base.theme.theme import DARK, LIGHT
+from raftviz.ui.teaching.help.guide_page import PICTURE_LINK, picture_file
+from raftviz.ui.teaching.help.guides_dialog import guides_by_reader
+from tests.guides.pictures import ANIMATIONS, PICTURES
+from tests.guides.scenes import SCENES
+from tests.guides.tables import GUIDES
+
+TASK_GUIDES = [
+    guide
+    for reader in ("Student", "Teacher")
+    for guide in guides_by_reader()[reader]
+    if not guide.endswith("-reference")
+]
+
+
+@pytest.mark.parametrize("guide", TASK_GUIDES)
+def test_a_picture_follows_the_task(guide: str) -> None:
+    _title, _task, picture, *_ = (GUIDES / f"{guide}.md").read_text("utf-8").split("\n\n")
+    assert PICTURE_LINK.search(picture)
+
+
+def test_the_guides_show_exactly_the_scenes() -> None:
+    text = "".join(guide.read_text("utf-8") for guide in GUIDES.glob("*.md"))
+    assert {name for _, name in PICTURE_LINK.findall(text)} == set(SCENES)
+
+
+def test_the_files_are_those_of_the_command() -> None:
+    made = {picture_file(name, theme) for name in SCENES for theme in (LIGHT, DARK)}
+    made |= {f"{name}.gif" for name in ANIMATIONS}
+    assert {file.name for file in PICTURES.iterdir()} == made
+
+
+def test_pictures_are_small() -> None:
+    assert [file.name for file in PICTURES.glob("*.png") if file.stat().st_size > 60_000] == []
