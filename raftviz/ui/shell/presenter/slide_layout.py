@@ -74,7 +74,8 @@ class SlideLayout(QObject):
             step_title = slide.run.current.step.title if slide.run and len(slide.steps) > 1 else ""
             title = "  ·  ".join(filter(None, (show.slide.title, step_title)))
             window.headline.setText(show.vote.headline or title)
-            self._arrange(text, has_band=is_aside or not text.is_beside)
+            has_band = (is_aside or not text.is_beside) and show.vote.endings is None
+            self._arrange(text, has_band=has_band)
         if is_aside:  # The other run has its own sentence.
             self._caption = ""
         else:

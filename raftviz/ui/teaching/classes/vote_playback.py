@@ -8,6 +8,7 @@ from time import perf_counter
 
 from PySide6.QtCore import QObject, Signal
 
+from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.slides.class_vote import WrongVote, wrong_vote
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide
 from raftviz.tools.consequences.consequence import find_consequence
@@ -28,8 +29,13 @@ def playable_vote(slide: PreparedSlide) -> WrongVote | None:
     question = run.current.question if run else None
     if run is None or question is None or run.current.question_departure or not slide.has_cluster:
         return None
-    if not (run.progress.poll.all or run.progress.poll.first):
+    if not (
+        isinstance(question, DecisionQuestion) or any(option.belief for option in question.options)
+    ):
         return None
+    asking = [stop for stop in slide.stops if stop.state and stop.state.place == run.state.place]
+    if any(stop is slide.current_stop for stop in asking[:-1]):
+        return None  # The next stop shows the question, too.
     correct = slide.correct_answer(question)
     vote = wrong_vote(question, run.lesson.settings.servers, run.progress.poll, correct)
     if vote is None or vote.belief in slide.session.history.hidden_variants:

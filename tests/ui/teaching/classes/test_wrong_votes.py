@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import attrs
 import pytest
 from PySide6.QtWidgets import QApplication
 
@@ -108,7 +109,7 @@ def test_page_down_leads_through_the_harm_to_the_answer(person: Person, tmp_path
     decide(person, right=35, wrong=80)
     skip_to_endings(person, show)
     assert person.session.violations
-    assert "80 of 115" in show.vote.headline
+    assert "80 of 115" in projected(person)
     to_next_stop(person)
     assert not person.session.violations
     assert "35 of 115" in projected(person)
@@ -131,6 +132,17 @@ def test_the_button_of_the_poll_follows_the_class_too(person: Person, tmp_path: 
     decide(person, right=1, wrong=2).done.click()
     assert show.vote.is_active
     assert person.window.presenter.console.poll is None
+
+
+def test_a_question_with_two_stops_is_followed_only_after_the_second(
+    person: Person, tmp_path: Path
+) -> None:
+    show = ask(person, tmp_path, DECISION)
+    stops = show.shown.stops
+    stops.insert(0, attrs.evolve(stops[0], name="earlier"))
+    decide(person, right=1, wrong=2)
+    press(person, "present-next")
+    assert not show.vote.is_active
 
 
 def test_a_right_vote_leads_directly_to_the_answer(person: Person, tmp_path: Path) -> None:
