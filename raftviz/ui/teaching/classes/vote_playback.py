@@ -52,7 +52,8 @@ class VotePlayback(QObject):
     def __init__(self, context: AppContext, parent: QObject) -> None:
         super().__init__(parent)
         self._controller, self._stage = context.session, context.get(Stage)
-        self._beliefs = context.get(LessonController).beliefs
+        self._lessons = context.get(LessonController)
+        self._beliefs = self._lessons.beliefs
         self._background = BackgroundSteps(self, perf_counter)
         self._vote: WrongVote | None = None
         self._begins_at_end = False
@@ -112,13 +113,14 @@ class VotePlayback(QObject):
         assert vote.decision is not None
         home, start = slide.session, slide.run.current.position
         found = yield from find_consequence(home.checker, start, vote.decision, int(vote.value))
-        self._tell(DecisionStory(home, start, vote.decision, found))
+        self._tell(DecisionStory(slide.run, vote.decision, found))
 
     def _take_belief(self) -> None:
         if self._vote is None or self.story is not None or self._beliefs.shown:
             return
+        assert self._lessons.run is not None
         if finding := self._beliefs.findings.get(self._vote.belief):
-            self._tell(BeliefStory(self._controller.own_session, finding))
+            self._tell(BeliefStory(self._lessons.run, finding))
         else:
             self.changed.emit()
 

@@ -3,11 +3,11 @@
 A story begins with a still picture, which has the number 0. Its moves have the numbers from 1 on.
 """
 
-from raftviz.core.session.session import Session
-from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
+from raftviz.core.sim.details import Details
 from raftviz.raft.sentences import Text, paragraph
 from raftviz.teaching.lessons.answers import belief_text
+from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.tools.consequences.consequence import Consequence
 from raftviz.tools.search.results import SearchFinding
 from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
@@ -17,17 +17,21 @@ from raftviz.ui.teaching.decisions.review import UNCOVERED
 from raftviz.ui.teaching.lessons.belief_session import BeliefSession
 
 
+def _details(run: LessonRun) -> Details:
+    """Return the details of the step, with those that its open question hides, such as commits."""
+    return run.current.step.details.applied_to(run.session.spoilers.details)
+
+
 class DecisionStory:
     """The cluster of the slide, after one server has decided as the class did."""
 
-    def __init__(
-        self, home: Session, start: Cursor, decision: OpenDecision, found: Consequence
-    ) -> None:
-        me = decision.server.id
+    def __init__(self, run: LessonRun, decision: OpenDecision, found: Consequence) -> None:
+        home, start = run.session, run.current.position
+        me, details = decision.server.id, _details(run)
         self._background = found.background
-        self.session = ContinuationSession(home, start, found.yours, "your answer", me)
+        self.session = ContinuationSession(home, start, found.yours, "your answer", me, details)
         self.moves = len(found.yours.scenes)
-        rafts = ContinuationSession(home, start, found.rafts, "Raft's answer", me)
+        rafts = ContinuationSession(home, start, found.rafts, "Raft's answer", me, details)
         self.endings = decision_endings(self.session, rafts, decision, found.kind)
 
     def go_before(self, move: int) -> None:
@@ -58,8 +62,8 @@ class BeliefStory:
 
     moves = 1
 
-    def __init__(self, home: Session, finding: SearchFinding) -> None:
-        self.session = BeliefSession.of_finding(finding, home)
+    def __init__(self, run: LessonRun, finding: SearchFinding) -> None:
+        self.session = BeliefSession.of_finding(finding, run.session, _details(run))
         self._start = self.session.cursor
         self.go_after(1)
         tables = harm_tables(self.session, self.session.without_bug)

@@ -16,6 +16,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor, EditError
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.types import Action
+from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Branch, Record
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.sentences import Text
@@ -45,11 +46,17 @@ class _Frame(NamedTuple):
 class ContinuationSession(Session):
     """Shows a continuation of the session ``home`` from ``start``. Users can move in it, but not change it.
 
-    The student has decided for the server ``me``.
+    The student has decided for the server ``me``. By default, the ``details`` are those that ``home`` shows.
     """
 
     def __init__(
-        self, home: Session, start: Cursor, continuation: Continuation, name: str, me: int
+        self,
+        home: Session,
+        start: Cursor,
+        continuation: Continuation,
+        name: str,
+        me: int,
+        details: Details | None = None,
     ) -> None:
         history = copy.copy(home.history)
         history.branches = [*history.branches]
@@ -64,7 +71,7 @@ class ContinuationSession(Session):
         known = home.spoilers.secrecy
         secrecy = Secrecy(
             hides_terms=known.hides_terms,
-            details=known.details,
+            details=known.details if details is None else details,
             withheld=known.withheld,
             own_server=me,
             decided_count=start.count,

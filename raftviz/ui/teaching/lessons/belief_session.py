@@ -4,6 +4,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.playback import nearest_speed
 from raftviz.core.session.session import Session
+from raftviz.core.sim.details import Details
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.units import US_PER_S
 from raftviz.tools.search.results import SearchFinding
@@ -37,15 +38,18 @@ class BeliefSession(Session):
     """The same actions with the correct rule, at the time of the harm."""
 
     @classmethod
-    def of_finding(cls, finding: SearchFinding, home: Session) -> "BeliefSession":
-        """Return the run of a search, with the details that the session ``home`` shows."""
+    def of_finding(
+        cls, finding: SearchFinding, home: Session, details: Details | None = None
+    ) -> "BeliefSession":
+        """Return the run of a search, by default with the details that the session ``home`` shows."""
         run = cls.of_scenario(parse_scenario(finding.session))
         assert isinstance(run, BeliefSession)
         assert run.compared is not None
         run.without_bug = run.compared
         run.compared, run.variant = None, finding.variant
         known = home.spoilers.secrecy
-        secrecy = Secrecy(hides_terms=known.hides_terms, details=known.details)
+        shown = known.details if details is None else details
+        secrecy = Secrecy(hides_terms=known.hides_terms, details=shown)
         run.spoilers.of_lesson = lambda: secrecy
         found = run.checker.violations_at(run.branch, len(run.branch))
         # Earlier violations are only steps towards the harm that the search looked for.

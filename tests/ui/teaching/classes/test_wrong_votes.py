@@ -109,6 +109,7 @@ def test_page_down_leads_through_the_harm_to_the_answer(person: Person, tmp_path
     decide(person, right=35, wrong=80)
     skip_to_endings(person, show)
     assert person.session.violations
+    assert "commits" in person.session.moment.secrecy.details
     assert "80 of 115" in projected(person)
     to_next_stop(person)
     assert not person.session.violations
