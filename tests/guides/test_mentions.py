@@ -43,6 +43,10 @@ def test_introductions_are_short(name: str) -> None:
     assert len((GUIDES / f"{name}.md").read_text("utf-8").split()) <= 600
 
 
+def test_all_guides_together_are_short() -> None:
+    assert sum(len(guide.read_text("utf-8").split()) for guide in ALL_GUIDES) <= 42_000
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "mention",

@@ -3,6 +3,7 @@
 The story stays short. Repetitions share one line, and so does the background traffic of a term. Terms without
 a leader share one chapter. Of a command that has its response, only the outcome stays, except for the last.
 A retry stays, too, if it has put the command into a log again.
+In a real cluster, all commands count as background traffic.
 """
 
 from bisect import bisect_left
