@@ -47,7 +47,7 @@ class HomeworkStage {
       for (const [name, share] of Object.entries(shares)) target.style[name] = `${100 * share}%`;
     }
     frame.style.minWidth = `${Math.ceil(width * Math.max(0.7, leastScale(targets)))}px`;
-    frame.style.maxWidth = `calc((100dvh - 210px) * ${width / height})`;
+    frame.style.maxWidth = `calc(var(--picture-height) * ${width / height})`;
     const previous = this.node.querySelector(".picture canvas");
     if (previous && !stillness.matches) {
       frame.firstChild.after(Object.assign(previous, { className: "fading", ariaHidden: true }));

@@ -92,7 +92,8 @@ class StepView {
       choices.append(element("label", "Your answer, a whole number from 0 to 1000000", field));
     }
     const isDecision = question.kind === "decide";
-    const how = question.kind === "several" ? "Mark all that apply" : "Mark your answer";
+    let how = question.kind === "several" ? "Mark all that apply" : "Mark your answer";
+    if (question.isDragged) how = "Instead of dragging, mark the entry to which next_index goes";
     const where = rest?.targets.length ? ", in the diagram or with the buttons" : "";
     const card = element(
       "div.question",
@@ -153,7 +154,7 @@ class StepView {
     const marks = offered.map(({ value, text }) => {
       const isChosen = containsChoice(question, answer, value);
       const isRight = question.right.some((right) => containsChoice(question, right, value));
-      const mark = element(isRight ? "button.right" : "button.wrong", text, isChosen ? " \u00b7 your answer" : " \u00b7 missed");
+      const mark = element(isRight ? "button.right" : "button.wrong", text, isChosen ? " \u00b7 your answer" : question.kind === "several" && " \u00b7 missed");
       return (isChosen || isRight) && Object.assign(mark, { disabled: true });
     });
     const { why, belief, consequence } = this.choiceIn(part) ?? {};

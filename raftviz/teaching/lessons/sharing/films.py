@@ -8,12 +8,14 @@ import attrs
 from raftviz.core.explain.point import StagePoint, point_at, resting_point
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.concern import NO_CONCERN, Concern
+from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.sentences import Text
-from raftviz.teaching.lessons.blocks import Block
+from raftviz.teaching.lessons.blocks import Block, ViewDirective
+from raftviz.teaching.lessons.highlights import highlighted_objects
 from raftviz.teaching.lessons.running.concerns import answer_concern
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.open_questions import continued_question, secrecy_of
@@ -31,6 +33,7 @@ class Still:
     moment: Moment
     point: StagePoint
     violations: tuple[Violation, ...]
+    highlighted: frozenset[Picked] = frozenset()
 
 
 @attrs.frozen
@@ -71,7 +74,10 @@ def step_parts(run: LessonRun) -> Iterator[StepPart]:
     blocks, first = step.step.blocks, 0
     solving = run.solving(step.step)
     while not step.is_done:
-        at, rest = step.block_index, shown_still(session)
+        at, rest = (
+            step.block_index,
+            _with_highlights(shown_still(session), run.blocks.view_directive),
+        )
         last = max(step.current_tasks, default=at)
         if not any(step.block_index > last for _ in chain(solving, [None])):
             break  # The step has no solution.
@@ -81,8 +87,13 @@ def step_parts(run: LessonRun) -> Iterator[StepPart]:
         first = last + 1
     for _ in solving:
         pass
-    end = _moment(session, step.position, run.secrecy)
-    yield StepPart(blocks[first:], _still(session, end, session.concern()))
+    end = _still(session, _moment(session, step.position, run.secrecy), session.concern())
+    yield StepPart(blocks[first:], _with_highlights(end, run.blocks.view_directive))
+
+
+def _with_highlights(still: Still, watch: ViewDirective | None) -> Still:
+    names = (*watch.highlight, *watch.select) if watch else ()
+    return attrs.evolve(still, highlighted=frozenset(highlighted_objects(names, still.moment)))
 
 
 def _answer_film(run: LessonRun, answer: Answer) -> Iterator[Still]:
@@ -104,7 +115,7 @@ def _action_film(run: LessonRun, start: Moment, at: int) -> Iterator[Still]:
     session, step = run.session, run.current
     end = step.position
     branch = step.done_tasks[at].branch if at in step.done_tasks else start.branch
-    if end.branch.shared_with(branch) < len(branch) > start.count and end.branch is not branch:
+    if end.branch is not branch and len(branch) > max(start.count, end.branch.shared_with(branch)):
         # A later block has gone back in time.
         end = Cursor(branch, len(branch), branch.time_at(len(branch)))
     first = min(start.count, start.branch.shared_with(end.branch))

@@ -4,8 +4,8 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 
-from raftviz.core.session.selection import Picked, PickedEntry, PickedServer
-from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.session.selection import PickedServer
+from raftviz.teaching.lessons.highlights import highlighted_objects, named_servers
 from raftviz.ui.base.session.controller import SessionController
 
 if TYPE_CHECKING:
@@ -80,19 +80,11 @@ class ViewDirector(QObject):
 
     def _highlight(self, watch: "ViewDirective") -> None:
         """Show the panels and servers of a directive. A server that can be an answer waits for the answer."""
-        hosts = self._controller.session.moment.state.hosts
-        leader = leader_of(hosts)
-        known = {f"S{number}": number for number in hosts}
-        if leader is not None:
-            known["leader"] = leader.id
-        unmarked = self._controller.session.spoilers.secrecy.unmarked_servers
-        named = [known[word] for word in watch.highlight if word in known]
-        selected = [known[word] for word in watch.select if word in known]
+        moment = self._controller.session.moment
+        unmarked = moment.secrecy.unmarked_servers
+        named, selected = (
+            named_servers(names, moment) for names in (watch.highlight, watch.select)
+        )
         self._withheld = None if unmarked.isdisjoint(named + selected) else (watch, unmarked)
         self._select(next((server for server in selected if server not in unmarked), None))
-        marked: list[Picked] = [PickedServer(server) for server in named if server not in unmarked]
-        for word, _, index in (name.partition(" ") for name in watch.highlight):
-            if index and word in known:
-                term = hosts[known[word]].server.log.term_at(int(index))
-                marked.append(PickedEntry(known[word], int(index), term or 0))
-        self.directed.emit(watch.panels, marked)
+        self.directed.emit(watch.panels, highlighted_objects(watch.highlight, moment))

@@ -7,10 +7,11 @@ from collections.abc import Generator, Iterator
 from pathlib import Path
 
 from raftviz.core.reference.glossary import GLOSSARY, plain_meaning
+from raftviz.core.reference.panel_titles import PANEL_TITLES
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.homework.assignment import Assignment
 from raftviz.teaching.homework.page_form import PageItem, PageLesson, hand_in_data, page_variants
-from raftviz.teaching.lessons.blocks import Prose, Task
+from raftviz.teaching.lessons.blocks import Prose, Task, ViewDirective
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.films import StepPart, step_parts
 from raftviz.teaching.lessons.sharing.shared_run import block_text
@@ -27,6 +28,8 @@ from raftviz.ui.teaching.share.homework_questions import (
 )
 from raftviz.ui.teaching.share.page_html import page_html, text_tree
 from raftviz.ui.teaching.share.still_pictures import StillPictures
+
+_SHOWN_PANELS = ("cluster", "logs")
 
 
 class HomeworkPageExport:
@@ -92,7 +95,7 @@ class HomeworkPageExport:
         tapped = tapped_answers(run.session, answer) if answer else {}
         rest = self._pictures.stage(part.rest, tapped)
         if answer and answer.decision:
-            rest["caption"] = DECISION_CAPTION
+            rest["caption"] = f"{DECISION_CAPTION} {answer.question.question}"
         return {"texts": texts, "rest": rest, "film": [*map(self._pictures.stage, part.film)]}
 
 
@@ -105,5 +108,8 @@ def _texts(part: StepPart) -> Iterator[str]:
             case Task():
                 sentence = without_keys(block.sentence) or block.sentence
                 yield f"> *The page plays this task for you:* {sentence}"
+            case ViewDirective():
+                for panel in (panel for panel in block.panels if panel not in _SHOWN_PANELS):
+                    yield f"*This page omits raftviz's panel “{PANEL_TITLES[panel][0]}”.*"
             case _:
                 yield block_text(block)

@@ -10,7 +10,7 @@ from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.teaching.lessons.answers import belief_text
 from raftviz.teaching.lessons.hidden_variants import hidden_variants
-from raftviz.teaching.lessons.pointing import targets_of
+from raftviz.teaching.lessons.pointing import dragged_follower, targets_of
 from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
@@ -78,6 +78,7 @@ class HomeworkQuestions:
             "choices": choices,
             "right": [] if correct is None else [correct],
             "isShuffled": question.is_shuffled and not has_targets,
+            "isDragged": bool(dragged_follower(question)),
             "isCode": question.about_bug == "code",
         }
 

@@ -17,12 +17,14 @@ from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom
 from raftviz.ui.stage.logs.model import LogsTable
 from raftviz.ui.stage.logs.pieces import CapsuleLook, Piece
-from raftviz.ui.stage.logs.scene import answer_marks
+from raftviz.ui.stage.logs.scene import answer_marks, user_marks
 from raftviz.ui.stage.logs.whiteboard.layout import server_box
 from raftviz.ui.stage.logs.whiteboard.model import WhiteboardTable
+from raftviz.ui.stage.logs.whiteboard.scene import highlight_halos
 from raftviz.ui.stage.logs.words import row_words
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.ring import shapes
+from raftviz.ui.stage.ring.picture import Marks
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from raftviz.ui.teaching.share.drawings import Drawings, Table
@@ -31,11 +33,11 @@ from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 FINGER_PX = 44
 """The least width and height of what a student taps."""
 
-_WIDTH, _HEIGHT = 720, 400
+_WIDTH, _HEIGHT = 720, 420
 """The size of the stage. It fills the width of an upright tablet."""
 
-_HEADINGS_PX, _ROW_PX = 120, 50
-_RING_HEIGHT, _WIDEST = 300, 2400
+_HEADINGS_PX, _ROW_PX = 120, 60
+_RING_HEIGHT, _WIDEST = 260, 2400
 _ENDING_WIDTH, _ENDING_ROW_PX = 360, 34
 _TEXT_PX = 13
 
@@ -65,6 +67,9 @@ class StillPictures:
         areas, grid = _layout(frame, table, entries)
         marks: dict[Picked, AnswerMark] = dict.fromkeys(entries, "candidate")
         pieces = [*_at_rest(pieces_of(table, grid), frame), *answer_marks(table, grid, marks)]
+        pieces += user_marks(table, grid, (0, 0), 0, 0, still.highlighted)
+        if isinstance(table, WhiteboardTable):
+            pieces[:0] = highlight_halos(table, grid, still.highlighted)
         spots = [self._spot(piece, areas.logs) for piece in pieces]
         boxes = {
             picked: box.moved(areas.logs.x, areas.logs.y)
@@ -72,7 +77,9 @@ class StillPictures:
             if (box := _box_in_logs(picked, table, grid, pieces))
         }
         if areas.ring.w:
-            ring = cluster_picture(frame, (areas.ring.w, areas.ring.h))
+            ring = cluster_picture(
+                frame, (areas.ring.w, areas.ring.h), marks=Marks(highlighted=still.highlighted)
+            )
             spots += map(self._shapes.spot, shapes.whole(ring))
             others = (picked for picked in answers if picked not in entries)
             boxes |= {picked: sign.box for picked in others if (sign := ring.sign(picked))}
@@ -113,7 +120,7 @@ def _layout(
 ) -> tuple[StageLayout, LogGrid]:
     """Return the first layout in which a finger fits on each of the entries.
 
-    While a question is asked, no entry is folded either, because students cannot scroll the logs.
+    While a question is asked, the logs take the whole width before they fold an entry.
     """
     is_asked = frame.state.moment.secrecy.shows_only_facts
     reach = max((entry.index for entry in entries), default=0)
@@ -129,9 +136,10 @@ def _layout(
 
 def _layouts(rows: int, *, has_ring: bool) -> Iterator[StageLayout]:
     """Yield the usual layout, and then layouts with more and more room for the logs."""
-    height = _HEADINGS_PX + _ROW_PX * rows
-    yield stage_layout((_WIDTH, max(_HEIGHT, height)), has_ring=has_ring)
-    ring = Box(0, 0, _WIDTH, _RING_HEIGHT) if has_ring else Box(0, 0, 0, 0)
+    ring, height = Box(0, 0, 0, 0), max(_HEIGHT, _HEADINGS_PX + _ROW_PX * rows)
+    if has_ring:
+        yield stage_layout((_WIDTH, height))
+        ring, height = Box(0, 0, _WIDTH, _RING_HEIGHT), _HEADINGS_PX + FINGER_PX * rows
     for width in range(_WIDTH, _WIDEST, FINGER_PX):
         yield StageLayout(ring, Box(0, ring.h, width, height))
 

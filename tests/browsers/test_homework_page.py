@@ -1,0 +1,165 @@
+"""Does the page of an assignment in real browsers, with a finger and the size of a tablet."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from raftviz.teaching.homework.assignment import Assignment
+from raftviz.teaching.homework.page_form import page_variants
+from raftviz.teaching.homework.scoring import score
+from raftviz.teaching.homework.submission import read_submission
+from raftviz.ui.teaching.share.still_pictures import FINGER_PX
+from tests.browsers.browser import BROWSERS
+from tests.browsers.homework_tablet import SIDEWAYS, UPRIGHT, Tablet
+from tests.ui.teaching.share.test_homework_page import OWN_LESSON, write_homework
+
+MARKUP = "<i>Łucja</i></script>"
+
+ITEMS = f"""{OWN_LESSON}- 4 points: [Election](lesson:a-leader-falls)
+- 10 points: [Rounds](test:practice?edition=5)
+- 1 point: **Majority**
+
+  ```{{predict}} How many servers are needed?
+  - [x] Three
+  - [ ] {MARKUP}
+  ```
+"""
+
+_SMALLEST_BUTTON = """
+const boxes = [...document.querySelectorAll('main button')].map(button => button.getBoundingClientRect());
+return Math.round(Math.min(...boxes.flatMap(box => [box.width, box.height]).filter(Boolean)))
+"""
+
+_FILL_STORAGE = """
+for (let size = 1 << 23; size; size >>= 1) try { localStorage.setItem(size, 'x'.repeat(size)) } catch {}
+"""
+
+
+@pytest.fixture(scope="module")
+def page(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return tmp_path_factory.mktemp("homework") / "week.html"
+
+
+@pytest.fixture(scope="module", autouse=True)
+def assignment(qapp, page: Path) -> Assignment:
+    return write_homework(page, ITEMS)
+
+
+@pytest.fixture(scope="module", params=BROWSERS)
+def started(request: pytest.FixtureRequest, tmp_path_factory) -> Iterator[Tablet]:
+    tablet = Tablet(request.param, tmp_path_factory.mktemp("downloads"))
+    yield tablet
+    tablet.close()
+
+
+@pytest.fixture
+def tablet(started: Tablet, page: Path) -> Tablet:
+    started.resize(UPRIGHT)
+    started.open_unused(page)
+    started.sign_in(MARKUP, "7")
+    return started
+
+
+def answer_majority(tablet: Tablet, value: int) -> None:
+    tablet.tap(".item", "Majority")
+    tablet.answer(value)
+    tablet.tap("#home")
+
+
+def points(tablet: Tablet, assignment: Assignment) -> float:
+    return score(assignment, read_submission(tablet.hand_in())).total
+
+
+def test_a_lesson_with_ten_rounds_is_under_2_mb(page):
+    assert page.stat().st_size < 2_000_000
+
+
+def test_taps_on_servers_messages_and_entries_give_points(tablet, assignment):
+    tablet.resize(SIDEWAYS)
+    tablet.tap(".item", "Own")
+    for asked in next(page_variants(assignment.items[0])).questions:
+        question, correct = asked.answer.question, asked.answer.value
+        assert tablet.run(_SMALLEST_BUTTON) >= FINGER_PX
+        tablet.answer(*(key for key in question.choices(5) if question.is_part_of(key, correct)))
+        tablet.go_on()
+    assert points(tablet, assignment) == 3
+
+
+def test_rounds_are_graded_as_the_page_has_judged_them(tablet, assignment):
+    tablet.tap(".item", "Rounds")
+    right = 0
+    for _ in range(5):
+        tablet.go_on(".question")
+        tablet.tap(".stage button")
+        tablet.go_on(".verdict")
+        right += len(tablet.texts(".verdict .good"))
+    tablet.tap("#home")
+    assert 0 < points(tablet, assignment) == right < 5
+
+
+def test_a_wrong_decision_plays_up_to_both_endings(tablet):
+    tablet.run("const wait = setTimeout; window.setTimeout = run => wait(run)")
+    tablet.tap(".item", "Election")
+    tablet.go_on()
+    tablet.tap(".stage button", "Yes")
+    tablet.tap("#go")
+    tablet.wait_until(lambda: len(tablet.texts(".endings canvas")) == 2)
+    assert "two leaders" in tablet.text(".endings .broken")
+
+
+def test_after_a_reload_the_first_answer_stays(tablet):
+    tablet.tap(".item", "Majority")
+    tablet.answer(1)
+    tablet.reload()
+    assert MARKUP in tablet.text(".wrong")
+    assert not tablet.texts(".question")
+
+
+def test_another_tab_cannot_replace_the_first_answer(tablet):
+    tablet.tap(".item", "Majority")
+    tablet.run("""const store = new AnswerStore();
+        store.answer(store.student('7'), data.items[3].variants[0].steps[0].parts[0].question.key, 1)""")
+    tablet.answer(0)
+    assert tablet.texts(".verdict .broken")
+
+
+def test_two_students_keep_their_own_answers(tablet, assignment):
+    answer_majority(tablet, 0)
+    tablet.tap(".leave")
+    tablet.sign_in("Bo", "8")
+    answer_majority(tablet, 1)
+    assert points(tablet, assignment) == 0
+    tablet.tap(".leave")
+    tablet.tap(".student", MARKUP)
+    assert points(tablet, assignment) == 1
+
+
+def test_the_id_of_another_student_is_refused(tablet):
+    tablet.tap(".leave")
+    tablet.sign_in("Bo", " 7")
+    assert MARKUP in tablet.text("main [role=alert]")
+
+
+def test_a_corrected_id_keeps_the_answers(tablet, assignment):
+    answer_majority(tablet, 0)
+    tablet.tap(".correct")
+    tablet.sign_in("李明", "77")
+    file = read_submission(tablet.hand_in())
+    assert (file.name, file.student_id, score(assignment, file).total) == ("李明", "77", 1)
+
+
+def test_the_glossary_finds_a_word(tablet):
+    tablet.tap("#open-glossary")
+    tablet.find("#search").send_keys("major")
+    assert tablet.texts("dt")[0] == "majority"
+
+
+def test_without_storage_the_page_warns_first_and_can_still_hand_in(tablet, assignment):
+    assert not tablet.texts("#warning")
+    tablet.run(f"localStorage.clear(); {_FILL_STORAGE}")
+    tablet.reload()
+    assert tablet.texts("#warning")
+    tablet.sign_in("Bo", "8")
+    answer_majority(tablet, 0)
+    assert points(tablet, assignment) == 1

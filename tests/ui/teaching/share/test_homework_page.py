@@ -1,0 +1,93 @@
+"""What the page of an assignment contains. ``tests/browsers/test_homework_page.py`` uses it with a finger."""
+
+from itertools import pairwise
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from raftviz.teaching.homework.assignment import Assignment, read_assignment
+from raftviz.teaching.homework.packing import packed
+from raftviz.teaching.lessons.slides.class_plan import read_plan
+from raftviz.ui.teaching.share.homework_page import HomeworkPageExport
+from raftviz.ui.teaching.share.still_pictures import FINGER_PX
+from tests.teaching.lessons import point_lessons
+from tests.ui.teaching.share.pages import block_of
+
+pytestmark = pytest.mark.usefixtures("qapp")
+
+OWN_LESSON = "- 3 points: [Own](lesson:own)\n"
+
+
+def write_homework(path: Path, items: str, lesson: str = point_lessons.LESSON) -> Assignment:
+    """Write the page of an assignment, whose items can link to ``lesson:own``."""
+    path.with_name("own.md").write_text(lesson, encoding="utf-8")
+    plan = read_plan(f"---\ntitle: Week 3\nid: 5f0c2a91d3b7\nform: page\n---\n\n{items}".encode())
+    assignment = read_assignment(packed(plan, path.parent, []).text.encode())
+    for _ in HomeworkPageExport(assignment, path).working():
+        pass
+    return assignment
+
+
+def parts_of(
+    folder: Path, items: str = OWN_LESSON, lesson: str = point_lessons.LESSON
+) -> list[Any]:
+    write_homework(folder / "page.html", items, lesson)
+    steps = block_of(folder / "page.html", "data")["items"][0]["variants"][0]["steps"]
+    return [part for step in steps for part in step["parts"]]
+
+
+@pytest.mark.slow
+def test_servers_messages_and_entries_can_be_tapped(tmp_path):
+    asking = [part for part in parts_of(tmp_path) if "question" in part]
+    assert [len(part["rest"]["targets"]) for part in asking] == [5, 3, 6]
+
+
+def test_servers_can_be_tapped_on_a_whiteboard(tmp_path):
+    parts = parts_of(tmp_path, "- 1 point: [Win](lesson:a-leader-falls#which-server-can-win)")
+    assert [target["value"] for target in parts[0]["rest"]["targets"]] == [1, 2, 4, 8, 16]
+
+
+@pytest.mark.slow
+def test_a_finger_fits_on_each_entry_of_a_long_log(tmp_path):
+    head = point_lessons.HEAD.replace("1,1,2,2", "1,1" + ",2" * 18)
+    lesson = head + point_lessons.ENTRIES.replace("S2 1-4, S4 1-2", "S2 1-20")
+    targets = parts_of(tmp_path, lesson=lesson)[0]["rest"]["targets"]
+    assert [right["x"] - left["x"] >= FINGER_PX for left, right in pairwise(targets)] == [True] * 19
+
+
+def test_the_key_is_no_plain_text(tmp_path):
+    parts = parts_of(tmp_path, lesson=point_lessons.HEAD + point_lessons.SERVERS)
+    assert "three votes" in str(parts)
+    assert "three votes" not in (tmp_path / "page.html").read_text(encoding="ascii")
+
+
+def test_a_highlighted_entry_has_a_frame(tmp_path):
+    plain = point_lessons.HEAD + point_lessons.SERVERS
+    framed = plain.replace("```{point}", "```{watch}\nhighlight: S2 3\n```\n\n```{point}")
+    without, with_frame = (parts_of(tmp_path, lesson=text)[0]["rest"] for text in (plain, framed))
+    assert len(with_frame["spots"]) == len(without["spots"]) + 1
+
+
+def test_a_missing_panel_is_named(tmp_path):
+    lesson = f"{point_lessons.HEAD}{point_lessons.SERVERS}\n```{{watch}}\npanels: timeline\n```\n"
+    assert "Timeline" in str(parts_of(tmp_path, lesson=lesson)[-1]["texts"])
+
+
+@pytest.mark.slow
+class TestDecision:
+    ITEM = "- 1 point: [Vote](lesson:a-leader-falls#at-most-one-leader)"
+
+    def test_only_the_wrong_answer_has_a_harm(self, tmp_path):
+        question = parts_of(tmp_path, self.ITEM)[0]["question"]
+        (wrong,) = (choice for choice in question["choices"] if "consequence" in choice)
+        assert wrong["value"] not in question["right"]
+        assert wrong["consequence"]["endings"][0]["isHarm"]
+
+    def test_the_other_servers_appear_only_after_the_answer(self, tmp_path):
+        part = parts_of(tmp_path, self.ITEM)[0]
+        assert "leader" not in part["rest"]["words"]
+        assert "leader" in part["film"][-1]["words"]
+
+    def test_notes_for_teachers_are_omitted(self, tmp_path):
+        assert "Let the students" not in str(parts_of(tmp_path, self.ITEM))
