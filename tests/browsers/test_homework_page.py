@@ -116,10 +116,15 @@ def test_after_a_reload_the_first_answer_stays(tablet):
     assert not tablet.texts(".question")
 
 
-def test_another_tab_cannot_replace_the_first_answer(tablet):
+def test_another_tab_cannot_replace_the_first_answer(tablet, page):
     tablet.tap(".item", "Majority")
-    tablet.run("""const store = new AnswerStore();
-        store.answer(store.student('7'), data.items[3].variants[0].steps[0].parts[0].question.key, 1)""")
+    first_tab = tablet.driver.current_window_handle
+    tablet.driver.switch_to.new_window("tab")
+    tablet.open(page, paused=False)
+    tablet.tap(".student")
+    answer_majority(tablet, 1)
+    tablet.driver.close()
+    tablet.driver.switch_to.window(first_tab)
     tablet.answer(0)
     assert tablet.texts(".verdict .broken")
 

@@ -118,20 +118,22 @@ def _target(picked: Picked, value: float, box: Box) -> dict[str, object]:
 def _layout(
     frame: StageFrame, table: LogsTable, entries: Sequence[PickedEntry]
 ) -> tuple[StageLayout, LogGrid]:
-    """Return the first layout in which a finger fits on each of the entries.
+    """Return the first layout in which a finger fits on each of the entries, or else the widest one.
 
     While a question is asked, the logs take the whole width before they fold an entry.
     """
     is_asked = frame.state.moment.secrecy.shows_only_facts
     reach = max((entry.index for entry in entries), default=0)
     needed = {*range(table.extent.compacted + 1, table.last_index + 1)} if is_asked else set()
+    tried = []
     for areas in _layouts(len(table.rows), has_ring=not frame.state.is_whiteboard):
         grid = grid_of(table, LogsRoom(areas.logs.w, areas.logs.h, _TEXT_PX), reach)
+        tried.append((areas, grid))
         columns = (grid.shape.column_of(entry.index) for entry in entries)
         fits = all(column and not column.is_fold and column.w >= FINGER_PX for column in columns)
         if fits and (needed <= {*grid.indexes} or areas.logs.w >= _WIDTH):
             break
-    return areas, grid
+    return tried[-1]
 
 
 def _layouts(rows: int, *, has_ring: bool) -> Iterator[StageLayout]:

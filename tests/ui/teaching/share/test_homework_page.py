@@ -11,6 +11,7 @@ from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.ui.teaching.share.homework_page import HomeworkPageExport
 from raftviz.ui.teaching.share.still_pictures import FINGER_PX
+from tests.course import shipped_course
 from tests.teaching.lessons import point_lessons
 from tests.ui.teaching.share.pages import block_of
 
@@ -23,7 +24,8 @@ def write_homework(path: Path, items: str, lesson: str = point_lessons.LESSON) -
     """Write the page of an assignment, whose items can link to ``lesson:own``."""
     path.with_name("own.md").write_text(lesson, encoding="utf-8")
     plan = read_plan(f"---\ntitle: Week 3\nid: 5f0c2a91d3b7\nform: page\n---\n\n{items}".encode())
-    assignment = read_assignment(packed(plan, path.parent, []).text.encode())
+    with shipped_course():
+        assignment = read_assignment(packed(plan, path.parent, []).text.encode())
     for _ in HomeworkPageExport(assignment, path).working():
         pass
     return assignment
@@ -43,6 +45,7 @@ def test_servers_messages_and_entries_can_be_tapped(tmp_path):
     assert [len(part["rest"]["targets"]) for part in asking] == [5, 3, 6]
 
 
+@pytest.mark.slow
 def test_servers_can_be_tapped_on_a_whiteboard(tmp_path):
     parts = parts_of(tmp_path, "- 1 point: [Win](lesson:a-leader-falls#which-server-can-win)")
     assert [target["value"] for target in parts[0]["rest"]["targets"]] == [1, 2, 4, 8, 16]
