@@ -107,11 +107,26 @@ def answers_at(moment: Moment) -> Generator[None, None, PositionAnswers]:
     position, around = position_at(moment)
     origin = yield from _origin_at(moment, position, around)
     fates = yield from _fates(position, around)
+    candidacies = _candidacies_at(moment, position.down)
+    return PositionAnswers(position, origin, candidacies, fates, around.skipped)
+
+
+def winners_after_restart(moment: Moment) -> list[int]:
+    """Return the servers that do not run, but can win an election as soon as they do."""
+    down = frozenset(host.id for host in moment.state.hosts.values() if not host.is_up)
+    return [
+        server
+        for server in sorted(down)
+        for candidacy in _candidacies_at(moment, down - {server})
+        if candidacy.server == server and candidacy.can_win
+    ]
+
+
+def _candidacies_at(moment: Moment, down: frozenset[int]) -> tuple[Candidacy, ...]:
     # For votes, only the last entry of each log counts, even if the position leaves this log out.
     logs = (host.server.log for host in moment.state.hosts.values())
     ends = {server: (log.last_term,) * log.last_index for server, log in enumerate(logs, 1)}
-    candidacies = _candidacies(attrs.evolve(position, logs=ends), moment.network.is_cut)
-    return PositionAnswers(position, origin, candidacies, fates, around.skipped)
+    return _candidacies(Position(ends, down=down), moment.network.is_cut)
 
 
 def fate_at(moment: Moment, index: int, term: int) -> EntryFate | None:

@@ -8,6 +8,7 @@ from raftviz.core.analysis.answers import (
     PositionAnswers,
     check_assumptions,
     fate_at,
+    winners_after_restart,
 )
 from raftviz.core.analysis.clusters import NoPositionError
 from raftviz.core.analysis.reigns import Possibility
@@ -28,6 +29,31 @@ def winners_text(answers: PositionAnswers) -> Text:
     """Return the short answer to “Who can win the next election?”."""
     winners = [candidacy.server for candidacy in answers.candidacies if candidacy.can_win]
     return say("{winners}.", winners=_NAMES.mentions(winners) if winners else "No server")
+
+
+def outlook_text(answers: PositionAnswers, moment: Moment) -> Text:
+    """Say who can win and what is safe, briefly enough for a slide."""
+    sentences = [say("Who can win the next election? {winners}", winners=winners_text(answers))]
+    if returning := winners_after_restart(moment):
+        sentences.append(say("After a restart: {servers}.", servers=_NAMES.mentions(returning)))
+    return paragraph(*sentences, *_safety_sentences(answers))
+
+
+def _safety_sentences(answers: PositionAnswers) -> Iterator[Text]:
+    safe = [fate for fate in answers.fates if fate.word == "safe"]
+    others = [fate for fate in answers.fates if fate.word != "safe"]
+    if not others:
+        yield "All entries are safe." if safe else "The logs are empty."
+        return
+    if safe:
+        last = max(safe, key=lambda fate: fate.index)
+        verb = "is" if last.index == 1 else "and the entries before it are"
+        template = "Entry {index}[ of <term> {term}] {verb} safe."
+        yield say(template, index=last.index, term=last.entry[-1], verb=verb)
+    if all(fate.lost.is_possible for fate in others):
+        yield "Each other entry can be lost." if safe else "Each entry can be lost."
+    else:
+        yield "For some entries, raftviz does not know whether they can be lost."
 
 
 def candidacy_text(candidacy: Candidacy, servers: int) -> Text:

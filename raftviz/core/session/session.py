@@ -251,11 +251,15 @@ class Session(HistoryCursor):
             return RECORDING
         if Whiteboard not in kinds:
             return ""
-        if self.spoilers.of_lesson is not None:
+        if self._lesson_chooses_picture:
             return "the lesson chooses between clock and whiteboard, so leave the lesson first"
         if self.is_on_whiteboard:
             return ""
         return whiteboard_obstacle(self.history.settings, self.moment.network)
+
+    @property
+    def _lesson_chooses_picture(self) -> bool:
+        return self.spoilers.of_lesson is not None
 
     @property
     def can_extend_branch(self) -> bool:

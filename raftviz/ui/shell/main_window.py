@@ -193,11 +193,13 @@ class MainWindow(WindowParts):
         self.compare.closed.connect(self.layouts.leave_comparison)
 
     def _show_stops(self) -> None:
+        from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
         from raftviz.ui.shell.presenter.slide_layout import SlideLayout
         from raftviz.ui.shell.stop_view import StopView
 
         SlideLayout(self, self.layouts.size_panels)
         StopView(self)
+        ProjectedBar(self)
 
     def _open_rules(self, file: str) -> None:
         """Open a Python file with the user's rules. If necessary, first ask whether its code can run."""

@@ -1,16 +1,20 @@
 """Shows the figure of a slide in place of the stage."""
 
-from PySide6.QtCore import QRectF
-from PySide6.QtGui import QColor, QPainter, QPaintEvent
+import attrs
+from PySide6.QtCore import QPointF, QRectF
+from PySide6.QtGui import QColor, QMouseEvent, QPainter, QPaintEvent
 
 from raftviz.teaching.lessons.slides.stop_pages import longest_log
+from raftviz.ui.base.qt.hover import show_clickable
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.shell.window_parts import WindowParts
+from raftviz.ui.stage.logs.whiteboard.model import figure_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.share.figure_painter import paint_figure_and_texts
-from raftviz.ui.teaching.share.slide_text_column import TextColumn
+from raftviz.ui.teaching.classes.what_if.menus import show_menu
+from raftviz.ui.teaching.share.figure_painter import paint_figure
 
 _MARGIN = 16
 
@@ -22,7 +26,12 @@ class StopView(Overlay):
         super().__init__(window.stage)
         self.setAccessibleName("Figure")
         self._window, self._controller = window, window.context.session
-        self._plans = plans = window.context.get(ClassPlans)
+        plans = window.context.get(ClassPlans)
+        assert plans.show is not None
+        self._show = plans.show
+        self.setMouseTracking(True)
+        self.server_boxes: dict[int, Box] = {}
+        """Where each server was last painted."""
         self._columns = 0
         self._labels: tuple[str, ...] = ()
         controller = self._controller
@@ -31,10 +40,11 @@ class StopView(Overlay):
             controller.time_advanced,
             controller.playback_changed,
             plans.slide_shown,
+            plans.show.detours.changed,
+            window.canvas.planner.toggled,
         )
         for signal in self._signals:
             signal.connect(self._follow)
-        assert plans.show is not None
         plans.show.ended.connect(self._remove)
 
     def _remove(self) -> None:
@@ -45,13 +55,16 @@ class StopView(Overlay):
 
     @guarded
     def _follow(self) -> None:
-        show, session = self._plans.show, self._controller.session
-        shown = show.shown if show and show.shown and show.shown.session is session else None
-        stop = shown.current_stop if shown and not session.playback.playing else None
+        session, detour = self._controller.session, self._show.detours.current
+        shown, origin = self._show.shown, detour.origin if detour else session
+        if shown is None or shown.session is not origin or shown.picture != "figure":
+            self.hide()
+            return
+        stop = None if detour or session.playback.playing else shown.current_stop
         self.setAccessibleDescription(stop.sentence if stop else "")
-        # After an action of the teacher, the class must see its effects in the whole cluster.
-        is_on_slide = shown and any(stop.cursor.branch is session.branch for stop in shown.stops)
-        if shown and is_on_slide and shown.picture == "figure":
+        # With the clock, the effects of an action depend on timers and messages, which a figure omits.
+        is_on_slide = any(stop.cursor.branch is session.branch for stop in shown.stops)
+        if (is_on_slide or session.is_on_whiteboard) and not self._window.canvas.planner.is_active:
             self._columns, self._labels = longest_log(shown), shown.labels
             self.cover()
             self.update()
@@ -60,10 +73,27 @@ class StopView(Overlay):
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
-        theme, session = self._window.theme, self._controller.session
+        theme, session, detours = self._window.theme, self._controller.session, self._show.detours
         state = still_frame(session.moment, session.violations).state
+        table = figure_table(state, self._labels)
+        table = attrs.evolve(table, has_commands=bool(detours.current) and not detours.reveals)
         area = QRectF(self.rect()).adjusted(_MARGIN, _MARGIN, -_MARGIN, -_MARGIN)
         with QPainter(self) as painter:
             painter.fillRect(self.rect(), QColor(theme.surface))
-            texts = TextColumn([], theme)
-            paint_figure_and_texts(painter, area, state, self._columns, self._labels, texts)
+            self.server_boxes = paint_figure(
+                painter, area, table, self._columns, theme, detours.answers
+            )
+
+    def _server_at(self, at: QPointF) -> int:
+        boxes = self.server_boxes if self._show.detours.is_possible else {}
+        return next((server for server, box in boxes.items() if box.contains(at.x(), at.y())), 0)
+
+    @guarded
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        show_clickable(self, bool(self._server_at(event.position())))
+
+    @guarded
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Offer what can happen to the clicked server."""
+        if server := self._server_at(event.position()):
+            show_menu(self._show.detours, server, self, event.globalPosition().toPoint())

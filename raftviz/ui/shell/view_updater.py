@@ -32,7 +32,7 @@ class ViewUpdater(QObject):
         controller.selection_changed.connect(self._show_selection)
         controller.explained_moment_changed.connect(self._show_reason)
         controller.picture_question_changed.connect(
-            lambda: window.stage.set_question(controller.picture_question)
+            lambda: window.stage.set_question(controller.stage_question)
         )
 
     def show_session(self) -> None:

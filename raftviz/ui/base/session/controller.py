@@ -13,6 +13,7 @@ from PySide6.QtGui import QUndoStack
 
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.point import StagePoint
+from raftviz.core.session.detour import Detour
 from raftviz.core.session.moves import last_move, rests
 from raftviz.core.session.selection import (
     Picked,
@@ -54,6 +55,8 @@ class SessionController(SessionSelector):
     """Emitted when the text below the diagram must explain another event."""
     branch_opened = Signal()
     """Emitted when the user's action at an earlier time has created a new branch."""
+    acting = Signal()
+    """Emitted before an action of the user. A slide then shows a detour, in which the action happens."""
     acted = Signal()
     """Emitted when an action of the user has had an effect."""
     acted_while_paused = Signal()
@@ -69,6 +72,7 @@ class SessionController(SessionSelector):
         self._timer.timeout.connect(self.tick)
         self._undo_stack = QUndoStack(self)
         self._undo_stack.indexChanged.connect(self.edited)
+        self._aside_stack = QUndoStack(self)
         self.comparing = SecondBranch(self, self.refresh)
         self.level = session.spoilers.level
         """The level of detail that the user has chosen. It applies to each session that the window shows."""
@@ -196,7 +200,10 @@ class SessionController(SessionSelector):
         self._covered = self._covered or (self.session, self.session.cursor, self.selected)
         self.select(None)
         self.session = session
+        self._aside_stack.clear()
+        session.on_edit = lambda edit: self._aside_stack.push(Undoable(edit))
         self.refresh()
+        self.picture_question_changed.emit()
         self.show_status("")
 
     def leave_aside(self) -> None:
@@ -209,6 +216,7 @@ class SessionController(SessionSelector):
         (self.session, _, selected), self._covered = self._covered, None
         self._explained.caption = ""
         self.refresh()
+        self.picture_question_changed.emit()
         self.show_status("")
         self.select(selected)
 
@@ -364,6 +372,7 @@ class SessionController(SessionSelector):
         If the action fails, has no effect or creates a branch, show a message in the status
         bar. If ``follows`` is True, the action is a request, and playback follows it to its response.
         """
+        self.acting.emit()
         branch = self.session.branch
         try:
             record = self.session.dispatch(act)
@@ -441,6 +450,8 @@ class SessionController(SessionSelector):
 
         If a comparison shows two sessions, this is the undo stack of the session with the focus.
         """
+        if isinstance(self.session, Detour):
+            return self._aside_stack
         return self.comparing.guest_stack or self._undo_stack
 
     def undo(self) -> None:

@@ -93,7 +93,7 @@ class PresenterMode(QObject):
         if show is not None:
             is_hasty = controller.clock() - self._moved_s < _REST_S
             is_shown = show.is_visible and not controller.session.playback.playing
-            if show.vote.story or not (is_asking and is_shown and is_hasty):
+            if show.detours.current or show.vote.story or not (is_asking and is_shown and is_hasty):
                 show.forward()
         elif is_asking:
             controller.pause()

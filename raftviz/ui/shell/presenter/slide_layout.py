@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+import attrs
 from PySide6.QtCore import QEvent, QObject
 
 from raftviz.teaching.lessons.slides.slide_text import SlideText, slide_text
@@ -33,6 +34,7 @@ class SlideLayout(QObject):
         assert plans.show is not None
         self._signals = (
             plans.show.vote.changed,
+            plans.show.detours.changed,
             controller.state_changed,
             controller.time_advanced,
             controller.playback_changed,
@@ -75,6 +77,10 @@ class SlideLayout(QObject):
             title = "  ·  ".join(filter(None, (show.slide.title, step_title)))
             window.headline.setText(show.vote.headline or title)
             has_band = (is_aside or not text.is_beside) and show.vote.endings is None
+            if show.detours.current and text.keeps_column and session.is_on_whiteboard:
+                # The figure keeps its size and its place while the teacher plays on it.
+                result = "" if session.playback.playing else str(self._controller.point.phrase)
+                text, has_band = attrs.evolve(text, sentence=result), False
             self._arrange(text, has_band=has_band)
         if is_aside:  # The other run has its own sentence.
             self._caption = ""

@@ -70,7 +70,10 @@ class Console(QWidget):
         self._asked: object = None
         self._poll_parts: list[QWidget] = []
         self.poll: PollForm | None = None
-        self.answer, self.cluster = text_label(bold=True), ConsoleStage(context, theme)
+        self.answer, self.cluster = (
+            text_label(bold=True),
+            ConsoleStage(context, show.detours, theme),
+        )
         self._because = text_label()
         self._answer_card = StepCard("Right answer (only here)")
         self._answer_card.add(self.answer, self._because)
@@ -113,6 +116,7 @@ class Console(QWidget):
             plans.changed,
             lessons.changed,
             show.ticked,
+            show.detours.changed,
             show.vote.changed,
             context.session.playback_changed,
         )
@@ -130,10 +134,9 @@ class Console(QWidget):
         self.time.setText(show.progress_text)
         self._clock.setText(QTime.currentTime().toString("hh:mm"))
         self.title.setText(show.slide.title)
-        forward_text = show.vote.forward_text if show.vote.is_active else show.forward_text
         self.keys.setText(
             native_keys("Page Down")
-            + f": {forward_text}. To try something else, click in the cluster."
+            + f": {show.forward_text}. To try something else, click a server."
         )
         note = note_of(self._plans, self._lessons) or "*This slide has no note.*"
         if (html := rich_text(note, self._theme, {})) != self.note.text():

@@ -13,6 +13,8 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.stage.ring.touch.controller import TouchController
 from raftviz.ui.stage.ring.touch.offers import OFFERS
 from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
+from raftviz.ui.teaching.classes.what_if.detours import Detours
 
 _BUTTONS = {"play": "Play", "request": "Request", "crash-leader": "Crash leader", "heal": "Heal"}
 """The commands that have a button below the stage, with short texts."""
@@ -24,7 +26,7 @@ ACTIONS = (*_BUTTONS, *dict.fromkeys(offer.command for offer in OFFERS), "delay"
 class ConsoleStage(QWidget):
     """Shows the same cluster as the projector. The teacher selects objects and acts on them here."""
 
-    def __init__(self, context: AppContext, theme: Theme) -> None:
+    def __init__(self, context: AppContext, detours: Detours, theme: Theme) -> None:
         super().__init__()
         self._context, controller = context, context.session
         self.stage = stage = Stage()
@@ -42,9 +44,13 @@ class ConsoleStage(QWidget):
             button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self.menu = QMenu(self)
         row = FlowRow(*self.buttons.values(), spacing=4)
-        column_layout(self, (stage, 1), row, margins=0, spacing=4)
+        self.bar = WhatIfBar(context, detours, stage)
+        column_layout(self, (stage, 1), self.bar, row, margins=0, spacing=4)
         TouchController(context, stage.canvas)
         stage.logs.picked.connect(controller.select)
+        stage.logs.offers_moves = True
+        stage.logs.moves.move_wanted.connect(controller.dispatch)
+        stage.logs.moves.skip_wanted.connect(controller.finish_move)
         for part in (stage.canvas, stage.logs):
             part.context_wanted.connect(self._show_menu)
         controller.time_advanced.connect(self._show_time)
@@ -73,7 +79,7 @@ class ConsoleStage(QWidget):
 
     @guarded
     def _show_question(self) -> None:
-        self.stage.set_question(self._context.session.picture_question)
+        self.stage.set_question(self._context.session.stage_question)
 
     @guarded
     def _show_time(self) -> None:

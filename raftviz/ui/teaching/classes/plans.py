@@ -117,7 +117,12 @@ class ClassPlans(QObject):
 
         self.plan = plan
         if self.show is None:
-            self.show = SlideShow(self._context, lambda: self.path and self.path.parent, self)
+            self.show = SlideShow(
+                self._context,
+                lambda: self.path and self.path.parent,
+                lambda: self.is_presenting,
+                self,
+            )
             self.show.changed.connect(self.changed)
             self.show.slide_shown.connect(self.slide_shown)
             self.opened.emit()

@@ -33,6 +33,7 @@ from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.number_input import SpinBox
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.classes.what_if.kept_slide import picture_settings, what_if_title
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.question_chooser import QuestionChooser
 
@@ -281,6 +282,12 @@ def add_moment(context: AppContext, plans: ClassPlans) -> None:
     controller, lessons = context.session, context.get(LessonController)
     controller.pause()
     session, run = context.get(DocumentController).session, lessons.run
+    show = plans.show if plans.show and plans.show.is_visible else None
+    if show and controller.session is not session:
+        show.detours.begin()  # The consequence of a vote, too.
+    if detour := show.detours.current if show else None:
+        controller.finish_move()
+        session, run = detour, None
     docks = context.docks.items()
     visible = [
         id_ for id_, dock in docks if id_ != "lessons" and not dock.visibleRegion().isEmpty()
@@ -289,6 +296,8 @@ def add_moment(context: AppContext, plans: ClassPlans) -> None:
     visible = [panel for panel in visible if panel not in ("story", "inspector")]
     settings = {"panels": ", ".join(visible), "select": moments.picked_text(controller.selected)}
     settings["show"] = ", ".join(sorted(session.spoilers.secrecy.details - USUAL_DETAILS))
+    if show and show.shown:
+        settings.update(picture_settings(show.shown, session))
     others, runs = {}, list[Directive]()
     can_link = lessons.source is not None and lessons.series is None
     if run is not None and can_link and not lessons.hides_solutions:
@@ -298,6 +307,8 @@ def add_moment(context: AppContext, plans: ClassPlans) -> None:
     title = (
         f"{session.title or 'The cluster'}{session.history.times.when('at', session.time_us, 0)}"
     )
+    if show and detour:
+        title = what_if_title(detour) or show.slide.title
     position = moments.position_settings(session)
 
     def writing() -> Generator[None, None, None]:

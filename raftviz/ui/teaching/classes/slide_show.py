@@ -15,6 +15,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.classes.slide_cache import Content, SlideCache
 from raftviz.ui.teaching.classes.vote_playback import VotePlayback, playable_vote
+from raftviz.ui.teaching.classes.what_if.detours import Detours
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 _LAST = -1
@@ -32,7 +33,11 @@ class SlideShow(QObject):
     slide_shown = Signal()
 
     def __init__(
-        self, context: AppContext, folder: Callable[[], Path | None], parent: QObject
+        self,
+        context: AppContext,
+        folder: Callable[[], Path | None],
+        is_presenting: Callable[[], bool],
+        parent: QObject,
     ) -> None:
         """Create the object. ``folder`` returns the folder that contains the plan's file."""
         super().__init__(parent)
@@ -54,6 +59,8 @@ class SlideShow(QObject):
         self._seconds = QTimer(self, interval=1000)
         self._seconds.timeout.connect(self.ticked)
         self._seconds.start()
+        self.detours = Detours(context, lambda: is_presenting() and self.is_visible, self)
+        self.detours.left.connect(self._compare_again)
         self.vote = VotePlayback(context, self)
         self._lessons.steps.plays_vote = self._begin_vote
         session = self._session
@@ -64,6 +71,7 @@ class SlideShow(QObject):
             ),
             session.playback_changed.connect(self._follow),
             session.edited.connect(self._forget_edited),
+            self._lessons.steps.answering.connect(self.detours.leave),
             self._lessons.steps.answered_on_slide.connect(self.forward),
         ]
 
@@ -83,6 +91,8 @@ class SlideShow(QObject):
 
     def end(self) -> None:
         """Stop showing slides."""
+        self.detours.leave()
+        self._opened = None
         self.vote.close()
         self._lessons.steps.plays_vote = lambda: False
         self._stop_playing()
@@ -156,6 +166,7 @@ class SlideShow(QObject):
 
     def open(self, number: int, index: int = 0, then: Callable[[], object] = lambda: None) -> None:
         """Show a slide at the stop with this index. If the slide cannot be shown, say why."""
+        self.detours.leave()
         self.vote.close()
         self._stop_playing()
         slide, filing = self.slides[number], self._filing
@@ -200,6 +211,13 @@ class SlideShow(QObject):
         self._session.comparing.show_saved()
         self._session.select(prepared.selected)
 
+    def _compare_again(self) -> None:
+        """A detour has ended the comparison of the slide."""
+        shown = self.shown
+        if shown is not None and shown.moment is not None and shown.moment.comparison[0]:
+            shown.session.compared, shown.session.is_right = shown.moment.comparison
+            self._session.comparing.show_saved()
+
     def _refresh(self, prepared: PreparedSlide) -> None:
         self._session.suggest_speed(prepared.speed)
         if prepared.run is not None:
@@ -217,6 +235,12 @@ class SlideShow(QObject):
     @property
     def forward_text(self) -> str:
         """What ``forward`` does now, such as “show the next slide”."""
+        if self.detours.current:
+            return "return to the slide"
+        return self.vote.forward_text if self.vote.is_active else self._next_stop_text
+
+    @property
+    def _next_stop_text(self) -> str:
         shown = self.shown
         if self._target is not None:
             return "skip the playback"
@@ -238,6 +262,8 @@ class SlideShow(QObject):
 
     def forward(self) -> None:
         """Play to the next stop. After the last stop, show the next slide."""
+        if self.detours.leave():
+            return
         if self._target is not None and self.shown is not None:
             self._arrive(self.shown, self._target)
         elif not (self.vote.forward() if self.vote.is_active else self._begin_vote()):
@@ -250,6 +276,8 @@ class SlideShow(QObject):
 
     def back(self) -> None:
         """Go to the previous stop. At the first stop, show the end of the previous slide."""
+        if self.detours.leave():
+            return
         self._stop_playing()
         if self.vote.is_active:
             self.vote.back()

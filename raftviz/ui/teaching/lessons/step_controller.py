@@ -28,6 +28,8 @@ Loss = Literal["solution", "skip", "back", "vote"]
 class StepController(QObject):
     """Passes each command to the ``LessonRun``, and then plays or pauses the simulation."""
 
+    answering = Signal()
+    """Emitted before an answer is taken, so that a detour from a slide can end."""
     answered_on_slide = Signal()
     """Emitted when the user answers the question of a slide that is not a lesson."""
     difference_wanted = Signal(int)
@@ -71,6 +73,7 @@ class StepController(QObject):
 
     def answer(self, value: float, poll: "Poll | None" = None) -> None:
         """Answer the question. Then play the simulation up to the event that decides the answer."""
+        self.answering.emit()
         if poll is not None and self.plays_vote():
             return
         if self._active.text is None:

@@ -2,15 +2,21 @@
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import QRectF
+from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QFont, QPainter
 
+from raftviz.core.analysis.answers import PositionAnswers
 from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.logs.forms import grid_of, pieces_of
 from raftviz.ui.stage.logs.layout import LogsRoom
 from raftviz.ui.stage.logs.painter import paint_pieces
-from raftviz.ui.stage.logs.whiteboard.model import figure_table
+from raftviz.ui.stage.logs.pieces import Piece
+from raftviz.ui.stage.logs.whiteboard.answer_marks import fate_pieces
+from raftviz.ui.stage.logs.whiteboard.layout import server_box
+from raftviz.ui.stage.logs.whiteboard.model import WhiteboardTable, figure_table
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.teaching.share.slide_text_column import TextColumn
 
@@ -27,15 +33,36 @@ def paint_figure_and_texts(
     table, unit = figure_table(state, labels), area.height() / 600
     grid = grid_of(table, LogsRoom(0.66 * area.width(), area.height()), columns)
     if not texts.parts:
-        grid = grid_of(table, LogsRoom(area.width(), area.height(), is_slide=True), columns)
-        rest = area = area.translated((area.width() - grid.shape.right) // 2, 0)
-    elif area.width() < 1.4 * area.height() or len(grid.indexes) < columns:
+        paint_figure(painter, area, table, columns, texts.theme)
+        return
+    if area.width() < 1.4 * area.height() or len(grid.indexes) < columns:
         grid = grid_of(table, LogsRoom(area.width(), 0.76 * area.height()), columns)
         rest = area.adjusted(0, grid.room.height, 0, 0)
     else:
         rest = area.adjusted(grid.shape.right + 32 * unit, 0, 0, 0)
-    painter.save()
-    painter.translate(area.topLeft())
-    paint_pieces(painter, pieces_of(table, grid), Style.of(texts.theme, QFont()), NoCache())
-    painter.restore()
+    _paint_at(painter, area.topLeft(), pieces_of(table, grid), texts.theme)
     texts.paint(painter, rest, round(38 * unit))
+
+
+def paint_figure(
+    painter: QPainter,
+    area: QRectF,
+    table: WhiteboardTable,
+    columns: int,
+    theme: Theme,
+    answers: PositionAnswers | None = None,
+) -> dict[int, Box]:
+    """Paint a figure in the middle of an area, with the fates of ``answers``. Return the places of its servers."""
+    grid = grid_of(table, LogsRoom(area.width(), area.height(), is_slide=True), columns)
+    x, y = area.x() + (area.width() - grid.shape.right) // 2, area.y()
+    fates = fate_pieces(answers, grid, (0, 0)) if answers else ()
+    _paint_at(painter, QPointF(x, y), [*pieces_of(table, grid), *fates], theme)
+    boxes = {table.rows[at].server: server_box(grid, at) for at in grid.places.visible}
+    return {server: box._replace(x=box.x + x, y=box.y + y) for server, box in boxes.items()}
+
+
+def _paint_at(painter: QPainter, corner: QPointF, pieces: list[Piece], theme: Theme) -> None:
+    painter.save()
+    painter.translate(corner)
+    paint_pieces(painter, pieces, Style.of(theme, QFont()), NoCache())
+    painter.restore()

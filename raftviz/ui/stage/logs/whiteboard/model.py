@@ -86,6 +86,8 @@ class WhiteboardTable(LogsTable):
     is_figure: bool = False
     has_dashes: bool = True
     """Whether the entries after a server's commit index are dashed."""
+    has_commands: bool = False
+    """Whether the entries of a figure also show their commands, because a sentence names them."""
     labels: tuple[str, ...] = ()
     own_server: int = 0
     """The server with the label “you”, or 0."""
@@ -144,7 +146,7 @@ def whiteboard_table(state: StageState, subject: SentenceSubject = NO_SUBJECT) -
 def figure_table(
     state: StageState, labels: Sequence[str], *, has_dashes: bool = False
 ) -> WhiteboardTable:
-    """Return the rows of the whiteboard as a figure, without messages, clients and the network."""
+    """Return the rows of the whiteboard as a figure, without messages and clients."""
     table = whiteboard_table(state)
     rows = (
         attrs.evolve(row, body=attrs.evolve(row.body, expected=(), pointers=()), arrivals=())
@@ -158,6 +160,7 @@ def figure_table(
         stripes=table.stripes,
         facts=tuple(RowFacts(facts.server) for facts in table.facts),
         harm=attrs.evolve(table.harm, receipts=()),
+        faults=table.faults if state.moment.network.is_whiteboard else "",
         is_figure=True,
         has_dashes=has_dashes,
         labels=tuple(labels),

@@ -6,6 +6,7 @@ import attrs
 
 from raftviz.core.session.selection import Picked, PickedServer
 from raftviz.core.sim.links.network import Flight
+from raftviz.raft.log import Entry
 from raftviz.system.immutable import replace
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text
 from raftviz.ui.base.theme.geometry import Box, text_width
@@ -79,15 +80,23 @@ def _log(table: WhiteboardTable, grid: LogGrid, row: LogRow, marks: TileMarks) -
         if table.is_figure and isinstance(look, TileLook) and piece.entry:
             # A question hides commits. If dashes vanished then, the entries would seem to be committed.
             is_dashed = look.is_dashed and (table.has_dashes or piece.entry.index in marks.rivals)
-            plain = replace(look, text="", sizes=(small, size), is_no_op=False, is_dashed=is_dashed)
+            text = _command(piece.entry, box, grid) if table.has_commands else ""
+            plain = replace(
+                look, text=text, sizes=(small, size), is_no_op=False, is_dashed=is_dashed
+            )
             yield replace(piece, look=replace(plain, hides_commit=False))
             continue
         if not isinstance(look, TileLook) or piece.entry is None or look.text or look.is_no_op:
             yield piece
             continue
-        has_two_lines = box.h >= 2.4 * size
-        text = fitting((tile_text(piece.entry), ""), small, box.w - 4) if has_two_lines else ""
+        text = _command(piece.entry, box, grid)
         yield replace(piece, look=replace(look, text=text, sizes=(small, size)))
+
+
+def _command(entry: Entry, box: Box, grid: LogGrid) -> str:
+    """Return the command of an entry, if it fits beside the term."""
+    has_two_lines = box.h >= 2.4 * grid.shape.size
+    return fitting((tile_text(entry), ""), grid.shape.small, box.w - 4) if has_two_lines else ""
 
 
 def _key(table: WhiteboardTable, grid: LogGrid) -> Iterator[Piece]:

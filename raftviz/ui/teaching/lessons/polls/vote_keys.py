@@ -24,7 +24,7 @@ class VoteKeys(QObject):
     def __init__(self, form: QWidget, fields: Sequence[QLineEdit], done: QWidget) -> None:
         super().__init__(form)
         self._form, self._fields, self._done = form, fields, done
-        self._field = fields[0]
+        self._field = next((field for field in fields if field is form.focusProxy()), fields[0])
         """The field that receives the next number."""
         self._watched: QWidget | None = None
         for field in fields:

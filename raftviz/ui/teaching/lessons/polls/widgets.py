@@ -61,7 +61,9 @@ class PollForm(QWidget):
                 grid.addWidget(before, row, 1)
             grid.addWidget(hands, row, 2)
             self.hands.append(hands)
-        self.setFocusProxy(self.hands[0])
+        # If the form is built again in the middle of a vote, the next number must not replace the first one.
+        typed = max((row + 1 for row, hands in enumerate(self.hands) if hands.value()), default=0)
+        self.setFocusProxy(self.hands[typed % len(self.hands)])
         text = "Show what happens" if run.lesson.has_cluster else "Show the answer"
         self.done = option_button(text, submit)
         self.again = option_button("Vote again", lambda: lessons.audience.vote_again(run, store()))

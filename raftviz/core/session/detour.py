@@ -1,0 +1,85 @@
+"""A copy of a displayed position, in which a teacher tries what a class asks.
+
+The copy has only the past. So the slide keeps its run, its question and its votes, and no prepared answer can
+appear in the copy.
+"""
+
+import attrs
+
+from raftviz.core.properties.checker import Checker
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.targets import selector_of
+from raftviz.core.sim.actions.types import ExchangeMove, Hold
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import GROUP_SIZE, History, Moment
+from raftviz.core.sim.links.network import HeldFlight
+from raftviz.core.sim.secrecy import Secrecy, Viewpoint
+from raftviz.core.sim.world import World
+
+
+class Detour(Session):
+    """Continues the position that the session ``origin`` shows. The origin must not be a recording."""
+
+    def __init__(self, origin: Session) -> None:
+        moment = origin.moment
+        checker = _checked_past(moment)
+        super().__init__(checker.history, checker, origin.title)
+        self.origin = origin
+        self.use_world(World.at(self.history, self.branch, time_us=moment.time_us))
+        self.restore_cursor(Cursor(self.branch, moment.count, moment.time_us))
+        self._of_slide = attrs.evolve(
+            moment.secrecy,
+            viewpoint=None,
+            own_server=0,
+            decided_count=0,
+            unmarked_servers=frozenset(),
+            hides_moves=False,
+            offers_skip=False,
+        )
+        if moment.secrecy.viewpoint:
+            self._hold_question(moment.secrecy.viewpoint)
+        self.first_count = self.count
+        """The number of events before the teacher's first action."""
+        self.spoilers.of_lesson = self._secrecy
+        self.come_to_rest()
+
+    def _secrecy(self) -> Secrecy:
+        """Hide what the slide hides. But if the teacher plays an election or a copy, explain its result."""
+        secrecy = self._of_slide
+        if not secrecy.shows_only_facts:
+            return secrecy
+        last = max(self.branch.act_numbers(self.first_count, self.count), default=None)
+        event = None if last is None else self.branch[last].event
+        is_played = isinstance(event, Acted) and isinstance(event.act, ExchangeMove)
+        return attrs.evolve(secrecy, shows_only_facts=not is_played)
+
+    @property
+    def _lesson_chooses_picture(self) -> bool:
+        return False
+
+    def _hold_question(self, viewpoint: Viewpoint) -> None:
+        """Hold the message whose arrival would answer the question. On the whiteboard, hold its whole move."""
+        from raftviz.core.sim.actions.apply import perform  # noqa: PLC0415 - slow to import
+
+        for flight in self.moment.state.flights.values():
+            is_asked = flight.id == viewpoint.flight_id or self.is_on_whiteboard
+            if is_asked and not isinstance(flight, HeldFlight):
+                perform(self._world(), Hold(selector_of(flight)))
+        self.count = len(self.branch)
+        self.finish_move()
+
+
+def _checked_past(moment: Moment) -> Checker:
+    """Return the checker of a new history, whose only branch has the events up to a moment."""
+    source = moment.history
+    history = History(source.settings, source.start)
+    history.hidden_variants, history.is_bug_hunt = source.hidden_variants, source.is_bug_hunt
+    history.own_rules = source.own_rules
+    checker = Checker(history)
+    for first in range(0, moment.count, GROUP_SIZE):
+        end = min(first + GROUP_SIZE, moment.count)
+        records = [*moment.branch.records(first, end)]
+        history.root.extend(records, moment.branch.flights(end))
+        checker(history.root, first, records)
+    return checker

@@ -1,0 +1,148 @@
+"""Begins and ends the detours from a slide, and finds out who can win and what is safe in them."""
+
+from collections.abc import Callable, Generator
+
+from PySide6.QtCore import QObject, Signal
+
+from raftviz.core.analysis.answers import PositionAnswers, answers_at
+from raftviz.core.analysis.clusters import NoPositionError
+from raftviz.core.explain.answer_text import outlook_text
+from raftviz.core.session.detour import Detour
+from raftviz.core.sim.actions.types import Action
+from raftviz.core.sim.history import Moment
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+
+BACK = "Back to the slide"
+
+
+class Detours(QObject):
+    """While ``is_presented`` returns True, each action of the teacher happens in a ``Detour``."""
+
+    changed = Signal()
+    """Emitted when a detour has begun or ended, or when the revealed answers have changed."""
+    left = Signal()
+    """Emitted when the teacher has returned to the slide."""
+
+    def __init__(
+        self, context: AppContext, is_presented: Callable[[], bool], parent: QObject
+    ) -> None:
+        super().__init__(parent)
+        self._controller, self._modes = context.session, context.modes
+        self.is_presented = is_presented
+        self._caption = ""
+        """The caption of the slide during a detour."""
+        self.reveals = False
+        self.answers: PositionAnswers | None = None
+        self._solved: object = None
+        self._solver = BackgroundSteps(self, context.session.clock, self._fail, (NoPositionError,))
+        self._controller.acting.connect(self._before_action)
+        self._controller.acted.connect(self._show_effects)
+        self._controller.state_changed.connect(self._follow)
+        self._controller.playback_changed.connect(self._follow)
+
+    @property
+    def current(self) -> Detour | None:
+        """The detour that the window shows, or None."""
+        session = self._controller.session
+        return session if isinstance(session, Detour) else None
+
+    @property
+    def is_possible(self) -> bool:
+        """Whether the displayed run can be continued."""
+        return not self._controller.session.is_recording
+
+    @property
+    def position(self) -> Moment:
+        """The position in which the next action happens."""
+        return (self.current or Detour(self._controller.session)).moment
+
+    def begin(self) -> None:
+        """Continue in a copy of the displayed position, unless the window already shows one."""
+        controller = self._controller
+        if self.current or not self.is_possible:
+            return
+        detour, self._caption = Detour(controller.session), controller.caption
+        selected = controller.selected
+        detour.playback.speed = controller.session.playback.speed
+        controller.show_aside(detour)
+        controller.show_caption("")
+        controller.select(selected)
+        self._modes.enter(Mode(BACK, lambda: self.current is detour, self.leave), has_hint=True)
+        self.changed.emit()
+
+    def leave(self) -> bool:
+        """Show the slide again. Return False if the window shows no detour."""
+        if (detour := self.current) is None:
+            return False
+        if detour.origin is self._controller.own_session:
+            self._controller.leave_aside()
+        else:
+            self._controller.show_aside(detour.origin)
+        self._controller.show_caption(self._caption)
+        self.left.emit()
+        self.changed.emit()
+        return True
+
+    def perform(self, act: Action) -> None:
+        """Perform an action in the detour."""
+        self.begin()
+        self._controller.dispatch(act)
+
+    def toggle_clock(self) -> None:
+        """Let the time of the detour pass, or pause it."""
+        self.begin()
+        self._controller.toggle()
+
+    def rest(self) -> None:
+        """Stop the detour while the teacher chooses an action. A move on the whiteboard ends first."""
+        if (detour := self.current) and detour.playback.playing:
+            self._controller.finish_move()
+        self._controller.pause()
+
+    def _before_action(self) -> None:
+        if self.is_presented():
+            self.begin()
+
+    def _show_effects(self) -> None:
+        """Start the clock, unless the next events could answer an open question."""
+        detour = self.current
+        if detour and not (detour.is_on_whiteboard or detour.moment.secrecy.shows_only_facts):
+            self._controller.play()
+
+    # Who can win, and what is safe
+
+    def toggle_answers(self) -> None:
+        """Show or hide the answers. They follow each action until the detour ends."""
+        self.begin()
+        self.rest()
+        self.reveals = not self.reveals
+        self._follow()
+
+    def _follow(self) -> None:
+        detour = self.current
+        self.reveals &= detour is not None
+        resting = detour if detour and self.reveals and not detour.playback.playing else None
+        wanted = resting and (resting.branch, resting.count)
+        if wanted == self._solved:
+            return
+        self._solved = wanted
+        self._solver.stop()
+        self._show(None, "Searching…" if resting else "")
+        if resting:
+            self._solver.begin_now(self._solving(resting.moment))
+
+    def _solving(self, moment: Moment) -> Generator[None, None, None]:
+        answers = yield from answers_at(moment)
+        self._show(answers, str(outlook_text(answers, moment)))
+
+    def _fail(self, error: Exception | None) -> None:
+        if error is not None:
+            self._show(None, f"raftviz does not know the answers, because {error}.")
+
+    def _show(self, answers: PositionAnswers | None, outlook: str) -> None:
+        self.answers = answers
+        if self.current:
+            self._controller.show_caption(outlook)
+        self.changed.emit()

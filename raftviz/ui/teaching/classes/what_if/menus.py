@@ -1,0 +1,82 @@
+"""The menu that a click on a server of a slide opens."""
+
+from functools import partial
+
+from PySide6.QtCore import QEvent, QObject, QPoint, QPointF, Qt
+from PySide6.QtGui import QMouseEvent
+from PySide6.QtWidgets import QMenu, QWidget
+
+from raftviz.core.session.selection import PickedMessage, server_of
+from raftviz.core.sim.history import Moment
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.widgets.plain_text import literal
+from raftviz.ui.stage.logs.whiteboard.layout import server_box
+from raftviz.ui.stage.logs.whiteboard.menu import moves_menu
+from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.classes.what_if.choices import what_ifs
+from raftviz.ui.teaching.classes.what_if.detours import Detours
+
+
+def show_menu(detours: Detours, server: int, parent: QWidget, at: QPoint) -> None:
+    """Offer what can happen to a server, or to each server for 0. ``at`` is a position on the screen."""
+    detours.rest()
+    menu, moment = QMenu(parent), detours.position
+    menu.setObjectName("what-if")
+    menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+    if server:
+        _fill(menu, detours, moment, server)
+    else:
+        for number in moment.state.hosts:
+            _fill(menu.addMenu(moment.naming.name(number)), detours, moment, number)
+    menu.popup(at)
+
+
+def _fill(menu: QMenu, detours: Detours, moment: Moment, server: int) -> None:
+    menus = {"": menu}
+    for title, act, group in what_ifs(moment, server):
+        if group not in menus:
+            menus[group] = menu.addMenu(group)
+        menus[group].addAction(literal(title), partial(detours.perform, act))
+    if moment.network.is_whiteboard:
+        others = moves_menu(moment, server, detours.perform, menu)
+        others.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose, on=False)
+        others.setTitle("Other moves")
+        menu.addMenu(others)
+
+
+class ServerClicks(QObject):
+    """In a presentation, opens the menu for a server of a stage. Such a click never answers a question."""
+
+    def __init__(self, detours: Detours, stage: Stage, parent: QObject) -> None:
+        super().__init__(parent)
+        self._detours, self._stage = detours, stage
+        stage.canvas.installEventFilter(self)
+        stage.logs.viewport().installEventFilter(self)
+
+    @guarded(default=False)
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if event.type() != QEvent.Type.MouseButtonPress or not isinstance(event, QMouseEvent):
+            return False
+        if not (self._detours.is_presented() and self._detours.is_possible):
+            return False
+        find = self._in_ring if watched is self._stage.canvas else self._in_rows
+        if server := find(event.position()):
+            show_menu(self._detours, server, self._stage, event.globalPosition().toPoint())
+        return bool(server)
+
+    def _in_ring(self, at: QPointF) -> int:
+        """Return the clicked server or receiver, unless the ring offers its own buttons."""
+        canvas, moment = self._stage.canvas, self._stage.canvas.moment
+        if moment is None or not (canvas.only_answers or moment.secrecy.hides_moves):
+            return 0
+        found = canvas.picked_at(at)
+        if isinstance(found, PickedMessage) and found.flight_id in moment.state.flights:
+            return max(0, moment.state.flights[found.flight_id].target)
+        return server_of(found) or 0
+
+    def _in_rows(self, at: QPointF) -> int:
+        logs = self._stage.logs
+        if logs.table is None or (row := logs.grid.row_at(at.y())) is None:
+            return 0
+        is_hit = server_box(logs.grid, row).contains(at.x(), at.y())
+        return logs.table.rows[row].server if is_hit else 0

@@ -1,0 +1,51 @@
+"""A detour continues a copy of a position."""
+
+import pytest
+
+from raftviz.core.analysis.answers import winners_after_restart
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.detour import Detour
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash, Elect, Timeout
+from raftviz.core.sim.secrecy import Viewpoint
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+
+
+def test_an_action_has_the_same_effects_as_in_the_origin() -> None:
+    origin = Session.of_settings(Settings())
+    origin.advance_to(ms(900))
+    origin.seek(ms(700))
+    detour = Detour(origin)
+    for session in (origin, detour):
+        session.dispatch(Crash("leader"))
+        session.advance_to(ms(1200))
+    assert detour.moment.state == origin.moment.state
+
+
+def test_the_origin_gets_no_event_and_no_branch() -> None:
+    origin = Session.of_settings(Settings())
+    Detour(origin).dispatch(Crash(1))
+    assert [len(branch) for branch in origin.history.branches] == [0]
+
+
+@pytest.mark.parametrize("has_clock", [True, False])
+def test_the_message_of_an_open_decision_does_not_arrive_by_itself(*, has_clock: bool) -> None:
+    origin = Session.of_settings(Settings()) if has_clock else Session.of_whiteboard()
+    origin.dispatch(Timeout(1) if has_clock else Elect(1, (2, 3)))
+    origin.go_to_start()
+    while not origin.moment.state.flights:
+        origin.step()
+    flight = next(iter(origin.moment.state.flights.values()))
+    origin.spoilers.viewpoint = Viewpoint(flight.target, flight.id)
+    detour = Detour(origin)
+    detour.dispatch(Crash(1))
+    detour.advance_to(detour.time_us + ms(60))
+    assert not detour.moment.state.hosts[flight.target].server.voted_for
+
+
+def test_only_a_crashed_server_with_a_good_log_can_win_after_its_restart() -> None:
+    logs = "server S1 term=2 log=1,2\nserver S2 term=2 log=1\n"
+    session = Session.of_scenario(parse_scenario(f"raft 1\ncluster 3\n{logs}crash S1\ncrash S3\n"))
+    session.go_to_end()
+    assert winners_after_restart(session.moment) == [1]

@@ -1,0 +1,136 @@
+"""A teacher answers unplanned questions on a slide, and returns to it."""
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QMenu, QWidget
+
+from raftviz.core.sim.actions.types import Crash
+from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.ui.shell.stop_view import StopView
+from raftviz.ui.stage.logs.layout import LogGrid
+from raftviz.ui.stage.logs.whiteboard.layout import server_box
+from raftviz.ui.teaching.classes.slide_show import SlideShow
+from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
+from tests.teaching.lessons.sample_lessons import HEAD
+from tests.ui.teaching.classes.test_class import add_crash, begin, one_screen, person, press
+from tests.ui.teaching.classes.test_stumbles import type_at
+from tests.ui.user import Person
+
+pytestmark = pytest.mark.slow
+
+__all__ = ["one_screen", "person"]
+
+DECISION = """
+# Who will lead?
+
+S2 times out.
+
+```{do}
+timeout S2
+```
+
+```{decide}
+message: RequestVote S2 -> S3
+```
+"""
+
+
+def present_part_c(person: Person) -> SlideShow:
+    """Present Figure 8 at its question."""
+    plans = person.window.class_plans
+    plans.open(str(shipped_folder() / "figure-8.plan.md"))
+    plans.show.open(0, 2)
+    press(person, "present")
+    QApplication.processEvents()
+    return plans.show
+
+
+def choose_first(widget: QWidget, x: float, y: float) -> None:
+    """Click a server, and choose the first action, which crashes or restarts it."""
+    QTest.mouseClick(widget, Qt.MouseButton.LeftButton, pos=QPoint(round(x), round(y)))
+    menu = widget.window().findChildren(QMenu, "what-if")[-1]
+    menu.actions()[0].trigger()
+    menu.close()
+
+
+def first_row(grid: LogGrid) -> tuple[float, float]:
+    return server_box(grid, 0).at(0.5, 0.5)
+
+
+def switch_s1(person: Person) -> None:
+    view = person.window.findChild(StopView)
+    view.repaint()
+    choose_first(view, *view.server_boxes[1].at(0.5, 0.5))
+
+
+def click(person: Person, button: str) -> None:
+    person.window.findChild(WhatIfBar).buttons[button].click()
+
+
+@pytest.mark.usefixtures("one_screen")
+class TestOnOneScreen:
+    def test_a_server_crashes_in_the_figure_and_page_down_returns_to_the_votes(
+        self, person: Person
+    ) -> None:
+        show = present_part_c(person)
+        type_at(person.window.canvas, "80\n5\n")
+        switch_s1(person)
+        assert not person.state.hosts[1].is_up
+        assert person.window.findChild(StopView).isVisible()
+        person.window.presenter.forward()
+        assert person.state.hosts[1].is_up
+        assert show.shown.current_stop.name == "(c)"
+        type_at(person.window.canvas, "35")
+        assert show.shown.run.progress.poll.hands == (80, 5, 35)
+
+    def test_the_revealed_answers_follow_an_action_and_its_undo(self, person: Person) -> None:
+        detours = present_part_c(person).detours
+        click(person, "reveal")
+        switch_s1(person)
+        assert detours.answers.as_json()["can_win"] == ["S2", "S3"]
+        click(person, "undo")
+        assert detours.answers.as_json()["can_win"] == ["S1", "S2", "S3"]
+
+    def test_a_kept_figure_reopens_and_can_be_played_on(self, person: Person) -> None:
+        present_part_c(person)
+        switch_s1(person)
+        kept, plans = person.state.hosts, person.window.class_plans
+        click(person, "keep")
+        plans.open(str(plans.path))
+        plans.show.open(1)
+        assert (person.state.hosts, plans.show.shown.picture) == (kept, "figure")
+        switch_s1(person)
+        assert person.state.hosts[1].is_up
+
+    def test_at_a_decision_a_click_acts_and_does_not_answer(
+        self, person: Person, tmp_path: Path
+    ) -> None:
+        (tmp_path / "mine.md").write_text(HEAD + DECISION)
+        run = begin(person).shown.run
+        press(person, "present")
+        canvas = person.window.canvas
+        choose_first(canvas, canvas.picture.servers[0].x, canvas.picture.servers[0].y)
+        assert not person.state.hosts[1].is_up
+        assert not person.session.playback.playing
+        assert not canvas.only_answers
+        press(person, "present-next")
+        assert run.shown_decision is not None
+        assert canvas.only_answers
+
+    def test_without_a_question_the_clock_shows_the_effects(self, person: Person) -> None:
+        add_crash(person)
+        press(person, "present")
+        person.window.controller.dispatch(Crash(person.window.controller.selected_server))
+        assert person.session.playback.playing
+
+
+def test_a_click_on_the_teachers_screen_changes_the_projected_figure(person: Person) -> None:
+    present_part_c(person)
+    logs = person.window.presenter.console.cluster.stage.logs
+    choose_first(logs.viewport(), *first_row(logs.grid))
+    assert not person.state.hosts[1].is_up
+    assert person.window.findChild(StopView).isVisible()
+    assert not person.window.findChild(WhatIfBar).isVisible()
