@@ -56,6 +56,7 @@ class ExamDialog(Dialog):
         )
         self.paper = ComboBox("Paper", ((paper, paper) for paper in PAPERS), local_paper())
         self.group, self.key = ComboBox("Preview"), CheckBox("Show the key")
+        self.group.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
         self.preview, self.note = ExamPreview(self.replace), text_label()
         self.undo = push_button(
             "Undo replace", self._undo, tip="Bring back the question that you replaced last."

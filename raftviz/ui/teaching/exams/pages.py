@@ -26,7 +26,7 @@ _INSTRUCTIONS = (
     ),
     (
         f"Each part is worth {PART_POINTS} points: 1 for the decision, 1 for the rule of Raft that determines it, and 1 "
-        "for applying this rule to the given values."
+        "for naming the given values that decide."
     ),
     (
         "The servers follow Figure 2 of the Raft paper, without extensions. The number of servers includes the leader. "
