@@ -4,6 +4,8 @@ The copy has only the past. So the slide keeps its run, its question and its vot
 appear in the copy.
 """
 
+from collections.abc import Sequence
+
 import attrs
 
 from raftviz.core.properties.checker import Checker
@@ -13,8 +15,8 @@ from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.actions.types import ExchangeMove, Hold
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import GROUP_SIZE, History, Moment
-from raftviz.core.sim.links.network import HeldFlight
-from raftviz.core.sim.secrecy import Secrecy, Viewpoint
+from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.world import World
 
 
@@ -37,8 +39,7 @@ class Detour(Session):
             hides_moves=False,
             offers_skip=False,
         )
-        if moment.secrecy.viewpoint:
-            self._hold_question(moment.secrecy.viewpoint)
+        self._hold(_waiting_flights(moment))
         self.first_count = self.count
         """The number of events before the teacher's first action."""
         self.spoilers.of_lesson = self._secrecy
@@ -58,16 +59,29 @@ class Detour(Session):
     def _lesson_chooses_picture(self) -> bool:
         return False
 
-    def _hold_question(self, viewpoint: Viewpoint) -> None:
-        """Hold the message whose arrival would answer the question. On the whiteboard, hold its whole move."""
+    def _hold(self, flights: Sequence[Flight]) -> None:
         from raftviz.core.sim.actions.apply import perform  # noqa: PLC0415 - slow to import
 
-        for flight in self.moment.state.flights.values():
-            is_asked = flight.id == viewpoint.flight_id or self.is_on_whiteboard
-            if is_asked and not isinstance(flight, HeldFlight):
-                perform(self._world(), Hold(selector_of(flight)))
-        self.count = len(self.branch)
-        self.finish_move()
+        for flight in flights:
+            perform(self._world(), Hold(selector_of(flight)))
+        if flights:
+            self.count = len(self.branch)
+            self.finish_move()
+
+
+def _waiting_flights(moment: Moment) -> list[Flight]:
+    """Return the messages that wait for the teacher, because their arrival would answer an open question.
+
+    On the whiteboard, all messages wait. Otherwise, any action would play the running move to its end.
+    """
+    secrecy, flights = moment.secrecy, moment.state.flights.values()
+    moving = [flight for flight in flights if not isinstance(flight, HeldFlight)]
+    is_undecided = secrecy.own_server and moment.count <= secrecy.decided_count
+    if moment.network.is_whiteboard:
+        return moving
+    if secrecy.viewpoint:
+        return [flight for flight in moving if flight.id == secrecy.viewpoint.flight_id]
+    return [flight for flight in moving if is_undecided and flight.target == secrecy.own_server]
 
 
 def _checked_past(moment: Moment) -> Checker:

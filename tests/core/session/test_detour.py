@@ -7,7 +7,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash, Elect, Timeout
-from raftviz.core.sim.secrecy import Viewpoint
+from raftviz.core.sim.secrecy import Secrecy, Viewpoint
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 
@@ -30,14 +30,22 @@ def test_the_origin_gets_no_event_and_no_branch() -> None:
 
 
 @pytest.mark.parametrize("has_clock", [True, False])
-def test_the_message_of_an_open_decision_does_not_arrive_by_itself(*, has_clock: bool) -> None:
+@pytest.mark.parametrize("sees_all", [True, False])
+def test_the_message_of_an_open_decision_does_not_arrive_by_itself(
+    *, has_clock: bool, sees_all: bool
+) -> None:
     origin = Session.of_settings(Settings()) if has_clock else Session.of_whiteboard()
     origin.dispatch(Timeout(1) if has_clock else Elect(1, (2, 3)))
     origin.go_to_start()
     while not origin.moment.state.flights:
         origin.step()
     flight = next(iter(origin.moment.state.flights.values()))
-    origin.spoilers.viewpoint = Viewpoint(flight.target, flight.id)
+    if sees_all:  # before the server follows a wrong vote
+        origin.spoilers.of_lesson = lambda: Secrecy(
+            own_server=flight.target, decided_count=origin.count
+        )
+    else:
+        origin.spoilers.viewpoint = Viewpoint(flight.target, flight.id)
     detour = Detour(origin)
     detour.dispatch(Crash(1))
     detour.advance_to(detour.time_us + ms(60))

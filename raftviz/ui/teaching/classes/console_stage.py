@@ -16,10 +16,10 @@ from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
 from raftviz.ui.teaching.classes.what_if.detours import Detours
 
-_BUTTONS = {"play": "Play", "request": "Request", "crash-leader": "Crash leader", "heal": "Heal"}
+_BUTTONS = {"request": "Request", "crash-leader": "Crash leader", "heal": "Heal"}
 """The commands that have a button below the stage, with short texts."""
 
-ACTIONS = (*_BUTTONS, *dict.fromkeys(offer.command for offer in OFFERS), "delay", "undo")
+ACTIONS = (*_BUTTONS, *dict.fromkeys(offer.command for offer in OFFERS), "play", "delay", "undo")
 """The commands of the teacher's screen that change the cluster. None of them opens a dialog or a panel."""
 
 
@@ -70,7 +70,6 @@ class ConsoleStage(QWidget):
     @guarded
     def _show_playback(self) -> None:
         is_playing = self._context.session.session.playback.playing
-        self.buttons["play"].setText("Pause" if is_playing else _BUTTONS["play"])
         self.stage.set_playing(playing=is_playing)
 
     @guarded

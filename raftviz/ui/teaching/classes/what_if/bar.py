@@ -67,13 +67,14 @@ class WhatIfBar(QWidget):
     def _follow(self) -> None:
         detours, session, buttons = self._detours, self._controller.session, self.buttons
         is_away = detours.current is not None
-        invitation = _INVITATION if session is self._controller.own_session else "What if…"
+        is_on_slide = session is self._controller.own_session
+        invitation = _INVITATION if is_on_slide else "What if…"
         buttons["what-if"].setText(invitation if detours.is_possible else _RECORDED)
         buttons["what-if"].setEnabled(detours.is_possible)
         buttons["reveal"].setVisible(detours.is_possible)
         buttons["reveal"].setChecked(detours.reveals)
         buttons["clock"].setText("Pause" if session.playback.playing else "Play")
-        buttons["clock"].setVisible(is_away and not session.is_on_whiteboard)
+        buttons["clock"].setVisible((is_away or is_on_slide) and not session.is_on_whiteboard)
         buttons["undo"].setEnabled(self._controller.undo_stack.canUndo())
         for name in ("undo", "keep", "back"):
             buttons[name].setVisible(is_away)

@@ -9,7 +9,7 @@ from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.links.reach import Mishap
-from raftviz.raft.server import Leader
+from raftviz.raft.server import Candidate, Leader
 from raftviz.ui.stage.logs.whiteboard.menu import move_words
 from raftviz.ui.stage.ring.touch.island_moves import isolate, move_to, other_islands
 
@@ -38,16 +38,18 @@ def _of_server(moment: Moment, server: int) -> Iterator[WhatIf]:
     yield WhatIf(f"{name} resumes", acts.Resume(server))
     if not state.hosts[server].is_up:
         return
+    role = state.hosts[server].server.role
+    election = f"{name} starts {'another' if isinstance(role, Candidate) else 'an'} election"
     if moment.network.is_whiteboard:
         voters = tuple(
             other for other in state.hosts if not acts.Elect(server, (other,)).why_not(state)
         )
-        yield WhatIf(f"{name} starts an election", acts.Elect(server, voters or None))
+        yield WhatIf(election, acts.Elect(server, voters or None))
         for voter in voters:
-            group = f"{name} starts an election, and asks only"
+            group = f"{election}, and asks only"
             yield WhatIf(moment.naming.name(voter), acts.Elect(server, (voter,)), group)
-    elif not isinstance(state.hosts[server].server.role, Leader):
-        yield WhatIf(f"{name} starts an election", acts.Timeout(server))
+    elif not isinstance(role, Leader):
+        yield WhatIf(election, acts.Timeout(server))
     command = next_command(state, moment.history.settings.options.machine)
     yield WhatIf(f"A client writes to {name}", acts.Request(command, server))
 

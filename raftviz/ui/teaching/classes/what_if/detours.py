@@ -92,7 +92,8 @@ class Detours(QObject):
 
     def toggle_clock(self) -> None:
         """Let the time of the detour pass, or pause it."""
-        self.begin()
+        if not self._controller.session.playback.playing:
+            self.begin()
         self._controller.toggle()
 
     def rest(self) -> None:
