@@ -87,7 +87,7 @@ class VotePlayback(QObject):
         """What ``forward`` does now."""
         story = self.story
         if story is None or self._stop > story.moves:
-            return "show the right answer"
+            return "continue the slide"
         if not story.has_shown(self._stop):
             return "skip the playback"
         if self._stop == story.moves:
@@ -100,6 +100,7 @@ class VotePlayback(QObject):
         self._vote, self._begins_at_end = playable_vote(slide), at_end
         if self._vote is None:
             return False
+        self._stage.canvas.setFocus()  # The poll disappears, and Qt would frame the next widget.
         if self._vote.belief:
             self._beliefs.search(self._vote.belief)
             self._take_belief()
@@ -183,6 +184,8 @@ class VotePlayback(QObject):
         if controller.session is controller.own_session:
             self.close()
             return
+        if story.session.playback.playing:  # The teacher can also press Play.
+            self._stop = max(self._stop, story.move)
         is_shown, is_over = controller.session is story.session, self._stop > story.moves
         if not (is_shown and is_over):
             self._remove_endings()

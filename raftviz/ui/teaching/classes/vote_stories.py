@@ -34,6 +34,11 @@ class DecisionStory:
         rafts = ContinuationSession(home, start, found.rafts, "Raft's answer", me, details)
         self.endings = decision_endings(self.session, rafts, decision, found.kind)
 
+    @property
+    def move(self) -> int:
+        """The number of the last move that has begun."""
+        return self.session.scene + 1
+
     def go_before(self, move: int) -> None:
         """Go to the start of a move. Playback will stop at its end."""
         self.session.rewind(move - 1)
@@ -71,6 +76,11 @@ class BeliefStory:
             RunEnding("With your rule", tables[0], self.session.ending, "broken"),
             RunEnding("With Raft's rule", tables[1], "The same actions do no harm.", "good"),
         )
+
+    @property
+    def move(self) -> int:
+        """The number of the last move that has begun."""
+        return int(self.session.cursor != self._start)
 
     def go_before(self, _: int) -> None:
         """Go to the start of the run. Playback will stop at the harm."""
