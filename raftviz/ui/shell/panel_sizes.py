@@ -12,12 +12,16 @@ from raftviz.ui.base.widgets.dock import GAP, SEPARATOR, Dock
 from raftviz.ui.shell.docks import area_size, is_docked, least_area_height, resize_docks, settle
 from raftviz.ui.shell.panel_table import PANELS, PanelPlace
 from raftviz.ui.shell.window_parts import WindowParts
+from raftviz.ui.teaching.lessons.controller import LessonController
 
 _WIDTHS = {EXPLORE: (300, 0.235, 380), LESSON: (320, 0.25, 560), PRESENTER: (280, 0.24, 560)}
 """For each layout, the width of the panels beside the stage at normal text size.
 
 The values are the minimum in pixels, a fraction of the window's width, and the maximum in pixels.
 """
+
+_SLIDE_TEXT, _WIDE_SLIDE_TEXT = 0.325, 0.52
+"""The width of the text beside the picture of a slide, as a fraction of the window's width."""
 
 _MOST_WIDTH = 0.4
 """With large text, the panels beside the stage have at most this fraction of the window's width."""
@@ -57,6 +61,7 @@ class PanelSizes:
 
     def __init__(self, window: WindowParts) -> None:
         self._window = window
+        self._audience = window.context.get(LessonController).audience
         self.text_scale = 1.0
         """The text size as a factor of the normal size."""
         self._factors: dict[tuple[str, PanelPlace], float] = {}
@@ -129,6 +134,8 @@ class PanelSizes:
         least, share, most = _WIDTHS[layout]
         width = min(max(least, round(share * window.width())), most) * scale
         width = max(1.0, min(width, _MOST_WIDTH * window.width()))
+        if layout == PRESENTER and (text := self._audience.slide_text):
+            width = (_WIDE_SLIDE_TEXT if text.is_wide else _SLIDE_TEXT) * window.width()
         if place is PanelPlace.BESIDE_STAGE:
             return width
         spare = self._spare(layout, _STAGE_AREA)

@@ -18,7 +18,7 @@ from raftviz.ui.base.session.picture_question import PictureQuestion
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import LIGHT, Theme
-from raftviz.ui.stage.layout import stage_layout
+from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.whiteboard.layout import server_box
 from raftviz.ui.stage.logs.whiteboard.model import whiteboard_table
@@ -47,7 +47,7 @@ class Stage(QWidget):
         self._subject = NO_SUBJECT
         self._violations: tuple[Violation, ...] = ()
         self._is_playing = self._has_reduced_motion = False
-        self._has_bug_badge = True
+        self._has_bug_badge = self._has_empty_logs = True
         self._theme = LIGHT
         self._frame: StageFrame | None = None
         self._settled = 0
@@ -161,7 +161,8 @@ class Stage(QWidget):
             )
         self.canvas.show_frame(frame)
         self.logs.show_frame(frame)
-        if self.logs.answers.question and (before is None or before.state is not frame.state):
+        can_move = self.logs.answers.question or not self._has_empty_logs
+        if can_move and (before is None or before.state is not frame.state):
             self._place_parts()
 
     def _switch(self, frame: StageFrame, *, glides: bool) -> None:
@@ -202,6 +203,18 @@ class Stage(QWidget):
         if shown != self._has_bug_badge:
             self._has_bug_badge, self._state = shown, None
             self._show_frame()
+
+    def set_empty_logs(self, *, shown: bool) -> None:
+        """Set whether the logs keep their room beside the ring while they have no entries."""
+        if shown != self._has_empty_logs:
+            self._has_empty_logs = shown
+            self._place_parts()
+
+    @property
+    def _has_logs(self) -> bool:
+        if self._has_empty_logs or self._state is None:
+            return True
+        return any(host.server.log.last_index for host in self._state.cluster.hosts.values())
 
     def set_in_lesson(self, *, in_lesson: bool) -> None:
         """Set whether the stage is part of a lesson. Then it suggests no partition, and adds no details."""
@@ -265,11 +278,13 @@ class Stage(QWidget):
 
     def _place_parts(self) -> None:
         areas = stage_layout((self.width(), self.height()), self._text_scale * self._zoom)
+        if not self._has_logs:
+            areas = StageLayout(Box(0, 0, *areas.size), areas.logs._replace(x=self.width()))
         # The ring itself leaves room for the bar with which the user plans a partition.
         self.canvas.planner.place_bar()
         logs = areas.logs._replace(h=areas.logs.h - self.canvas.planner.bar_height)
         if self._frame is not None and self._frame.state.is_whiteboard:
-            logs = Box(0, 0, *areas.size)
+            logs = Box(0, 0, self.width(), self.height())
         for part, box in ((self.canvas, areas.ring), (self.logs, logs)):
             part.setGeometry(QRectF(box.x, box.y, box.w, box.h).toRect())
         if self.answer_buttons and self._frame:

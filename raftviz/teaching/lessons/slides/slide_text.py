@@ -11,12 +11,16 @@ import attrs
 
 from raftviz.teaching.lessons.blocks import Block, Bugfix, PlayedAction, Prose, RunComparison, Task
 from raftviz.teaching.lessons.parsing.markdown import markdown, text_of
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, Stop
 
 LONGEST_CAPTION = 200
 """The number of characters that fit below the picture in large text."""
+
+_LONGEST_IN_COLUMN = 330
+"""A question with more characters in its text and its choices needs a wide column."""
 
 
 @attrs.frozen
@@ -35,6 +39,8 @@ class SlideText:
     """Whether the question shows its facts, or the explanation of its answer."""
     keeps_column: bool = False
     """Whether the room for the text is beside the picture, even if there is no text."""
+    is_wide: bool = False
+    """Whether the text needs more room than the picture."""
 
     @property
     def is_beside(self) -> bool:
@@ -50,6 +56,7 @@ class SlideText:
 def slide_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
     """Return the text at the slide's current stop. Between two stops, ``stop`` is None."""
     text = _text(slide, stop)
+    text = attrs.evolve(text, is_wide=_is_wide(slide, text))
     # A figure is high and narrow. It keeps its place while the texts beside it change.
     if slide.picture == "figure" and any(other.sentence for other in slide.stops):
         text = attrs.evolve(text, keeps_column=True)
@@ -82,6 +89,18 @@ def _text_of_step(slide: PreparedSlide, stop: Stop, step: StepProgress) -> Slide
     if caption and len(caption) <= LONGEST_CAPTION and slide.has_cluster:
         return SlideText(caption=caption)
     return SlideText(sentence=sentence, blocks=blocks)
+
+
+def _is_wide(slide: PreparedSlide, text: SlideText) -> bool:
+    if any(isinstance(block, Bugfix) for block in text.blocks):
+        return True
+    prose = [text.sentence, *(block.text for block in text.blocks if isinstance(block, Prose))]
+    if slide.run is None or text.question is None:
+        return sum(map(len, prose)) > 2 * _LONGEST_IN_COLUMN
+    question = slide.run.current.block_at(text.question)
+    assert isinstance(question, Question)
+    choices = question.choices(slide.run.lesson.settings.servers).values()
+    return sum(map(len, (*prose, question.question, *choices))) > _LONGEST_IN_COLUMN
 
 
 def _step_before(slide: PreparedSlide, stop: Stop) -> StepProgress | None:

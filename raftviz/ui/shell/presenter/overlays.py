@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from PySide6.QtCore import QEvent, QObject, QPoint, QPointF, QRectF, Qt, QTimer
-from PySide6.QtGui import QPainterPath
+from PySide6.QtGui import QPainterPath, QResizeEvent
 from PySide6.QtWidgets import QLabel
 
 from raftviz.core.session.edits import bookmarks_on
@@ -68,6 +68,21 @@ class TitleCard(Overlay):
         self.words.setText(title)
         self.fault.setText(fault)
         (self.cover if title else self.hide)()
+        self._fit()
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._fit()
+
+    def _fit(self) -> None:
+        """Let the title grow with the screen, as far as it fits."""
+        font, room = self.words.font(), self.size() * 0.75
+        for lines in range(14, 40, 2):
+            font.setPixelSize(max(1, self.height() // lines))
+            self.words.setFont(font)
+            if self.words.heightForWidth(room.width()) <= room.height():
+                break
 
 
 class Spotlight(Overlay):

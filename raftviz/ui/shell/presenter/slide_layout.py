@@ -6,6 +6,7 @@ import attrs
 from PySide6.QtCore import QEvent, QObject
 
 from raftviz.teaching.lessons.slides.slide_text import SlideText, slide_text
+from raftviz.teaching.lessons.slides.stop_pages import longest_log
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.shell.window_parts import WindowParts
@@ -73,6 +74,8 @@ class SlideLayout(QObject):
         else:
             text = SlideText() if show.vote.is_active else slide_text(slide, stop)
             self._set_zoom(max(1.0, min(window.width() / _WIDTH, window.height() / _HEIGHT)))
+            if stop is not None:  # Only the later entries of a moment are known.
+                window.stage.set_empty_logs(shown=bool(slide.moment and longest_log(slide)))
             step_title = slide.run.current.step.title if slide.run and len(slide.steps) > 1 else ""
             title = "  ·  ".join(filter(None, (show.slide.title, step_title)))
             window.headline.setText(show.vote.headline or title)
@@ -94,16 +97,19 @@ class SlideLayout(QObject):
 
     def _arrange(self, text: SlideText, *, has_band: bool) -> None:
         window, column = self._window, self._window.docks["lessons"]
+        before = self._lessons.audience.slide_text
         self._lessons.audience.show_slide_text(text, self._zoom or 1.0)
         window.below_stage.setVisible(has_band and not window.canvas.planner.bar_height)
-        if column.isHidden() == text.has_column:
+        if column.isHidden() == text.has_column or before is None or before.is_wide != text.is_wide:
             column.setVisible(text.has_column)
+            column.raise_()
             self._size_panels()
 
     def _leave_hall(self) -> None:
         if self._zoom is None:
             return
         self._set_zoom(None)
+        self._window.stage.set_empty_logs(shown=True)
         self._lessons.audience.show_slide_text(None)
         self._window.below_stage.show()
         if self._plans.is_presenting:

@@ -4,11 +4,13 @@ from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QLabel, QLayout, QWidget
 
 from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.widgets.number_input import DigitsInput
 from raftviz.ui.teaching.lessons.cards import MARK
 
 _SMALLEST, _STEP = 0.7, 0.94
 """The smallest text size as a factor of the normal one, and the ratio of two sizes that are tried."""
 
+_FIELD_PADDING = 30
 _FOR_TEACHER = "forTeacher"
 
 
@@ -32,6 +34,8 @@ class PageZoom:
         for widget, font in self._fonts:
             own_scale = min(scale, 1.0) if widget.property(_FOR_TEACHER) else scale
             widget.setFont(changed_font(font, own_scale))
+        for field in self._page.findChildren(DigitsInput):
+            field.setFixedWidth(field.fontMetrics().horizontalAdvance("000") + _FIELD_PADDING)
         for mark, size in self._marks:
             mark.setFixedSize(size * scale)
 

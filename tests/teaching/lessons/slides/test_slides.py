@@ -1,6 +1,7 @@
 """Tests of the stops of slides."""
 
 from itertools import pairwise
+from pathlib import Path
 
 import pytest
 
@@ -11,9 +12,9 @@ from raftviz.teaching.lessons.slides.slides import preparing
 from tests.course import shipped_lessons
 
 
-def prepared(slide: Slide) -> PreparedSlide:
+def prepared(slide: Slide, *folders: Path) -> PreparedSlide:
     """Prepare a slide and all its stops."""
-    steps = preparing(slide, None, ())
+    steps = preparing(slide, None, folders)
     try:
         while True:
             next(steps)

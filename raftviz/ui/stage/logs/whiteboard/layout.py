@@ -51,7 +51,7 @@ class Margins:
 
 def button_size(room: LogsRoom, small: int) -> int:
     """Return the text size of the buttons. They do not grow with the picture."""
-    return room.least if room.is_slide else max(room.least, min(small, room.size + 1))
+    return max(room.least, min(small, room.size + 1))
 
 
 def margins_of(table: WhiteboardTable, room: LogsRoom, small: int) -> Margins:
@@ -64,9 +64,10 @@ def margins_of(table: WhiteboardTable, room: LogsRoom, small: int) -> Margins:
         round(_NOTE * small),
         max(values_width(table, small), round(USUAL_VALUES * small)),
     )
-    if room.is_slide:
-        buttons = 0 if table.you else buttons
-        values = values if values_width(table, small) else 0
+    if room.is_slide:  # A click on a server offers its moves.
+        is_wide = room.width - note - server - values >= 14 * small or small > room.least
+        has_room = table.harm.values or (values_width(table, small) and is_wide)
+        return Margins(note, server, values if has_room else 0, 0)
     has_values = table.harm.values or room.width - note - server - values - buttons >= 14 * small
     return Margins(note, server, values if has_values else 0, buttons)
 
@@ -101,6 +102,9 @@ def whiteboard_grid(
         columns = tuple(column for column in columns if column.first <= table.last_index + 1)
     shape = RowShape(columns, left, high, size, small)
     values = Column(0, 0, room.width - margins.buttons - margins.values, margins.values)
+    if room.is_slide:  # Far from their logs, the values would seem to belong to no row.
+        logs_end = max(shape.right, left + _FEWEST_SLIDE_COLUMNS * _COLUMN * size)
+        values = values._replace(x=min(values.x, logs_end + size))
     return LogGrid(
         room, shape, places, margins.note + 2, across.capacity, values if values.w else None
     )

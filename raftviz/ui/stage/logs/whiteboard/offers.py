@@ -83,7 +83,8 @@ class MoveOffers:
 
     def _of_row(self, at: int) -> Iterator[MoveOffer]:
         server = self.table.rows[at].server
-        yield from self._buttons(server, at)
+        if not self.grid.room.is_slide:
+            yield from self._buttons(server, at)
         yield from self._before_server(server, at)
         election = self.table.election
         if election and server in election.unasked:
@@ -230,6 +231,8 @@ class MoveOffers:
 
     def pieces(self, pointed: MoveOffer | None, row: int) -> Iterator[Piece]:
         """Yield the visible offers, while the user points at an offer and at the row of a server."""
+        if self.grid.room.is_slide and not (pointed or row):
+            return  # A class sees only the picture.
         for offer in self.all:
             look = offer.look
             if offer == pointed and isinstance(look, CapsuleLook):

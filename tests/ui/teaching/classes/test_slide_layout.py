@@ -1,0 +1,65 @@
+"""A hall sees a large picture and one text, and never has to scroll."""
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from raftviz.ui.teaching.lessons.scrolling import StepArea
+from tests.ui.teaching.classes.test_class import one_screen, person, press, projected
+from tests.ui.teaching.classes.test_wrong_votes import DECISION, ask, vote
+from tests.ui.user import Person
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("one_screen")]
+
+__all__ = ["one_screen", "person"]
+
+MOMENT = "**A moment**\n\n  ```{moment}\n  scenario: leader-crashes\n  to: 1 ms\n  ```\n"
+
+
+def resize(person: Person, width: int, height: int) -> None:
+    person.window.showNormal()
+    person.window.resize(width, height)
+    for _ in range(3):
+        QApplication.processEvents()
+
+
+def test_a_second_vote_on_eight_long_choices_needs_no_scrolling(person: Person, tmp_path: Path):
+    wrong = "".join(
+        f"  - [ ] It waits until {n} other servers have stored the entry\n" for n in range(7)
+    )
+    ask(person, tmp_path, f"{MOMENT}\n  ```{{predict}} What now?\n  - [x] Nothing\n{wrong}  ```\n")
+    vote(person, *range(8)).again.click()
+    resize(person, 1280, 720)
+    area = person.window.findChild(StepArea)
+    assert area.isVisible()
+    assert area.verticalScrollBar().maximum() == 0
+
+
+def test_a_question_has_no_second_text_and_no_buttons_of_a_lesson(person: Person, tmp_path: Path):
+    ask(person, tmp_path, f"{DECISION}\n\n  ```{{stops}}\n  a-shorter-log question: MINE\n  ```\n")
+    window = person.window
+    assert "MINE" in projected(person)
+    assert window.lessons.run.current.question.facts[0] not in projected(person)
+    assert not window.why.isVisible()
+    assert not window.panels["lessons"].view.buttons.isVisible()
+
+
+def test_the_whiteboard_and_the_title_grow_with_the_screen(person: Person, tmp_path: Path):
+    ask(person, tmp_path, DECISION)
+    window, sizes = person.window, []
+    for size in ((1280, 720), (2560, 1440)):
+        resize(person, *size)
+        sizes.append((window.stage.logs.grid.shape.size, window.headline.font().pointSizeF()))
+    assert all(large > 1.8 * small for small, large in zip(*sizes, strict=True))
+
+
+def test_the_window_is_as_before_after_the_presentation(person: Person, tmp_path: Path):
+    window = person.window
+    size = window.why.font().pointSizeF()
+    ask(person, tmp_path, DECISION)
+    press(person, "present")
+    assert window.why.isVisible()
+    assert window.why.font().pointSizeF() == pytest.approx(size)
+    assert window.panels["lessons"].view.buttons.isVisible()
+    assert not window.stage.logs.grid.room.is_slide
