@@ -76,15 +76,20 @@ class PointForm(QWidget):
         grid = _grid({self._targets[value]: button for value, button in self.buttons.items()})
         foot = row_layout(None, self.confirm, None, margins=0)
         column_layout(self, grid, self.summary, foot, margins=0, spacing=8)
-        self.confirm.setVisible(is_open and question.kind == "several")
+        self.confirm.setVisible(self._collects_marks)
         self._show_marks()
+
+    @property
+    def _collects_marks(self) -> bool:
+        """Whether the student marks several objects. A class would take “Answer: none” for the solution."""
+        is_several = self._question.kind == "several"
+        return is_several and self._is_open and not self._lessons.audience.votes_elsewhere
 
     @property
     def _marks(self) -> float | None:
         """The student's answer, or the marks so far. None if the student has not given an answer."""
         if self._answer is None:
-            is_several = self._question.kind == "several" and self._is_open
-            return self._run.current.marks.get(self._at, 0) if is_several else None
+            return self._run.current.marks.get(self._at, 0) if self._collects_marks else None
         return self._answer.value if self._answer.is_own else None
 
     def _values_in(self, answer: float | None) -> list[float]:
@@ -114,7 +119,7 @@ class PointForm(QWidget):
         button.setAccessibleDescription(self._question.question)
         button.setProperty("target", "true")
         button.setProperty("waits", self._answer is None and not self._is_open)
-        button.setCheckable(self._is_open and self._question.kind == "several")
+        button.setCheckable(self._collects_marks)
         button.setEnabled(self._is_open)
         button.clicked.connect(lambda: self._choose(value))
         return button

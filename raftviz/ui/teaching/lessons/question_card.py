@@ -284,7 +284,8 @@ class PredictCard(QuestionCard):
         question, truth = self._question, answer.correct.value
         if truth is None:
             return "None of the answers is correct in this run."
-        is_marked = self._slide_text is not None and bool(self.marked)
+        is_nothing = question.kind == "several" and not truth
+        is_marked = self._slide_text is not None and bool(self.marked) and not is_nothing
         if is_marked and self._slide_text and not self._slide_text.explains:
             return self._why_wrong(answer)
         correct = "" if is_marked else f"Correct answer: {answer_words(question, truth)}."
