@@ -53,7 +53,7 @@
       else if (!known) store.write({ name, id, answers: {} });
       go({ id });
     };
-    for (const input of fields) input.onkeydown = (event) => event.key === "Enter" && begin();
+    for (const input of fields) input.addEventListener("keydown", (event) => event.key === "Enter" && !event.isComposing && begin());
     const others = corrected ? [] : store.students.map(({ name, id }) => button("button.student", () => go({ id }), `Continue as ${name}`));
     const note = corrected ? "With another id, you may have to answer other tests and rounds." : "Your id determines your questions, so check it now.";
     showCard(

@@ -46,7 +46,8 @@ class Tablet(Browser):
 
     def sign_in(self, name: str, student_id: str) -> None:
         for field, text in (("#name", name), ("#student-id", student_id)):
-            self.run("arguments[0].value = arguments[1]", self.find(field), text)
+            self.find(field).clear()
+            self.find(field).send_keys(text)
         self.tap(".primary")
 
     def go_on(self, selector: str = ".question, .item") -> None:

@@ -12,6 +12,7 @@ from raftviz.teaching.homework.submission import read_submission
 from raftviz.ui.teaching.share.still_pictures import FINGER_PX
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import SIDEWAYS, UPRIGHT, Tablet
+from tests.teaching.lessons import point_lessons
 from tests.ui.teaching.share.test_homework_page import OWN_LESSON, write_homework
 
 MARKUP = "<i>Łucja</i></script>"
@@ -24,6 +25,17 @@ ITEMS = f"""{OWN_LESSON}- 4 points: [Election](lesson:a-leader-falls)
   - [x] Three
   - [ ] {MARKUP}
   ```
+
+- 1 point: [Number](lesson:number)
+"""
+
+NUMBER = f"""{point_lessons.HEAD}
+# Term
+
+```{{predict}} Which term has S1?
+answer: S1.term
+because: No election has begun.
+```
 """
 
 _SMALLEST_BUTTON = """
@@ -43,6 +55,7 @@ def page(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module", autouse=True)
 def assignment(qapp, page: Path) -> Assignment:
+    page.with_name("number.md").write_text(NUMBER, encoding="utf-8")
     return write_homework(page, ITEMS)
 
 
@@ -106,6 +119,14 @@ def test_a_wrong_decision_plays_up_to_both_endings(tablet):
     tablet.tap("#go")
     tablet.wait_until(lambda: len(tablet.texts(".endings canvas")) == 2)
     assert "two leaders" in tablet.text(".endings .broken")
+
+
+def test_a_number_can_be_typed(tablet, assignment):
+    tablet.tap(".item", "Number")
+    tablet.find(".question input").send_keys("3")
+    tablet.answer()
+    tablet.tap("#home")
+    assert points(tablet, assignment) == 1
 
 
 def test_after_a_reload_the_first_answer_stays(tablet):

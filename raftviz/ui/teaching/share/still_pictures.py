@@ -36,7 +36,7 @@ FINGER_PX = 44
 _WIDTH, _HEIGHT = 720, 420
 """The size of the stage. It fills the width of an upright tablet."""
 
-_HEADINGS_PX, _ROW_PX = 120, 60
+_HEADINGS_PX = 120
 _RING_HEIGHT, _WIDEST = 260, 2400
 _ENDING_WIDTH, _ENDING_ROW_PX = 360, 34
 _TEXT_PX = 13
@@ -138,7 +138,7 @@ def _layout(
 
 def _layouts(rows: int, *, has_ring: bool) -> Iterator[StageLayout]:
     """Yield the usual layout, and then layouts with more and more room for the logs."""
-    ring, height = Box(0, 0, 0, 0), max(_HEIGHT, _HEADINGS_PX + _ROW_PX * rows)
+    ring, height = Box(0, 0, 0, 0), max(_HEIGHT, _HEADINGS_PX + FINGER_PX * rows)
     if has_ring:
         yield stage_layout((_WIDTH, height))
         ring, height = Box(0, 0, _WIDTH, _RING_HEIGHT), _HEADINGS_PX + FINGER_PX * rows
