@@ -1,4 +1,4 @@
-"""The runs in which servers follow the wrong answer of a class: a decision, or the belief in a wrong rule.
+"""The runs in which servers follow the wrong answer of a class.
 
 A story begins with a still picture, which has the number 0. Its moves have the numbers from 1 on.
 """

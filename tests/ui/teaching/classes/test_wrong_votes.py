@@ -6,6 +6,7 @@ import attrs
 import pytest
 from PySide6.QtWidgets import QApplication
 
+from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.lessons.slides.class_vote import NOT_PLAYABLE
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
@@ -116,6 +117,17 @@ def test_page_down_leads_through_the_harm_to_the_answer(person: Person, tmp_path
     assert "35 of 115" in projected(person)
 
 
+@pytest.mark.usefixtures("one_screen")
+def test_a_detour_from_the_endings_returns_to_them(person: Person, tmp_path: Path) -> None:
+    show = ask(person, tmp_path, DECISION)
+    decide(person, right=1, wrong=2)
+    skip_to_endings(person, show)
+    show.detours.perform(Crash(2))
+    assert show.vote.endings is None
+    press(person, "present-next")
+    assert show.vote.endings.isVisible()
+
+
 def test_page_up_returns_through_the_endings_to_the_votes(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, DECISION)
     decide(person, right=35, wrong=80)
@@ -135,6 +147,7 @@ def test_the_button_of_the_poll_follows_the_class_too(person: Person, tmp_path: 
     assert person.window.presenter.console.poll is None
 
 
+@pytest.mark.usefixtures("one_screen")
 def test_a_question_with_two_stops_is_followed_only_after_the_second(
     person: Person, tmp_path: Path
 ) -> None:
@@ -146,6 +159,7 @@ def test_a_question_with_two_stops_is_followed_only_after_the_second(
     assert not show.vote.is_active
 
 
+@pytest.mark.usefixtures("one_screen")
 def test_a_right_vote_leads_directly_to_the_answer(person: Person, tmp_path: Path) -> None:
     ask(person, tmp_path, DECISION)
     decide(person, right=80, wrong=35)
@@ -154,6 +168,7 @@ def test_a_right_vote_leads_directly_to_the_answer(person: Person, tmp_path: Pat
 
 
 @pytest.mark.parametrize("command", ["next-part", "present"])
+@pytest.mark.usefixtures("one_screen")
 def test_leaving_the_slide_ends_the_playback(person: Person, tmp_path: Path, command: str) -> None:
     show = ask(person, tmp_path, DECISION)
     decide(person, right=1, wrong=2)
@@ -163,7 +178,7 @@ def test_leaving_the_slide_ends_the_playback(person: Person, tmp_path: Path, com
     assert person.session is person.window.controller.own_session
 
 
-@pytest.mark.usefixtures("searches")
+@pytest.mark.usefixtures("searches", "one_screen")
 def test_a_prediction_that_implies_a_bug_plays_this_bug(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, MOMENT)
     vote(person, 1, 9, 0)
@@ -172,6 +187,7 @@ def test_a_prediction_that_implies_a_bug_plays_this_bug(person: Person, tmp_path
     assert not person.session.without_bug.violations
 
 
+@pytest.mark.usefixtures("one_screen")
 def test_the_slide_says_if_no_server_follows_the_vote(person: Person, tmp_path: Path) -> None:
     ask(person, tmp_path, MOMENT)
     vote(person, 1, 0, 9)
