@@ -16,8 +16,8 @@ from tests.ui.teaching.classes.test_class import (
     person,
     press,
     projected,
-    to_next_stop,
 )
+from tests.ui.teaching.classes.test_open_questions import next_stop
 from tests.ui.teaching.lessons.test_beliefs import searches
 from tests.ui.user import Person
 
@@ -67,12 +67,16 @@ MOMENT = """**A moment**
 """
 
 
-def ask(person: Person, folder: Path, slide: str) -> SlideShow:
+def ask(person: Person, folder: Path, slide: str, *, presents: bool = False) -> SlideShow:
+    """Open a slide with its poll. The presenter mode takes long to start, so most tests omit it."""
     plan = f"---\ntitle: My class\n---\n\n- 5 min: {slide}\n- 1 min: The end\n"
     (folder / "class.plan.md").write_text(plan, encoding="utf-8")
     (folder / "voter.md").write_text(VOTER, encoding="utf-8")
     show = begin(person)
-    press(person, "present")
+    if presents:
+        press(person, "present")
+    else:
+        person.window.lessons.audience.set_polling(polling=True)
     QApplication.processEvents()
     return show
 
@@ -106,18 +110,17 @@ def skip_to_endings(person: Person, show: SlideShow) -> None:
 
 @pytest.mark.usefixtures("one_screen")
 def test_page_down_leads_through_the_harm_to_the_answer(person: Person, tmp_path: Path) -> None:
-    show = ask(person, tmp_path, DECISION)
+    show = ask(person, tmp_path, DECISION, presents=True)
     decide(person, right=35, wrong=80)
     skip_to_endings(person, show)
     assert person.session.violations
     assert "commits" in person.session.moment.secrecy.details
     assert "80 of 115" in projected(person)
-    to_next_stop(person)
+    next_stop(person)
     assert not person.session.violations
     assert "35 of 115" in projected(person)
 
 
-@pytest.mark.usefixtures("one_screen")
 def test_a_detour_from_the_endings_returns_to_them(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, DECISION)
     decide(person, right=1, wrong=2)
@@ -129,13 +132,14 @@ def test_a_detour_from_the_endings_returns_to_them(person: Person, tmp_path: Pat
 
 
 def test_page_up_returns_through_the_endings_to_the_votes(person: Person, tmp_path: Path) -> None:
-    show = ask(person, tmp_path, DECISION)
+    show = ask(person, tmp_path, DECISION, presents=True)
     decide(person, right=35, wrong=80)
     skip_to_endings(person, show)
-    to_next_stop(person)
+    next_stop(person)
     press(person, "present-back")
     finish_search(show)
     assert show.vote.endings.isVisible()
+    assert person.window.presenter.console.poll is None
     press(person, *["present-back"] * (show.vote.story.moves + 2))
     assert {field.value() for field in person.window.presenter.console.poll.hands} == {35, 80}
 
@@ -144,10 +148,8 @@ def test_the_button_of_the_poll_follows_the_class_too(person: Person, tmp_path: 
     show = ask(person, tmp_path, DECISION)
     decide(person, right=1, wrong=2).done.click()
     assert show.vote.is_active
-    assert person.window.presenter.console.poll is None
 
 
-@pytest.mark.usefixtures("one_screen")
 def test_a_question_with_two_stops_is_followed_only_after_the_second(
     person: Person, tmp_path: Path
 ) -> None:
@@ -159,18 +161,17 @@ def test_a_question_with_two_stops_is_followed_only_after_the_second(
     assert not show.vote.is_active
 
 
-@pytest.mark.usefixtures("one_screen")
 def test_a_right_vote_leads_directly_to_the_answer(person: Person, tmp_path: Path) -> None:
     ask(person, tmp_path, DECISION)
     decide(person, right=80, wrong=35)
-    to_next_stop(person)
+    next_stop(person)
     assert person.window.lessons.run.state.revealed
 
 
 @pytest.mark.parametrize("command", ["next-part", "present"])
 @pytest.mark.usefixtures("one_screen")
 def test_leaving_the_slide_ends_the_playback(person: Person, tmp_path: Path, command: str) -> None:
-    show = ask(person, tmp_path, DECISION)
+    show = ask(person, tmp_path, DECISION, presents=command == "present")
     decide(person, right=1, wrong=2)
     skip_to_endings(person, show)
     press(person, command)
@@ -178,7 +179,7 @@ def test_leaving_the_slide_ends_the_playback(person: Person, tmp_path: Path, com
     assert person.session is person.window.controller.own_session
 
 
-@pytest.mark.usefixtures("searches", "one_screen")
+@pytest.mark.usefixtures("searches")
 def test_a_prediction_that_implies_a_bug_plays_this_bug(person: Person, tmp_path: Path) -> None:
     show = ask(person, tmp_path, MOMENT)
     vote(person, 1, 9, 0)
@@ -187,9 +188,8 @@ def test_a_prediction_that_implies_a_bug_plays_this_bug(person: Person, tmp_path
     assert not person.session.without_bug.violations
 
 
-@pytest.mark.usefixtures("one_screen")
 def test_the_slide_says_if_no_server_follows_the_vote(person: Person, tmp_path: Path) -> None:
     ask(person, tmp_path, MOMENT)
     vote(person, 1, 0, 9)
-    to_next_stop(person)
+    next_stop(person)
     assert NOT_PLAYABLE in projected(person)
