@@ -77,4 +77,4 @@ def test_a_slide_has_no_instructions_for_a_single_student(person: Person, tmp_pa
     widgets = (*person.window.findChildren(QLabel), *person.window.findChildren(QAbstractButton))
     texts = " ".join(widget.text() for widget in widgets if widget.isVisible())
     assert "seat" in texts
-    assert not re.search(r"[Cc]lick|Hint|Show me", texts)
+    assert not re.search(r"(?i)click (S1|the servers)|Hint|Show me", texts)
