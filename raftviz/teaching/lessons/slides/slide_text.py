@@ -16,7 +16,7 @@ from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, Stop
 
-LONGEST_CAPTION = 200
+_LONGEST_CAPTION = 200
 """The number of characters that fit below the picture in large text."""
 
 _LONGEST_IN_COLUMN = 330
@@ -60,7 +60,7 @@ def slide_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
     # A figure is high and narrow. It keeps its place while the texts beside it change.
     if slide.picture == "figure" and any(other.sentence for other in slide.stops):
         text = attrs.evolve(text, keeps_column=True)
-    if text.caption and (text.keeps_column or len(text.caption) > LONGEST_CAPTION):
+    if text.caption and (text.keeps_column or len(text.caption) > _LONGEST_CAPTION):
         return attrs.evolve(text, caption="", sentence=text.caption)
     return text
 
@@ -86,7 +86,7 @@ def _text_of_step(slide: PreparedSlide, stop: Stop, step: StepProgress) -> Slide
         explains = not sentence or slide.moment is not None
         return SlideText("", sentence, blocks, max(answered), explains)
     caption = sentence or _plain_text(blocks)
-    if caption and len(caption) <= LONGEST_CAPTION and slide.has_cluster:
+    if caption and len(caption) <= _LONGEST_CAPTION and slide.has_cluster:
         return SlideText(caption=caption)
     return SlideText(sentence=sentence, blocks=blocks)
 

@@ -54,6 +54,8 @@ class LogsRoom(NamedTuple):
     """Whether the rows of a whiteboard leave room for the buttons that make moves."""
     is_slide: bool = False
     """Whether large text matters more than room for later entries and values."""
+    has_fates: bool = False
+    """Whether the rows of a whiteboard leave room for a word below each tile."""
 
 
 @frequent_value

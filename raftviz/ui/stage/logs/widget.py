@@ -288,6 +288,7 @@ class LogsView(PaintedArea):
         room = logs_room(size.width(), size.height(), self._style)._replace(has_buttons=has_buttons)
         if self._slide_zoom is not None:
             room = room._replace(size=round(room.size * self._slide_zoom), is_slide=True)
+            room = room._replace(has_fates=self._shown_solution is not None)
             if not isinstance(table, WhiteboardTable):  # The whiteboard grows by itself.
                 room = room._replace(least=round(room.least * self._slide_zoom))
         across, down = self.horizontalScrollBar(), self.verticalScrollBar()

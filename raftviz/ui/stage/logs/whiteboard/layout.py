@@ -28,6 +28,9 @@ BUTTONS = (7.0, 5.0, 2.2)
 _COLUMN, _LOWEST, _USUAL, _HIGHEST = 4.0, 1.9, 2.9, 5.6
 """The width of a column and the heights of rows, as multiples of the text size."""
 
+_SLIDE_COLUMN, _WITH_FATE = 2.8, 3.8
+"""In the same unit, the width that a short command needs, and the height of a row with a word below it."""
+
 _SMALL, _LARGEST_PX, _LARGEST_SLIDE_PX = 0.76, 44, 110
 
 _FEWEST_COLUMNS, _FEWEST_SLIDE_COLUMNS = 4, 3
@@ -132,7 +135,10 @@ def _fits(table: WhiteboardTable, room: LogsRoom, size: int, last: int) -> bool:
     if not table.is_figure and size > room.size:
         commands = _FEWEST_SLIDE_COLUMNS if room.is_slide else _FEWEST_COLUMNS
         logs = max(logs, commands * _COLUMN * size)
-    is_low_enough = sum(_lines(table, small)) + len(table.rows) * _USUAL * size <= room.height
+        if room.is_slide:
+            logs = max(logs, min(last, 16) * _SLIDE_COLUMN * size)
+    pitch = (_WITH_FATE if room.has_fates else _USUAL) * size
+    is_low_enough = sum(_lines(table, small)) + len(table.rows) * pitch <= room.height
     return is_low_enough and margins_of(table, room, small).total + small + 4 + logs <= room.width
 
 

@@ -14,7 +14,7 @@ from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.what_if.detours import BACK, Detours
 from raftviz.ui.teaching.classes.what_if.menus import ServerClicks, show_menu
 
-_INVITATION = "What if…? Click a server"
+_INVITATION = "What if…? Choose a server"
 _RECORDED = "A recording cannot be changed"
 
 
