@@ -28,7 +28,12 @@ def test_a_second_vote_on_eight_long_choices_needs_no_scrolling(person: Person, 
     wrong = "".join(
         f"  - [ ] It waits until {n} other servers have stored the entry\n" for n in range(7)
     )
-    ask(person, tmp_path, f"{MOMENT}\n  ```{{predict}} What now?\n  - [x] Nothing\n{wrong}  ```\n")
+    ask(
+        person,
+        tmp_path,
+        f"{MOMENT}\n  ```{{predict}} What now?\n  - [x] Nothing\n{wrong}  ```\n",
+        presents=True,
+    )
     vote(person, *range(8)).again.click()
     resize(person, 1280, 720)
     area = person.window.findChild(StepArea)
@@ -37,7 +42,12 @@ def test_a_second_vote_on_eight_long_choices_needs_no_scrolling(person: Person, 
 
 
 def test_a_question_has_no_second_text_and_no_buttons_of_a_lesson(person: Person, tmp_path: Path):
-    ask(person, tmp_path, f"{DECISION}\n\n  ```{{stops}}\n  a-shorter-log question: MINE\n  ```\n")
+    ask(
+        person,
+        tmp_path,
+        f"{DECISION}\n\n  ```{{stops}}\n  a-shorter-log question: MINE\n  ```\n",
+        presents=True,
+    )
     window = person.window
     assert "MINE" in projected(person)
     assert window.lessons.run.current.question.facts[0] not in projected(person)
@@ -46,7 +56,7 @@ def test_a_question_has_no_second_text_and_no_buttons_of_a_lesson(person: Person
 
 
 def test_the_whiteboard_and_the_title_grow_with_the_screen(person: Person, tmp_path: Path):
-    ask(person, tmp_path, DECISION)
+    ask(person, tmp_path, DECISION, presents=True)
     window, sizes = person.window, []
     for size in ((1280, 720), (2560, 1440)):
         resize(person, *size)
@@ -57,7 +67,7 @@ def test_the_whiteboard_and_the_title_grow_with_the_screen(person: Person, tmp_p
 def test_the_window_is_as_before_after_the_presentation(person: Person, tmp_path: Path):
     window = person.window
     size = window.why.font().pointSizeF()
-    ask(person, tmp_path, DECISION)
+    ask(person, tmp_path, DECISION, presents=True)
     press(person, "present")
     assert window.why.isVisible()
     assert window.why.font().pointSizeF() == pytest.approx(size)
