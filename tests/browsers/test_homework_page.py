@@ -32,9 +32,14 @@ ITEMS = f"""{OWN_LESSON}- 4 points: [Election](lesson:a-leader-falls)
 NUMBER = f"""{point_lessons.HEAD}
 # Term
 
-```{{predict}} Which term has S1?
-answer: S1.term
-because: No election has begun.
+```{{predict}} Which term will S1 lead?
+answer: leader.term
+until: any_leader
+because: A candidate begins the next term.
+```
+
+```{{do}}
+timeout S1
 ```
 """
 
@@ -123,7 +128,7 @@ def test_a_wrong_decision_plays_up_to_both_endings(tablet):
 
 def test_a_number_can_be_typed(tablet, assignment):
     tablet.tap(".item", "Number")
-    tablet.find(".question input").send_keys("3")
+    tablet.find(".question input").send_keys("4")
     tablet.answer()
     tablet.tap("#home")
     assert points(tablet, assignment) == 1

@@ -78,6 +78,14 @@ def test_a_missing_panel_is_named(tmp_path):
 
 
 @pytest.mark.slow
+def test_a_wrong_belief_has_a_run_that_ends_in_harm(tmp_path):
+    question = "```{predict} Can S5 win?\n- [ ] Yes `believes: no_log_check`\n- [x] No\nbecause: Its log is behind.\n```\n"
+    part = parts_of(tmp_path, lesson=f"{point_lessons.HEAD}\n# Logs\n\n{question}")[0]
+    (wrong,) = (choice for choice in part["question"]["choices"] if "belief" in choice)
+    assert wrong["belief"]["film"][-1]["isHarm"]
+
+
+@pytest.mark.slow
 class TestDecision:
     ITEM = "- 1 point: [Vote](lesson:a-leader-falls#at-most-one-leader)"
 
