@@ -50,6 +50,17 @@ _REWRITES = tuple(
     )
 )
 
+_ACTIONS = {
+    "crash": "crash {target}",
+    "restart": "restart {target}",
+    "isolate": "isolate {target}",
+    "drop": "drop {target}",
+    "release": "release {target}",
+    "time out": "let {target} time out",
+    "write": "send a write to {target}",
+    "read": "send a read to {target}",
+}
+
 _VERBS_FOR_CLASS = {"Click": "Choose", "click": "choose", "Drag": "Move", "drag": "move"}
 
 
@@ -99,15 +110,26 @@ def _names_key(text: str, commands: Mapping[str, str]) -> bool:
 
 def _use_of_button(found: re.Match[str]) -> str:
     """Return what an instruction such as “Click S1, then *Crash*” does, and to which server or message."""
-    target = f"{found['target']}: " if found["target"] else ""
-    return f"{target}{found['title'].lower()}{found['times'] or ''}{found['rest'] or ''}"
+    action = _action(found["title"], found["target"])
+    return f"{action}{found['times'] or ''}{found['rest'] or ''}"
+
+
+def _action(title: str, target: str | None) -> str:
+    """Return the use of the command with this title, such as “crash the leader”."""
+    if not target:
+        return title.lower()
+    return _ACTIONS.get(title.lower(), "use “{title}” on {target}").format(
+        title=title, target=target
+    )
 
 
 def _purpose(found: re.Match[str], commands: Mapping[str, str]) -> str:
     """Return what an instruction to press a key does, and to which server or message."""
     title, target = commands.get(found["key"], ""), found["target"]
-    done = found["purpose"] or (title and title.lower() + (found["times"] or ""))
-    if not done or not target:
+    done = found["purpose"]
+    if not done:
+        return title and _action(title, target) + (found["times"] or "")
+    if not target:
         return done
     with_target, replaced = re.subn(r"\bit\b", lambda _: target, done, count=1)
     return with_target if replaced else f"{target}: {done}"
