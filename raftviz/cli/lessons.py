@@ -31,6 +31,7 @@ from raftviz.teaching.lessons.authoring.templates import example_lesson
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.progress.class_report import class_report, report_text
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from raftviz.teaching.lessons.source import LessonNotFoundError, LessonSource, final_test_source
 from raftviz.ui.shell.lesson_view.step_height import find_long_steps
 
@@ -340,7 +341,7 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
         with output.writing(file) as path:
             application(screen=False)
             write(path, answers=answers)
-    except ScriptError as error:
+    except (ScriptError, SlideError) as error:
         output.exit_with_error(
             f"the handout cannot be created, because {lesson} has an error: {error}"
         )

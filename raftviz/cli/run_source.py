@@ -240,6 +240,8 @@ class RunSource:
 
     def _prepared(self, slide: Slide) -> PreparedSlide | None:
         if prepared := result_of(preparing(slide, Path(self.file).parent, ())):
+            if prepared.unknown_stops:  # An export must not omit a sentence unnoticed.
+                raise prepared.unknown_stops[0]
             prepared.session.spoilers.level = self.level
         return prepared
 

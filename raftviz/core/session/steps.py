@@ -79,10 +79,10 @@ def _is_drawn(moment: Moment, flight: Flight) -> bool:
     details = moment.secrecy.details
     if "other_servers" not in details and max(flight.source, flight.target) > 1:
         return False
-    return "heartbeats" in details or not _is_heartbeat(moment, flight)
+    return "heartbeats" in details or not is_heartbeat(moment, flight)
 
 
-def _is_heartbeat(moment: Moment, flight: Flight) -> bool:
+def is_heartbeat(moment: Moment, flight: Flight) -> bool:
     """Return whether a message is a heartbeat, or confirms one."""
     message = flight.message
     if isinstance(message, AppendEntriesResponse) and message.success and flight.cause >= 0:

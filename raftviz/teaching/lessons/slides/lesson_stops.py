@@ -9,6 +9,7 @@ import attrs
 from raftviz.core.session.moves import end_of_move
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
+from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons import catalog
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.running.deciding_event import stop_position
@@ -25,8 +26,8 @@ from raftviz.teaching.lessons.slides.prepared_slide import (
     Stop,
 )
 from raftviz.teaching.lessons.slides.stop_choices import (
-    check_names,
     read_choices,
+    unknown_stops,
 )
 from raftviz.teaching.lessons.slides.stop_names import named_stops
 from raftviz.teaching.lessons.source import LessonText, errors_of
@@ -47,9 +48,9 @@ def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, N
         steps = range(len(lesson.steps)) if at is None else range(at, at + 1)
         yield
         run = _begun(lesson, steps)
-    yield from _checking_names(slide, lesson, steps)
     coming = named_stops(run, _lesson_stops(run, steps))
     prepared = PreparedSlide(run.session, read_choices(slide.stops), run, None, text, steps, coming)
+    prepared.unknown_stops = yield from _checking_names(slide, lesson, steps)
     prepared.add(next(coming))
     return prepared
 
@@ -62,22 +63,24 @@ def _begun(lesson: Lesson, steps: range) -> LessonRun:
     return run
 
 
-def _checking_names(slide: Slide, lesson: Lesson, steps: range) -> Iterator[None]:
-    """Raise ScriptError if the teacher names a stop that the steps lack. A separate run finds their stops."""
+def _checking_names(
+    slide: Slide, lesson: Lesson, steps: range
+) -> Generator[None, None, list[ScriptError]]:
+    """Return an error for each named stop that the steps lack. A separate run finds their stops."""
     ids = [re.escape(step.id) for step in lesson.steps]
     unchecked = "|".join(
         rf"{step} \d+" if number in steps else f"{step} .+" for number, step in enumerate(ids)
     )
     wanted = {name for name in read_choices(slide.stops).names if not re.fullmatch(unchecked, name)}
     if not wanted:
-        return
+        return []
     run, names = _begun(lesson, steps), []
     for group in named_stops(run, _lesson_stops(run, steps)):
         names += [stop.name for stop in group]
         if wanted.issubset(names):
-            return
+            return []
         yield
-    check_names(slide.stops, names, unchecked)
+    return [*unknown_stops(slide.stops, names, unchecked)]
 
 
 def _lesson_stops(run: LessonRun, steps: range) -> Iterator[list[Stop]]:

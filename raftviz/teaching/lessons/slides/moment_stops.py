@@ -21,9 +21,9 @@ from raftviz.teaching.lessons.slides.moments import (
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.lessons.slides.stop_choices import (
     StopChoices,
-    check_names,
     read_choices,
     stop_name,
+    unknown_stops,
 )
 
 
@@ -33,11 +33,12 @@ def prepare_moment(slide: Slide, moment: ShownMoment) -> PreparedSlide:
     for side in sides_of(session):
         side.spoilers = session.spoilers
     marked = _bookmark_stops(session)
-    check_names(slide.stops, [stop.name for stop in marked], r"[\d.]+ms|start|question|answer")
     if slide.stops and choices.only_bookmarks and not marked:
         raise slide.stops.error("the run has no bookmark after the start of the slide")
     stops = marked if choices.only_bookmarks else _event_stops(moment)
     prepared = PreparedSlide(session, choices, None, moment)
+    names = [stop.name for stop in marked]
+    prepared.unknown_stops += unknown_stops(slide.stops, names, r"[\d.]+ms|start|question|answer")
     if prediction is not None:
         if choices.only_bookmarks and not prediction.question.is_simulated:
             prediction = attrs.evolve(prediction, known=prediction.asked)

@@ -11,6 +11,7 @@ from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.pointing import without_answers
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.run_progress import LessonState
@@ -20,6 +21,7 @@ from raftviz.teaching.lessons.slides.moments import (
     SPEEDS,
     ShownMoment,
 )
+from raftviz.teaching.lessons.slides.retold_step import as_markdown, retold_step
 from raftviz.teaching.lessons.slides.stop_choices import (
     StopChoices,
 )
@@ -69,6 +71,8 @@ class PreparedSlide:
     stops: list[Stop] = attrs.field(factory=list)
     all_stops: list[Stop] = attrs.field(factory=list)
     """The stops, and those that the teacher has removed."""
+    unknown_stops: list[ScriptError] = attrs.field(factory=list)
+    """The lines of ``{stops}`` whose stops the run lacks. The slide is shown without them."""
 
     def add(self, stops: Iterable[Stop]) -> None:
         """Append stops, with the teacher's choices."""
@@ -167,11 +171,37 @@ class PreparedSlide:
         except ScriptError:
             return None
 
+    def retold_lesson(self) -> Lesson:
+        """Return the slide's lesson with the teacher's sentences. This can move the session. Raises SlideError."""
+        assert self.run is not None
+        lesson = self.run.lesson
+        if not self.choices.sentences:
+            return lesson
+        while self.has_stop(len(self.stops)):
+            pass
+        steps = [*lesson.steps]
+        for number in self.steps:
+            stops = [
+                (stop.state.steps[number], stop.sentence)
+                for stop in self.stops
+                if stop.state and stop.state.number == number
+            ]
+            steps[number] = retold_step(steps[number], stops)
+        return attrs.evolve(lesson, steps=tuple(steps))
+
+    def _passages(self, prediction: Prediction | None) -> Iterator[str | Prediction]:
+        """Yield the teacher's sentences about a moment, and the question at its place among them."""
+        for stop in self.all_stops:
+            sentence = self.choices.sentences.get(stop.name)
+            if sentence and stop.name not in self.choices.removed:
+                yield as_markdown(sentence)
+            if prediction and stop.state and stop.state.is_asking:
+                yield prediction
+
     def shared_runs(self, title: str) -> list[SharedRun]:
         """Return what a page shows of the slide. The session must be at the first stop. Raises ScriptError."""
         if self.moment is None:
-            assert self.run is not None
-            lesson = self.run.lesson
+            lesson = self.retold_lesson()
             # The title of a step on a page begins with the title of its lesson.
             if all(title != lesson.steps[number].title for number in self.steps):
                 lesson = attrs.evolve(lesson, title=title)
@@ -179,7 +209,6 @@ class PreparedSlide:
                 shared_step(lesson, number, self.session.spoilers.level) for number in self.steps
             ]
         start, end, prediction = self.moment.start, self.moment.end, self.moment.prediction
-        asking = [stop.sentence for stop in self.stops if stop.state and stop.state.is_asking]
         stretches = tuple(
             Stretch(side, start, end)
             if side is self.session
@@ -189,6 +218,6 @@ class PreparedSlide:
         questions = tuple(filter(None, [prediction]))
         secrecy = Secrecy(details=self.session.spoilers.details)
         secrecy = without_answers(secrecy, (prediction.question for prediction in questions))
-        passages: tuple[str | Prediction, ...] = (*filter(None, asking), *questions)
+        passages = tuple(self._passages(prediction))
         shared = SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)
         return [attrs.evolve(shared, has_cluster=self.has_cluster)]

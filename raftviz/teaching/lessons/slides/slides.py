@@ -4,11 +4,14 @@ A slide stops at its start, at each important event, at each question, at each a
 The teacher can choose other stops (``stop_choices.py``).
 """
 
-from collections.abc import Generator, Iterable, Iterator
+from collections.abc import Callable, Generator, Iterable, Iterator
+from functools import partial
 from pathlib import Path
 
 import attrs
 
+from raftviz.core.session.concern import Concern
+from raftviz.core.session.steps import is_heartbeat
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons import model
@@ -66,16 +69,32 @@ def preparing(
         raise SlideError(str(error)) from error
     if not prepared.has_stop(0):
         raise SlideError("all stops of the slide are removed; keep at least one")
+    prepared.session.concern = partial(_with_named_messages, prepared, prepared.session.concern)
     prepared.restore(prepared.stops[0])
     return prepared
 
 
+def _with_named_messages(slide: PreparedSlide, usual: Callable[[], Concern]) -> Concern:
+    """Let the picture of a stop keep the kinds of messages that the teacher's sentence names."""
+    concern, stop, moment = usual(), slide.current_stop, slide.session.moment
+    if stop is None or not stop.sentence:
+        return concern
+    sentence, needed = stop.sentence.lower(), set(concern.needed)
+    for flight_id, flight in moment.state.flights.items():
+        kind = type(flight.message).__name__.removesuffix("Request").lower()
+        if kind in sentence or ("heartbeat" in sentence and is_heartbeat(moment, flight)):
+            needed.add(flight_id)
+    return attrs.evolve(concern, needed=frozenset(needed))
+
+
 def stop_faults(slide: Slide, folder: Path) -> Iterator[LessonFault]:
-    """Yield the error with which a slide's ``{stops}`` cannot be shown. ``folder`` contains the plan."""
+    """Yield the errors in a slide's ``{stops}``. ``folder`` contains the plan."""
     if slide.stops is None:
         return
     try:
-        result_of(preparing(slide, folder, ()))
+        prepared = result_of(preparing(slide, folder, ()))
+        for unknown in prepared.unknown_stops if prepared else ():
+            yield LessonFault(unknown.line, unknown.message)
     except SlideError as error:
         cause = error.__cause__
         if isinstance(cause, ScriptError):

@@ -9,11 +9,12 @@ Each line names a stop, and gives it a sentence or removes it:
 """
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 
 import attrs
 
 from raftviz.core.scenario.typed_text import keyword
+from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.editions import ARCHIVED
 from raftviz.teaching.lessons.parsing.directive import Directive
 
@@ -87,11 +88,13 @@ def read_choices(directive: Directive | None) -> StopChoices:
     return StopChoices(bool(first_line[1]), sentences, removed, edition)
 
 
-def check_names(directive: Directive | None, names: Collection[str], others: str) -> None:
-    """Raise ScriptError if a line names a stop that is neither in ``names`` nor matches ``others``."""
+def unknown_stops(
+    directive: Directive | None, names: Collection[str], others: str
+) -> Iterator[ScriptError]:
+    """Yield an error for each line that names a stop that is neither in ``names`` nor matches ``others``."""
     for name, _, at in _lines(directive) if directive else ():
         if directive and name not in names and not re.fullmatch(others, name):
-            raise directive.unknown("stop", name, names, at)
+            yield directive.unknown("stop", name, names, at)
 
 
 def _lines(directive: Directive) -> list[tuple[str, str, int]]:

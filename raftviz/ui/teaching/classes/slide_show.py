@@ -181,6 +181,11 @@ class SlideShow(QObject):
             self.changed.emit()
             if fault := self.cache.faults.get(slide.content):
                 self._session.show_status(f"Slide {number + 1} cannot be shown. {fault}")
+            elif self.shown is not None and self.shown.unknown_stops:
+                unknown = as_sentence(self.shown.unknown_stops[0].message)
+                self._session.show_status(
+                    f"Slide {number + 1} skips a line of its stops. {unknown}"
+                )
             then()
 
         # In front of a class, no dialog asks about the actions with which a teacher answered a question.

@@ -66,8 +66,17 @@ class StopsDialog(ScrollingDialog):
         buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
         self.save = buttons.addButton("Save", QDialogButtonBox.ButtonRole.AcceptRole)
         about = text_label("To remove a stop, clear its check mark.", tone="muted")
-        left = column_layout(None, self.only_bookmarks, (self.list, 1), about, margins=0)
-        right = column_layout(None, self._preview, self._label, self.sentence, None, margins=0)
+        left = column_layout(
+            None, self.only_bookmarks, (self.list, 1), about, self._unused_sentences(), margins=0
+        )
+        right = column_layout(
+            None,
+            self._preview,
+            self._label,
+            self.sentence,
+            None,
+            margins=0,
+        )
         self.fill(row_layout(None, (left, 1), right, margins=0, spacing=16), foot=(buttons,))
         buttons.rejected.connect(self.reject)
         buttons.accepted.connect(self.accept)
@@ -84,12 +93,18 @@ class StopsDialog(ScrollingDialog):
     def _listed(self) -> StopRows:
         return self._rows[self.only_bookmarks.isChecked()]
 
-    def _choices(self) -> StopChoices:
-        # A slide cannot be shown while it names a stop that its lesson has lost.
+    def _unused_sentences(self) -> QLabel:
+        """Return a label from which the teacher can copy the sentences whose stops are gone."""
         names = {stop.name for rows in self._rows.values() for stop, _ in rows}
-        kept = names if self._edition else {*self._sentences, *self._removed}
-        sentences = {name: text for name, text in self._sentences.items() if text and name in kept}
-        removed = frozenset(self._removed & kept)
+        lines = [f"{name}: {text}" for name, text in self._sentences.items() if name not in names]
+        heading = "These stops no longer exist. Their sentences stay in the plan's file:"
+        label = text_label("\n".join((heading, *lines)) if lines else "", tone="muted")
+        label.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
+        return label
+
+    def _choices(self) -> StopChoices:
+        sentences = {name: text for name, text in self._sentences.items() if text}
+        removed = frozenset(self._removed)
         return StopChoices(self.only_bookmarks.isChecked(), sentences, removed, self._edition)
 
     def _fill_list(self) -> None:

@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from raftviz.core.explain.point import resting_point
 from raftviz.resources import lesson_path
 from raftviz.system.generators import result_of
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam
@@ -16,6 +17,7 @@ from raftviz.teaching.lessons.slides.stop_choices import read_choices
 from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.tools.consequences.consequence import find_consequence
+from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
 from tests.teaching.lessons.slides.test_slides import prepared
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
@@ -55,6 +57,22 @@ def test_the_class_takes_45_minutes(slides):
 def test_the_plan_names_each_stop_in_its_order(slides, stops):
     written = [name for slide in slides for name in read_choices(slide.stops).sentences]
     assert [stop.name for stop in stops] == written
+
+
+def test_a_stop_draws_the_heartbeats_that_its_sentence_names(slides):
+    session = prepared(slides[1]).session
+    assert len(resting_point(session).subject.messages) == 4
+
+
+@pytest.mark.usefixtures("qapp")
+def test_the_handout_has_the_sentences_in_place_of_the_lesson(slides):
+    parts = [HandoutPart.of_slide(slide, prepared(slide)) for slide in (slides[0], slides[2])]
+    html = "".join(section.html for section in result_of(composing("A", parts, answers=True)))
+    sheets, solutions = html.split("Solutions:")
+    assert "seat 2 to Bob" in sheets
+    assert "Now S5 asks, too." in sheets
+    assert ("One vote per term." in sheets, "One vote per term." in solutions) == (False, True)
+    assert "remembers its vote" not in html
 
 
 def test_the_hall_makes_six_decisions_with_at_most_four_choices(stops):

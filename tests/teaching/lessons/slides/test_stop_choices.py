@@ -57,7 +57,6 @@ def test_stops_can_be_removed_and_rewritten(slide: Slide) -> None:
     "lines",
     [
         ("ask: nowhere", "```", "```{predict} Who?", "answer: leader"),
-        ("```", "```{stops}", "(z): A text."),
         ("```", "```{stops}", "no colon"),
         ("```", "```{stops} events"),
         ("at: 0 ms", "to: 0 ms", "```", "```{stops}", "start: remove"),
@@ -67,6 +66,11 @@ def test_stops_can_be_removed_and_rewritten(slide: Slide) -> None:
 def test_impossible_stops_are_refused(lines: tuple[str, ...]) -> None:
     with pytest.raises(SlideError):
         moment(*lines)
+
+
+def test_a_moment_opens_and_reports_an_unknown_stop() -> None:
+    (unknown,) = moment("to: 1 ms", "```", "```{stops}", "(z): A text.").unknown_stops
+    assert "(z)" in unknown.message
 
 
 @pytest.mark.slow

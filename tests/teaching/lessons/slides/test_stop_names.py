@@ -5,7 +5,6 @@ import pytest
 from raftviz.teaching.homework.assignment_check import check_with_homework
 from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide
 from raftviz.teaching.lessons.slides.embedded_files import file_directives, lesson_of_stops
-from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from raftviz.teaching.lessons.slides.stop_choices import StopChoices
 from tests.teaching.lessons.slides.test_slides import prepared
 
@@ -41,8 +40,13 @@ def test_a_number_stands_for_the_stop_at_this_position():
 
 
 def test_a_slide_names_the_stop_that_its_lesson_lacks():
-    with pytest.raises(SlideError, match="S2 wins term 1"):
-        prepared(slide_with(MOVES, "step S2 wins term 1"))
+    (unknown,) = prepared(slide_with(MOVES, "step S2 wins term 1")).unknown_stops
+    assert "S2 wins term 1" in unknown.message
+
+
+def test_a_sentence_replaces_only_the_text_of_its_stop_on_a_page():
+    (run,) = prepared(slide_with(MOVES[:3], "step S1 appends entry 1")).shared_runs("A")
+    assert run.passages == ("A move.", "Mine.", "A move.")
 
 
 def test_the_check_of_a_plan_finds_the_line_of_a_missing_stop(tmp_path):

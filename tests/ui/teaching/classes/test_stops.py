@@ -54,8 +54,8 @@ def test_edited_stops_appear_at_once_and_can_be_undone(person: Person, show: Sli
     assert len(show.shown.stops) == 5
 
 
-@pytest.mark.parametrize("others", ["", "an-entry S9 stops: remove\n"])
-def test_the_dialog_writes_the_names_of_existing_stops(person: Person, tmp_path, others) -> None:
+@pytest.mark.parametrize("others", ["", "an-entry S9 stops: remove\n", "an-entry gone: Kept.\n"])
+def test_the_dialog_writes_names_and_keeps_unknown_stops(person: Person, tmp_path, others) -> None:
     path, plans = tmp_path / "old.plan.md", person.window.class_plans
     slide = "- 1 min: [B](lesson:replicating-a-command#an-entry)"
     stops = f"```{{stops}} edition 4\nan-entry 1: Mine.\n{others}```"
@@ -64,7 +64,10 @@ def test_the_dialog_writes_the_names_of_existing_stops(person: Person, tmp_path,
     edit_stops(person.window.context, plans, 0)
     person.window.findChild(StopsDialog).save.click()
     written = plans.show.slide.stops
-    assert (written.rest, written.lines) == ("edition 4", ["an-entry start: Mine."])
+    assert (written.rest, written.lines) == (
+        "edition 4",
+        ["an-entry start: Mine.", *others.splitlines()],
+    )
 
 
 @pytest.mark.usefixtures("one_screen", "shipped")

@@ -88,7 +88,7 @@ def block_html(block: Block, lesson: model.Lesson) -> str:
     match block:
         case Prose():
             return text_html(without_keys(block.text), lesson.pictures)
-        case PlayedAction():
+        case PlayedAction() if block.sentence:
             return f"<p>{escape(block.sentence)}</p>"
         case GraphTask():
             return f"<p>☐ &nbsp;In raftviz, measure the election timeouts: “{escape(block.graph)}”.</p>"

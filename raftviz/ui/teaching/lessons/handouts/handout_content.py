@@ -78,7 +78,7 @@ class HandoutPart:
         if prepared is not None and prepared.moment is not None:
             return cls(slide.title, prepared.shared_runs(slide.title)[0], slide.note)
         if prepared is not None and prepared.run is not None:
-            return cls(slide.title, (prepared.run.lesson, prepared.steps), slide.note)
+            return cls(slide.title, (prepared.retold_lesson(), prepared.steps), slide.note)
         return cls(slide.title, None, slide.note)
 
 
@@ -269,9 +269,7 @@ class _Composer:
             yield
         if not has_asked:
             # What happens during this slide can be the answer to a later question about its cluster.
-            is_secret = any(
-                _cluster_of(part) == self._cluster and _asks(part) for part in self.later
-            )
+            is_secret = any(_asks_about(part, run) for part in self.later)
             moments = (start_moments if is_secret else key_moments)(run.stretches)
             self._add_to_sheets(sheet + self._run_picture(run, moments))
             yield
@@ -330,13 +328,19 @@ def _cluster_of(part: HandoutPart) -> _Cluster:
         isinstance(passage, str) for passage in part.content.passages
     ):
         return None
-    settings = part.content.stretches[0].history.settings
-    return (settings.servers, settings.seed) if part.content.has_cluster else _NO_CLUSTER
+    return _cluster_of_run(part.content)
 
 
-def _asks(part: HandoutPart) -> bool:
-    passages = part.content.passages if isinstance(part.content, SharedRun) else ()
-    return any(isinstance(passage, Prediction) for passage in passages)
+def _cluster_of_run(run: SharedRun) -> _Cluster:
+    settings = run.stretches[0].history.settings
+    return (settings.servers, settings.seed) if run.has_cluster else _NO_CLUSTER
+
+
+def _asks_about(part: HandoutPart, run: SharedRun) -> bool:
+    other = part.content
+    if not isinstance(other, SharedRun) or _cluster_of_run(other) != _cluster_of_run(run):
+        return False
+    return any(isinstance(passage, Prediction) for passage in other.passages)
 
 
 def _moment_of(stretch: Stretch, prediction: Prediction) -> Moment:
