@@ -16,7 +16,11 @@ from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.markdown import is_safe_picture
 from raftviz.teaching.lessons.parsing.outline import lesson_summary, shipped_summaries
 from raftviz.teaching.lessons.slides.class_plan import Slide
-from raftviz.teaching.lessons.slides.stop_choices import TODAYS_EDITION, read_choices
+from raftviz.teaching.lessons.slides.stop_choices import (
+    TODAYS_EDITION,
+    UNNAMED_EDITION,
+    read_choices,
+)
 from raftviz.teaching.lessons.source import GeneratedLesson, final_test_source
 
 FILE = "file"
@@ -74,7 +78,10 @@ def lesson_of_stops(slide: Slide) -> GeneratedLesson | None:
     if not (text := archived_text(ARCHIVED[choices.seen_edition - 1], name)):
         return None
     ids = lesson_summary(Path(name), text).ids
-    fits = steps <= {*ids.steps} and (not step or ids.step_index(step) is not None)
+    # If the plan names the edition, one mistyped step must not change the pictures of all others.
+    known = steps & {*ids.steps}
+    has_steps = known == steps if choices.seen_edition == UNNAMED_EDITION else bool(known)
+    fits = has_steps and (not step or ids.step_index(step) is not None)
     return GeneratedLesson(name, lambda: text) if fits else None
 
 

@@ -54,7 +54,10 @@ def test_edited_stops_appear_at_once_and_can_be_undone(person: Person, show: Sli
     assert len(show.shown.stops) == 5
 
 
-@pytest.mark.parametrize("others", ["", "an-entry S9 stops: remove\n", "an-entry gone: Kept.\n"])
+@pytest.mark.parametrize(
+    "others",
+    ["", "an-entry S9 stops: remove\n", "an-entry gone: Kept.\n", "an-entyr done: Kept.\n"],
+)
 def test_the_dialog_writes_names_and_keeps_unknown_stops(person: Person, tmp_path, others) -> None:
     path, plans = tmp_path / "old.plan.md", person.window.class_plans
     slide = "- 1 min: [B](lesson:replicating-a-command#an-entry)"
