@@ -121,7 +121,7 @@ class StepView {
       else this.offer(consequence ? "Continue with Raft's answer" : "Continue", () => this.open(at + 1));
     };
     if (!part.film.length) return onEnd();
-    const sideFilm = (side) => ({ pictures: consequence.films[side], title: side ? "Raft's answer:" : "Your answer:", sequel: compare });
+    const sideFilm = (side) => ({ pictures: consequence.films[side], title: side ? "With Raft's answer, picture" : "With your answer, picture", sequel: compare });
     const compare = () => {
       this.stage.showEndings(consequence.endings, (side) => this.stage.showFilm(sideFilm(side), 0, true));
       onEnd();
@@ -158,10 +158,11 @@ class StepView {
       return (isChosen || isRight) && Object.assign(mark, { disabled: true });
     });
     const { why, belief, consequence } = this.choiceIn(part) ?? {};
-    const watchBelief = () => this.stage.showFilm({ pictures: belief.film, title: "With this bug:" }, 0, true);
+    const watchBelief = () => this.stage.showFilm({ pictures: belief.film, title: "With this bug, picture" }, 0, true);
     const verdict = element(
       "div.verdict",
       this.verdict(part),
+      element("div.choices", ...marks),
       why && prose(why),
       prose(question.because),
       consequence?.background && element("p", element("b", "What you could not see: "), consequence.background),
@@ -170,6 +171,6 @@ class StepView {
       question.rule && element("p.muted", question.rule),
     );
     if (isCurrent) verdict.setAttribute("role", "status");
-    return element("div", element("p", element("b", question.text)), element("div.choices", ...marks), verdict);
+    return element("div", element("p", element("b", question.text)), verdict);
   }
 }
