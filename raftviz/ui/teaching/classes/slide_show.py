@@ -60,7 +60,7 @@ class SlideShow(QObject):
         self._seconds.timeout.connect(self.ticked)
         self._seconds.start()
         self.detours = Detours(context, lambda: is_presenting() and self.is_visible, self)
-        self.detours.left.connect(self._compare_again)
+        self.detours.left.connect(self._restore_view)
         self.vote = VotePlayback(context, self)
         self._lessons.steps.plays_vote = self._begin_vote
         session = self._session
@@ -216,10 +216,12 @@ class SlideShow(QObject):
         self._session.comparing.show_saved()
         self._session.select(prepared.selected)
 
-    def _compare_again(self) -> None:
-        """A detour has ended the comparison of the slide."""
-        shown = self.shown
-        if shown is not None and shown.moment is not None and shown.moment.comparison[0]:
+    def _restore_view(self) -> None:
+        """After a detour, show the selection and the comparison that belong to the slide."""
+        if (shown := self.shown) is None:
+            return
+        self._session.select(shown.selected)
+        if shown.moment is not None and shown.moment.comparison[0]:
             shown.session.compared, shown.session.is_right = shown.moment.comparison
             self._session.comparing.show_saved()
 

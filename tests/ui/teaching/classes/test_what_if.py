@@ -7,6 +7,7 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
+from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.ui.shell.stop_view import StopView
@@ -17,7 +18,7 @@ from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
 from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.teaching.classes.test_class import add_crash, begin, one_screen, person, press
 from tests.ui.teaching.classes.test_stumbles import type_at
-from tests.ui.user import Person
+from tests.ui.user import Person, selection_buttons
 
 pytestmark = pytest.mark.slow
 
@@ -40,9 +41,13 @@ message: RequestVote S2 -> S3
 
 def present_part_c(person: Person) -> SlideShow:
     """Present Figure 8 at its question."""
+    return present(person, "figure-8", 0, 2)
+
+
+def present(person: Person, plan: str, slide: int, stop: int = 0) -> SlideShow:
     plans = person.window.class_plans
-    plans.open(str(shipped_folder() / "figure-8.plan.md"))
-    plans.show.open(0, 2)
+    plans.open(str(shipped_folder() / f"{plan}.plan.md"))
+    plans.show.open(slide, stop)
     press(person, "present")
     QApplication.processEvents()
     return plans.show
@@ -119,6 +124,14 @@ class TestOnOneScreen:
         press(person, "present-next")
         assert run.shown_decision is not None
         assert canvas.only_answers
+
+    def test_the_buttons_of_a_server_close_after_use_and_stay_closed(self, person: Person) -> None:
+        show, window = present(person, "class-of-45-minutes", 1), person.window
+        window.controller.select(PickedServer(4))
+        selection_buttons(window.canvas)["isolate"].click()
+        assert not selection_buttons(window.canvas)
+        show.forward()
+        assert not selection_buttons(window.canvas)
 
     def test_without_a_question_the_clock_shows_the_effects(self, person: Person) -> None:
         add_crash(person)

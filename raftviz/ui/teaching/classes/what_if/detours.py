@@ -107,9 +107,11 @@ class Detours(QObject):
             self.begin()
 
     def _show_effects(self) -> None:
-        """Start the clock, unless the next events could answer an open question."""
-        detour = self.current
-        if detour and not (detour.is_on_whiteboard or detour.moment.secrecy.shows_only_facts):
+        """Close the ring's buttons. Start the clock, unless this could answer an open question."""
+        if (detour := self.current) is None:
+            return
+        self._controller.select(None)
+        if not (detour.is_on_whiteboard or detour.moment.secrecy.shows_only_facts):
             self._controller.play()
 
     # Who can win, and what is safe
