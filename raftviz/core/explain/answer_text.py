@@ -31,12 +31,17 @@ def winners_text(answers: PositionAnswers) -> Text:
     return say("{winners}.", winners=_NAMES.mentions(winners) if winners else "No server")
 
 
-def outlook_text(answers: PositionAnswers, moment: Moment) -> Text:
-    """Say who can win and what is safe, briefly enough for a slide."""
+def election_outlook(answers: PositionAnswers, moment: Moment) -> Text:
+    """Say who can win, briefly enough for a slide."""
     sentences = [say("Who can win the next election? {winners}", winners=winners_text(answers))]
     if returning := winners_after_restart(moment):
         sentences.append(say("After a restart: {servers}.", servers=_NAMES.mentions(returning)))
-    return paragraph(*sentences, *_safety_sentences(answers))
+    return paragraph(*sentences)
+
+
+def safety_outlook(answers: PositionAnswers) -> Text:
+    """Say what is safe, briefly enough for a slide."""
+    return paragraph(*_safety_sentences(answers))
 
 
 def _safety_sentences(answers: PositionAnswers) -> Iterator[Text]:

@@ -76,7 +76,8 @@ class StopView(Overlay):
         theme, session, detours = self._window.theme, self._controller.session, self._show.detours
         state = still_frame(session.moment, session.violations).state
         table = figure_table(state, self._labels)
-        table = attrs.evolve(table, has_commands=bool(detours.current) and not detours.reveals)
+        has_commands = bool(detours.current) and "safety" not in detours.revealed
+        table = attrs.evolve(table, has_commands=has_commands)
         area = QRectF(self.rect()).adjusted(_MARGIN, _MARGIN, -_MARGIN, -_MARGIN)
         with QPainter(self) as painter:
             painter.fillRect(self.rect(), QColor(theme.surface))

@@ -93,7 +93,7 @@ class TestOnOneScreen:
 
     def test_the_revealed_answers_follow_an_action_and_its_undo(self, person: Person) -> None:
         detours = present_part_c(person).detours
-        click(person, "reveal")
+        click(person, "winners")
         switch_s1(person)
         assert detours.answers.as_json()["can_win"] == ["S2", "S3"]
         click(person, "undo")
@@ -132,6 +132,16 @@ class TestOnOneScreen:
         assert not selection_buttons(window.canvas)
         show.forward()
         assert not selection_buttons(window.canvas)
+
+    def test_who_can_win_and_what_is_safe_are_revealed_separately(self, person: Person) -> None:
+        detours = present_part_c(person).detours
+        click(person, "winners")
+        assert not detours.answers.fates
+        assert "safe" not in person.window.controller.caption
+        click(person, "safety")
+        click(person, "winners")
+        assert detours.answers.fates
+        assert not detours.answers.candidacies
 
     def test_without_a_question_the_clock_shows_the_effects(self, person: Person) -> None:
         add_crash(person)

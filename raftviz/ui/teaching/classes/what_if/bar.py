@@ -1,5 +1,7 @@
 """The buttons below the cluster of a slide, with which a teacher answers unplanned questions."""
 
+from functools import partial
+
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QWidget
 
@@ -11,11 +13,12 @@ from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.teaching.classes.what_if.detours import BACK, Detours
+from raftviz.ui.teaching.classes.what_if.detours import BACK, Detours, Topic
 from raftviz.ui.teaching.classes.what_if.menus import ServerClicks, show_menu
 
 _INVITATION = "What if…? Choose a server"
 _RECORDED = "A recording cannot be changed"
+_QUESTIONS: dict[Topic, str] = {"winners": "Who can win?", "safety": "What is safe?"}
 
 
 class WhatIfBar(QWidget):
@@ -27,14 +30,18 @@ class WhatIfBar(QWidget):
         keep = context.actions["add-slide"].trigger
         rows = (
             ("what-if", _INVITATION, self._show_menu, "Try an action. The slide does not change."),
-            ("reveal", "Who can win? What is safe?", detours.toggle_answers, "Show or hide both."),
+            *(
+                (topic, question, partial(detours.toggle_answer, topic), "Show or hide the answer.")
+                for topic, question in _QUESTIONS.items()
+            ),
             ("clock", "Play", detours.toggle_clock, "Start or pause the time."),
             ("undo", "Undo", context.session.undo, "Undo your last action."),
             ("keep", "Keep as slide", keep, "Add this position after the current slide."),
             ("back", BACK, detours.leave, native_keys("Page Down does this, too.")),
         )
         self.buttons = {row[0]: small_button(*row) for row in rows}
-        self.buttons["reveal"].setCheckable(True)
+        for topic in _QUESTIONS:
+            self.buttons[topic].setCheckable(True)
         for button in self.buttons.values():
             button.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # The digits of a poll need the focus.
         self.status = text_label(tone="accent")
@@ -71,8 +78,9 @@ class WhatIfBar(QWidget):
         invitation = _INVITATION if is_on_slide else "What if…"
         buttons["what-if"].setText(invitation if detours.is_possible else _RECORDED)
         buttons["what-if"].setEnabled(detours.is_possible)
-        buttons["reveal"].setVisible(detours.is_possible)
-        buttons["reveal"].setChecked(detours.reveals)
+        for topic in _QUESTIONS:
+            buttons[topic].setVisible(detours.is_possible)
+            buttons[topic].setChecked(topic in detours.revealed)
         buttons["clock"].setText("Pause" if session.playback.playing else "Play")
         buttons["clock"].setVisible((is_away or is_on_slide) and not session.is_on_whiteboard)
         buttons["undo"].setEnabled(self._controller.undo_stack.canUndo())

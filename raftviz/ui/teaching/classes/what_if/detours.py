@@ -1,20 +1,25 @@
 """Begins and ends the detours from a slide, and finds out who can win and what is safe in them."""
 
 from collections.abc import Callable, Generator
+from typing import Literal
 
+import attrs
 from PySide6.QtCore import QObject, Signal
 
 from raftviz.core.analysis.answers import PositionAnswers, answers_at
 from raftviz.core.analysis.clusters import NoPositionError
-from raftviz.core.explain.answer_text import outlook_text
+from raftviz.core.explain.answer_text import election_outlook, safety_outlook
 from raftviz.core.session.detour import Detour
 from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.history import Moment
+from raftviz.raft.sentences import paragraph
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 
 BACK = "Back to the slide"
+
+Topic = Literal["winners", "safety"]
 
 
 class Detours(QObject):
@@ -33,7 +38,7 @@ class Detours(QObject):
         self.is_presented = is_presented
         self._caption = ""
         """The caption of the slide during a detour."""
-        self.reveals = False
+        self.revealed: frozenset[Topic] = frozenset()
         self.answers: PositionAnswers | None = None
         self._solved: object = None
         self._solver = BackgroundSteps(self, context.session.clock, self._fail, (NoPositionError,))
@@ -116,18 +121,19 @@ class Detours(QObject):
 
     # Who can win, and what is safe
 
-    def toggle_answers(self) -> None:
-        """Show or hide the answers. They follow each action until the detour ends."""
+    def toggle_answer(self, topic: Topic) -> None:
+        """Show or hide an answer. It follows each action until the detour ends."""
         self.begin()
         self.rest()
-        self.reveals = not self.reveals
+        self.revealed ^= {topic}
         self._follow()
 
     def _follow(self) -> None:
         detour = self.current
-        self.reveals &= detour is not None
-        resting = detour if detour and self.reveals and not detour.playback.playing else None
-        wanted = resting and (resting.branch, resting.count)
+        if detour is None:
+            self.revealed = frozenset()
+        resting = detour if detour and self.revealed and not detour.playback.playing else None
+        wanted = resting and (resting.branch, resting.count, self.revealed)
         if wanted == self._solved:
             return
         self._solved = wanted
@@ -138,7 +144,16 @@ class Detours(QObject):
 
     def _solving(self, moment: Moment) -> Generator[None, None, None]:
         answers = yield from answers_at(moment)
-        self._show(answers, str(outlook_text(answers, moment)))
+        sentences = []
+        if "winners" in self.revealed:
+            sentences.append(election_outlook(answers, moment))
+        else:
+            answers = attrs.evolve(answers, candidacies=())
+        if "safety" in self.revealed:
+            sentences.append(safety_outlook(answers))
+        else:
+            answers = attrs.evolve(answers, fates=())
+        self._show(answers, str(paragraph(*sentences)))
 
     def _fail(self, error: Exception | None) -> None:
         if error is not None:
