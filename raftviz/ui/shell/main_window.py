@@ -197,7 +197,7 @@ class MainWindow(WindowParts):
         from raftviz.ui.shell.presenter.slide_layout import SlideLayout
         from raftviz.ui.shell.stop_view import StopView
 
-        SlideLayout(self, self.layouts.size_panels)
+        SlideLayout(self, self.presenter.title_card, self.layouts.size_panels)
         StopView(self)
         ProjectedBar(self)
 

@@ -15,7 +15,7 @@ from raftviz.ui.base.theme.stylesheet import palette_of, sheet_of
 from raftviz.ui.base.theme.theme import DARK, LIGHT, THEMES, Theme
 from raftviz.ui.base.widgets import plain_text
 from raftviz.ui.base.widgets.labels import text_label
-from raftviz.ui.base.widgets.layouts import FixedHeightContainer, column_layout
+from raftviz.ui.base.widgets.layouts import FixedHeightContainer, column_layout, row_layout
 
 if TYPE_CHECKING:
     from raftviz.ui.base.session.app_context import AppContext
@@ -118,8 +118,13 @@ class WindowParts(QtWidgets.QMainWindow):
         self.headline = text_label(scale=1.2, bold=True)
         """The title of a slide in presenter mode."""
         self.headline.setContentsMargins(18, 10, 18, 4)
-        column_layout(top, self.menu_bar, self.transport, self.headline, margins=0, spacing=0)
+        self.slide_mark = text_label(tone="muted", wraps=False)
+        """The number of the slide, and whether the teacher has left it."""
+        self.slide_mark.setContentsMargins(0, 10, 18, 4)
+        title_line = row_layout(None, (self.headline, 1), self.slide_mark)
+        column_layout(top, self.menu_bar, self.transport, title_line, margins=0, spacing=0)
         self.headline.hide()
+        self.slide_mark.hide()
         self.setMenuWidget(top)
         self._create_docks()
 

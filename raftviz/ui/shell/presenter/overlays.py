@@ -61,7 +61,9 @@ class TitleCard(Overlay):
         self.words = text_label(scale=2, bold=True)
         self.words.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self.fault = text_label(tone="muted")
-        column_layout(self, (self.words, 1), self.fault, margins=80)
+        self.mark = text_label(tone="muted", scale=1.5)
+        self.mark.setAlignment(Qt.AlignmentFlag.AlignCenter)
+        column_layout(self, (self.words, 1), self.fault, self.mark, margins=80)
 
     def show_title(self, title: str, fault: str) -> None:
         """Show a title. If it is empty, show the window again."""

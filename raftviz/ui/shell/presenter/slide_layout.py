@@ -9,6 +9,7 @@ from raftviz.teaching.lessons.slides.slide_text import SlideText, slide_text
 from raftviz.teaching.lessons.slides.stop_pages import longest_log
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.shell.presenter.overlays import TitleCard
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.controller import LessonController
@@ -23,9 +24,11 @@ _TEXT_SCALE = 1.35
 class SlideLayout(QObject):
     """Shows the text of the current stop. It exists while a plan is open."""
 
-    def __init__(self, window: WindowParts, size_panels: Callable[[], None]) -> None:
+    def __init__(
+        self, window: WindowParts, title_card: TitleCard, size_panels: Callable[[], None]
+    ) -> None:
         super().__init__(window)
-        self._window, self._size_panels = window, size_panels
+        self._window, self._title_card, self._size_panels = window, title_card, size_panels
         self._controller = controller = window.context.session
         self._plans = plans = window.context.get(ClassPlans)
         self._lessons = window.context.get(LessonController)
@@ -34,6 +37,7 @@ class SlideLayout(QObject):
         self._text_scale = 1.0
         assert plans.show is not None
         self._signals = (
+            plans.show.end_reached,
             plans.show.vote.changed,
             plans.show.detours.changed,
             controller.state_changed,
@@ -52,6 +56,7 @@ class SlideLayout(QObject):
             signal.disconnect(self._follow)
         self._window.removeEventFilter(self)
         self._say("")
+        self._show_mark("")
         self._leave_hall()
         self.deleteLater()
 
@@ -68,6 +73,7 @@ class SlideLayout(QObject):
         is_aside = slide is not None and slide.session is not session
         is_resting = not (is_aside or session.playback.playing)
         stop = slide.current_stop if slide and is_resting else None
+        self._show_mark(show.mark_text if show and self._plans.is_presenting else "")
         if show is None or slide is None or not self._plans.is_presenting:
             text = SlideText(caption=stop.sentence if stop else "")
             self._leave_hall()
@@ -89,6 +95,11 @@ class SlideLayout(QObject):
             self._caption = ""
         else:
             self._say(text.caption)
+
+    def _show_mark(self, mark: str) -> None:
+        for label in (self._window.slide_mark, self._title_card.mark):
+            label.setText(mark)
+            label.setVisible(bool(mark))
 
     def _say(self, caption: str) -> None:
         if caption != (self._controller.caption if caption else self._caption):
@@ -123,5 +134,6 @@ class SlideLayout(QObject):
         self._zoom, self._text_scale = zoom, scale
         window.why.set_plain(plain=zoom is not None, shows_steps=zoom is None)
         window.why.enlarge(ratio)
-        window.headline.setFont(changed_font(window.headline.font(), ratio))
+        for label in (window.headline, window.slide_mark):
+            label.setFont(changed_font(label.font(), ratio))
         window.stage.set_slide_zoom(zoom)

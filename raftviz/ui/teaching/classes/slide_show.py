@@ -27,6 +27,8 @@ class SlideShow(QObject):
 
     ticked = Signal()
     """Emitted each second, and when a preview is ready."""
+    end_reached = Signal()
+    """Emitted when ``forward`` finds no further slide."""
     ended = Signal()
     changed = Signal()
     """Emitted when the slides or the current slide have changed."""
@@ -53,6 +55,8 @@ class SlideShow(QObject):
         """The index of the last stop that the class has seen."""
         self._target: int | None = None
         """The index of the stop to which the run is playing."""
+        self._is_at_end = False
+        """Whether the teacher has tried to go past the last stop of the last slide."""
         self._started_s = self._session.clock()
         self.has_begun = False
         """Whether the teacher has begun the class, and no longer only prepares it."""
@@ -78,6 +82,7 @@ class SlideShow(QObject):
     def take(self, slides: Sequence[Slide], number: int) -> None:
         """Replace the slides. The window still shows the same cluster."""
         self.slides, self.number = slides, number
+        self._is_at_end = False
         self.cache.take((*slides[number:], *slides[:number]))
         self._retitle()
         self.changed.emit()
@@ -155,6 +160,14 @@ class SlideShow(QObject):
         words = f"{minutes}:{seconds:02} {'left' if self.left_s >= 0 else 'over time'}"
         return f"Slide {self.number + 1} of {len(self.slides)} · {words}"
 
+    @property
+    def mark_text(self) -> str:
+        """Tells the class where it is, such as “8 / 13”."""
+        place = f"{self.number + 1} / {len(self.slides)}"
+        if self.detours.current:
+            return f"What if…?  ·  {place}"
+        return f"End  ·  {place}" if self._is_at_end else place
+
     def _forget_edited(self) -> None:
         shown = self.shown
         is_edited = shown is not None and shown.session is self._filing.session
@@ -173,6 +186,7 @@ class SlideShow(QObject):
 
         def show() -> None:
             self.number, self._opened = number, slide.content
+            self._is_at_end = False
             self.shown = self.cache.get(slide.content)
             self._retitle()
             if self.shown is not None:
@@ -315,6 +329,8 @@ class SlideShow(QObject):
             self.open(self.number + by, 0 if by > 0 else _LAST)
         elif by > 0:
             self._session.show_status("This was the last slide.")
+            self._is_at_end = True
+            self.end_reached.emit()
 
     def _leave_from(self, here: tuple[tuple[int, ...], int, float], by: int) -> bool:
         """Go to the next or previous stop from a position. Return False if the slide has no such stop."""
@@ -361,7 +377,7 @@ class SlideShow(QObject):
 
     def _arrive(self, shown: PreparedSlide, index: int) -> None:
         self._stop_playing()
-        self._index = index
+        self._index, self._is_at_end = index, False
         selected = shown.selected
         shown.restore(shown.stops[index])
         self._refresh(shown)

@@ -143,6 +143,18 @@ class TestOnOneScreen:
         assert detours.answers.fates
         assert not detours.answers.candidacies
 
+    def test_the_slide_number_marks_a_detour_and_the_end(self, person: Person) -> None:
+        show, mark = present(person, "class-of-45-minutes", 0), person.window.slide_mark
+        show.detours.begin()
+        assert mark.text() == "What if…?  ·  1 / 4"
+        show.open(3)
+        show.forward()
+        assert person.window.presenter.title_card.mark.text() == "End  ·  4 / 4"
+        show.open(0)
+        assert mark.text() == "1 / 4"
+        press(person, "present")
+        assert not mark.isVisible()
+
     def test_without_a_question_the_clock_shows_the_effects(self, person: Person) -> None:
         add_crash(person)
         press(person, "present")
