@@ -37,6 +37,8 @@ class SpoilerGuard:
         else:
             details = self.details
             secrecy = NO_SECRETS if details is USUAL_DETAILS else Secrecy(details=details)
+        if hidden := self.of_slide.hidden:
+            secrecy = attrs.evolve(secrecy, withheld=secrecy.withheld | hidden)
         if self.decided_count:
             secrecy = attrs.evolve(secrecy, decided_count=self.decided_count)
         if self.viewpoint:

@@ -103,3 +103,7 @@ def test_the_first_twelve_lessons_introduce_the_names_in_exams(names_in_exams):
     texts = [block.text for step in steps for block in step.all(Prose)]
     texts += [question.because for step in steps for question in step.predictions]
     assert names_in_exams <= {*re.findall(r"\*(\w+)\*", " ".join(texts))}
+
+
+def test_a_slide_withholds_the_indexes_that_a_played_move_would_add(slides):
+    assert "indexes" in prepared(slides[0]).session.moment.secrecy.withheld
