@@ -1,5 +1,6 @@
 """The buttons below the cluster of a slide, with which a teacher answers unplanned questions."""
 
+from collections.abc import Callable
 from functools import partial
 
 from PySide6.QtCore import QPoint, Qt
@@ -28,7 +29,7 @@ class WhatIfBar(QWidget):
         super().__init__()
         self._controller, self._detours, self._stage = context.session, detours, stage
         keep = context.actions["add-slide"].trigger
-        rows = (
+        rows: tuple[tuple[str, str, Callable[[], object], str], ...] = (
             ("what-if", _INVITATION, self._show_menu, "Try an action. The slide does not change."),
             *(
                 (topic, question, partial(detours.toggle_answer, topic), "Show or hide the answer.")
