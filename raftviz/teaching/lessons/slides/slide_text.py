@@ -57,8 +57,10 @@ def slide_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
     """Return the text at the slide's current stop. Between two stops, ``stop`` is None."""
     text = _text(slide, stop)
     text = attrs.evolve(text, is_wide=_is_wide(slide, text))
-    # A figure is high and narrow. It keeps its place while the texts beside it change.
-    if slide.picture == "figure" and any(other.sentence for other in slide.stops):
+    # Many rows are high and narrow. They keep their place while the texts beside them change.
+    has_many_rows = slide.session.is_on_whiteboard and slide.session.history.settings.servers > 3
+    is_narrow = slide.picture == "figure" or has_many_rows
+    if is_narrow and any(other.sentence for other in slide.stops):
         text = attrs.evolve(text, keeps_column=True)
     if text.caption and (text.keeps_column or len(text.caption) > _LONGEST_CAPTION):
         return attrs.evolve(text, caption="", sentence=text.caption)

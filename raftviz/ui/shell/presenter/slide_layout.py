@@ -78,7 +78,9 @@ class SlideLayout(QObject):
             text = SlideText(caption=stop.sentence if stop else "")
             self._leave_hall()
         else:
-            text = SlideText() if show.vote.is_active else slide_text(slide, stop)
+            text = slide_text(slide, stop)
+            if show.vote.is_active:
+                text = SlideText(keeps_column=text.keeps_column and show.vote.endings is None)
             self._set_zoom(max(1.0, min(window.width() / _WIDTH, window.height() / _HEIGHT)))
             if stop is not None:  # Only the later entries of a moment are known.
                 window.stage.set_empty_logs(shown=bool(slide.moment and longest_log(slide)))
@@ -86,11 +88,15 @@ class SlideLayout(QObject):
             title = "  ·  ".join(filter(None, (show.slide.title, step_title)))
             window.headline.setText(show.vote.headline or title)
             has_band = (is_aside or not text.is_beside) and show.vote.endings is None
-            if show.detours.current and text.keeps_column and session.is_on_whiteboard:
-                # The figure keeps its size and its place while the teacher plays on it.
-                result = "" if session.playback.playing else str(self._controller.point.phrase)
+            if is_aside and text.keeps_column and (session.is_on_whiteboard or show.vote.is_active):
+                # The picture keeps its size and its place while the teacher or the class plays on it.
+                result = str(self._controller.caption)
+                if not (result or session.playback.playing):
+                    result = str(self._controller.point.phrase)
                 text, has_band = attrs.evolve(text, sentence=result), False
             self._arrange(text, has_band=has_band)
+            if not session.playback.playing:  # If a poll vanishes, Qt moves the focus as Tab does.
+                window.stage.logs.note_input(by_keys=False)
         if is_aside:  # The other run has its own sentence.
             self._caption = ""
         else:

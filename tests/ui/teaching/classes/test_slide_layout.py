@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.ui.teaching.lessons.scrolling import StepArea
 from tests.ui.teaching.classes.test_class import one_screen, person, press, projected
-from tests.ui.teaching.classes.test_wrong_votes import DECISION, ask, vote
+from tests.ui.teaching.classes.test_wrong_votes import DECISION, ask, decide, finish_search, vote
 from tests.ui.user import Person
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("one_screen")]
@@ -53,6 +53,17 @@ def test_a_question_has_no_second_text_and_no_buttons_of_a_lesson(person: Person
     assert window.lessons.run.current.question.facts[0] not in projected(person)
     assert not window.why.isVisible()
     assert not window.panels["lessons"].view.buttons.isVisible()
+
+
+@pytest.mark.usefixtures("shipped")
+def test_the_text_stays_beside_the_whiteboard_after_a_wrong_vote(person: Person, tmp_path: Path):
+    stops = "  ```{stops}\n  at-most-one-leader question: MINE\n  ```\n"
+    slide = f"[A vote](lesson:a-leader-falls#at-most-one-leader)\n\n{stops}"
+    show = ask(person, tmp_path, slide, presents=True)
+    decide(person, right=35, wrong=80)
+    press(person, "present-next")
+    finish_search(show)
+    assert person.window.lessons.audience.slide_text.sentence == str(show.vote.story.caption(0))
 
 
 def test_the_whiteboard_and_the_title_grow_with_the_screen(person: Person, tmp_path: Path):
