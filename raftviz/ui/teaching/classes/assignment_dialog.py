@@ -178,7 +178,8 @@ class AssignmentDialog(Dialog):
             if entry := self.list.topLevelItem(number):
                 mark = "Needs the window: " if self.page.window_need(listed) else ""
                 entry.setText(0, mark + _listed_title(listed))
-        given = [slide.points for slide in self.slides if slide.points]
+        offered = (slide for slide in self.slides if not self.page.window_need(slide))
+        given = [slide.points for slide in offered if slide.points]
         self.total.setText(f"{counted(len(given), 'item')}, {points_text(sum(given))}")
         slide = self.slides[self._row] if 0 <= self._row < len(self.slides) else None
         self._editing.setEnabled(
@@ -187,7 +188,7 @@ class AssignmentDialog(Dialog):
         self._up.setEnabled(self._row > 0)
         self._remove.setEnabled(slide is not None)
         for button in (self._save, self._save_as):
-            button.setEnabled(bool(given))
+            button.setEnabled(any(slide.points for slide in self.slides))
         self._save_as.setVisible(self._opened.has_points)
         self._save.setText("Save changes…" if self._opened.has_points else "Save…")
 

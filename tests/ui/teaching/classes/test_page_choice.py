@@ -31,6 +31,12 @@ def test_the_list_marks_the_items_that_need_the_window(dialog) -> None:
     assert [title.startswith("Needs the window") for title in titles] == [False, True]
 
 
+def test_the_total_omits_these_items(dialog) -> None:
+    tick(dialog, "split-votes", "exercise:may_vote")
+    dialog.page.box.click()
+    assert dialog.total.text().startswith("1 item,")
+
+
 def test_both_files_are_saved_without_these_items(dialog, plan: Path, qtbot) -> None:
     dialog.load(plan)
     dialog.title.setText("Another week")
