@@ -306,6 +306,9 @@ NOT_FOR_USERS = {
     "teaching.lessons.running.outlook._MOST_PLANS",
     "teaching.lessons.running.outlook._MOST_SUSPECTS",
     "teaching.lessons.running.trials.MAX_EVENTS",
+    "teaching.lessons.sharing.films._MOST_STILLS",
+    "teaching.lessons.slides.slide_text._LONGEST_CAPTION",
+    "teaching.lessons.slides.slide_text._LONGEST_IN_COLUMN",
 }
 """Constants that do not limit what users can write in a file."""
 
