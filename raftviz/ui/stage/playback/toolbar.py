@@ -164,8 +164,9 @@ class ActionButtons(QWidget):
 
     @guarded(default=QSize())
     def minimumSizeHint(self) -> QSize:
-        """Return the size that the buttons need without text."""
-        return QSize(self._widths()[0], self._buttons[0].sizeHint().height())
+        """Return the size that the buttons need without text and without gaps."""
+        gaps = _ACTS_SPACING * (len(self._buttons) - 1)
+        return QSize(self._widths()[0] - gaps, self._buttons[0].sizeHint().height())
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -190,6 +191,9 @@ class ActionButtons(QWidget):
                 styles.ToolButtonTextBesideIcon if room >= 0 else styles.ToolButtonIconOnly
             )
         if (row := self.layout()) is not None:
+            spacing = _ACTS_SPACING if self.width() >= bare else 0
+            if spacing != row.spacing():
+                row.setSpacing(spacing)
             row.activate()  # Otherwise, the other buttons stay squeezed until the next event.
 
 
