@@ -200,7 +200,8 @@ def _message(
     lane = Box(grid.names_x - wide, min(source, target), wide - 2, abs(target - source))
     is_lost = flight.lost_us is not None
     yield Piece(ArrowLook(look.term, target > source, is_lost), lane.grown(0, margin))
-    if flight.target < 0:
+    # From the first row, the lane is so short that the capsule would cover the label.
+    if flight.target < 0 and table.place_of(flight.source) > 0:
         label = layout.note_box(grid, 0, 1)
         yield Piece(
             TextLook("client", grid.shape.small, align=1), label._replace(y=target - label.h / 2)
