@@ -9,14 +9,13 @@ from pathlib import Path
 import pytest
 
 from raftviz.live import client as clients
-from raftviz.live import message_format
 from raftviz.live.client import BlockingClient, LiveClient, ResultUnknown, Unavailable
-from raftviz.live.connections import HOST, challenge_frame, response_to
 from raftviz.live.folder import Folder, FolderError
-from raftviz.live.message_format import CommandResponse, FrameReader, frame
+from raftviz.live.message_format import CommandResponse
 from raftviz.raft.log import Command
 from raftviz.raft.state_machine import SESSION_EXPIRED, session_limit
 from tests.live.running_servers import new_folder, running
+from tests.live.scripted_servers import Respond, scripted_server
 
 
 @pytest.fixture(autouse=True)
@@ -143,34 +142,9 @@ def test_a_counter_has_no_keys(tmp_path: Path) -> None:
 # Servers that lose messages
 
 
-class ScriptedServer(asyncio.Protocol):
-    """A server whose answers a test chooses. ``answer`` returns None to send no answer."""
-
-    def __init__(self, token: str, answer: Callable[[Command], CommandResponse | None]) -> None:
-        self._token = token
-        self._answer = answer
-        self._reader = FrameReader()
-        self._reader.limit = message_format.MAX_FRAME
-
-    def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        assert isinstance(transport, asyncio.Transport)
-        self._transport = transport
-        transport.write(challenge_frame("challenge"))
-
-    def data_received(self, data: bytes) -> None:
-        for kind, content in self._reader.read(data):
-            if kind == message_format.GREETING:
-                port = self._transport.get_extra_info("sockname")[1]
-                self._transport.write(response_to(content, self._token, port))
-            for fields in content if kind == message_format.COMMANDS else ():
-                answer = self._answer(Command(*fields))
-                if answer is not None:
-                    self._transport.write(frame(message_format.COMMAND_RESPONSES, [answer]))
-
-
 def with_scripted_server(
     folder: Folder,
-    answer: Callable[[Command], CommandResponse | None],
+    answer: Respond,
     test: Callable[[LiveClient], Awaitable[None]],
     token: str = "",
     time_limit_s: float = 5,
@@ -178,12 +152,10 @@ def with_scripted_server(
     token = token or folder.token
 
     async def main() -> None:
-        loop = asyncio.get_running_loop()
-        listener = await loop.create_server(lambda: ScriptedServer(token, answer), HOST, 0)
-        folder.write_address(1, listener.sockets[0].getsockname()[1])
-        async with listener, LiveClient(folder, time_limit_s) as client:
-            await test(client)
-        await asyncio.sleep(0.001)  # asyncio closes the sockets in its next rounds
+        async with scripted_server(token, answer) as port:
+            folder.write_address(1, port)
+            async with LiveClient(folder, time_limit_s) as client:
+                await test(client)
 
     asyncio.run(main())
 
@@ -218,12 +190,9 @@ def with_scripted_cluster(
     async def main() -> None:
         async with AsyncExitStack() as stack:
             for server in folder.servers:
-                scripted = partial(ScriptedServer, folder.token, partial(answer, server))
-                listener = await asyncio.get_running_loop().create_server(scripted, HOST, 0)
-                folder.write_address(server, listener.sockets[0].getsockname()[1])
-                await stack.enter_async_context(listener)
+                scripted = scripted_server(folder.token, partial(answer, server))
+                folder.write_address(server, await stack.enter_async_context(scripted))
             await test(await stack.enter_async_context(LiveClient(folder)))
-        await asyncio.sleep(0.001)  # asyncio closes the sockets in its next rounds
 
     asyncio.run(main())
 
