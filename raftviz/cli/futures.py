@@ -37,7 +37,7 @@ _NO_FUTURES = {DocumentKind.LOG: OF_LOGS, DocumentKind.RECORDING: OF_RECORDING}
 )
 @click.option(
     "--runs",
-    type=option_types.IntRange(),
+    type=option_types.Integer(),
     metavar="N",
     default=RUNS,
     help=f"The number of futures, at most {MAX_RUNS:,}. The default is {RUNS}.",
@@ -64,7 +64,7 @@ _NO_FUTURES = {DocumentKind.LOG: OF_LOGS, DocumentKind.RECORDING: OF_RECORDING}
 @option_types.json_option
 @click.option(
     "--seed",
-    type=option_types.IntRange(),
+    type=option_types.Integer(),
     metavar="N",
     default=0,
     help="With another number, you get other futures of the same past.",

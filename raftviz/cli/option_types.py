@@ -15,15 +15,19 @@ from raftviz.core.sim.units import in_ms
 from raftviz.system.platforms.installation import usable_cpus
 
 
-class IntRange(click.IntRange):
-    """An integer between two limits."""
-
-    name = "integer"  # not “integer range”, because a word such as “two” is not a range
+class Integer(click.types.IntParamType):
+    """An integer without limits."""
 
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> Any:
         """Read a number such as ``1,000``. If it is not valid, exit with an error."""
         number = typed_text.whole_number(str(value))
         return super().convert(value if number is None else number, param, ctx)
+
+
+class IntRange(Integer, click.IntRange):
+    """An integer between two limits."""
+
+    name = "integer"  # not “integer range”, because a word such as “two” is not a range
 
 
 class FloatRange(click.FloatRange):

@@ -369,6 +369,11 @@ def test_every_command_has_help(name: str) -> None:
     assert raftviz(name, "--help").exit_code == 0
 
 
+@pytest.mark.parametrize("name", cli.main.list_commands(click.Context(cli.main)))
+def test_no_help_shows_a_missing_limit(name):
+    assert "=None" not in raftviz(name, "--help").output
+
+
 def test_actions_prints_all_statements() -> None:
     output = raftviz("actions").output
     for kind in ACTIONS:

@@ -47,6 +47,8 @@ def screenshot(window: MainWindow, widget: QWidget) -> Image.Image:
     at_rest = time.monotonic() + 1.5  # for previews and transitions
     wait_until(lambda: time.monotonic() > at_rest)
     window.statusBar().clearMessage()
+    if focused := window.focusWidget():
+        focused.clearFocus()
     image_of(window)
     image = Image.open(BytesIO(png_bytes(widget.grab().toImage()))).convert("RGB")
     return ImageOps.expand(image, 1, "gray")
