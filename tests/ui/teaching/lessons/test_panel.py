@@ -811,7 +811,7 @@ def test_a_new_cluster_does_not_inherit_the_settings_and_highlights_of_a_lesson(
 def test_the_page_changes_with_the_step_even_if_python_reuses_an_id(
     person: Person, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("raftviz.ui.teaching.lessons.panel.id", lambda _: 1, raising=False)
+    monkeypatch.setattr("raftviz.ui.teaching.lessons.step_page.id", lambda _: 1, raising=False)
     path = tmp_path / "two-texts.md"
     path.write_text(f"{HEAD}\n# One\n\nFirst text.\n\n# Two\n\nSecond text.\n", encoding="utf-8")
     assert person.window.lessons.open(str(path))

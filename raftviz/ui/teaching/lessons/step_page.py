@@ -1,0 +1,167 @@
+"""The part of the Lessons panel that shows the current step, and follows its changes."""
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QWidget
+
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.teaching.lessons import cards
+from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.decide_card import is_due
+from raftviz.ui.teaching.lessons.homework_step import first_tries
+from raftviz.ui.teaching.lessons.page_zoom import PageZoom
+from raftviz.ui.teaching.lessons.polls.widgets import PollForm
+from raftviz.ui.teaching.lessons.question_card import PredictCard
+from raftviz.ui.teaching.lessons.scrolling import (
+    StepArea,
+    next_to_do,
+    scroll_past,
+    scroll_to_question,
+)
+from raftviz.ui.teaching.lessons.step_widgets import StepWidgets
+
+_PROJECTOR_SCALE = 1.3
+"""The size of a lesson's text on a projector, relative to the normal size."""
+_SLIDE_SCALE = 1.6
+"""The largest size of the text beside the picture of a slide, at 1280×720 pixels."""
+_WITHOUT_STAGE = 1.5
+"""Without a cluster, the text is larger by this factor."""
+
+
+class StepPage(StepArea):
+    """Replaces its widgets when the step changes, and enlarges them for a projector."""
+
+    def __init__(self, lessons: LessonController, session: SessionController) -> None:
+        super().__init__()
+        self._lessons, self._session = lessons, session
+        self.widgets = StepWidgets(lessons, session)
+        self.shown: tuple[object, ...] = ()
+        """The state for which the widgets were created."""
+        self._zoom: PageZoom | None = None
+        self._counts = (0, 0)
+        """How many hints are visible, and how many boxes with tasks or questions are finished."""
+        self.setAccessibleName("Current step")
+        self.resized.connect(self._enlarge)
+        lessons.audience.poll_wanted.connect(self._focus_poll)
+        session.selection_changed.connect(self._suggest_selected)
+        session.state_changed.connect(self._show_time)
+        session.time_advanced.connect(self._show_time)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Let the next call of ``show_step`` create widgets with the colors of ``theme``."""
+        self.widgets.theme, self.shown = theme, ()
+
+    def show_without_lesson(self) -> None:
+        """Forget the step. If a slide is open, show its sentence."""
+        self.shown = ()
+        if text := self._lessons.audience.slide_text:
+            self._fill_page([text_label(text.sentence)])
+
+    def show_step(self, run: LessonRun) -> None:
+        """If the current step has changed, replace the widgets that show the step."""
+        state, text = self._state(run), self._lessons.audience.slide_text
+        if state == self.shown:
+            return
+        same_step = bool(self.shown) and self.shown[0] == state[0]
+        self.shown = state
+        at = self.verticalScrollBar().value()
+        widgets = self.widgets.for_slide(run, text) if text else self.widgets.for_step(run)
+        page = self._fill_page(widgets)
+        if same_step:
+            page.adjustSize()
+            self.verticalScrollBar().setValue(at)
+        self._scroll_to_change(run, widgets, same_step=same_step)
+        self.pin(next_to_do(widgets))
+
+    def _scroll_to_change(self, run: LessonRun, widgets: list[QWidget], *, same_step: bool) -> None:
+        step = run.current
+        finished = [
+            at
+            for at, widget in enumerate(widgets)
+            if isinstance(widget, cards.TaskCard | cards.QuestionCard) and widget.is_finished
+        ]
+        asked = [widget for widget in widgets if isinstance(widget, cards.QuestionCard)]
+        is_retry = step.question is not None and step.tried(step.question)
+        has_notice = asked and (asked[-1].departure or is_retry)
+        before, self._counts = self._counts, (step.hints, len(finished))
+        if same_step and step.hints > before[0] and self.widgets.hint is not None:
+            self.ensureWidgetVisible(self.widgets.hint)
+        elif asked and (self._lessons.audience.is_enlarged or (same_step and has_notice)):
+            # A class cannot scroll, so show the end of the latest question. The offer to restart
+            # the step, or to try again, is also there.
+            scroll_to_question(self, asked[-1])
+        elif same_step and len(finished) > before[1]:
+            scroll_past(self, widgets[finished[-1]], widgets[finished[-1] + 1 :])
+
+    def _state(self, run: LessonRun) -> tuple[object, ...]:
+        """Return all values on which the widgets depend."""
+        step, text = run.current, self._lessons.audience.slide_text
+        return (
+            (run.number, id(step.start)),  # Python can reuse the id for another step
+            run.seen_blocks,
+            frozenset(step.done_tasks),
+            self.widgets.open_hints(run),
+            run.prose_captions,
+            len(step.wrong_tries),
+            step.question_departure,
+            is_due(run, self._lessons),
+            self._lessons.side_trips.review,
+            self._lessons.side_trips.hides_explanation,
+            self._lessons.tasks.dead_end,
+            self.widgets.task_note,
+            run.progress.poll.first,
+            self._lessons.audience.votes_elsewhere,
+            self._lessons.audience.polling,
+            self._lessons.audience.is_enlarged,
+            (text, self._lessons.audience.slide_zoom),
+            self._lessons.progress.store.student,
+            self._lessons.is_homework and first_tries(self._lessons.progress.store, run.lesson),
+            tuple((at, a.value, a.is_revealed) for at, a in step.answers.items()),
+        )
+
+    def _fill_page(self, widgets: list[QWidget]) -> QWidget:
+        """Show a new page with these widgets. On a slide, they are at half its height."""
+        page, audience = QWidget(), self._lessons.audience
+        above = [None] if audience.slide_text else []
+        column_layout(page, *above, *widgets, None, margins=(0, 2, 8, 0), spacing=10)
+        self._zoom = None
+        self.show_page(page)
+        if audience.is_enlarged:
+            self._zoom = PageZoom(page)
+            self._enlarge()
+        return page
+
+    def _enlarge(self) -> None:
+        """Enlarge the text for a projector. A slide fits without scrolling."""
+        run, audience = self._lessons.run, self._lessons.audience
+        if self._zoom is None:
+            return
+        scale = 1.0 if run is None or run.lesson.has_cluster else _WITHOUT_STAGE
+        if audience.slide_text is None:
+            self._zoom.set_scale(scale * _PROJECTOR_SCALE)
+        else:
+            self._zoom.fit(self.size(), scale * _SLIDE_SCALE * audience.slide_zoom)
+
+    def _show_time(self) -> None:
+        for card in self.findChildren(cards.TaskCard):
+            card.show_time()
+
+    def _suggest_selected(self) -> None:
+        """Suggest the selected server or log entry as the answer to the current question."""
+        for card in self.findChildren(PredictCard):
+            card.point(self._session.selected)
+
+    def _focus_poll(self) -> None:
+        for form in self.findChildren(PollForm):
+            if form.isEnabled():
+                self.ensureWidgetVisible(form)
+                form.setFocus(Qt.FocusReason.TabFocusReason)
+
+    @property
+    def contains_focus(self) -> bool:
+        """Whether the page with the current step, or a widget in this page, has the keyboard focus."""
+        focus: QWidget | None = self.window().focusWidget()
+        return focus is not None and (focus is self or self.isAncestorOf(focus))

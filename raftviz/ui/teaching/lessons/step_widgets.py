@@ -1,0 +1,198 @@
+"""Create the paragraphs and cards of a lesson step."""
+
+from collections.abc import Iterator
+from functools import partial
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QLabel, QWidget
+
+from raftviz.teaching.lessons.answers import result_of_test
+from raftviz.teaching.lessons.blocks import (
+    Block,
+    Bugfix,
+    FuturesTask,
+    PlayedAction,
+    Prose,
+    RunComparison,
+    Task,
+    WritingTask,
+)
+from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.running.hints import OfferedHint
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.task_status import stopwatch_text
+from raftviz.teaching.lessons.slides.slide_text import SlideText
+from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.theme.theme import LIGHT, Theme
+from raftviz.ui.base.widgets.buttons import push_button
+from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
+from raftviz.ui.base.widgets.markdown import rich_text
+from raftviz.ui.base.widgets.plain_text import set_html
+from raftviz.ui.teaching.lessons import cards
+from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.decide_card import decide_card
+from raftviz.ui.teaching.lessons.homework_step import tasks_note
+from raftviz.ui.teaching.lessons.question_card import PredictCard
+from raftviz.ui.teaching.lessons.recap_card import RecapCard
+
+
+class StepWidgets:
+    """Creates the widgets for the blocks that the student may already see."""
+
+    def __init__(self, lessons: LessonController, session: SessionController) -> None:
+        self._lessons, self._session = lessons, session
+        self.theme: Theme = LIGHT
+        self.hint: QWidget | None = None
+        """The card with the latest hint, or None."""
+
+    @property
+    def task_note(self) -> str:
+        """What a series of lessons says about the open task."""
+        return self._lessons.series.task_note if self._lessons.series else ""
+
+    def for_slide(self, run: LessonRun, text: SlideText) -> list[QWidget]:
+        """Return the text of a slide's stop, before its open question or after its answer."""
+        self.hint = None
+        texts: list[QWidget] = [text_label(text.sentence)] if text.sentence else []
+        for block in text.blocks:
+            if isinstance(block, Prose):
+                texts.append(self._prose(block.text, run, scale=1.0))
+            else:
+                texts += self._cards(block, 0, run)
+        step, at = run.current, text.question
+        # The lesson reaches another stop before its text does.
+        if at is None or not (at in step.answers or (step.question and at == step.block_index)):
+            return texts
+        card = next(self._cards(step.step.blocks[at], at, run))
+        return [card, *texts] if at in step.answers else [*texts, card]
+
+    def _block_widgets(self, run: LessonRun) -> list[QWidget]:
+        """Return the widgets for the blocks of the current step.
+
+        Stop after the first question whose correct answer is still hidden, or after an
+        unfinished task for futures, because the text after it can name their result.
+        For the same reason, omit the paragraphs after any other unfinished task, or a running review.
+        """
+        step, widgets, omits_prose = run.current, list[QWidget](), False
+        for at, block in enumerate(step.step.blocks):
+            if isinstance(block, PlayedAction):
+                if at <= run.seen_blocks:
+                    self._card_for("Watch", widgets).add_task(block, done=at < run.seen_blocks)
+                if at >= run.seen_blocks:
+                    break
+            elif isinstance(block, Task):
+                card = self._card_for("Try it", widgets)
+                card.add_task(block, done=at in step.done_tasks)
+                card.add_stopwatch(partial(stopwatch_text, step, at, run.session))
+                omits_prose |= at not in step.done_tasks
+            elif not (omits_prose and isinstance(block, Prose)):
+                widgets += self._cards(block, at, run)
+            trips, answer = self._lessons.side_trips, step.answers.get(at)
+            omits_prose |= bool(answer and trips.review_of(answer)) and trips.hides_explanation
+            is_open = isinstance(block, Question) and not step.is_revealed(at)
+            if is_open or (isinstance(block, FuturesTask) and at not in step.done_tasks):
+                break
+        return widgets
+
+    def _card_for(self, title: str, widgets: list[QWidget]) -> cards.TaskCard:
+        """Return the last widget if it is a list with this title. Otherwise, append such a list."""
+        card = widgets[-1] if widgets else None
+        if not isinstance(card, cards.TaskCard) or card.accessibleName() != title:
+            card = cards.TaskCard(self.theme, title)
+            widgets.append(card)
+        return card
+
+    def for_step(self, run: LessonRun) -> list[QWidget]:
+        """Return the widgets of the current step, with its hints and notices."""
+        step, widgets = run.current, self._block_widgets(run)
+        task_cards = [widget for widget in widgets if isinstance(widget, cards.TaskCard)]
+        if task_cards and (note := self.task_note):
+            task_cards[0].add(text_label(note, tone="accent"))
+        open_cards = (card for card in task_cards if not card.is_finished)
+        if (dead_end := self._lessons.tasks.dead_end) and (open_card := next(open_cards, None)):
+            open_card.add_dead_end(dead_end, self._lessons.tasks.undo)
+        self.hint = None
+        for hint in self.open_hints(run):
+            self.hint = cards.StepCard(hint.title, self._hint_label(hint, run))
+            widgets.append(self.hint)
+        is_said = any(isinstance(widget, PredictCard) and widget.departure for widget in widgets)
+        if step.start_departure is not None and not is_said:
+            widgets.insert(0, cards.DepartureCard(step.start_departure, self._lessons))
+        tasks_count = self._lessons.is_homework and self._lessons.tasks_give_points()
+        if tasks_count and (note := tasks_note(self._lessons.progress.store, run)):
+            widgets.insert(0, text_label(note, tone="accent"))
+        return [*widgets, *self._at_the_end(run)]
+
+    def open_hints(self, run: LessonRun) -> list[OfferedHint]:
+        """Return the hints for which the student has asked."""
+        return [hint for hint in self._lessons.tasks.hints if hint.level <= run.current.hints]
+
+    def _hint_label(self, hint: OfferedHint, run: LessonRun) -> QLabel:
+        if hint.is_markdown:
+            return self._prose(hint.text, run)
+        return text_label(hint.text, scale=READING_SCALE)
+
+    def _paragraph(self, block: Prose, at: int, run: LessonRun) -> Iterator[QWidget]:
+        """Yield a paragraph. If it describes another cluster than the displayed one, a caption says so."""
+        label, captions = self._prose(block.text, run), run.prose_captions
+        if at in captions:
+            label.setProperty("tone", "muted")
+            if captions[at] != captions.get(at - 1):
+                yield text_label(f"{captions[at]}:", tone="muted", bold=True)
+        yield label
+
+    def _cards(self, block: Block, at: int, run: LessonRun) -> Iterator[QWidget]:
+        """Yield the widgets for the block with the index ``at``. Most blocks have one widget or none."""
+        match block:
+            case Prose():
+                yield from self._paragraph(block, at, run)
+            case Bugfix():
+                yield cards.CodeComparison(block, self.theme)
+            case WritingTask():
+                yield cards.WritingCard(block, self.theme, self._lessons)
+            case RunComparison() if run.current.compared_runs is not None:
+                text = text_label("raftviz has repeated your actions without the bug.")
+                button = push_button("Compare both runs", self._lessons.steps.compare_runs)
+                button.setObjectName("compare-runs")
+                yield cards.StepCard("Compare", text, button)
+            case Question() if own := decide_card(
+                at, run, self._lessons, self._session, self.theme
+            ):
+                yield own
+            case Question():
+                card = PredictCard(
+                    run.current.posed.get(at, block), at, run, self._lessons, self.theme
+                )
+                if card.pointer is not None:
+                    card.pointer.use_stage(self._session)
+                yield card
+                answer = run.current.answers[at] if card.is_finished else None
+                if answer and (beliefs := self._lessons.beliefs.implied_by(answer)):
+                    yield cards.BeliefCard(beliefs, self._lessons)
+
+    def _at_the_end(self, run: LessonRun) -> list[QWidget]:
+        """Return the last card of a step: the rules or result of a challenge, or a summary."""
+        if run.lesson.rules is not None:
+            best = self._lessons.progress.store.standing(run.lesson.ids).best
+            if run.is_finished:
+                return [cards.MetCard(run, best, self._lessons)]
+            return [cards.RulesCard(run.lesson.rules)]
+        item = self._lessons.homework_item
+        is_lesson = item.is_whole_lesson if item else self._lessons.source is not None
+        has_recap = run.is_finished and is_lesson and not self._lessons.series
+        return [self._recap(run)] if has_recap else []
+
+    def _recap(self, run: LessonRun) -> QWidget:
+        """Return a card with the result of a test, or with the topics and the mistakes of a lesson."""
+        answers = self._lessons.progress.answers(run)
+        if answers and (result := result_of_test(run.lesson, answers)):
+            return cards.StepCard("Your result", self._prose(result, run))
+        return RecapCard(run, self._lessons, lambda text: self._prose(text, run))
+
+    def _prose(self, text: str, run: LessonRun, scale: float = READING_SCALE) -> QLabel:
+        label = cards.linked_label(self._lessons, scale=scale)
+        set_html(label, rich_text(text, self.theme, run.lesson.pictures))
+        has_links = "href=" in label.text()
+        label.setProperty("links", has_links)
+        label.setFocusPolicy(Qt.FocusPolicy.TabFocus if has_links else Qt.FocusPolicy.ClickFocus)
+        return label
