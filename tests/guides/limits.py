@@ -166,11 +166,11 @@ LIMITS = {
             "teaching.lessons.sharing.shared_run.MAX_SHARED_EVENTS",
             "",
         ),
-        "maximum number of different symbols; each command needs about fifteen": (
+        "maximum number of different drawn shapes; each client command needs about fifteen": (
             "ui.teaching.share.page.MAX_SYMBOLS",
             "",
         ),
-        "maximum number of events for which background traffic also shows the steps of its decisions": (
+        "maximum number of events up to which the page also explains how servers handle background traffic": (
             "ui.teaching.share.sentence_tracks.MOST_DECISIONS",
             "",
         ),
