@@ -13,6 +13,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons import catalog
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.running.deciding_event import stop_position
+from raftviz.teaching.lessons.running.run_progress import LessonState
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.embedded_files import (
@@ -29,7 +30,7 @@ from raftviz.teaching.lessons.slides.stop_choices import (
     read_choices,
     unknown_stops,
 )
-from raftviz.teaching.lessons.slides.stop_names import named_stops
+from raftviz.teaching.lessons.slides.stop_names import PAUSE, named_stops
 from raftviz.teaching.lessons.source import LessonText, errors_of
 
 
@@ -146,10 +147,33 @@ def _stops_of(session: Session, passed: Sequence[Stop]) -> list[Stop]:
         # After a question, do not stop at the actions with which the lesson begins to answer it.
         is_setup = cursor.time_us == start.time_us and begin and begin.is_asking
         if cursor.time_us < end.time_us and not (is_setup or awaits_decision):
-            earlier = (stop for stop in reversed(passed[1:]) if stop.cursor.count <= count)
-            state = next(earlier, passed[0]).state
-            stops.append(Stop(cursor, state))
-    stops.append(passed[-1])
+            stops.append(_stop_between(cursor, passed))
+    follows_pause = bool(stops) and stops[-1].name == PAUSE
+    stops.append(attrs.evolve(passed[-1], follows_pause=follows_pause))
     if passed[1].cursor == start:
         stops[0] = attrs.evolve(stops[0], approach=approach)
     return stops
+
+
+def _stop_between(cursor: Cursor, passed: Sequence[Stop]) -> Stop:
+    """Return the stop at an event between the first and the last position. Only these two can ask the class."""
+    first, *later = passed
+    reached = [first, *(stop for stop in later if stop.cursor.count <= cursor.count)]
+    name, last = "", passed[-1].state
+    assert last is not None
+    if reached[-1] is passed[-1] and last.is_asking:  # Only time passes until the question.
+        reached.pop()
+        name = PAUSE
+    state = reached[-1].state
+    assert state is not None
+    return Stop(cursor, _awaiting_answer(state, last) if state.is_asking else state, name=name)
+
+
+def _awaiting_answer(asking: LessonState, answered: LessonState) -> LessonState:
+    """Return the state in which the vote on the open question is over, but its answer is still hidden."""
+    step = asking.steps[asking.number]
+    answer = answered.steps[asking.number].answers[step.block_index]
+    answers = {**step.answers, step.block_index: attrs.evolve(answer, is_revealed=False)}
+    return attrs.evolve(
+        asking, steps={**asking.steps, asking.number: attrs.evolve(step, answers=answers)}
+    )

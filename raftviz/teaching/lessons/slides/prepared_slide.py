@@ -53,6 +53,11 @@ class Stop:
     """The teacher's sentence, or else the note of the bookmark. It replaces the sentence about the event."""
     is_main: bool = True
     """Whether the stop is at a bookmark, a question, an answer, or a new text of a lesson."""
+    follows_pause: bool = False
+    """Whether the stop asks a question, and the previous one shows the same events.
+
+    Stored plans can rely on either of the two to ask it. So the question stays unless both are removed.
+    """
 
 
 @attrs.define(eq=False)
@@ -82,6 +87,8 @@ class PreparedSlide:
             self.all_stops.append(chosen)
             if stop.name not in choices.removed and (stop.is_main or not choices.only_bookmarks):
                 self.stops.append(chosen)
+            elif stop.follows_pause and self.stops and self.stops[-1] is self.all_stops[-2]:
+                self.stops[-1] = attrs.evolve(chosen, sentence=self.stops[-1].sentence)
 
     @property
     def current_stop(self) -> Stop | None:
@@ -196,6 +203,8 @@ class PreparedSlide:
             if sentence and stop.name not in self.choices.removed:
                 yield as_markdown(sentence)
             if prediction and stop.state and stop.state.is_asking:
+                if facts := prediction.question.facts:
+                    yield " ".join(facts)
                 yield prediction
 
     def shared_runs(self, title: str) -> list[SharedRun]:

@@ -40,6 +40,7 @@ _EVENTS = {
     MilestoneKind.OVERWRITE: "{server} deletes entry {index}",
 }
 _OTHER_EVENT = "event"
+PAUSE = "pause"
 
 
 def named_stops(run: LessonRun, groups: Iterable[list[Stop]]) -> Iterator[list[Stop]]:
@@ -55,7 +56,8 @@ def named_stops(run: LessonRun, groups: Iterable[list[Stop]]) -> Iterator[list[S
             if positions[step] == 1:
                 previous = None
             whole_step = run.lesson.steps[stop.state.number]
-            name = stop_name(f"{step} {_subject(run.session.history, whole_step, previous, stop)}")
+            subject = stop.name or _subject(run.session.history, whole_step, previous, stop)
+            name = stop_name(f"{step} {subject}")
             uses[name] += 1
             now = step, progress.block_index, stop.state.is_asking, stop.state.revealed
             group[at] = attrs.evolve(
@@ -90,7 +92,7 @@ def _subject(history: History, step: LessonStep, previous: Stop | None, stop: St
         key=lambda milestone: (milestone.is_stop, milestone.number),
         default=None,
     )
-    return "pause" if latest is None else _event_name(latest, branch[latest.number])
+    return PAUSE if latest is None else _event_name(latest, branch[latest.number])
 
 
 def _about(word: str, step: LessonStep, question: Question) -> str:
