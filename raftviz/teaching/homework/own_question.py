@@ -2,20 +2,25 @@
 
 import json
 from contextlib import suppress
+from itertools import count
 
 import attrs
 
+from raftviz.core.scenario.typed_text import keyword
+from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.plurals import ordinal
 from raftviz.teaching.lessons.authoring.recorded_actions import RecordedActions, RecordError
 from raftviz.teaching.lessons.authoring.templates import start_of
 from raftviz.teaching.lessons.parsing.directive import Directive, directive_text
 from raftviz.teaching.lessons.parsing.outline import id_from
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS
-from raftviz.teaching.lessons.questions import Option, Question
+from raftviz.teaching.lessons.questions import DecisionQuestion, Option, Question
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.sharing.shared_run import Prediction
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.moments import (
     parse_slide_question,
@@ -110,9 +115,11 @@ def question_lesson(slide: Slide) -> str:
     moment = result_of(reading_moment(slide.directives, None))
     session, prediction = moment.session, moment.prediction
     assert prediction is not None
-    session.restore_cursor(prediction.asked)
-    start, actions = start_of(session), RecordedActions(session)
     with suppress(RecordError, ScriptError):
+        if isinstance(prediction.question, DecisionQuestion):
+            return _decision_lesson(slide, question, session, prediction)
+        session.restore_cursor(prediction.asked)
+        start, actions = start_of(session), RecordedActions(session)
         if prediction.question.is_simulated:  # The answer depends on the later actions of the run.
             session.restore_cursor(prediction.known)
             asking += directive_text("do", later) if (later := actions.lines([])) else ""
@@ -125,6 +132,36 @@ def question_lesson(slide: Slide) -> str:
         "students' raftviz cannot repeat the run of this question; choose a moment of a short "
         "simulated run, not of a recording or a bug hunt"
     )
+
+
+def _decision_lesson(
+    slide: Slide, directive: Directive, session: Session, prediction: Prediction
+) -> str:
+    """Return a lesson that reaches the same decision as the slide. Raises RecordError or ScriptError."""
+    question, asked = prediction.question, prediction.asked
+    assert isinstance(question, DecisionQuestion)
+    assert question.decision is not None
+    session.restore_cursor(asked)
+    if session.is_on_whiteboard:  # A decision interrupts the move of the “{do}” before it.
+        session.seek_event(max(asked.branch.act_numbers(0, asked.count)) - 1)
+    start, actions = start_of(session), RecordedActions(session)
+    session.restore_cursor(asked)
+    move = directive_text("do", lines) if (lines := actions.lines([])) else ""
+    flight = question.decision.flight
+    # The slide counts its messages from an earlier time than the lesson.
+    settings = [line for line in directive.lines if keyword(line.partition(":")[0]) != "message"]
+    for nth in count(1):
+        message = (
+            f"message: {ordinal(nth)} {question.message.kind} S{flight.source} -> S{flight.target}"
+        )
+        asking = directive_text("decide", [message, *settings], directive.rest)
+        text = _lesson(slide, start, move + asking)
+        found = LessonRun(decode_lesson(text.encode(), "")).current.open_decision
+        if not start or found is None:
+            break
+        if found.flight.id == flight.id:
+            return text
+    raise directive.error("a lesson does not reach this decision")
 
 
 def _lesson(slide: Slide, start: str, blocks: str) -> str:

@@ -19,7 +19,12 @@ from raftviz.teaching.lessons.slides.embedded_files import (
     lesson_directive,
     lesson_of_stops,
 )
-from raftviz.teaching.lessons.slides.moments import SETTINGS, moment_directive, own_scenario
+from raftviz.teaching.lessons.slides.moments import (
+    QUESTIONS,
+    SETTINGS,
+    moment_directive,
+    own_scenario,
+)
 from raftviz.teaching.lessons.source import LessonNotFoundError, LessonText
 
 
@@ -100,7 +105,5 @@ def _with_scenario(slide: Slide, folder: Path | None) -> tuple[Directive, ...]:
     moment = next(directive for directive in slide.directives if directive.name == "moment")
     settings = {key: text for key, (text, _) in moment.settings(SETTINGS).items()}
     session = Directive("session", "", scenario_files.read_text(str(path)).splitlines(), 0)
-    questions = (
-        directive for directive in slide.directives if directive.name in ("predict", "point")
-    )
+    questions = (directive for directive in slide.directives if directive.name in QUESTIONS)
     return moment_directive(settings | {"scenario": ""}), *questions, session

@@ -1,10 +1,9 @@
 """Check the decisions of a lesson: whether their messages come, and whether a wrong answer has an effect."""
 
 from raftviz.core.session.session import Session
-from raftviz.core.sim.units import duration_text
 from raftviz.system.generators import result_of
-from raftviz.teaching.lessons.questions import DecisionQuestion, message_words
-from raftviz.teaching.lessons.running.arrival import arrivals
+from raftviz.teaching.lessons.questions import DecisionQuestion
+from raftviz.teaching.lessons.running.arrival import arrivals, why_not_chosen
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.tools.consequences.consequence import find_consequence
@@ -13,16 +12,7 @@ from raftviz.tools.consequences.consequence import find_consequence
 def why_not_posed(session: Session, question: DecisionQuestion, answer: Answer) -> str:
     """Return why the lesson could not ask a decision."""
     found = [*arrivals(session.history, answer.asked_at, question)]
-    words, nth = message_words(question.message), question.message.nth
-    if len(found) < nth:
-        return (
-            f"the {words} does not arrive{f' {nth} times' * (nth > 1)} within "
-            f"{duration_text(question.within_us)}; cause it with {{do}}, or change “message” or “within”"
-        )
-    names = ", ".join(dict.fromkeys(name for arrival in found for name in arrival.decisions))
-    if not names:
-        return f"the receiver makes no decision about the {words}; choose another message"
-    return f"the decision does not fit the {words}; after “decision:”, write one of: {names}"
+    return why_not_chosen(found, question, "cause it with {do}")
 
 
 def missing_consequence(session: Session, answer: Answer) -> str:

@@ -1,6 +1,6 @@
 """Find the message of a ``{decide}`` by simulating the future on a temporary branch."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 import attrs
 
@@ -13,9 +13,10 @@ from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.units import duration_text
 from raftviz.core.sim.world import World
 from raftviz.teaching.lessons.blocks import Block, LessonAction, Task
-from raftviz.teaching.lessons.questions import DecisionQuestion, Question
+from raftviz.teaching.lessons.questions import DecisionQuestion, Question, message_words
 from raftviz.teaching.lessons.running.correct_answer import MAX_EVENTS, CorrectAnswer
 
 _OBVIOUS = (d.VOTE, d.LEAD, d.ACCEPT, d.COMMIT, d.STEP_DOWN)
@@ -59,7 +60,7 @@ def arrivals(history: History, start: Cursor, question: DecisionQuestion) -> Ite
         due = {
             flight.id: open_decisions(world, flight)
             for flight in world.flights.values()
-            if flight.arrives_us == next_us and _fits(question.message, flight, world)
+            if flight.arrives_us == next_us and fits(question.message, flight, world)
         }
         event = record.event if (record := world.step()) else None
         if isinstance(event, Delivered) and event.flight.id in due:
@@ -67,20 +68,39 @@ def arrivals(history: History, start: Cursor, question: DecisionQuestion) -> Ite
 
 
 def find_arrival(history: History, start: Cursor, question: DecisionQuestion) -> Arrival | None:
-    """Return the message that a question is about, or None if it does not come.
+    """Return the message that a question is about, or None if it does not come."""
+    return chosen_arrival(arrivals(history, start, question), question)
+
+
+def chosen_arrival(fitting: Iterable[Arrival], question: DecisionQuestion) -> Arrival | None:
+    """Among the messages that fit its description, return the one that a question is about, or None.
 
     Routine, such as a heartbeat that changes nothing, counts only if no other message fits.
     """
     routine: list[Arrival] = []
     found: list[Arrival] = []
     nth = question.message.nth
-    for arrival in arrivals(history, start, question):
+    for arrival in fitting:
         if decision := arrival.decision_for(question):
             is_routine = decision.is_trivial and question.message.kind != "Heartbeat"
             (routine if is_routine else found).append(arrival)
         if len(found) == nth:
             return found[-1]
     return routine[nth - 1] if len(routine) >= nth else None
+
+
+def why_not_chosen(fitting: Sequence[Arrival], question: DecisionQuestion, remedy: str) -> str:
+    """Return why ``chosen_arrival`` finds nothing. ``remedy`` says how to get a missing message."""
+    words, nth = message_words(question.message), question.message.nth
+    if len(fitting) < nth:
+        return (
+            f"the {words} does not arrive{f' {nth} times' * (nth > 1)} within "
+            f"{duration_text(question.within_us)}; {remedy}, or change “message” or “within”"
+        )
+    names = ", ".join(dict.fromkeys(name for arrival in fitting for name in arrival.decisions))
+    if not names:
+        return f"the receiver makes no decision about the {words}; choose another message"
+    return f"the decision does not fit the {words}; after “decision:”, write one of: {names}"
 
 
 def decided(
@@ -114,7 +134,8 @@ def decided(
     )
 
 
-def _fits(message: MessageSelector, flight: Flight, world: World) -> bool:
+def fits(message: MessageSelector, flight: Flight, world: World) -> bool:
+    """Return whether a message has the kind, the sender and the receiver of a description."""
     ends = ((message.source, flight.source), (message.target, flight.target))
     try:
         return is_of_kind(flight.message, message.kind) and all(

@@ -89,7 +89,8 @@ class BlockRunner:
         question, start = step.question, session.cursor
         if not isinstance(question, DecisionQuestion) or step.block_index in step.posed:
             return False
-        arrival = find_arrival(session.history, start, question)
+        # A slide has already found the decision in its own run.
+        arrival = None if question.decision else find_arrival(session.history, start, question)
         if arrival and (decision := arrival.decision_for(question)):
             question = question.posed(decision, session.history.settings.servers)
             self.run_to(*arrival.on_its_way(start))

@@ -1,11 +1,12 @@
 """Read and write the directives with which a slide describes a moment of a run.
 
-``{session}`` or ``{recording}`` contains the run, ``{moment}`` says how to show it, and ``{predict}`` is a
-question.
+``{session}`` or ``{recording}`` contains the run, ``{moment}`` says how to show it, and one of ``QUESTIONS``
+asks the class.
 """
 
 import contextlib
 import re
+from collections import Counter
 from collections.abc import Generator, Mapping, Sequence
 from fractions import Fraction
 from pathlib import Path
@@ -27,11 +28,12 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S, instant_text
 from raftviz.files import page_file, scenario_files
 from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.parsing.decision_parser import parse_decision
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.point_parser import parse_point
 from raftviz.teaching.lessons.parsing.question_parser import ALWAYS, parse_question
-from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.sharing.shared_run import (
     Prediction,
     ShareError,
@@ -39,6 +41,7 @@ from raftviz.teaching.lessons.sharing.shared_run import (
     sides_of,
     yes_or_no,
 )
+from raftviz.teaching.lessons.slides.moment_decisions import predicted_decision
 
 SETTINGS = (
     "scenario",
@@ -56,6 +59,7 @@ SETTINGS = (
     "ask",
 )
 RUNS = ("session", "recording")
+QUESTIONS = ("predict", "point", "decide")
 
 SPEEDS = {"steps": None, "auto": None, "slowly": Fraction(1, 50)}
 """The values of the setting ``play``, with their speeds. None is the automatic speed."""
@@ -91,13 +95,15 @@ class ShownMoment:
 def question_in(directives: Sequence[Directive]) -> Directive | None:
     """Return the directive with the question of a slide, or None."""
     return next(
-        (directive for directive in reversed(directives) if directive.name in ("predict", "point")),
+        (directive for directive in reversed(directives) if directive.name in QUESTIONS),
         None,
     )
 
 
 def parse_slide_question(directive: Directive, servers: int) -> Question:
     """Parse the result of ``question_in``. Raises ScriptError."""
+    if directive.name == "decide":
+        return parse_decision(directive, servers, {}, Counter())
     if not directive.rest:
         raise directive.error(f"after “{{{directive.name}}}”, add the text of the question")
     if directive.name == "point":
@@ -110,7 +116,7 @@ def reading_moment(
 ) -> Generator[None, None, ShownMoment]:
     """Open the run of a slide in small steps. Raises ScriptError. ``folder`` contains the class plan."""
     for directive in directives:
-        if directive.name not in (known := ("moment", "predict", "point", *RUNS)):
+        if directive.name not in (known := ("moment", *QUESTIONS, *RUNS)):
             raise directive.unknown("directive", directive.name, known)
     named = {directive.name: directive for directive in directives}
     moment = named.get("moment") or Directive("moment", "", [], directives[0].line)
@@ -141,7 +147,7 @@ def reading_moment(
             end = reached
         if asked := question_in(directives):
             asking, question = asked, parse_slide_question(asked, servers)
-            prediction = predicted(session, _asked_at(session, moment), question)
+            prediction = _prediction(session, _asked_at(session, moment), question)
             if question.is_marked and not question.is_simulated:
                 # The class first watches the whole slide.
                 last = max(end, prediction.asked, key=lambda cursor: (cursor.count, cursor.time_us))
@@ -161,6 +167,12 @@ def reading_moment(
     return ShownMoment(
         session, start, end, prediction, keyword(play), panels, selected, comparison, *looks
     )
+
+
+def _prediction(session: Session, asked: Cursor, question: Question) -> Prediction:
+    if isinstance(question, DecisionQuestion):
+        return predicted_decision(session, asked, question)
+    return predicted(session, asked, question)
 
 
 def picture_of(directives: Sequence[Directive]) -> str:
@@ -359,7 +371,11 @@ def moment_directive(settings: Mapping[str, str]) -> Directive:
 
 
 def question_directive(question: Question) -> Directive:
-    """Return the directive for a marked question, or for one of ``suggested_questions`` or ``yes_or_no``."""
+    """Return the directive for a marked or suggested question, or for one of ``yes_or_no``."""
+    if isinstance(question, DecisionQuestion):
+        message = question.message
+        line = f"message: {message.kind} S{message.source} -> S{message.target}"
+        return Directive("decide", "", [line], 0)
     if question.is_marked:
         lines = _marked_lines(question)
     elif question.answer is not None:

@@ -20,6 +20,7 @@ from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.sharing.shared_run import ShareError
 from raftviz.teaching.lessons.slides import moments
 from raftviz.teaching.lessons.slides.class_plan import Slide
+from raftviz.teaching.lessons.slides.moment_decisions import suggested_decisions
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from raftviz.teaching.lessons.slides.slides import lesson_slide, preparing
 from raftviz.ui.base.files.controller import DocumentController
@@ -111,13 +112,12 @@ class SlideDialog(_FormDialog):
         self._first_of_moment = self.form.rowCount()
         self._settings = _settings_of(slide)
         self._has_moment = session is not None and not _is_plain(slide)
-        self.question = QuestionChooser(
-            session.moment if session and self._has_moment else None, question
-        )
         if session is not None and self._has_moment:
             self._add_moment(session)
-        elif _is_plain(slide) and (question or not slide.directives):
-            self.form.addRow("Ask", self.question)
+        else:
+            self.question = QuestionChooser(None, question)
+            if _is_plain(slide) and (question or not slide.directives):
+                self.form.addRow("Ask", self.question)
         self.contents.currentIndexChanged.connect(self._show_fields)
         self.buttons.accepted.connect(self.submit)
         self._show_fields()
@@ -126,6 +126,9 @@ class SlideDialog(_FormDialog):
     def _add_moment(self, session: Session) -> None:
         settings = self._settings
         ends = _ends(session)
+        # This can simulate more events, which must not move the ends.
+        decisions = suggested_decisions(session)
+        self.question = QuestionChooser(session.moment, self._question, decisions)
         chosen = next((f"{key}: {settings[key]}" for key in ("until", "to") if key in settings), "")
         if not self._slide.source:
             chosen = next(iter(ends.values()))
@@ -166,7 +169,7 @@ class SlideDialog(_FormDialog):
         old = self._slide.directives
         if self._slide.lesson or self.form.rowCount() == self._first_of_moment:
             return old
-        asked = [directive for directive in old if directive.name in ("predict", "point")]
+        asked = [directive for directive in old if directive.name in moments.QUESTIONS]
         if (question := self.question.question()) is not self._question:
             asked = [moments.question_directive(question)] if question else []
         if not self._has_moment:

@@ -33,9 +33,6 @@ def playable_vote(slide: PreparedSlide) -> WrongVote | None:
         isinstance(question, DecisionQuestion) or any(option.belief for option in question.options)
     ):
         return None
-    asking = [stop for stop in slide.stops if stop.state and stop.state.place == run.state.place]
-    if any(stop is slide.current_stop for stop in asking[:-1]):
-        return None  # The next stop shows the question, too.
     correct = slide.correct_answer(question)
     vote = wrong_vote(question, run.lesson.settings.servers, run.progress.poll, correct)
     if vote is None or vote.belief in slide.session.history.hidden_variants:
@@ -48,6 +45,8 @@ class VotePlayback(QObject):
 
     changed = Signal()
     """Emitted when the playback begins, ends, or goes to another stop."""
+    story_begun = Signal()
+    closed = Signal()
 
     def __init__(self, context: AppContext, parent: QObject) -> None:
         super().__init__(parent)
@@ -129,6 +128,7 @@ class VotePlayback(QObject):
         story.go_after(0)
         self._controller.show_aside(story.session)
         self.story = story
+        self.story_begun.emit()
         self._show(story, story.moves + 1 if self._begins_at_end else 0)
 
     def forward(self) -> bool:
@@ -169,6 +169,7 @@ class VotePlayback(QObject):
         self._background.stop()
         self._remove_endings()
         self._controller.leave_aside()
+        self.closed.emit()
         self.changed.emit()
 
     def _remove_endings(self) -> None:

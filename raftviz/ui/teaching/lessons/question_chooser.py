@@ -1,5 +1,7 @@
 """Lets a teacher choose a question about a moment of a run, or write one."""
 
+from collections.abc import Sequence
+
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from raftviz.core.scenario.condition_parser import parse_condition
@@ -19,16 +21,22 @@ class QuestionChooser(QWidget):
     """A list of questions that fit a moment, and fields for the teacher's own question.
 
     If there is a ``current`` question, it is selected. Without a moment, no question can have a condition.
+    ``others`` follow the usual suggestions.
     """
 
-    def __init__(self, moment: Moment | None, current: Question | None = None) -> None:
+    def __init__(
+        self,
+        moment: Moment | None,
+        current: Question | None = None,
+        others: Sequence[Question] = (),
+    ) -> None:
         super().__init__()
         self._servers = len(moment.state.hosts) if moment else 0
         marked = current if current and current.is_marked else None
         listed = [*suggested_questions(moment)] if moment else []
         known = {
             question.question: question
-            for question in (*listed, current)
+            for question in (*listed, *others, current)
             if question and question is not marked
         }
         self._questions = known

@@ -2,7 +2,6 @@
 
 from pathlib import Path
 
-import attrs
 import pytest
 from PySide6.QtWidgets import QApplication
 
@@ -10,6 +9,7 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.lessons.slides.class_vote import NOT_PLAYABLE
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
+from tests.teaching.lessons.slides.test_moment_decisions import deciding
 from tests.ui.teaching.classes.test_class import (
     begin,
     one_screen,
@@ -150,17 +150,6 @@ def test_the_button_of_the_poll_follows_the_class_too(person: Person, tmp_path: 
     assert show.vote.is_active
 
 
-def test_a_question_with_two_stops_is_followed_only_after_the_second(
-    person: Person, tmp_path: Path
-) -> None:
-    show = ask(person, tmp_path, DECISION)
-    stops = show.shown.stops
-    stops.insert(0, attrs.evolve(stops[0], name="earlier"))
-    decide(person, right=1, wrong=2)
-    press(person, "present-next")
-    assert not show.vote.is_active
-
-
 def test_a_right_vote_leads_directly_to_the_answer(person: Person, tmp_path: Path) -> None:
     ask(person, tmp_path, DECISION)
     decide(person, right=80, wrong=35)
@@ -193,3 +182,26 @@ def test_the_slide_says_if_no_server_follows_the_vote(person: Person, tmp_path: 
     vote(person, 1, 0, 9)
     next_stop(person)
     assert NOT_PLAYABLE in projected(person)
+
+
+def test_a_decision_in_a_teachers_own_moment_follows_the_class(
+    person: Person, tmp_path: Path
+) -> None:
+    show = ask(person, tmp_path, deciding("RequestVote S3 -> S2"))
+    show.open(0, [stop.name for stop in show.shown.stops].index("question"))
+    QApplication.processEvents()
+    decide(person, right=3, wrong=50)
+    skip_to_endings(person, show)
+    assert person.session.violations
+
+
+def test_page_down_finishes_a_playing_move_of_the_whiteboard(
+    person: Person, tmp_path: Path
+) -> None:
+    show = ask(person, tmp_path, deciding("RequestVote S3 -> S2"))
+    press(person, "present-next")
+    person.wait(0.1)
+    assert person.session.playback.playing
+    person.window.presenter.forward()
+    assert not person.session.playback.playing
+    assert show.shown.current_stop is show.shown.stops[1]

@@ -1,0 +1,68 @@
+"""A slide asks the decision of a server in the teacher's own run."""
+
+import attrs
+import pytest
+
+from raftviz.system.generators import result_of
+from raftviz.teaching.homework.own_question import question_lesson
+from raftviz.teaching.lessons.parsing.parser import decode_lesson
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.slides.class_plan import Slide, read_plan
+from raftviz.teaching.lessons.slides.moment_decisions import suggested_decisions
+from raftviz.teaching.lessons.slides.moments import question_directive, reading_moment
+from raftviz.teaching.lessons.slides.prepared_slide import SlideError
+from tests.teaching.lessons.slides.test_slides import prepared
+
+RUN = """```{session}
+raft 1
+cluster 3 no_op=off
+whiteboard on
+elect S1 with S2 S3
+request x=1 to S1
+copy S1 -> S2
+crash S1
+elect S3 with S2
+```
+"""
+
+
+def deciding(message: str, run: str = RUN) -> str:
+    return f"**Mine**\n{run}```{{decide}}\nmessage: {message}\n```\n"
+
+
+def slide_of(message: str, run: str = RUN) -> Slide:
+    return read_plan(f"---\ntitle: A\n---\n- 1 min: {deciding(message, run)}".encode()).slides[0]
+
+
+def test_the_question_waits_for_a_message_of_a_later_move():
+    slide = prepared(slide_of("RequestVote S3 -> S2"))
+    (asking,) = (stop for stop in slide.stops if stop.state.is_asking)
+    slide.restore(asking)
+    moment = slide.session.moment
+    assert moment.state.flights[moment.secrecy.viewpoint.flight_id].source == 3
+
+
+def test_a_message_that_never_arrives_is_named():
+    with pytest.raises(SlideError, match="from S2 to S1"):
+        prepared(slide_of("RequestVote S2 -> S1"))
+
+
+def test_a_comparison_cannot_ask_a_decision():
+    with pytest.raises(SlideError, match="comparison"):
+        prepared(slide_of("RequestVote S2 -> S1", "```{moment}\nscenario: lost-entry\n```\n"))
+
+
+def test_each_suggested_decision_can_be_asked():
+    slide = slide_of("RequestVote S3 -> S2")
+    run = slide.directives[0]
+    suggestions = suggested_decisions(result_of(reading_moment([run], None)).session)
+    assert len(suggestions) > 3
+    for question in suggestions:
+        asking = prepared(attrs.evolve(slide, directives=(run, question_directive(question))))
+        assert asking.moment.prediction.question.decision.server.id == question.message.target
+
+
+@pytest.mark.parametrize("message", ["RequestVote S3 -> S2", "2nd RequestVote * -> S2"])
+def test_homework_asks_the_same_decision(message):
+    run = LessonRun(decode_lesson(question_lesson(slide_of(message)).encode(), ""))
+    assert run.shown_decision.flight.source == 3
