@@ -12,24 +12,34 @@ from raftviz.core.properties.checker import Checker
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.targets import selector_of
-from raftviz.core.sim.actions.types import ExchangeMove, Hold
+from raftviz.core.sim.actions.types import Action, ExchangeMove, Hold, Whiteboard
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import GROUP_SIZE, History, Moment
 from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.core.sim.recorded_position import continuing_history
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.world import World
 
 
 class Detour(Session):
-    """Continues the position that the session ``origin`` shows. The origin must not be a recording."""
+    """Continues the position that the session ``origin`` shows.
+
+    A recording continues on the whiteboard. Check ``why_not_continued`` first.
+    """
 
     def __init__(self, origin: Session) -> None:
         moment = origin.moment
-        checker = _checked_past(moment)
+        is_recorded = origin.is_recording
+        checker = Checker(continuing_history(moment)) if is_recorded else _checked_past(moment)
         super().__init__(checker.history, checker, origin.title)
         self.origin = origin
-        self.use_world(World.at(self.history, self.branch, time_us=moment.time_us))
-        self.restore_cursor(Cursor(self.branch, moment.count, moment.time_us))
+        """The session to which the teacher returns."""
+        if is_recorded:
+            self._prepare([Whiteboard(is_on=True)])
+        else:
+            self.use_world(World.at(self.history, self.branch, time_us=moment.time_us))
+            self.restore_cursor(Cursor(self.branch, moment.count, moment.time_us))
+            self._prepare([Hold(selector_of(flight)) for flight in _waiting_flights(moment)])
         self._of_slide = attrs.evolve(
             moment.secrecy,
             viewpoint=None,
@@ -39,7 +49,6 @@ class Detour(Session):
             hides_moves=False,
             offers_skip=False,
         )
-        self._hold(_waiting_flights(moment))
         self.first_count = self.count
         """The number of events before the teacher's first action."""
         self.spoilers.of_lesson = self._secrecy
@@ -59,12 +68,12 @@ class Detour(Session):
     def _lesson_chooses_picture(self) -> bool:
         return False
 
-    def _hold(self, flights: Sequence[Flight]) -> None:
+    def _prepare(self, acts: Sequence[Action]) -> None:
         from raftviz.core.sim.actions.apply import perform  # noqa: PLC0415 - slow to import
 
-        for flight in flights:
-            perform(self._world(), Hold(selector_of(flight)))
-        if flights:
+        for act in acts:
+            perform(self._world(), act)
+        if acts:
             self.count = len(self.branch)
             self.finish_move()
 

@@ -399,6 +399,8 @@ class History:
         self._own_rules: Mapping[str, Callable[..., Any]] = {}
         self.needs_own_rules = False
         """Whether some events can depend on rules that the user wrote."""
+        self.continues_recording = False
+        """Whether the start is a position of a recording, which the settings cannot describe."""
         commits = commits or CommitHistory(start.hosts.values())
         self.root = Branch(0, "main", None, 0, start.time_us, commits)
         self.branches = [self.root]
@@ -449,7 +451,7 @@ class History:
     @property
     def is_repeatable(self) -> bool:
         """Whether the same actions always lead to the same events, so that a ``.raft`` file can store them."""
-        return not (self.is_recording or self.needs_own_rules)
+        return not (self.is_recording or self.continues_recording or self.needs_own_rules)
 
     @property
     def visible(self) -> list[Branch]:

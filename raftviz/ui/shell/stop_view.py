@@ -86,8 +86,8 @@ class StopView(Overlay):
             )
 
     def _server_at(self, at: QPointF) -> int:
-        boxes = self.server_boxes if self._show.detours.is_possible else {}
-        return next((server for server, box in boxes.items() if box.contains(at.x(), at.y())), 0)
+        boxes = self.server_boxes.items()
+        return next((server for server, box in boxes if box.contains(at.x(), at.y())), 0)
 
     @guarded
     def mouseMoveEvent(self, event: QMouseEvent) -> None:

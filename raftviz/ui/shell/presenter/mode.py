@@ -159,7 +159,8 @@ class PresenterMode(QObject):
         window, show = self._window, self._plans.show
         run = self._lessons.run
         teaches = run is not None
-        self._show_stage(shown=run is None or run.lesson.has_cluster)
+        if window.context.session.comparing.beside is None:  # A comparison replaces the stage.
+            self._show_stage(shown=run is None or run.lesson.has_cluster)
         for panel, dock in window.docks.items():
             dock.setVisible(panel == "lessons" and teaches)
         # A student who shows the homework on the whole screen still answers alone.

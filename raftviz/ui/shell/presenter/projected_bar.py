@@ -1,8 +1,11 @@
-"""Puts the buttons for unplanned questions below the stage of the main window."""
+"""Puts the buttons for unplanned questions below the stage or the comparison of the main window."""
 
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
+from raftviz.ui.teaching.classes.what_if.menus import ServerClicks
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 
@@ -19,16 +22,43 @@ class ProjectedBar(WhatIfBar):
         assert show is not None
         assert card is not None
         super().__init__(context, show.detours, window.stage)
-        card.addWidget(self)
+        self._card, self._compare = card, context.get(CompareController)
+        self._has_sides = False
+        self.status = text_label(tone="accent")
+        """Replaces the status bar, which a presentation hides."""
+        self._column.insertWidget(0, self.status)
+        self._clear_status()
+        self._place()
+        context.session.comparing.changed.connect(self._place)
+        show.detours.refused.connect(self._show_status)
+        show.slide_shown.connect(self._clear_status)
         for signal in (self._plans.changed, self._audience.changed, show.detours.changed):
             signal.connect(self._show_if_needed)
         context.session.said.connect(self._say)
         show.ended.connect(self.deleteLater)
-        self.hide()
+
+    def _place(self) -> None:
+        view = self._compare.view if self._compare.showing else None
+        layout = view.layout() if view else self._card
+        assert layout is not None
+        layout.addWidget(self)
+        self._show_if_needed()
+        if view is not None and not self._has_sides:
+            self._has_sides = True
+            for pane in view.panes.values():
+                clicks = ServerClicks(self._detours, pane.stage, self, is_small=True)
+                clicks.clicked.connect(pane.focus_wanted)
 
     def _show_if_needed(self) -> None:
         is_wanted = self._detours.is_presented() or self._detours.current is not None
         self.setVisible(is_wanted and not self._audience.votes_elsewhere)
 
     def _say(self, text: str) -> None:
-        self.show_status(text if self._plans.is_presenting else "")
+        self._show_status(text if self._plans.is_presenting and self._detours.current else "")
+
+    def _clear_status(self) -> None:
+        self._show_status("")
+
+    def _show_status(self, text: str) -> None:
+        self.status.setText(text)
+        self.status.setVisible(bool(text))

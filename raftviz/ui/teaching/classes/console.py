@@ -30,6 +30,7 @@ _COMMANDS = (
 )  # fmt: skip
 """The commands whose shortcuts also work on the teacher's screen."""
 
+AT_END = "Esc: end the presentation."
 
 _COPY_MS = 150
 """The delay until the picture on the projector is copied, so that the class sees a change first."""
@@ -65,6 +66,7 @@ class Console(QWidget):
         self.title = text_label(scale=1.3, bold=True)
         self.note, self.status = linked_label(lessons, scale=1.2), text_label(tone="accent")
         self.following, self.keys = text_label(bold=True), text_label(tone="muted")
+        self.sentence = text_label()
         self._picture, self._preview = QLabel(), QLabel()
         self._poll_card = StepCard("Poll", asks=True)
         self._asked: object = None
@@ -82,7 +84,8 @@ class Console(QWidget):
         cards = self._answer_card, self._poll_card
         column_layout(page, *cards, self.note, None, margins=(0, 0, 8, 0), spacing=14)
         notes.setWidget(page)
-        notes.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        for widget in (notes, self.note):  # After a poll, Qt would scroll to the focused note.
+            widget.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         restart = link_button("Restart clock", show.restart_clock)
         head = row_layout(None, self.time, restart, None, self._clock, spacing=16)
         left = column_layout(None, self.title, (notes, 1), spacing=12)
@@ -96,7 +99,7 @@ class Console(QWidget):
             margins=0,
             spacing=16,
         )
-        right = column_layout(None, (self.cluster, 1), pictures, spacing=12)
+        right = column_layout(None, (self.cluster, 1), self.sentence, pictures, spacing=12)
         buttons = [
             push_button(text, actions[command].trigger, tip=actions[command].toolTip())
             for text, command in (
@@ -109,21 +112,25 @@ class Console(QWidget):
         ]
         for button in (*buttons, restart):
             button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        foot = row_layout(None, *buttons[:3], None, *buttons[3:])
+        foot = row_layout(None, *buttons[:3], (self.keys, 1), *buttons[3:])
         middle = row_layout(None, (left, 2), (right, 3), spacing=24)
-        column_layout(self, head, (middle, 1), self.status, self.keys, foot, margins=16, spacing=8)
+        column_layout(self, head, (middle, 1), self.status, foot, margins=16, spacing=8)
         self._signals = (
             plans.changed,
             lessons.changed,
             show.ticked,
+            show.end_reached,
             show.detours.changed,
             show.vote.changed,
             context.session.playback_changed,
         )
         for signal in self._signals:
             signal.connect(self.refresh)
+        context.session.explained_moment_changed.connect(self._show_sentence)
+        lessons.audience.slide_text_changed.connect(self._show_sentence)
         plans.slide_shown.connect(self.status.clear)
-        context.session.said.connect(self.status.setText)
+        for said in (context.session.said, show.detours.refused):
+            said.connect(self.status.setText)
 
     @guarded
     def refresh(self) -> None:
@@ -134,10 +141,8 @@ class Console(QWidget):
         self.time.setText(show.progress_text)
         self._clock.setText(QTime.currentTime().toString("hh:mm"))
         self.title.setText(show.slide.title)
-        self.keys.setText(
-            native_keys("Page Down")
-            + f": {show.forward_text}. To try something else, click a server."
-        )
+        self.keys.setText(self._keys_text)
+        self._show_sentence()
         note = note_of(self._plans, self._lessons) or "*This slide has no note.*"
         if (html := rich_text(note, self._theme, {})) != self.note.text():
             set_html(self.note, html)
@@ -145,16 +150,35 @@ class Console(QWidget):
         self.following.setText(later[0].title[:80] if later else "This is the last slide.")
         preview = show.cache.previews.get(later[0].content) if later else None
         self._preview.setPixmap(self._fitted(preview) if preview else QPixmap())
-        run = self._lessons.run
-        self.cluster.setVisible(not show.is_only_title and (run is None or run.lesson.has_cluster))
+        self.cluster.setVisible(self._has_cluster)
         self._show_poll()
         self._show_answer()
         self._copying.start()
 
+    @property
+    def _keys_text(self) -> str:
+        show = self._show
+        key = f"{native_keys('Page Down')}: {show.forward_text}."
+        if show.is_at_end and not show.detours.current:
+            key = AT_END
+        return f"{key} To try something else, click a server." if self._has_cluster else key
+
+    @property
+    def _has_cluster(self) -> bool:
+        run = self._lessons.run
+        return not self._show.is_only_title and (run is None or run.lesson.has_cluster)
+
+    def _show_sentence(self) -> None:
+        """Repeat the sentence of the slide, because the teacher faces the class."""
+        text = self._lessons.audience.slide_text
+        sentence = str(self._context.session.caption) or (text.sentence if text else "")
+        self.sentence.setText(sentence)
+        self.sentence.setVisible(bool(sentence))
+
     def _fitted(self, picture: QPixmap) -> QPixmap:
         ratio = self.devicePixelRatioF()
         smooth = Qt.TransformationMode.SmoothTransformation
-        fitted = picture.scaledToHeight(round(0.14 * self.screen().size().height() * ratio), smooth)
+        fitted = picture.scaledToHeight(round(0.14 * self.height() * ratio), smooth)
         fitted.setDevicePixelRatio(ratio)
         return fitted
 

@@ -8,7 +8,6 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import push_button
-from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.stage.ring.touch.controller import TouchController
 from raftviz.ui.stage.ring.touch.offers import OFFERS
@@ -16,10 +15,17 @@ from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
 from raftviz.ui.teaching.classes.what_if.detours import Detours
 
-_BUTTONS = {"request": "Request", "crash-leader": "Crash leader", "heal": "Heal"}
+_BUTTONS = {"request": "Request", "crash-leader": "Crash leader"}
 """The commands that have a button below the stage, with short texts."""
 
-ACTIONS = (*_BUTTONS, *dict.fromkeys(offer.command for offer in OFFERS), "play", "delay", "undo")
+ACTIONS = (
+    *_BUTTONS,
+    *dict.fromkeys(offer.command for offer in OFFERS),
+    "heal",
+    "play",
+    "delay",
+    "undo",
+)
 """The commands of the teacher's screen that change the cluster. None of them opens a dialog or a panel."""
 
 
@@ -43,9 +49,8 @@ class ConsoleStage(QWidget):
             action.enabledChanged.connect(button.setEnabled)
             button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self.menu = QMenu(self)
-        row = FlowRow(*self.buttons.values(), spacing=4)
-        self.bar = WhatIfBar(context, detours, stage)
-        column_layout(self, (stage, 1), self.bar, row, margins=0, spacing=4)
+        self.bar = WhatIfBar(context, detours, stage, *self.buttons.values())
+        column_layout(self, (stage, 1), self.bar, margins=0, spacing=4)
         TouchController(context, stage.canvas)
         stage.logs.picked.connect(controller.select)
         stage.logs.offers_moves = True

@@ -6,6 +6,7 @@ from pathlib import Path
 import attrs
 from PySide6.QtCore import QObject, QTimer, Signal
 
+from raftviz.core.compare.event_differences import Side
 from raftviz.core.session.undo import Cursor
 from raftviz.files.session_file import SessionFile
 from raftviz.teaching.lessons.slides.class_plan import Slide
@@ -55,7 +56,7 @@ class SlideShow(QObject):
         """The index of the last stop that the class has seen."""
         self._target: int | None = None
         """The index of the stop to which the run is playing."""
-        self._is_at_end = False
+        self.is_at_end = False
         """Whether the teacher has tried to go past the last stop of the last slide."""
         self._started_s = self._session.clock()
         self.has_begun = False
@@ -65,7 +66,11 @@ class SlideShow(QObject):
         self._seconds.start()
         self.detours = Detours(context, lambda: is_presenting() and self.is_visible, self)
         self.detours.left.connect(self._restore_view)
+        self.detours.leaving_slide.connect(self._focus_own_side)
         self.vote = VotePlayback(context, self)
+        self.vote.closed.connect(self._restore_view)
+        for begun in (self.detours.begun, self.vote.story_begun):
+            begun.connect(self._rearrange)
         self._lessons.steps.plays_vote = self._begin_vote
         session = self._session
         self._connections = [
@@ -82,7 +87,7 @@ class SlideShow(QObject):
     def take(self, slides: Sequence[Slide], number: int) -> None:
         """Replace the slides. The window still shows the same cluster."""
         self.slides, self.number = slides, number
-        self._is_at_end = False
+        self.is_at_end = False
         self.cache.take((*slides[number:], *slides[:number]))
         self._retitle()
         self.changed.emit()
@@ -166,7 +171,7 @@ class SlideShow(QObject):
         place = f"{self.number + 1} / {len(self.slides)}"
         if self.detours.current:
             return f"What if…?  ·  {place}"
-        return f"End  ·  {place}" if self._is_at_end else place
+        return f"End  ·  {place}" if self.is_at_end else place
 
     def _forget_edited(self) -> None:
         shown = self.shown
@@ -186,7 +191,7 @@ class SlideShow(QObject):
 
         def show() -> None:
             self.number, self._opened = number, slide.content
-            self._is_at_end = False
+            self.is_at_end = False
             self.shown = self.cache.get(slide.content)
             self._retitle()
             if self.shown is not None:
@@ -230,14 +235,27 @@ class SlideShow(QObject):
         self._session.comparing.show_saved()
         self._session.select(prepared.selected)
 
+    def _focus_own_side(self) -> None:
+        """In a comparison, give the focus back to the branch that has the stops."""
+        moment = self.shown.moment if self.shown and self.is_visible else None
+        if moment is not None and moment.comparison[0]:
+            self._session.comparing.look_from(Side.RIGHT if moment.comparison[1] else Side.LEFT)
+
     def _restore_view(self) -> None:
-        """After a detour, show the selection and the comparison that belong to the slide."""
-        if (shown := self.shown) is None:
+        """After a detour or a vote, show the selection and the comparison that belong to the slide."""
+        if (shown := self.shown) is None or self._session.session is not shown.session:
             return
         self._session.select(shown.selected)
         if shown.moment is not None and shown.moment.comparison[0]:
             shown.session.compared, shown.session.is_right = shown.moment.comparison
             self._session.comparing.show_saved()
+        self._rearrange()
+
+    def _rearrange(self) -> None:
+        """Arrange the window again if a detour or a vote has another kind of picture than the slide."""
+        moment = self.shown.moment if self.shown else None
+        if moment is not None and (moment.comparison[0] or moment.session.is_recording):
+            self.slide_shown.emit()
 
     def _refresh(self, prepared: PreparedSlide) -> None:
         self._session.suggest_speed(prepared.speed)
@@ -263,6 +281,7 @@ class SlideShow(QObject):
     @property
     def _next_stop_text(self) -> str:
         shown = self.shown
+        leave = "show the next slide" if self.number + 1 < len(self.slides) else "mark the end"
         if self._target is not None:
             return "skip the playback"
         if not self.is_only_title and (not self.is_visible or self._is_edited):
@@ -273,9 +292,9 @@ class SlideShow(QObject):
         if shown is not None and shown.text is not None and run is not None:
             if not run.current.is_done:
                 return "play on"
-            return "show the next slide" if run.number == shown.steps[-1] else "show the next step"
+            return leave if run.number == shown.steps[-1] else "show the next step"
         is_last = shown is None or self._index + 1 == len(shown.stops)
-        return "show the next slide" if is_last else "play on"
+        return leave if is_last else "play on"
 
     @property
     def _is_edited(self) -> bool:
@@ -285,6 +304,7 @@ class SlideShow(QObject):
         """Play to the next stop. After the last stop, show the next slide."""
         if self.detours.leave():
             return
+        self._focus_own_side()
         if self._target is not None and self.shown is not None:
             self._arrive(self.shown, self._target)
         elif not (self.vote.forward() if self.vote.is_active else self._begin_vote()):
@@ -299,6 +319,7 @@ class SlideShow(QObject):
         """Go to the previous stop. At the first stop, show the end of the previous slide."""
         if self.detours.leave():
             return
+        self._focus_own_side()
         self._stop_playing()
         if self.vote.is_active:
             self.vote.back()
@@ -329,7 +350,7 @@ class SlideShow(QObject):
             self.open(self.number + by, 0 if by > 0 else _LAST)
         elif by > 0:
             self._session.show_status("This was the last slide.")
-            self._is_at_end = True
+            self.is_at_end = True
             self.end_reached.emit()
 
     def _leave_from(self, here: tuple[tuple[int, ...], int, float], by: int) -> bool:
@@ -377,7 +398,8 @@ class SlideShow(QObject):
 
     def _arrive(self, shown: PreparedSlide, index: int) -> None:
         self._stop_playing()
-        self._index, self._is_at_end = index, False
+        self._focus_own_side()
+        self._index, self.is_at_end = index, False
         selected = shown.selected
         shown.restore(shown.stops[index])
         self._refresh(shown)

@@ -7,22 +7,33 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
+from raftviz.core.compare.event_differences import Side
 from raftviz.core.session.selection import PickedServer
-from raftviz.core.sim.actions.types import Crash
+from raftviz.core.sim.actions.types import Crash, Partition
 from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.ui.shell.stop_view import StopView
 from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.whiteboard.layout import server_box
+from raftviz.ui.teaching.classes.console import AT_END
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
+from raftviz.ui.teaching.classes.what_if.detours import SIMULATED
 from tests.teaching.lessons.sample_lessons import HEAD
-from tests.ui.teaching.classes.test_class import add_crash, begin, one_screen, person, press
+from tests.ui.teaching.classes.test_class import (
+    add_crash,
+    begin,
+    one_screen,
+    person,
+    press,
+    projected,
+)
+from tests.ui.teaching.classes.test_recorded_moments import add_and_open, logs
 from tests.ui.teaching.classes.test_stumbles import type_at
 from tests.ui.user import Person, selection_buttons
 
 pytestmark = pytest.mark.slow
 
-__all__ = ["one_screen", "person"]
+__all__ = ["logs", "one_screen", "person"]
 
 DECISION = """
 # Who will lead?
@@ -155,11 +166,68 @@ class TestOnOneScreen:
         press(person, "present")
         assert not mark.isVisible()
 
+    def test_a_button_heals_a_partition(self, person: Person) -> None:
+        present_part_c(person).detours.perform(Partition(((1, 2),)))
+        button = person.window.findChild(WhatIfBar).buttons["heal"]
+        assert button.isVisible()
+        button.click()
+        assert not person.state.network.groups
+        assert not button.isVisible()
+
+    def test_the_clicked_side_of_a_comparison_continues_until_page_down(
+        self, person: Person
+    ) -> None:
+        window = person.window
+        window.opener.open_path("lost-entry")
+        window.controller.seek(500_000)
+        add_and_open(person)
+        press(person, "present")
+        QApplication.processEvents()
+        assert window.findChild(WhatIfBar).isVisible()
+        assert not window.stage.isVisible()
+        sides = [side.cursor for side in window.controller.comparing.beside.cursors]
+        rows = window.compare.view.panes[Side.RIGHT].logs
+        choose_first(rows.viewport(), *first_row(rows.grid))
+        assert not person.state.hosts[1].is_up
+        assert not person.state.network.variants
+        assert not window.docks["timeline"].isVisible()
+        press(person, "present-next")
+        assert [side.cursor for side in window.controller.comparing.beside.cursors] == sides
+
+    def test_a_recording_continues_on_the_whiteboard(self, person: Person, tmp_path: Path) -> None:
+        window = person.window
+        person.elect()
+        window.filing.write_recording(tmp_path / "run.jsonl")
+        window.filing.let_go()
+        window.opener.open_path(str(tmp_path / "run.jsonl"))
+        add_and_open(person)
+        press(person, "present")
+        assert window.class_plans.show.detours.prepare_choice()
+        assert person.session.is_on_whiteboard
+        assert SIMULATED in projected(person)
+        press(person, "present-next")
+        assert person.session.is_recording
+
+    @pytest.mark.usefixtures("logs")
+    def test_log_files_say_what_they_lack(self, person: Person) -> None:
+        add_and_open(person)
+        press(person, "present")
+        click(person, "what-if")
+        assert "lacks the log" in projected(person)
+
     def test_without_a_question_the_clock_shows_the_effects(self, person: Person) -> None:
         add_crash(person)
         press(person, "present")
         person.window.controller.dispatch(Crash(person.window.controller.selected_server))
         assert person.session.playback.playing
+
+
+def test_the_teachers_screen_has_the_last_sentence_and_the_way_out(person: Person) -> None:
+    show = present(person, "figure-8", 0, -1)
+    show.forward()
+    console = person.window.presenter.console
+    assert console.sentence.text() == show.shown.stops[-1].sentence
+    assert AT_END in console.keys.text()
 
 
 def test_a_click_on_the_teachers_screen_changes_the_projected_figure(person: Person) -> None:

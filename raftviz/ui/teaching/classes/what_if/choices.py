@@ -94,5 +94,3 @@ def _of_network(moment: Moment, server: int) -> Iterator[WhatIf]:
     for island in islands:
         if joining := move_to(state, server, island):
             yield WhatIf(f"{name(server)} joins {moment.naming.mentions(island)}", joining)
-    if islands or moment.network.cuts:
-        yield WhatIf("The network heals", acts.Heal())

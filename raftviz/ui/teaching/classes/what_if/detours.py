@@ -10,16 +10,31 @@ from raftviz.core.analysis.answers import PositionAnswers, answers_at
 from raftviz.core.analysis.clusters import NoPositionError
 from raftviz.core.explain.answer_text import election_outlook, safety_outlook
 from raftviz.core.session.detour import Detour
+from raftviz.core.sim.actions.moves import whiteboard_obstacle
 from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.recorded_position import why_not_continued
+from raftviz.raft.addresses import standard_name
 from raftviz.raft.sentences import paragraph
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 
 BACK = "Back to the slide"
+SIMULATED = "Simulated servers continue the recording, without its messages in flight."
 
 Topic = Literal["winners", "safety"]
+
+
+def _recording_note(moment: Moment) -> str:
+    """Say how the whiteboard differs from the recording that it continues."""
+    sentences = [SIMULATED]
+    if whiteboard_obstacle(moment.history.settings, moment.network):
+        sentences.append("PreVote, CheckQuorum and leases are off.")
+    for server, name in enumerate(moment.naming.given, 1):
+        if name not in ("", standard_name(server)):
+            sentences.append(f"{standard_name(server)} is {name}.")
+    return " ".join(sentences)
 
 
 class Detours(QObject):
@@ -27,8 +42,13 @@ class Detours(QObject):
 
     changed = Signal()
     """Emitted when a detour has begun or ended, or when the revealed answers have changed."""
+    leaving_slide = Signal()
+    """Emitted after the position was copied, and before the window shows the copy."""
+    begun = Signal()
     left = Signal()
     """Emitted when the teacher has returned to the slide."""
+    refused = Signal(str)
+    """Emitted with the ``obstacle`` when the teacher tries to begin a detour."""
 
     def __init__(
         self, context: AppContext, is_presented: Callable[[], bool], parent: QObject
@@ -54,9 +74,11 @@ class Detours(QObject):
         return session if isinstance(session, Detour) else None
 
     @property
-    def is_possible(self) -> bool:
-        """Whether the displayed run can be continued."""
-        return not self._controller.session.is_recording
+    def obstacle(self) -> str:
+        """A sentence that says why the displayed run cannot be continued, or an empty text."""
+        session = self._controller.session
+        reason = why_not_continued(session.moment) if session.is_recording else ""
+        return f"This recording cannot be continued here, because {reason}." if reason else ""
 
     @property
     def position(self) -> Moment:
@@ -66,16 +88,22 @@ class Detours(QObject):
     def begin(self) -> None:
         """Continue in a copy of the displayed position, unless the window already shows one."""
         controller = self._controller
-        if self.current or not self.is_possible:
+        if self.current or self.obstacle:
             return
+        moment = controller.session.moment
         detour, self._caption = Detour(controller.session), controller.caption
         selected = controller.selected
         detour.playback.speed = controller.session.playback.speed
+        self.leaving_slide.emit()
+        detour.origin = controller.session
         controller.show_aside(detour)
         controller.show_caption("")
         controller.select(selected)
         self._modes.enter(Mode(BACK, lambda: self.current is detour, self.leave), has_hint=True)
+        self.begun.emit()
         self.changed.emit()
+        if detour.history.continues_recording:
+            controller.show_status(_recording_note(moment))
 
     def leave(self) -> bool:
         """Show the slide again. Return False if the window shows no detour."""
@@ -101,7 +129,16 @@ class Detours(QObject):
             self.begin()
         self._controller.toggle()
 
-    def rest(self) -> None:
+    def prepare_choice(self) -> bool:
+        """Show the position for which the teacher will choose. If there is none, say why and return False."""
+        self._rest()
+        if obstacle := self.obstacle:
+            self.refused.emit(obstacle)
+        elif self._controller.session.is_recording:
+            self.begin()
+        return not obstacle
+
+    def _rest(self) -> None:
         """Stop the detour while the teacher chooses an action. A move on the whiteboard ends first."""
         if (detour := self.current) and detour.playback.playing:
             self._controller.finish_move()
@@ -124,7 +161,7 @@ class Detours(QObject):
     def toggle_answer(self, topic: Topic) -> None:
         """Show or hide an answer. It follows each action until the detour ends."""
         self.begin()
-        self.rest()
+        self._rest()
         self.revealed ^= {topic}
         self._follow()
 

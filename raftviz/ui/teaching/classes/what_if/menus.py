@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from PySide6.QtCore import QEvent, QObject, QPoint, QPointF, Qt
+from PySide6.QtCore import QEvent, QObject, QPoint, QPointF, Qt, Signal
 from PySide6.QtGui import QMouseEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
@@ -19,7 +19,8 @@ from raftviz.ui.teaching.classes.what_if.detours import Detours
 
 def show_menu(detours: Detours, server: int, parent: QWidget, at: QPoint) -> None:
     """Offer what can happen to a server, or to each server for 0. ``at`` is a position on the screen."""
-    detours.rest()
+    if not detours.prepare_choice():
+        return
     menu, moment = QMenu(parent), detours.position
     menu.setObjectName("what-if")
     menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
@@ -47,9 +48,15 @@ def _fill(menu: QMenu, detours: Detours, moment: Moment, server: int) -> None:
 class ServerClicks(QObject):
     """In a presentation, opens the menu for a server of a stage. Such a click never answers a question."""
 
-    def __init__(self, detours: Detours, stage: Stage, parent: QObject) -> None:
+    clicked = Signal()
+    """Emitted before the menu opens."""
+
+    def __init__(
+        self, detours: Detours, stage: Stage, parent: QObject, *, is_small: bool = False
+    ) -> None:
+        """Watch the stage. If it ``is_small``, the menu replaces the buttons that would cover its ring."""
         super().__init__(parent)
-        self._detours, self._stage = detours, stage
+        self._detours, self._stage, self._is_small = detours, stage, is_small
         stage.canvas.installEventFilter(self)
         stage.logs.viewport().installEventFilter(self)
 
@@ -57,17 +64,21 @@ class ServerClicks(QObject):
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         if event.type() != QEvent.Type.MouseButtonPress or not isinstance(event, QMouseEvent):
             return False
-        if not (self._detours.is_presented() and self._detours.is_possible):
+        if not self._detours.is_presented():
             return False
         find = self._in_ring if watched is self._stage.canvas else self._in_rows
         if server := find(event.position()):
+            self.clicked.emit()
             show_menu(self._detours, server, self._stage, event.globalPosition().toPoint())
         return bool(server)
 
     def _in_ring(self, at: QPointF) -> int:
         """Return the clicked server or receiver, unless the ring offers its own buttons."""
         canvas, moment = self._stage.canvas, self._stage.canvas.moment
-        if moment is None or not (canvas.only_answers or moment.secrecy.hides_moves):
+        if moment is None:
+            return 0
+        is_asking = canvas.only_answers or moment.secrecy.hides_moves
+        if not (is_asking or self._is_small or moment.history.is_recording):
             return 0
         found = canvas.picked_at(at)
         if isinstance(found, PickedMessage) and found.flight_id in moment.state.flights:
