@@ -4,18 +4,23 @@ from PySide6.QtCore import QRectF
 from PySide6.QtGui import QColor, QPainter, QPaintEvent
 
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.teaching.decisions.endings import RunEnding, paint_ending
+from raftviz.ui.teaching.decisions.ending_pair import EndingPair
+from raftviz.ui.teaching.decisions.endings import RunEnding
 from raftviz.ui.teaching.share.slide_text_column import TextColumn, TextPart
 
 _WIDTH, _MARGIN = 620, 14
 """The width of each half and of its margins. All lengths grow with the stage."""
 
-_TITLE_HEIGHT, _TITLE_PX, _TEXT_PX = 40, 26, 22
+_TITLE_HEIGHT, _TITLE_PX, _TEXT_PX = 48, 30, 24
 
 _TEXT_SHARE = 0.35
-"""The largest part of the height that the sentences take."""
+"""The largest part of the height that the sentences take below the pictures."""
+
+_BESIDE_WIDTH, _BESIDE_PX = 200, 28
+"""The width and the text size of a sentence beside a narrow picture."""
 
 
 class HallEndings(Overlay):
@@ -33,17 +38,33 @@ class HallEndings(Overlay):
         scale = self.width() / (2 * _WIDTH)
         width, height = _WIDTH - 2 * _MARGIN, self.height() / scale
         texts = [TextColumn([TextPart(ending.text)], theme) for ending in endings]
-        heights = [min(text.height(width, _TEXT_PX), _TEXT_SHARE * height) for text in texts]
-        picture = QRectF(0, _TITLE_HEIGHT, width, height - _TITLE_HEIGHT - max(heights) - _MARGIN)
-        reach = max(ending.table.last_index for ending in endings)
+        body = QRectF(0, _TITLE_HEIGHT, width, height - _TITLE_HEIGHT - _MARGIN / 2)
+        style = Style.of(theme, self._stage.logs.font())
+        pair = EndingPair([ending.table for ending in endings], body.size(), style)
+        picture, sentence, size = _divide(body, pair, texts)
         with QPainter(self) as painter:
             painter.fillRect(self.rect(), QColor(theme.surface))
             painter.fillRect(self.width() // 2, 0, 2, self.height(), QColor(theme.edge))
             painter.scale(scale, scale)
             painter.translate(_MARGIN, 0)
-            for sign, ending, text, needed in zip("✗✓", endings, texts, heights, strict=True):
+            for side, (sign, ending) in enumerate(zip("✗✓", endings, strict=True)):
                 title = TextColumn([TextPart(f"{sign}  {ending.title}", "title")], theme)
                 title.paint(painter, QRectF(0, 0, width, _TITLE_HEIGHT), _TITLE_PX)
-                paint_ending(painter, picture, self._stage, ending.table, reach)
-                text.paint(painter, QRectF(0, picture.bottom(), width, needed), _TEXT_PX)
+                pair.paint(painter, picture, side)
+                texts[side].paint(painter, sentence, size)
                 painter.translate(_WIDTH, 0)
+
+
+def _divide(body: QRectF, pair: EndingPair, texts: list[TextColumn]) -> tuple[QRectF, QRectF, int]:
+    """Return the areas of a picture and its sentence, and a text size that fits both sentences.
+
+    The sentence stands beside the picture if this makes the picture larger.
+    """
+    needed = max(text.height(body.width(), _TEXT_PX) for text in texts)
+    needed = min(needed, _TEXT_SHARE * body.height())
+    picture = body.adjusted(0, 0, 0, -needed - _MARGIN / 2)
+    sentence = body.adjusted(0, body.height() - needed - 1, 0, 0)
+    narrow = body.adjusted(0, 0, -_BESIDE_WIDTH - _MARGIN, 0)
+    if pair.scale_in(narrow) > pair.scale_in(picture):
+        picture, sentence = narrow, body.adjusted(body.width() - _BESIDE_WIDTH, 0, 0, 0)
+    return picture, sentence, min(text.size_in(sentence, _BESIDE_PX) for text in texts)

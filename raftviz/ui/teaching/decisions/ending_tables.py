@@ -7,6 +7,7 @@ from raftviz.core.properties.properties import ELECTION_SAFETY
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.sim.decisions.decision import LEAD, SAVE, STEP_DOWN, VOTE, OpenDecision
 from raftviz.tools.consequences.consequence import Kind
+from raftviz.ui.stage.logs.knowledge import value_lines
 from raftviz.ui.stage.logs.model import LogsTable, logs_table
 from raftviz.ui.stage.logs.pieces import CapsuleLook
 from raftviz.ui.stage.logs.whiteboard.model import RowFacts, WhiteboardTable, figure_table
@@ -29,7 +30,7 @@ def ending_tables(
         is_about_roles = harms[0].property is ELECTION_SAFETY
     form = _roles_table if is_about_roles else _commands_table
     titles = [f"With {run.branch.name}{'' if run.is_over else ', after move 1'}" for run in runs]
-    tables: list[LogsTable] = [form(run) for run in runs]
+    tables = _with_same_values(form(yours), form(rafts), rafts)
     if kind == "harm" or _content(tables[0]) != _content(tables[1]):
         return titles, tables
     for run in runs:
@@ -46,7 +47,16 @@ def harm_tables(harmed: HistoryCursor, correct: HistoryCursor) -> list[LogsTable
     """Return the pictures of a run that has violated a property, and of a correct run."""
     is_about_roles = any(harm.property is ELECTION_SAFETY for harm in harmed.violations)
     form = _roles_table if is_about_roles else _commands_table
-    return [form(harmed), form(correct)]
+    return _with_same_values(form(harmed), form(correct), correct)
+
+
+def _with_same_values(yours: LogsTable, rafts: LogsTable, run: HistoryCursor) -> list[LogsTable]:
+    """Return both tables. If the first shows values, the table of Raft's ``run`` shows the same key."""
+    if not any(row.values for row in yours.rows):
+        return [yours, rafts]
+    hosts, key = run.moment.state.hosts, yours.harm.key
+    rows = (attrs.evolve(row, values=value_lines(hosts[row.server], key)) for row in rafts.rows)
+    return [yours, attrs.evolve(rafts, rows=tuple(rows))]
 
 
 def _content(table: LogsTable) -> object:

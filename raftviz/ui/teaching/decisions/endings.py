@@ -14,12 +14,10 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import StretchingPageArea, column_layout, row_layout
-from raftviz.ui.base.widgets.pixmap_cache import NoCache
-from raftviz.ui.stage.logs.forms import grid_of, pieces_of
 from raftviz.ui.stage.logs.model import LogsTable
-from raftviz.ui.stage.logs.painter import logs_room, paint_pieces
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
+from raftviz.ui.teaching.decisions.ending_pair import EndingPair
 from raftviz.ui.teaching.decisions.ending_tables import ending_tables
 from raftviz.ui.teaching.decisions.scene_item import SceneListItem
 
@@ -52,30 +50,21 @@ def decision_endings(
     )
 
 
-def paint_ending(
-    painter: QPainter, area: QRectF, stage: Stage, table: LogsTable, reach: int
-) -> None:
-    """Paint servers and logs in the style of the stage, with columns up to the index ``reach``."""
-    style = Style.of(stage.theme, stage.logs.font())
-    grid = grid_of(table, logs_room(area.width(), area.height(), style), reach)
-    painter.save()
-    painter.translate(area.topLeft())
-    paint_pieces(painter, pieces_of(table, grid), style, NoCache())
-    painter.restore()
-
-
 class EndingPicture(QWidget):
-    """A widget with the picture of ``paint_ending``."""
+    """Shows the ending with the index ``side``, in the style of the stage."""
 
-    def __init__(self, stage: Stage, table: LogsTable, reach: int) -> None:
+    def __init__(self, stage: Stage, endings: Sequence[RunEnding], side: int) -> None:
         super().__init__()
-        self._stage, self.table, self._reach = stage, table, reach
-        self.setMinimumHeight(_HEADINGS_PX + _ROW_PX * len(table.rows))
+        self._stage, self._side = stage, side
+        self._tables = [ending.table for ending in endings]
+        self.table = self._tables[side]
+        self.setMinimumHeight(_HEADINGS_PX + _ROW_PX * len(self.table.rows))
 
     @guarded
     def paintEvent(self, _: QPaintEvent) -> None:
+        area, style = QRectF(self.rect()), Style.of(self._stage.theme, self._stage.logs.font())
         with QPainter(self) as painter:
-            paint_ending(painter, QRectF(self.rect()), self._stage, self.table, self._reach)
+            EndingPair(self._tables, area.size(), style).paint(painter, area, self._side)
 
 
 def _scene_words(run: ContinuationSession, scene: int) -> str:

@@ -207,8 +207,7 @@ class DecisionReview(QObject):
     def _show_endings(self, found: Consequence) -> None:
         yours, rafts = (self._new_run(found, by_raft=by_raft) for by_raft in (False, True))
         endings = decision_endings(yours, rafts, self.decision, found.kind)
-        reach = max(ending.table.last_index for ending in endings)
-        left, right = (EndingPicture(self._stage, ending.table, reach) for ending in endings)
+        left, right = (EndingPicture(self._stage, endings, side) for side in (0, 1))
         self.endings = EndingsView(
             self._stage,
             EndingColumn(endings[0], left, scene_rows(yours, partial(self.play, by_raft=False))),

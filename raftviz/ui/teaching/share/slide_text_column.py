@@ -73,12 +73,15 @@ class TextColumn:
             boxes.append(box)
         return boxes
 
+    def size_in(self, area: QRectF, largest: int) -> int:
+        """Return the largest text size in pixels, up to ``largest``, with which the texts fit an area."""
+        sizes = range(largest, _SMALLEST_PX, -1)
+        fitting = (size for size in sizes if self.height(area.width(), size) <= area.height())
+        return next(fitting, _SMALLEST_PX)
+
     def paint(self, painter: QPainter, area: QRectF, largest: int) -> None:
         """Paint the texts at half the height of an area. ``largest`` limits their size in pixels."""
-        theme, width, sizes = self.theme, area.width(), range(largest, _SMALLEST_PX, -1)
-        size = next(
-            (size for size in sizes if self.height(width, size) <= area.height()), _SMALLEST_PX
-        )
+        theme, width, size = self.theme, area.width(), self.size_in(area, largest)
         top = area.y() + max(0, area.height() - self.height(width, size)) / 2
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         for part, placed in zip(self.parts, self._boxes(width, size), strict=True):
