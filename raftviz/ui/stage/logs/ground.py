@@ -3,7 +3,12 @@
 from collections.abc import Iterator, Sequence
 
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.stage.logs.headings import commit_pieces, index_pieces, receipt_pieces
+from raftviz.ui.stage.logs.headings import (
+    commit_pieces,
+    heading_lines,
+    index_pieces,
+    receipt_pieces,
+)
 from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.model import Commit, LogsTable
 from raftviz.ui.stage.logs.pieces import (
@@ -40,13 +45,15 @@ def ground_and_marks(
             values.append((y, row.values, row.server in harm.values))
     broken = {receipt.number for receipt in harm.receipts}
     kept = tuple([receipt for receipt in table.receipts if receipt.number not in broken])
+    lines = heading_lines(grid, harm.receipts)
     parts = (
         ScenePart(_bands, (grid, tuple(bands))),
         ScenePart(_borders, (grid, table.groups)),
-        ScenePart(_values, (grid, tuple(values))),
-        ScenePart(index_pieces, (grid,)),
+        ScenePart(_values, (grid, lines.indexes, tuple(values))),
+        ScenePart(index_pieces, (grid, lines.indexes)),
         ScenePart(
-            commit_pieces, (grid, commit.index, committed, disputed, "terms" in table.details)
+            commit_pieces,
+            (grid, lines.committed, commit.index, committed, disputed, "terms" in table.details),
         ),
         ScenePart(receipt_pieces, (grid, harm.receipts, kept)),
     )
@@ -81,10 +88,12 @@ def _borders(grid: LogGrid, groups: Groups) -> Iterator[Piece]:
             yield Piece(SignLook("border"), Box(grid.names_x, y, shape.right - grid.names_x + 6, 2))
 
 
-def _values(grid: LogGrid, rows: Sequence[tuple[float, tuple[str, ...], bool]]) -> Iterator[Piece]:
-    column, places, size = grid.values, grid.places, grid.shape.small
+def _values(
+    grid: LogGrid, line: Box, rows: Sequence[tuple[float, tuple[str, ...], bool]]
+) -> Iterator[Piece]:
+    column, size = grid.values, grid.shape.small
     if column and rows:
-        title = Box(column.x, places.top - places.line + 1, column.w, places.line)
+        title = line._replace(x=column.x, w=column.w)
         yield Piece(TextLook("values", size), title)
         for y, lines, is_harmed in rows:
             look = CapsuleLook(lines, "conflict" if is_harmed else "plain", size)

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from itertools import groupby
+from typing import NamedTuple
 
 from raftviz.core.explain.receipts import Receipt
 from raftviz.raft.log import Entry
@@ -15,19 +16,42 @@ from raftviz.ui.stage.logs.row_pieces import fitting
 _TOLD = "clients were told", "client got"
 
 
-def index_pieces(grid: LogGrid) -> Iterator[Piece]:
+class HeadingLines(NamedTuple):
+    """The rectangles of the three lines above the columns."""
+
+    receipts: Box
+    committed: Box
+    indexes: Box
+
+
+def heading_lines(grid: LogGrid, broken: tuple[Receipt, ...]) -> HeadingLines:
+    """Divide the height above the rows.
+
+    Two ``broken`` receipts for one index stand above each other. The other lines then become lower,
+    so that no row moves.
+    """
+    top, high, receipts = grid.places.top, grid.places.line, receipts_line(grid)
+    if len(_stacks(broken)) < len(broken):
+        high = round(0.76 * high)
+        receipts = receipts._replace(h=top - 2 * high + 1 - receipts.y)
+    committed = receipts._replace(y=top - 2 * high + 3, h=high - 2)
+    return HeadingLines(receipts, committed, receipts._replace(y=top - high + 1, h=high))
+
+
+def index_pieces(grid: LogGrid, line: Box) -> Iterator[Piece]:
     """Yield the indexes above the columns."""
-    shape, places, size = grid.shape, grid.places, grid.shape.small
+    shape, size = grid.shape, grid.shape.small
     for first, last, x, wide, is_fold in shape.columns:
         texts = (f"{first}–{last}", f"…{last}", "…") if first < last else (str(first),)
         text = texts[0] if last < 10 else fitting(texts, size, wide)
         if not is_fold and last > 99:
             text = fitting((text, f"…{text[-3:]}", text[-2:]), size, wide)
-        yield Piece(TextLook(text, size), Box(x, places.top - places.line + 1, wide, places.line))
+        yield Piece(TextLook(text, size), line._replace(x=x, w=wide))
 
 
 def commit_pieces(
     grid: LogGrid,
+    line: Box,
     last: int,
     entries: tuple[Entry, ...],
     disputed: frozenset[int],
@@ -37,11 +61,10 @@ def commit_pieces(
 
     An entry at a ``disputed`` index has a bar of its own, which also names its command.
     """
-    shape, places, size = grid.shape, grid.places, grid.shape.small
+    shape, size = grid.shape, grid.shape.small
     columns = [column for column in shape.columns if column.last <= last]
-    line = Box(0, places.top - 2 * places.line + 3, shape.left - 4, places.line - 2)
     if columns:
-        yield Piece(TextLook(COMMITTED, size, align=1), line)
+        yield Piece(TextLook(COMMITTED, size, align=1), line._replace(w=shape.left - 4))
     bars = {
         entry.index: (entry.term, entry if entry.index in disputed else None) for entry in entries
     }
@@ -69,13 +92,16 @@ def receipt_pieces(
     A ``broken`` receipt is red, and keeps all its words. Those that are ``kept`` give way to it,
     but the latest one then follows the others, because a caption can name it.
     """
-    line, size, left = receipts_line(grid), grid.shape.small, grid.shape.left
-    placed = [*_broken_receipts(grid, broken)]
+    whole, size, left = heading_lines(grid, broken).receipts, grid.shape.small, grid.shape.left
+    line = _lowest_line(grid, whole)
+    placed = [*_broken_receipts(grid, whole, broken)]
     taken = [piece.box for piece in placed]
-    taken += filter(None, [_place(grid, receipt) for receipt in kept])
+    taken += filter(None, [_place(grid, line, receipt) for receipt in kept])
     for receipt in reversed(kept):
-        box = _place(grid, receipt)
-        if box and not any(box.touches(piece.box) for piece in placed):
+        box = _place(grid, line, receipt)
+        free = _uncovered(box, placed, text_width(receipt.result, size) + 6) if box else None
+        if free:
+            box = free
             if all(other.x <= box.x for other in taken):  # The last one has room for its command.
                 needed = min(round(text_width(receipt.text, size)) + 8, 2 * box.w, line.w - box.x)
                 box = box._replace(w=max(box.w, needed))
@@ -94,29 +120,60 @@ def receipt_pieces(
     yield from placed
 
 
-def _place(grid: LogGrid, receipt: Receipt) -> Box | None:
+def _uncovered(box: Box, placed: list[Piece], least: float) -> Box | None:
+    """Return the part of a place that other receipts leave, or None if they leave less than ``least``."""
+    for other in [piece.box for piece in placed if piece.box.touches(box)]:
+        start, end = box.x, box.x + box.w
+        if other.x <= start:
+            start = max(start, other.x + other.w + 2)
+        else:
+            end = min(end, other.x - 2)
+        if end - start < least:
+            return None
+        box = box._replace(x=start, w=end - start)
+    return box
+
+
+def _lowest_line(grid: LogGrid, whole: Box) -> Box:
+    """Return the part of the receipts' rectangle that single receipts take."""
+    high = receipts_line(grid).h
+    return whole._replace(y=whole.y + whole.h - high, h=high)
+
+
+def _place(grid: LogGrid, line: Box, receipt: Receipt) -> Box | None:
     column = grid.shape.column_of(receipt.entry.index) if receipt.entry else grid.values
     if column is None or column.is_fold:
         return None
-    return receipts_line(grid)._replace(x=column.x + 1, w=column.w - 2)
+    return line._replace(x=column.x + 1, w=column.w - 2)
 
 
-def _broken_receipts(grid: LogGrid, receipts: tuple[Receipt, ...]) -> Iterator[Piece]:
-    """Yield as many receipts as fit side by side, each as near to its place as possible."""
-    line, size, x = receipts_line(grid), grid.shape.small, grid.shape.left + 1
-    free, wanted = line.w - x, []
-    indexes = [receipt.entry.index for receipt in receipts if receipt.entry]
+def _stacks(receipts: tuple[Receipt, ...]) -> list[list[Receipt]]:
+    """Group the receipts by their index. The receipt of a fast read has none, and stands alone."""
+    stacks: dict[int | Receipt, list[Receipt]] = {}
     for receipt in receipts:
-        text = receipt.text
-        if receipt.entry and indexes.count(receipt.entry.index) > 1:
-            text = f"#{receipt.entry.index} {text}"  # Only one of them fits above its column.
-        wide = min(round(0.92 * text_width(text, size, bold=True) + size), line.w - x - 2)
+        stacks.setdefault(receipt.entry.index if receipt.entry else receipt, []).append(receipt)
+    return [*stacks.values()]
+
+
+def _broken_receipts(grid: LogGrid, line: Box, receipts: tuple[Receipt, ...]) -> Iterator[Piece]:
+    """Yield as many stacks of receipts as fit side by side, each as near to its place as possible."""
+    size, x = grid.shape.small, grid.shape.left + 1
+    free, wanted = line.w - x, []
+    for first, *rivals in _stacks(receipts):
+        texts = [first.text]
+        if rivals:
+            texts.append(" · ".join([rival.text for rival in rivals]))
+        longest = max([text_width(text, size, bold=True) for text in texts])
+        wide = min(round(0.92 * longest + size), line.w - x - 2)
         if wide + 2 <= free:
-            place = _place(grid, receipt)
+            place = _place(grid, line, first)
             start = place.x + (place.w - wide) // 2 if place else grid.shape.right
-            wanted.append((start, wide, text))
+            wanted.append((start, wide, texts))
             free -= wide + 2
-    for start, wide, text in sorted(wanted):
+    for start, wide, texts in sorted(wanted):
         gap = min(max(0, start - x), free)
-        yield Piece(CapsuleLook((text,), "harm", size), line._replace(x=x + gap, w=wide))
+        box = line._replace(h=(line.h - 1) // 2) if texts[1:] else _lowest_line(grid, line)
+        for text in texts:
+            yield Piece(CapsuleLook((text,), "harm", size), box._replace(x=x + gap, w=wide))
+            box = box.moved(0, box.h + 1)
         x, free = x + gap + wide + 2, free - gap

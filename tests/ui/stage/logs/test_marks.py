@@ -117,7 +117,7 @@ def test_a_figure_can_keep_the_dashes_of_the_whiteboard():
 @both_forms
 def test_a_lost_command_shows_its_receipt_its_replacement_and_both_values(form):
     table = after(form, REPLACED, BUG)
-    assert words(table, "harm") == ["#1 ok: x=A", "#1 ok: x=B"]
+    assert words(table, "harm") == ["ok: x=A", "ok: x=B"]
     assert "x=B" in {tile.look.text for tile in drawn(table, TileLook) if tile.look.is_harmed}
     assert words(table, "conflict") == ["x is A", "x is B"]
 

@@ -12,7 +12,7 @@ from raftviz.ui.panels.moves.model import move_lines
 from raftviz.ui.stage.logs.forms import grid_of, pieces_of, table_of
 from raftviz.ui.stage.logs.headings import receipt_pieces
 from raftviz.ui.stage.logs.layout import LogsRoom
-from raftviz.ui.stage.logs.pieces import CapsuleLook
+from raftviz.ui.stage.logs.pieces import CapsuleLook, TextLook
 from raftviz.ui.stage.logs.whiteboard.menu import moves_menu
 from raftviz.ui.stage.logs.whiteboard.offers import BoardCommand, MoveOffers
 from raftviz.ui.stage.model.state import stage_state
@@ -48,11 +48,13 @@ def test_answers_stay_on_their_rows_with_the_values_that_decided():
     ]
 
 
-def test_two_receipts_for_one_index_are_both_shown():
+def test_two_receipts_for_one_index_both_stand_above_its_column():
     moves = "elect S1 with S2; request x=A to S1; elect S2 with S3; request x=B to S2"
     offers = offers_of(board(moves, "3\nvariant ack_before_commit"))
     _, *receipts = receipt_pieces(offers.grid, offers.table.harm.receipts, offers.table.receipts)
-    assert {piece.look.lines for piece in receipts} == {("#1 ok: x=A",), ("#1 ok: x=B",)}
+    assert {piece.look.lines for piece in receipts} == {("ok: x=A",), ("ok: x=B",)}
+    assert [offers.grid.index_at(piece.box.at(0.5, 0)[0]) for piece in receipts] == [1, 1]
+    assert not receipts[0].box.touches(receipts[1].box)
 
 
 def test_rival_receipts_do_not_hide_the_latest_receipt():
@@ -63,7 +65,8 @@ def test_rival_receipts_do_not_hide_the_latest_receipt():
         (*offers.table.harm.receipts, *offers.table.receipts), key=lambda receipt: receipt.text
     )
     *_, last = receipt_pieces(offers.grid, tuple(dict.fromkeys(rivals))[:2], (latest,))
-    assert last.look.lines == ("#2 ok: x=C",)
+    assert last.look.lines == ("ok: x=C",)
+    assert offers.grid.index_at(last.box.at(0.5, 0)[0]) == 2
 
 
 def test_a_candidate_whose_term_is_taken_can_try_the_next_one():
@@ -117,6 +120,16 @@ def test_a_response_does_not_cover_the_note_of_its_sender():
     looks = [piece.look for piece in pieces_of(table, grid_of(table, ROOM))]
     capsules = [look.lines for look in looks if isinstance(look, CapsuleLook)]
     assert table.facts[1].note.lines not in capsules
+
+
+@pytest.mark.parametrize("leader", ["S1", "S4"])
+def test_the_label_of_a_client_is_beside_the_way_of_its_response(leader):
+    session = board(f"elect {leader} with S2 S3; request x=A; copy {leader} -> S2 S3")
+    tables = pictures_of_last_move(session)
+    table = next(table for table in tables if table.message and table.message[0].target < 0)
+    *_, label, capsule = pieces_of(table, grid_of(table, ROOM))
+    assert isinstance(label.look, TextLook)
+    assert label.box.x > capsule.box.x + capsule.box.w
 
 
 def test_a_wipe_is_told_by_its_result_without_terms():

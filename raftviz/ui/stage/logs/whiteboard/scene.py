@@ -11,7 +11,7 @@ from raftviz.system.immutable import replace
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.ground import ground_and_marks
-from raftviz.ui.stage.logs.headings import receipts_line
+from raftviz.ui.stage.logs.headings import heading_lines, receipt_pieces, receipts_line
 from raftviz.ui.stage.logs.layout import KEY_WORDS, LogGrid
 from raftviz.ui.stage.logs.model import LogRow
 from raftviz.ui.stage.logs.pieces import (
@@ -101,7 +101,7 @@ def _command(entry: Entry, box: Box, grid: LogGrid) -> str:
 
 def _key(table: WhiteboardTable, grid: LogGrid) -> Iterator[Piece]:
     size, line = grid.shape.small, Box(6, grid.places.bottom, 0, grid.places.line)
-    indexes = line._replace(x=0, y=grid.places.top - line.h + 1, w=grid.shape.left - 4)
+    indexes = heading_lines(grid, table.harm.receipts).indexes._replace(w=grid.shape.left - 4)
     yield Piece(TextLook("index", size, align=1), indexes)
     signs: set[str] = {name for row in table.rows for name, _ in row.body.pointers}
     signs |= {"band" for row in table.rows if row.band_end}
@@ -200,12 +200,12 @@ def _message(
     lane = Box(grid.names_x - wide, min(source, target), wide - 2, abs(target - source))
     is_lost = flight.lost_us is not None
     yield Piece(ArrowLook(look.term, target > source, is_lost), lane.grown(0, margin))
-    # From the first row, the lane is so short that the capsule would cover the label.
-    if flight.target < 0 and table.place_of(flight.source) > 0:
-        label = layout.note_box(grid, 0, 1)
-        yield Piece(
-            TextLook("client", grid.shape.small, align=1), label._replace(y=target - label.h / 2)
-        )
+    has_client = min(flight.source, flight.target) < 0
+    # The client stands above the servers, where the title of the receipts replaces its label.
+    if has_client and not any(receipt_pieces(grid, table.harm.receipts, table.receipts)):
+        high = grid.places.line
+        label = layout.server_box(grid, 0)._replace(y=lane.y - high / 2, h=high)
+        yield Piece(TextLook("client", grid.shape.small, align=-1), label.grown(-6, 0))
     if table.is_message_decided:
         box = layout.asked_box(grid, table.place_of(flight.target), len(look.lines))
         yield Piece(attrs.evolve(look, size=grid.shape.small), box)
