@@ -93,7 +93,7 @@ class StepView {
     }
     const isDecision = question.kind === "decide";
     let how = question.kind === "several" ? "Mark all that apply" : "Mark your answer";
-    if (question.isDragged) how = "Instead of dragging, mark the entry to which next_index goes";
+    if (question.isDragged) how = "Instead of dragging, mark the entry to which nextIndex goes";
     const where = rest?.targets.length ? ", in the diagram or with the buttons" : "";
     const card = element(
       "div.question",

@@ -165,7 +165,7 @@ class RulePhrases:
         )
 
     def next_index_at_start(self, result: int, log: Log) -> StepPhrase:
-        return _detail(f"next_index starts at {result}")
+        return _detail(f"nextIndex starts at {result}")
 
     def begins_with_no_op(self, result: bool, wanted: bool) -> StepPhrase:
         return StepPhrase("appends a no-op") if result else _detail("does not append a no-op")
@@ -244,7 +244,7 @@ class RulePhrases:
 
     def next_index_after_success(self, result: int, old: int, match_index: int) -> StepPhrase:
         verb = "stays" if result == old else "becomes"
-        return _detail(f"next_index of {self._sender} {verb} {result}")
+        return _detail(f"nextIndex of {self._sender} {verb} {result}")
 
     def back_off(
         self, result: int, log: Log, match_index: int, response: AppendEntriesResponse

@@ -305,12 +305,11 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         ("quorum", "quorums"),
     ),
     GlossaryEntry(
-        "match_index",
+        "matchIndex",
         "For each [follower], the [index] of the last [entry] that the follower has confirmed. The [leader] "
         "knows that the follower's [log] matches its own log up to this entry.",
         "Figure 2",
-        ("match index",),
-        search_words=("matchIndex",),
+        ("match index", "match_index"),
     ),
     GlossaryEntry(
         "member",
@@ -327,12 +326,11 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         is_linked=False,
     ),
     GlossaryEntry(
-        "next_index",
+        "nextIndex",
         "For each [follower], the [index] of the next [entry] that the [leader] will send. If the "
-        "follower rejects the entry, the leader decreases next_index.",
+        "follower rejects the entry, the leader decreases nextIndex.",
         "Figure 2",
-        ("next index",),
-        search_words=("nextIndex",),
+        ("next index", "next_index"),
     ),
     GlossaryEntry(
         "no-op",

@@ -154,16 +154,16 @@ ARTICLES: dict[str, str] = {
         "log index.” This does not say whether the first entry has index 0 or 1."
     ),
     "next_index_is_len": (
-        "“After an election, set next_index to the leader's last log index plus one.” In code, "
+        "“After an election, set nextIndex to the leader's last log index plus one.” In code, "
         "this index is the length of the list only if the first entry has index 0."
     ),
     "count_next_index": (
         "“If a majority has the entry, it is committed.” The leader has two lists about its "
-        "followers, next_index and match_index. Only match_index contains what the followers have "
+        "followers, nextIndex and matchIndex. Only matchIndex contains what the followers have "
         "confirmed."
     ),
     "match_is_current_len": (
-        "“On success, set match_index to the last entry that was sent.” When the response "
+        "“On success, set matchIndex to the last entry that was sent.” When the response "
         "arrives, the leader's log can already be longer than at the time of the request."
     ),
     "stale_term_accepted": (
@@ -215,7 +215,7 @@ ARTICLES: dict[str, str] = {
         "if it arrives twice."
     ),
     "commit_any_term": (
-        "“If a majority of match_index is at least N, and entry N is from the current term, "
+        "“If a majority of matchIndex is at least N, and entry N is from the current term, "
         "commit this entry.” The condition on the term seems to have no purpose."
     ),
     "no_log_check": (

@@ -24,7 +24,7 @@ DETAIL_TITLES: dict[Detail, str] = {
     "commits": "Commits",
     "voted_for": "Vote of each server",
     "commit_index": "Commit index of each server",
-    "indexes": "next_index and match_index",
+    "indexes": "nextIndex and matchIndex",
     "disks": "Disks",
     "sessions": "Serial numbers of commands",
     "snapshots": "Contents of snapshots",

@@ -34,7 +34,7 @@ def index() -> Iterator[PassageIndex]:
         ("commitIndex", "commit index"),
         ("commitindex", "commit index"),
         ("COMMIT_INDEX", "commit index"),
-        ("What is nextIndex[]?", "next_index"),
+        ("What is nextIndex[]?", "nextIndex"),
         ("votedFor", "vote"),
         ("request vote", "RequestVote"),
         ("prevLogTerm", "consistency check"),

@@ -116,7 +116,7 @@ LEADERS = Chapter(
         ),
         Rule(
             "send-entries",
-            "Send each follower all log entries from the index next_index on. Also send the index and the term of "
+            "Send each follower all log entries from the index nextIndex on. Also send the index and the term of "
             "the entry before them.",
             (append_entries_request, rules.prev_log_term, next_requests),
             seen_in=lambda record: any(
@@ -127,7 +127,7 @@ LEADERS = Chapter(
         ),
         Rule(
             "count-copies",
-            "If a follower accepts the entries, increase match_index and next_index for this follower. "
+            "If a follower accepts the entries, increase matchIndex and nextIndex for this follower. "
             "A response confirms only the entries of its own request.",
             (
                 rules.match_index_after_success,
@@ -137,7 +137,7 @@ LEADERS = Chapter(
         ),
         Rule(
             "back-off",
-            "If a follower rejects the entries because its log does not match, decrease next_index for "
+            "If a follower rejects the entries because its log does not match, decrease nextIndex for "
             "this follower and try again. To save time, skip all entries of a term at once instead of one "
             "entry at a time.",
             (rules.back_off, backtrack_next_index),

@@ -123,7 +123,7 @@ OF_LEADERS = Chapter(
     (
         Rule(
             "next-index",
-            "next_index[]: for each follower, the index of the next log entry to send. It starts at the "
+            "nextIndex[]: for each follower, the index of the next log entry to send. It starts at the "
             "index after the leader's last entry.",
             (rules.next_index_at_start, become_leader, Leader),
             seen_in=changes(_of_leader(lambda leader: leader.next_index)),
@@ -131,7 +131,7 @@ OF_LEADERS = Chapter(
         ),
         Rule(
             "match-index",
-            "match_index[]: for each server, the index of the last entry that the leader knows to be on the "
+            "matchIndex[]: for each server, the index of the last entry that the leader knows to be on the "
             "disk of this server. It starts at 0.",
             (rules.match_index_after_success, Leader),
             seen_in=changes(_of_leader(lambda leader: leader.match_index)),

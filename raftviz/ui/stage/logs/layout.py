@@ -34,8 +34,8 @@ USUAL_VALUES = 5.6
 COMMITTED = "committed"
 
 KEY_WORDS = {
-    "match_index": "match_index",
-    "next_index": "next_index",
+    "match_index": "matchIndex",
+    "next_index": "nextIndex",
     "read_index": "read index",
     "memory": "only in memory",
 }

@@ -13,7 +13,7 @@ from raftviz.ui.stage.logs.model import LogsTable
 from raftviz.ui.stage.logs.pieces import CapsuleLook, Piece, SignLook
 from raftviz.ui.stage.model.state import StageState
 
-_LABEL = "next_index"
+_LABEL = "nextIndex"
 
 
 @attrs.frozen

@@ -70,7 +70,7 @@ def row_words(state: StageState, row: LogRow) -> Text:
     if pointers:
         match, following = pointers.get("match_index", UNKNOWN), pointers.get("next_index", UNKNOWN)
         stored = (
-            f"The leader stores for {row.head.name}: match_index {match}, next_index {following}"
+            f"The leader stores for {row.head.name}: matchIndex {match}, nextIndex {following}"
         )
         return joined("\n", (words, stored))
     return words

@@ -128,9 +128,9 @@ cell:fold | Folded entries | Scroll to see these entries. If a log ends among th
 cell:snapshot | Snapshot | A snapshot of the state machine replaces these entries.
 cell:memory | Only in memory | A small triangle: the entry is not on the server's disk yet. If the
     server crashed now, the entry would be lost.
-mark:match_index | match_index | The leader knows that this follower's log matches the leader's log
+mark:match_index | matchIndex | The leader knows that this follower's log matches the leader's log
     up to this entry. Select the follower to see it.
-mark:next_index | next_index | The next entry that the leader will send to this follower. Select the
+mark:next_index | nextIndex | The next entry that the leader will send to this follower. Select the
     follower to see it.
 mark:read_index | Read index | A read waits at this server. The server must apply its log up to here
     before it answers.

@@ -206,7 +206,7 @@ def test_the_words_of_a_conflicting_entry_name_the_leader():
 def test_the_words_of_a_selected_follower_name_its_indexes():
     moment = now(led_by())
     words = str(row_words(stage_state(moment), table_at(moment, 2).rows[1]))
-    assert "match_index 1, next_index 2" in words
+    assert "matchIndex 1, nextIndex 2" in words
 
 
 def test_the_words_of_the_table_name_both_leaders():
