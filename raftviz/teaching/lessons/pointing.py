@@ -236,7 +236,8 @@ def lettered_choices(question: Question, servers: int) -> dict[float, str]:
     choices = question.choices(servers)
     if targets_of(question, servers) or len(choices) > len(ascii_uppercase):
         return choices
+    # All lines of code move to the right with the first one.
     return {
-        value: f"{letter})  {choices[value]}"
+        value: f"{letter})  {choices[value]}".replace("\n", "\n    ")
         for letter, value in zip(ascii_uppercase, choices, strict=False)
     }

@@ -1,11 +1,12 @@
 """Applies the theme, the text size, the level of detail and reduced motion to the main window."""
 
+import attrs
 from PySide6.QtGui import QGuiApplication
 
 from raftviz.core.sim.details import NAMED_LEVELS
 from raftviz.ui.base.preferences import SCALES
 from raftviz.ui.base.session.modes import Mode
-from raftviz.ui.base.theme.theme import THEMES, Theme
+from raftviz.ui.base.theme.theme import PROJECTOR, THEMES, Theme
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.layouts import Layouts
 from raftviz.ui.shell.window_parts import WindowParts, preferred_theme
@@ -49,7 +50,7 @@ class AppearanceController:
         If there is no theme with this name, use the theme of the desktop.
         """
         self.preferences.theme = name
-        self.wear(preferred_theme(self.preferences))
+        self._wear_preferred()
 
     def toggle_theme(self) -> None:
         """Change from a dark theme to the light one, or from a light theme to the dark one."""
@@ -57,7 +58,14 @@ class AppearanceController:
 
     def _system_changed(self) -> None:
         if self.preferences.theme not in THEMES:
-            self.wear(preferred_theme(self.preferences))
+            self._wear_preferred()
+
+    def _wear_preferred(self) -> None:
+        """Apply the chosen theme. A presentation takes only its colors, and keeps its large text."""
+        theme = preferred_theme(self.preferences)
+        if self._layouts.presenter.showing:
+            theme = attrs.evolve(theme, stroke=PROJECTOR.stroke, text_scale=PROJECTOR.text_scale)
+        self.wear(theme)
 
     def wear(self, theme: Theme) -> None:
         """Apply a theme.

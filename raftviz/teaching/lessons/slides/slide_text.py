@@ -41,6 +41,8 @@ class SlideText:
     """Whether the room for the text is beside the picture, even if there is no text."""
     is_wide: bool = False
     """Whether the text needs more room than the picture."""
+    hides_picture: bool = False
+    """Whether the text needs the whole screen, because its choices are code."""
 
     @property
     def is_beside(self) -> bool:
@@ -56,7 +58,9 @@ class SlideText:
 def slide_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
     """Return the text at the slide's current stop. Between two stops, ``stop`` is None."""
     text = _text(slide, stop)
-    text = attrs.evolve(text, is_wide=_is_wide(slide, text))
+    question = _question(slide, text)
+    has_code = question is not None and question.about_bug == "code"
+    text = attrs.evolve(text, is_wide=has_code or _is_wide(slide, text), hides_picture=has_code)
     # Many rows are high and narrow. They keep their place while the texts beside them change.
     has_many_rows = slide.session.is_on_whiteboard and slide.session.history.settings.servers > 3
     is_narrow = slide.picture == "figure" or has_many_rows
@@ -93,14 +97,27 @@ def _text_of_step(slide: PreparedSlide, stop: Stop, step: StepProgress) -> Slide
     return SlideText(sentence=sentence, blocks=blocks)
 
 
-def _is_wide(slide: PreparedSlide, text: SlideText) -> bool:
-    if any(isinstance(block, Bugfix) for block in text.blocks):
-        return True
-    prose = [text.sentence, *(block.text for block in text.blocks if isinstance(block, Prose))]
+def _question(slide: PreparedSlide, text: SlideText) -> Question | None:
     if slide.run is None or text.question is None:
-        return sum(map(len, prose)) > 2 * _LONGEST_IN_COLUMN
+        return None
     question = slide.run.current.block_at(text.question)
     assert isinstance(question, Question)
+    return question
+
+
+def _is_code(block: Block) -> bool:
+    if isinstance(block, Prose):
+        return any(token.type in ("fence", "code_block") for token in markdown().parse(block.text))
+    return isinstance(block, Bugfix)
+
+
+def _is_wide(slide: PreparedSlide, text: SlideText) -> bool:
+    if any(map(_is_code, text.blocks)):
+        return True
+    prose = [text.sentence, *(block.text for block in text.blocks if isinstance(block, Prose))]
+    question = _question(slide, text)
+    if slide.run is None or question is None:
+        return sum(map(len, prose)) > 2 * _LONGEST_IN_COLUMN
     choices = question.choices(slide.run.lesson.settings.servers).values()
     return sum(map(len, (*prose, question.question, *choices))) > _LONGEST_IN_COLUMN
 

@@ -1,5 +1,6 @@
 """Functions that create buttons and check boxes, and buttons for the answers to a question."""
 
+import re
 from collections.abc import Callable
 from textwrap import wrap
 
@@ -157,7 +158,7 @@ class WrappingButton(OptionButton):
     def _lines(self, room: int) -> list[str]:
         """Return the lines of the text. Each of them is at most ``room`` pixels wide, if possible."""
         lines = [""]
-        for word in self._text.split():
+        for word in re.findall(r"[\S\xa0]+", self._text):
             longer = f"{lines[-1]} {word}".strip()
             if lines[-1] and self.fontMetrics().horizontalAdvance(longer) > room:
                 lines.append(word)

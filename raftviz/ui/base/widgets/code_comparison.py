@@ -23,7 +23,13 @@ def fits_side_by_side(bug: str, correct: str, width: float) -> bool:
 
 
 def comparison_html(
-    bug: str, correct: str, theme: Theme, *, wide: bool, places: tuple[str, str] = ("", "")
+    bug: str,
+    correct: str,
+    theme: Theme,
+    *,
+    wide: bool,
+    places: tuple[str, str] = ("", ""),
+    on_slide: bool = False,
 ) -> str:
     """Return HTML with the code that contains a bug and the correct code, each with a heading.
 
@@ -40,7 +46,7 @@ def comparison_html(
         cells.append(
             f'<td width="{50 if wide else 100}%" valign="top" bgcolor="{theme.raised}">'
             f'<p style="margin: 0 0 6px 0"><b><span style="color: {color}">{mark}</span> {title}</b>'
-            f"{where}</p>{code_block(code, theme)}</td>"
+            f"{where}</p>{code_block(code, theme, on_slide=on_slide)}</td>"
         )
     rows = "".join(cells) if wide else "</tr><tr>".join(cells)
     return (

@@ -15,6 +15,7 @@ from markdown_it.utils import EnvType, OptionsDict
 from raftviz.system.platforms.keyboard import native_code, native_keys
 from raftviz.teaching.lessons.parsing.markdown import is_lesson_link, markdown
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.widgets.line_breaks import unbroken
 
 _ATTRIBUTES: dict[str, dict[str, str | int | float]] = {
     "paragraph_open": {"style": "line-height: 135%"},
@@ -39,20 +40,23 @@ def rich_text(
     pictures: Mapping[str, str],
     *,
     is_link: Callable[[str], bool] = is_lesson_link,
+    on_slide: bool = False,
 ) -> str:
     """Return Markdown as HTML for a QTextDocument, with the shortcuts of this system.
 
     ``pictures`` contains the images as data URLs, by file name. Links for which ``is_link`` returns
-    False become plain text.
+    False become plain text. On a slide, code is as large as the text, and numbers stay with their words.
     """
     parser = markdown()
-    return _Renderer(theme, pictures, is_link).render(parser.parse(text), parser.options, {})
+    renderer = _Renderer(theme, pictures, is_link, on_slide=on_slide)
+    return renderer.render(parser.parse(text), parser.options, {})
 
 
-def rich_sentences(text: str, theme: Theme) -> str:
+def rich_sentences(text: str, theme: Theme, *, on_slide: bool = False) -> str:
     """Return Markdown that has only emphasis, code and links as HTML. Line breaks stay."""
     parser = markdown()
-    html = _Renderer(theme, {}, is_lesson_link).render(parser.parseInline(text), parser.options, {})
+    renderer = _Renderer(theme, {}, is_lesson_link, on_slide=on_slide)
+    html = renderer.render(parser.parseInline(text), parser.options, {})
     return html.replace("\n", "<br>")
 
 
@@ -60,10 +64,16 @@ class _Renderer(RendererHTML):
     """Converts parsed Markdown to HTML. Each method converts the type of token with its name."""
 
     def __init__(
-        self, theme: Theme, pictures: Mapping[str, str], is_link: Callable[[str], bool]
+        self,
+        theme: Theme,
+        pictures: Mapping[str, str],
+        is_link: Callable[[str], bool],
+        *,
+        on_slide: bool,
     ) -> None:
         super().__init__()
         self._theme, self._pictures, self._is_link = theme, pictures, is_link
+        self._on_slide = on_slide
         self._in_link = False
 
     def renderToken(
@@ -74,6 +84,8 @@ class _Renderer(RendererHTML):
         token.attrs = _ATTRIBUTES.get(token.type, {})
         if token.type == "paragraph_open" and tokens[idx + 1].content.startswith("!["):
             token.attrs = {}  # The spacing of lines would add a third of the picture's height.
+        if token.type == "paragraph_open" and self._on_slide:
+            token.attrs = {}  # Its lines are as close as those of the other texts.
         if token.type.startswith("heading"):
             token.tag = f"h{min(4, int(token.tag[1:]) + 1)}"
         return super().renderToken(tokens, idx, options, env)
@@ -88,7 +100,8 @@ class _Renderer(RendererHTML):
         return "</a>" if self._in_link else ""
 
     def text(self, tokens: Sequence[Token], idx: int, *_: object) -> str:
-        return escapeHtml(native_keys(tokens[idx].content))
+        text = native_keys(tokens[idx].content)
+        return escapeHtml(unbroken(text) if self._on_slide else text)
 
     def code_inline(self, tokens: Sequence[Token], idx: int, *_: object) -> str:
         style = f"background: {self._theme.raised}; color: {self._theme.text}"
@@ -103,7 +116,7 @@ class _Renderer(RendererHTML):
         if tokens[idx].info.strip() == "python":
             from raftviz.ui.base.widgets.python_code import code_block  # noqa: PLC0415 - Pygments is only needed for code
 
-            block = code_block(code, self._theme)
+            block = code_block(code, self._theme, on_slide=self._on_slide)
         cell = f'<td bgcolor="{self._theme.raised}">{block}</td>'
         return f'<table width="100%" cellpadding="8"><tr>{cell}</tr></table>'
 

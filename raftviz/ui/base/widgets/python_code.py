@@ -24,10 +24,11 @@ def colored(source: Source, theme: Theme, *, wraps: bool = False) -> str:
     )
 
 
-def code_block(code: str, theme: Theme) -> str:
-    """Return Python code as HTML in which long lines are wrapped."""
+def code_block(code: str, theme: Theme, *, on_slide: bool = False) -> str:
+    """Return Python code as HTML in which long lines are wrapped. On a slide, it grows with the text."""
     font = mono_font(CODE_POINTS)
-    style = f"font-family: '{font.family()}'; font-size: {font.pointSizeF():g}pt"
+    size = "medium" if on_slide else f"{font.pointSizeF():g}pt"
+    style = f"font-family: '{font.family()}'; font-size: {size}"
     return (
         f'<pre style="margin: 0; white-space: pre-wrap; {style}">{_highlighted(code, theme)}</pre>'
     )

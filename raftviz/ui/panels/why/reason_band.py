@@ -24,6 +24,7 @@ from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.panels.why.decision_line import DecisionLine
 
 if TYPE_CHECKING:
@@ -134,6 +135,8 @@ class ReasonBand(QFrame):
         self._decision: Decision | None = None
         self._shows_steps, self._has_caption, self._has_reason = True, False, True
         self._event_text = self._silence = self._section = ""
+        self.is_on_slide = False
+        """Whether numbers stay in the line of their words, because the large text wraps often."""
         self.setObjectName("why")
         self.setAccessibleName("Why")
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
@@ -244,6 +247,8 @@ class ReasonBand(QFrame):
     def _arrange(self) -> None:
         """Show the sentence and the steps. If there is no room for both, show only the sentence."""
         text = f"{self._event_text} {self._silence}".rstrip()
+        if self.is_on_slide:
+            text = unbroken(text)
         font = changed_font(self._sentence.usual_font(), _STEPS_SCALE)
         area = self.contentsRect().adjusted(_SIDE, _TOP, -_SIDE, -_TOP)
         self._links.invalidate()

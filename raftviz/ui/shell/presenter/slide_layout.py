@@ -35,6 +35,7 @@ class SlideLayout(QObject):
         self._caption = ""
         self._zoom: float | None = None
         self._text_scale = 1.0
+        self._hides_picture = False
         assert plans.show is not None
         self._signals = (
             plans.show.end_reached,
@@ -95,6 +96,7 @@ class SlideLayout(QObject):
                     result = str(self._controller.point.phrase)
                 text, has_band = attrs.evolve(text, sentence=result), False
             self._arrange(text, has_band=has_band)
+            self._hide_picture(hidden=text.hides_picture and not is_aside)
             if not session.playback.playing:  # If a poll vanishes, Qt moves the focus as Tab does.
                 window.stage.logs.note_input(by_keys=False)
         if is_aside:  # The other run has its own sentence.
@@ -122,10 +124,20 @@ class SlideLayout(QObject):
             column.raise_()
             self._size_panels()
 
+    def _hide_picture(self, *, hidden: bool) -> None:
+        was_hidden, self._hides_picture = self._hides_picture, hidden
+        run = self._lessons.run
+        if hidden:
+            self._window.cluster_dock.hide()
+        elif was_hidden and (run is None or run.lesson.has_cluster):
+            self._window.cluster_dock.show()
+            self._size_panels()
+
     def _leave_hall(self) -> None:
         if self._zoom is None:
             return
         self._set_zoom(None)
+        self._hide_picture(hidden=False)
         self._window.stage.set_empty_logs(shown=True)
         self._lessons.audience.show_slide_text(None)
         self._window.below_stage.show()
@@ -139,6 +151,7 @@ class SlideLayout(QObject):
         ratio = scale / self._text_scale
         self._zoom, self._text_scale = zoom, scale
         window.why.set_plain(plain=zoom is not None, shows_steps=zoom is None)
+        window.why.is_on_slide = zoom is not None
         window.why.enlarge(ratio)
         for label in (window.headline, window.slide_mark):
             label.setFont(changed_font(label.font(), ratio))

@@ -208,11 +208,12 @@ def important_indexes(table: LogsTable) -> list[int]:
     return [table.commit.index, *table.focus.compared, *table.harmed_indexes, *subject]
 
 
-def values_width(table: LogsTable, size: int) -> int:
-    """Return the width of the values, or 0 if no row has any. Only values in conflict get more room."""
+def values_width(table: LogsTable, size: int, *, for_all: bool = False) -> int:
+    """Return the width of the values, or 0 if no row has any. Long values get more room if they conflict, or ``for_all``."""
     if not any(row.values for row in table.rows):
         return 0
-    lines = [line for row in table.rows if row.server in table.harm.values for line in row.values]
+    rows = [row for row in table.rows if for_all or row.server in table.harm.values]
+    lines = [line for row in rows for line in row.values]
     longest = max([text_width(line, size) for line in lines], default=0.0)
     return round(min(max(longest + size, USUAL_VALUES * size), 10 * size))
 

@@ -69,9 +69,7 @@ def row_words(state: StageState, row: LogRow) -> Text:
         words = joined(", ", (words, f"a read waits with the read index {read_index}"))
     if pointers:
         match, following = pointers.get("match_index", UNKNOWN), pointers.get("next_index", UNKNOWN)
-        stored = (
-            f"The leader stores for {row.head.name}: matchIndex {match}, nextIndex {following}"
-        )
+        stored = f"The leader stores for {row.head.name}: matchIndex {match}, nextIndex {following}"
         return joined("\n", (words, stored))
     return words
 

@@ -25,7 +25,7 @@ class EndingPair:
         both = attrs.evolve(
             yours,
             rows=max(yours.rows, rafts.rows, key=len),
-            extent=extent_of(yours.extent.logs + rafts.extent.logs),
+            extent=extent_of([*yours.extent.logs, *rafts.extent.logs]),
             receipts=yours.receipts + rafts.receipts,
         )
         self._style, self._has_entries = style, both.last_index > 0

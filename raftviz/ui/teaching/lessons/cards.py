@@ -85,7 +85,7 @@ def explanation_label(
     """Return a label for the explanation of an answer, which is written in Markdown."""
     label = linked_label(lessons, scale=scale)
     label.setProperty("tone", tone)
-    set_html(label, rich_sentences(text, theme))
+    set_html(label, rich_sentences(text, theme, on_slide=lessons.audience.sees_slide))
     if "href=" not in label.text():
         label.setTextInteractionFlags(Qt.TextInteractionFlag.NoTextInteraction)
         label.setFocusPolicy(Qt.FocusPolicy.NoFocus)
@@ -189,9 +189,9 @@ class TaskCard(StepCard):
 class CodeComparison(QLabel):
     """Shows code with a bug and the correct code, side by side if the panel is wide enough."""
 
-    def __init__(self, code: Bugfix, theme: Theme) -> None:
+    def __init__(self, code: Bugfix, theme: Theme, *, on_slide: bool = False) -> None:
         super().__init__()
-        self._code, self._theme = code, theme
+        self._code, self._theme, self._on_slide = code, theme, on_slide
         self.setWordWrap(True)
         self.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
         # Ignore the height that Qt suggests, because the panel calculates the height from the
@@ -203,14 +203,16 @@ class CodeComparison(QLabel):
 
     def _show(self, *, wide: bool) -> None:
         self.is_wide = wide
-        set_html(self, comparison_html(self._code.bug, self._code.correct, self._theme, wide=wide))
+        bug, correct = self._code.bug, self._code.correct
+        html = comparison_html(bug, correct, self._theme, wide=wide, on_slide=self._on_slide)
+        set_html(self, html)
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Arrange the code for the new width."""
         super().resizeEvent(event)
         wide = fits_side_by_side(self._code.bug, self._code.correct, self.width())
-        if wide is not self.is_wide:
+        if wide is not self.is_wide and not self._on_slide:
             self._show(wide=wide)
 
 

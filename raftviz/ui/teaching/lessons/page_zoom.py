@@ -4,6 +4,8 @@ from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QLabel, QLayout, QWidget
 
 from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.widgets.buttons import WrappingButton
+from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.base.widgets.number_input import DigitsInput
 from raftviz.ui.teaching.lessons.cards import MARK
 
@@ -18,6 +20,15 @@ def keep_small(*widgets: QWidget) -> None:
     """Never enlarge these widgets, because only the teacher reads them."""
     for widget in widgets:
         widget.setProperty(_FOR_TEACHER, "true")
+
+
+def keep_numbers_with_words(page: QWidget) -> None:
+    """Let no plain text of a page wrap between a word and its number."""
+    for label in page.findChildren(QLabel):
+        if label.wordWrap() and not label.property("html"):
+            label.setText(unbroken(label.text()))
+    for button in page.findChildren(WrappingButton):
+        button.setText(unbroken(button.text()))
 
 
 class PageZoom:
@@ -51,6 +62,12 @@ class PageZoom:
 
     def _fits(self, room: QSize) -> bool:
         page = self._page
+        # The buttons of a hidden page would wrap their texts only when it appears.
+        page.resize(room)
+        for layout in page.findChildren(QLayout):
+            layout.activate()
+        for button in page.findChildren(WrappingButton):
+            button.setText(button.text())
         # Qt would forget the earlier sizes only after the next events.
         for layout in page.findChildren(QLayout):
             layout.invalidate()

@@ -107,25 +107,26 @@ class PredictCard(QuestionCard):
         self.result: PollResult | None = None
         of_class = lessons.audience.polling if answer is None else answer.poll is not None
         answers = _choices(question, run, lessons, of_class=of_class) or _numbers(answer)
-        self._answers = answers
+        self._answers, is_code = answers, question.about_bug == "code"
+        is_slide_code = is_code and lessons.audience.sees_slide
         if answer is not None and answer.poll is not None:
             truth = answer.correct.value if _is_judged(answer) else None
             right = [value for value in answers if question.is_part_of(value, truth)]
-            self.result = PollResult(answers, answer.poll, theme, right)
+            self.result = PollResult(answers, answer.poll, theme, right, is_code=is_slide_code)
             self.marked.append(self.result)
             self.add(self.result)
         elif of_class and answers and not lessons.audience.votes_elsewhere:
-            self.poll = PollForm(answers, lessons)
+            self.poll = PollForm(answers, lessons, is_code=is_slide_code)
             self.poll.setEnabled(self._is_open)
             self.add(self.poll)
         elif targets_of(question, run.lesson.settings.servers):
             self._ask_on_stage(at)
         elif answers:
-            kind = CodeButton if question.about_bug == "code" else WrappingButton
+            kind = CodeButton if is_code else WrappingButton
             self.add(*(self._choice(kind(text), value) for value, text in answers.items()))
         elif question.kind == "number":
             self._ask_for_number()
-        if question.about_bug == "code":  # Code needs every pixel of a narrow panel.
+        if is_code:  # Code needs every pixel of a narrow panel.
             self.column.setContentsMargins(6, 8, 6, 8)
             self.column.setSpacing(5)
         self._add_verdict()
@@ -320,7 +321,7 @@ def _choices(
 ) -> dict[float, str]:
     """Return the answers by their values. On a slide, they have the same letters as on its exported page."""
     servers = run.lesson.settings.servers
-    if run.is_slide and question.about_bug != "code":
+    if run.is_slide:
         return lettered_choices(question, servers)
     return question.choices(servers, "" if of_class else _name_for_order(run, lessons))
 

@@ -12,7 +12,7 @@ from raftviz.ui.teaching.lessons import cards
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.decide_card import is_due
 from raftviz.ui.teaching.lessons.homework_step import first_tries
-from raftviz.ui.teaching.lessons.page_zoom import PageZoom
+from raftviz.ui.teaching.lessons.page_zoom import PageZoom, keep_numbers_with_words
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from raftviz.ui.teaching.lessons.scrolling import (
@@ -127,6 +127,8 @@ class StepPage(StepArea):
         page, audience = QWidget(), self._lessons.audience
         above = [None] if audience.slide_text else []
         column_layout(page, *above, *widgets, None, margins=(0, 2, 8, 0), spacing=10)
+        if audience.slide_text:
+            keep_numbers_with_words(page)
         self._zoom = None
         self.show_page(page)
         if audience.is_enlarged:

@@ -147,7 +147,9 @@ class StepWidgets:
             case Prose():
                 yield from self._paragraph(block, at, run)
             case Bugfix():
-                yield cards.CodeComparison(block, self.theme)
+                yield cards.CodeComparison(
+                    block, self.theme, on_slide=self._lessons.audience.sees_slide
+                )
             case WritingTask():
                 yield cards.WritingCard(block, self.theme, self._lessons)
             case RunComparison() if run.current.compared_runs is not None:
@@ -191,7 +193,8 @@ class StepWidgets:
 
     def _prose(self, text: str, run: LessonRun, scale: float = READING_SCALE) -> QLabel:
         label = cards.linked_label(self._lessons, scale=scale)
-        set_html(label, rich_text(text, self.theme, run.lesson.pictures))
+        on_slide = self._lessons.audience.sees_slide
+        set_html(label, rich_text(text, self.theme, run.lesson.pictures, on_slide=on_slide))
         has_links = "href=" in label.text()
         label.setProperty("links", has_links)
         label.setFocusPolicy(Qt.FocusPolicy.TabFocus if has_links else Qt.FocusPolicy.ClickFocus)

@@ -1,6 +1,5 @@
 """Arranges the texts of a page in a column, in the largest size that fits."""
 
-import re
 from collections.abc import Sequence
 from typing import Literal, NamedTuple
 
@@ -10,6 +9,7 @@ from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter
 
 from raftviz.ui.base.theme.chart_style import colored, pen
 from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.base.widgets.line_breaks import unbroken
 
 _FLAGS = Qt.TextFlag.TextWordWrap | Qt.TextFlag.TextDontClip | Qt.AlignmentFlag.AlignLeft
 _SMALLEST_PX = 9
@@ -25,8 +25,8 @@ class TextPart(NamedTuple):
 
     @property
     def shown(self) -> str:
-        """The text with its sign. No line begins with the number of a term or an entry."""
-        text = re.sub(r"\b(term|entry|index) (?=\d)", "\\1\xa0", self.text)
+        """The text with its sign. No line begins with a number that belongs to a word."""
+        text = unbroken(self.text)
         return f"✓  {text}" if self.kind == "answer" else text
 
     def font(self, size: int) -> QFont:

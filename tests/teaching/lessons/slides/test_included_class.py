@@ -107,3 +107,9 @@ def test_the_first_twelve_lessons_introduce_the_names_in_exams(names_in_exams):
 
 def test_a_slide_withholds_the_indexes_that_a_played_move_would_add(slides):
     assert "indexes" in prepared(slides[0]).session.moment.secrecy.withheld
+
+
+def test_the_old_leader_steps_down_after_the_vote_on_its_request(slides):
+    vote = next(at for at, slide in enumerate(slides) if slide.lesson.startswith("partitions"))
+    old_leader = prepared(slides[vote + 1]).session.moment.state.hosts[1].server
+    assert old_leader.current_term == 2

@@ -95,7 +95,7 @@ def to_next_stop(person: Person) -> None:
 def projected(person: Person) -> str:
     return " ".join(
         label.text() for label in person.window.findChildren(QLabel) if label.isVisible()
-    )
+    ).replace("\N{NO-BREAK SPACE}", " ")
 
 
 def titles(path: Path) -> list[str]:

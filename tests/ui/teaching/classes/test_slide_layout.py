@@ -3,11 +3,19 @@
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QLabel
 
+from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.teaching.lessons.scrolling import StepArea
 from tests.ui.teaching.classes.test_class import one_screen, person, press, projected
-from tests.ui.teaching.classes.test_wrong_votes import DECISION, ask, decide, finish_search, vote
+from tests.ui.teaching.classes.test_wrong_votes import (
+    DECISION,
+    ask,
+    decide,
+    finish_search,
+    skip_to_endings,
+    vote,
+)
 from tests.ui.user import Person
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("one_screen")]
@@ -84,3 +92,33 @@ def test_the_window_is_as_before_after_the_presentation(person: Person, tmp_path
     assert window.why.font().pointSizeF() == pytest.approx(size)
     assert window.panels["lessons"].view.buttons.isVisible()
     assert not window.stage.logs.grid.room.is_slide
+
+
+def test_a_number_stays_in_the_line_of_its_word(person: Person, tmp_path: Path):
+    ask(person, tmp_path, DECISION, presents=True)
+    labels = person.window.findChildren(QLabel)
+    assert any("term\N{NO-BREAK SPACE}2" in label.text() for label in labels)
+
+
+def test_a_dark_presentation_keeps_its_large_text(person: Person):
+    press(person, "present")
+    person.window.looks.toggle_theme()
+    assert person.window.theme.dark
+    assert person.window.theme.text_scale == PROJECTOR.text_scale
+
+
+@pytest.mark.usefixtures("shipped")
+def test_choices_with_code_replace_the_picture_only_in_the_hall(person: Person, tmp_path: Path):
+    ask(person, tmp_path, "[Code](lesson:old-entries#find-the-missing-condition)", presents=True)
+    assert not person.window.stage.isVisible()
+    press(person, "present")
+    assert person.window.stage.isVisible()
+
+
+@pytest.mark.usefixtures("shipped")
+def test_both_endings_show_the_value_in_conflict(person: Person, tmp_path: Path):
+    show = ask(person, tmp_path, "[A request](lesson:partitions#what-each-side-believes)")
+    decide(person, right=35, wrong=80)
+    skip_to_endings(person, show)
+    values = [ending.table.rows[0].values for ending in show.vote.story.endings]
+    assert values == [("x is A",), ("no x",)]

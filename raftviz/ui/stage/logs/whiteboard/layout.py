@@ -107,7 +107,9 @@ def whiteboard_grid(
     values = Column(0, 0, room.width - margins.buttons - margins.values, margins.values)
     if room.is_slide:  # Far from their logs, the values would seem to belong to no row.
         logs_end = max(shape.right, left + _FEWEST_SLIDE_COLUMNS * _COLUMN * size)
-        values = values._replace(x=min(values.x, logs_end + size))
+        x = min(values.x, logs_end + size)
+        needed = values_width(table, small, for_all=True) if values.w else 0
+        values = values._replace(x=x, w=max(values.w, min(needed, room.width - x)))
     return LogGrid(
         room, shape, places, margins.note + 2, across.capacity, values if values.w else None
     )

@@ -32,6 +32,11 @@ class Audience(QObject):
         self.slide_zoom = 1.0
         """How much larger the projector's picture is than 1280×720 pixels."""
 
+    @property
+    def sees_slide(self) -> bool:
+        """Whether the panel shows the text of a slide."""
+        return self.slide_text is not None
+
     def show_slide_text(self, text: "SlideText | None", zoom: float = 1.0) -> None:
         """Show only this part of the step. After None, show the whole step again."""
         if (text, zoom) != (self.slide_text, self.slide_zoom):

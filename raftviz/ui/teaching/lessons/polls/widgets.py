@@ -7,9 +7,11 @@ from PySide6.QtWidgets import QGridLayout, QLabel, QProgressBar, QWidget
 
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.running.step_progress import MOST_HANDS, Poll
+from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import option_button
 from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import DigitsInput, NumberInput
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.page_zoom import keep_small
@@ -24,7 +26,9 @@ class PollForm(QWidget):
     The lesson stores each number at once, so that no number is lost.
     """
 
-    def __init__(self, answers: Mapping[float, str], lessons: LessonController) -> None:
+    def __init__(
+        self, answers: Mapping[float, str], lessons: LessonController, *, is_code: bool = False
+    ) -> None:
         super().__init__()
         run = lessons.run
         assert run is not None
@@ -48,7 +52,7 @@ class PollForm(QWidget):
             lessons.steps.answer(-1.0 if most is None else [*answers][most], run.progress.poll)
 
         for row, answer in enumerate(answers.values()):
-            words = text_label(answer)
+            words = _answer_label(answer, is_code=is_code)
             hands = DigitsInput(MOST_HANDS)
             hands.setValue(sum(run.progress.poll.hands[row : row + 1]))
             hands.setAccessibleName(f"Number of students for: {answer}")
@@ -71,10 +75,20 @@ class PollForm(QWidget):
             "Keep these numbers, and let the students vote a second time after a discussion."
         )
         self.again.setHidden(first is not None)
-        for row, button in enumerate((self.done, self.again), len(answers)):
-            grid.addWidget(button, row, 0, 1, 3)
+        arrange = row_layout if is_code else column_layout
+        grid.addLayout(
+            arrange(None, self.done, self.again, margins=0, spacing=6), len(answers), 0, 1, 3
+        )
         keep_small(self.done, self.again)
         VoteKeys(self, self.hands, self.done)
+
+
+def _answer_label(text: str, *, is_code: bool, tone: str = "") -> QLabel:
+    """Return the label of an answer. Code has the whole width of a slide, and keeps its lines."""
+    label = text_label(text, tone=tone, wraps=not is_code)
+    if is_code:
+        label.setFont(mono_font(CODE_POINTS))
+    return label
 
 
 def _grid(widget: QWidget, stretch: int) -> QGridLayout:
@@ -92,7 +106,13 @@ class PollResult(QWidget):
     """
 
     def __init__(
-        self, answers: Mapping[float, str], poll: Poll, theme: Theme, right: Collection[float]
+        self,
+        answers: Mapping[float, str],
+        poll: Poll,
+        theme: Theme,
+        right: Collection[float],
+        *,
+        is_code: bool = False,
     ) -> None:
         super().__init__()
         # A long answer gets a line of its own, above its bars.
@@ -110,8 +130,10 @@ class PollResult(QWidget):
         self.rows: list[str] = []
         for row, (value, answer) in enumerate(answers.items()):
             is_right = value in right
-            self.rows.append(f"✓  {answer}" if is_right else answer)
-            words = text_label(self.rows[row], tone="strong" if is_right else "")
+            self.rows.append(f"✓  {answer}".replace("\n", "\n   ") if is_right else answer)
+            words = _answer_label(
+                self.rows[row], is_code=is_code, tone="strong" if is_right else ""
+            )
             line = 2 * row + 1 + is_long
             grid.addWidget(words, 2 * row + 1, 0, 1, -1 if is_long else 1)
             for column, (title, vote) in enumerate(votes.items()):

@@ -1,0 +1,21 @@
+"""Two endings have the same rows and columns."""
+
+import pytest
+from PySide6.QtCore import QSizeF
+from PySide6.QtGui import QFont
+
+from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.teaching.decisions.ending_pair import EndingPair
+from raftviz.ui.teaching.decisions.ending_tables import harm_tables
+from tests.core.sim.whiteboards import COMMITTED, board
+
+
+@pytest.mark.usefixtures("qapp")
+@pytest.mark.parametrize(("servers", "voters"), [("3", "S2"), ("5", "S2 S3"), ("7", "S2 S3 S4")])
+def test_an_entry_has_the_same_place_in_both_endings(servers, voters):
+    waiting = board(f"elect S1 with {voters}; request x=A", servers)
+    tables = harm_tables(waiting, board(f"{COMMITTED}; request x=B"))
+    pair = EndingPair(tables, QSizeF(600, 400), Style.of(LIGHT, QFont()))
+    yours, rafts = (next(piece.box for piece in pieces if piece.entry) for pieces in pair.pictures)
+    assert yours == rafts
