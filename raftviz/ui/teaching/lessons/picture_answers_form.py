@@ -14,6 +14,7 @@ from raftviz.raft.addresses import name
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.pointing import (
     IN_A_ROW,
+    NONE,
     EntryTarget,
     MessageTarget,
     Target,
@@ -71,17 +72,22 @@ class PointForm(QWidget):
             value: self._button(value, target) for value, target in self._targets.items()
         }
         self.summary = text_label()
-        self.confirm = option_button("", lambda: lessons.steps.answer(self._marks or 0))
+        self.none = option_button(NONE, self._choose_none)
+        self.none.setProperty("target", "true")
+        self.none.setCheckable(True)
+        self.confirm = option_button("Answer", lambda: lessons.steps.answer(self._marks or 0))
         self.confirm.setProperty("primary", "true")
         grid = _grid({self._targets[value]: button for value, button in self.buttons.items()})
+        grid.addWidget(self.none, grid.rowCount(), 1, 1, IN_A_ROW)
         foot = row_layout(None, self.confirm, None, margins=0)
         column_layout(self, grid, self.summary, foot, margins=0, spacing=8)
-        self.confirm.setVisible(self._collects_marks)
+        for button in (self.none, self.confirm):
+            button.setVisible(self._collects_marks)
         self._show_marks()
 
     @property
     def _collects_marks(self) -> bool:
-        """Whether the student marks several objects. A class would take “Answer: none” for the solution."""
+        """Whether the student marks several objects on this screen, and then confirms them."""
         is_several = self._question.kind == "several"
         return is_several and self._is_open and not self._lessons.audience.votes_elsewhere
 
@@ -89,7 +95,7 @@ class PointForm(QWidget):
     def _marks(self) -> float | None:
         """The student's answer, or the marks so far. None if the student has not given an answer."""
         if self._answer is None:
-            return self._run.current.marks.get(self._at, 0) if self._collects_marks else None
+            return self._run.current.marks.get(self._at) if self._collects_marks else None
         return self._answer.value if self._answer.is_own else None
 
     def _values_in(self, answer: float | None) -> list[float]:
@@ -128,7 +134,17 @@ class PointForm(QWidget):
         if self._question.kind != "several":
             self._lessons.steps.answer(value)
             return
-        self._run.current.marks[self._at] = int(self._marks or 0) ^ int(value)
+        self._mark((int(self._marks or 0) ^ int(value)) or None)
+
+    def _choose_none(self) -> None:
+        self._mark(None if self._marks == 0 else 0)
+
+    def _mark(self, marks: int | None) -> None:
+        """Store the marks. 0 is the choice “None of them”, and None is no choice."""
+        if marks is None:
+            del self._run.current.marks[self._at]
+        else:
+            self._run.current.marks[self._at] = marks
         self._show_marks()
         self._ask()
 
@@ -137,9 +153,11 @@ class PointForm(QWidget):
         for value, button in self.buttons.items():
             button.setChecked(value in self._values_in(marks))
         words = answer_words(self._question, marks) if marks else "none"
+        is_answered = marks is not None and not self._collects_marks
         self.summary.setText(f"Marked: {words}")
-        self.summary.setVisible(marks is not None and self._question.kind == "several")
-        self.confirm.setText("Answer" if marks else "Answer: none of them")
+        self.summary.setVisible(is_answered and self._question.kind == "several")
+        self.none.setChecked(marks == 0)
+        self.confirm.setEnabled(marks is not None)
         self.confirm.setAccessibleDescription(self.summary.text())
 
     def show_result(self, theme: Theme) -> None:

@@ -56,6 +56,17 @@ def test_the_answer_shows_right_wrong_and_missed_objects(person: Person) -> None
     assert card(person).pointer.buttons[2].property("missed")
 
 
+def test_no_answer_is_suggested_before_a_mark(person: Person) -> None:
+    assert not card(person).pointer.confirm.isEnabled()
+
+
+def test_none_of_them_replaces_the_marks(person: Person) -> None:
+    form = card(person).pointer
+    for button in (form.buttons[1], form.none, form.confirm):
+        button.click()
+    assert [answer.value for answer in person.window.lessons.run.current.answers.values()] == [0]
+
+
 def test_one_click_answers_a_question_with_one_right_object(person: Person) -> None:
     person.window.lessons.steps.go(1)
     asked = person.window.controller.picture_question
