@@ -347,7 +347,8 @@ class LessonPanel(View):
             caption = item.caption if run.number in item.steps else "Not in this homework item"
             left = open_steps(self.lessons.progress.store, lesson)
             done = (done | {at for at in item.steps if lesson.steps[at].has_work}) - left
-            self._segments.setHidden(item.is_question or self._segments.isHidden())
+            if [*item.steps] == [run.number]:
+                self._segments.hide()
         if series := self.lessons.series:
             self._segments.hide()
             self.series_bar.setValue(round(100 * series.progress))

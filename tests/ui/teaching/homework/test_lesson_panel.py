@@ -5,6 +5,7 @@ from PySide6.QtWidgets import QLabel
 
 from raftviz.ui.base.widgets.labels import ElidedLabel
 from raftviz.ui.teaching.homework.item_list import ItemList
+from raftviz.ui.teaching.lessons.step_navigation import StepIndicator
 from tests.ui.teaching.homework.test_homework import answer, click_show_me, open_item, person, shown
 from tests.ui.teaching.lessons.test_shipped_lessons import Student
 from tests.ui.user import Person
@@ -120,3 +121,8 @@ def test_show_me_asks_in_a_lesson_from_the_catalog(person: Person) -> None:
     person.window.lessons.steps.begin_at(2)
     person.window.lessons.steps.show_me()
     assert person.is_asked()
+
+
+def test_an_item_of_one_step_shows_no_other_steps(person: Person) -> None:
+    open_item(person, 2)
+    assert Student(person).place.findChild(StepIndicator).isHidden()
