@@ -65,6 +65,9 @@ class ScrollingDialog(Dialog):
         self._area.setWidget(page)
         self._frame = column_layout(self, (self._area, 1), self.foot, margins=_MARGINS, spacing=14)
         page.installEventFilter(self)
+        if width:
+            # Buttons wrap their texts before the dialog measures them, so they need their real width.
+            self.resize(round(width * word_scale()), self.screen().availableSize().height())
 
     def fill(self, *contents: Item, foot: tuple[Item, ...]) -> None:
         """Add the contents of the dialog, and the buttons in ``foot``, as in ``add_items``."""
