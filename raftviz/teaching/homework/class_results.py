@@ -137,7 +137,7 @@ class ClassResults:
         files = [
             self._with_checks(file) for file in self._files if for_display(file.file) == row.file
         ]
-        # Files from different folders can have the same name.
+        # Two files in one archive can have the same name.
         return max(
             files,
             key=lambda file: (file.student_id == row.student_id, item_points(file) == row.computed),
@@ -217,7 +217,7 @@ class ClassResults:
             if file.submission
         }
         has_test = any(item.is_personal_test for item in self._assignment.items)
-        exception = ", except for the test" if has_test else ""
+        exception = ", except for tests and rounds" if has_test else ""
         for ids in identical_groups(self._assignment, works):
             for id_ in ids:
                 others = ", ".join(by_id[other].label for other in ids if other != id_)

@@ -4,6 +4,7 @@ Nothing is unpacked to the disk, so the names in an archive never become paths.
 """
 
 import os
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from pathlib import Path, PurePosixPath
@@ -55,11 +56,26 @@ def problem(
     return FileProblem(for_display(name), cause, for_display(sentence), is_graded)
 
 
+def distinct_names(paths: Iterable[str]) -> dict[str, str]:
+    """Return the name in each path, with as many of its folders as tell it from the other paths."""
+    names, unclear, depth = dict[str, str](), set(paths), 1
+    while unclear:
+        endings = {path: "/".join(path.rsplit("/", depth)[-depth:]) for path in unclear}
+        counts = Counter(endings.values())
+        names |= endings
+        unclear = {path for path, ending in endings.items() if counts[ending] > 1}
+        depth += 1
+    return names
+
+
 def find_files(paths: Sequence[Path]) -> Iterator[FoundFile | FileProblem]:
     """Yield the files in ``paths``, and in the folders and archives among them. Yield each file once."""
     seen: set[str] = set()
+    whole = {path: Path(os.path.abspath(path)).as_posix() for path in paths}  # noqa: PTH100 - keeps links
+    names = distinct_names(whole.values())
     for path in paths:
-        found = _files_in(path) if os.path.isdir(path) else [(path.name, path)]  # noqa: PTH112 - never raises
+        name = names[whole[path]]
+        found = _files_in(name, path) if os.path.isdir(path) else [(name, path)]  # noqa: PTH112 - never raises
         for file in found:
             if isinstance(file, FileProblem):
                 yield file
@@ -70,8 +86,7 @@ def find_files(paths: Sequence[Path]) -> Iterator[FoundFile | FileProblem]:
                 yield from _contents_of(*file)
 
 
-def _files_in(folder: Path) -> Iterable[tuple[str, Path] | FileProblem]:
-    top = folder.resolve().name
+def _files_in(top: str, folder: Path) -> Iterable[tuple[str, Path] | FileProblem]:
     found: list[tuple[str, Path] | FileProblem] = []
 
     def name_of(path: Path) -> str:

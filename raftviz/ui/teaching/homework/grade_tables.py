@@ -2,7 +2,6 @@
 
 import textwrap
 from collections.abc import Iterable, Sequence
-from pathlib import PurePosixPath
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent
@@ -22,6 +21,7 @@ from raftviz.teaching.homework.gradebook import (
     ProblemCause,
     QuestionSummary,
 )
+from raftviz.teaching.homework.submission_files import distinct_names
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.plain_text import as_sentence
 
@@ -193,12 +193,19 @@ class FactTable(_Table):
     def show_book(self, book: Gradebook) -> None:
         """Show the facts of these grades. Each begins with its student, or else with its file."""
         names, rows = {row.student_id: row.name for row in book.rows}, []
+        files = distinct_names(
+            [*(row.file for row in book.rows), *(problem.file for problem in book.problems)]
+        )
+        counting = {row.student_id: row.file for row in book.rows}
         for problem in sorted(
             book.problems, key=lambda problem: problem.cause is ProblemCause.MISSING
         ):
-            subject = names.get(problem.student_id) or PurePosixPath(problem.file).name
+            subject = names.get(problem.student_id) or files[problem.file]
             subject = subject or problem.cause.capitalize()
             sentence = ("" if problem.is_graded else "Not graded. ") + as_sentence(problem.sentence)
+            is_other_file = problem.file not in ("", counting.get(problem.student_id, problem.file))
+            if is_other_file or problem.cause is ProblemCause.DUPLICATE:
+                sentence = f"{files[problem.file]}\n{sentence}"
             cells = textwrap.fill(subject, _SUBJECT_LETTERS), sentence
             rows.append((problem.student_id, [_Item(text, tip=problem.file) for text in cells]))
         self._fill(("Student or file", "Fact"), rows)
