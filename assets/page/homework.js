@@ -75,7 +75,7 @@
     // The steps between the last answer and the next question prepare this question.
     const afterAnswers = steps.slice(0, firstOpen).findLastIndex((step) => questionsOf([step]).length) + 1;
     const step = isTest ? firstOpen : afterAnswers;
-    const state = element("span.muted", `${all - open} of ${counted(all, "question")} answered \u00b7 up to ${counted(item.points, "point")}`);
+    const state = element("span.muted", `${all - open} of ${counted(all, item.noun)} answered \u00b7 up to ${counted(item.points, "point")}`);
     return button("button.item", () => go({ id: student.id, item: item.id, step: open ? step : 0 }), element("b", item.title), state);
   }
 

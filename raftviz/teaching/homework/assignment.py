@@ -4,7 +4,7 @@ An assignment needs no other file. Its lessons are embedded or are first edition
 and the teacher read the same items in each release of raftviz, and a file from a stranger reads nothing else.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from enum import StrEnum
 from functools import cache, partial
@@ -33,9 +33,10 @@ from raftviz.teaching.lessons.final_test.numbers import (
     ids_of_test,
     name_of_test,
     number_of_test,
+    selection_of,
 )
 from raftviz.teaching.lessons.hidden_variants import draw_number
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.model import Lesson, LessonStep
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.evidence import is_task_id, step_ids
 from raftviz.teaching.lessons.slides.class_plan import Slide, read_plan
@@ -52,6 +53,9 @@ from raftviz.teaching.write_raft.exercises import EXERCISES
 
 FORMER_VERSION = "# former version: "
 """The beginning of a line in the front matter that describes a version which students may have."""
+
+RUNS_CODE = "runs the student's code"
+"""Why a web page cannot offer an exercise."""
 
 POOL_SIZE = 6
 """How many variants of a personal test a web page contains. Handed-in files depend on this number."""
@@ -101,6 +105,20 @@ class AssignmentItem:
         """Whether each student gets other questions."""
         return self.kind is ItemKind.TEST and self.source is None
 
+    @property
+    def question_noun(self) -> str:
+        """What students and teachers call one question of this item."""
+        if self.kind is ItemKind.TEST:
+            return selection_of(self.test_number("")).question_noun
+        return "question"
+
+    @property
+    def kind_title(self) -> str:
+        """What students and teachers call this kind of item, such as “Rounds”."""
+        if self.kind is ItemKind.TEST:
+            return selection_of(self.test_number("")).title
+        return "Write Raft" if self.kind is ItemKind.EXERCISE else self.kind.capitalize()
+
     def test_number(self, student_id: str) -> int:
         """Return the number of this student's test. Case and spaces in the id do not matter."""
         if self.source is not None:
@@ -130,18 +148,13 @@ class AssignmentItem:
     def window_need(self) -> str:
         """Why a web page cannot offer this item, such as “is a challenge”, or an empty text."""
         if self.kind is ItemKind.EXERCISE:
-            return "runs the student's code"
-        if self.kind is ItemKind.CHALLENGE:
-            return "is a challenge"
+            return RUNS_CODE
         if self.kind in (ItemKind.TEST, ItemKind.QUESTION):
             return ""
         lesson = self.lesson_for("", 0)
-        steps = [lesson.steps[at] for at in self.steps_of(lesson)]
-        if lesson.candidates:
-            return "is a search for a hidden bug"
-        if any(step.all(MeasurementTask) for step in steps):
-            return "has a measurement"
-        return "" if any(step.predictions for step in steps) else "has only tasks"
+        return window_need_of(
+            lesson, [lesson.steps[at] for at in self.steps_of(lesson)], is_whole=not self.step
+        )
 
     def source_for(self, student_id: str) -> LessonSource:
         """Return where this student's lesson comes from."""
@@ -231,6 +244,17 @@ class Assignment:
     def item(self, item_id: str) -> AssignmentItem | None:
         """Return the item with this id, or None."""
         return next((item for item in self.items if item.id == item_id), None)
+
+
+def window_need_of(lesson: Lesson, steps: Sequence[LessonStep], *, is_whole: bool) -> str:
+    """Return why a web page cannot offer these steps of a lesson, or an empty text."""
+    if lesson.is_challenge and is_whole:
+        return "is a challenge"
+    if lesson.candidates:
+        return "is a search for a hidden bug"
+    if any(step.all(MeasurementTask) for step in steps):
+        return "has a measurement"
+    return "" if any(step.predictions for step in steps) else "has only tasks"
 
 
 def read_assignment(data: bytes) -> Assignment:

@@ -148,7 +148,7 @@ def _answer_result(
         if first is not None and not is_right:
             misconception = misconception or f"The student should repeat the lesson “{topic}”."
         if item.source is None:  # Only the topic of a question is the same for all students.
-            text = f"Question {_number_in(question.id)}, about “{topic}”"
+            text = f"{item.question_noun.capitalize()} {_number_in(question.id)}, about “{topic}”"
             words = _WRONG_IN_TEST if words and not is_right else words
     return AnswerResult(question.id, text, words, is_right, misconception)
 

@@ -57,7 +57,9 @@ def _plays(scenes: Iterable[PuzzleScene]) -> str:
     return "".join(f"\n{directive_text('play', moves, text)}" for text, moves in scenes)
 
 
-def puzzle_step(puzzle: Puzzle, title: str, start: str, **settings: str) -> str:
+def puzzle_step(
+    puzzle: Puzzle, title: str, start: str, branch: str = "puzzle", **settings: str
+) -> str:
     """Return a step with one question. The arguments are those of ``round_step``."""
     if puzzle.topic == OCCUR:
         # No moves lead to impossible logs, so the text has them.
@@ -65,7 +67,7 @@ def puzzle_step(puzzle: Puzzle, title: str, start: str, **settings: str) -> str:
         moves = ["whiteboard on"]
     else:
         text, moves = _INTRODUCTIONS[puzzle.topic], _history(puzzle)
-    prepare = directive_text("do", [f'branch "{title.lower()}" from "{start}"', *moves])
+    prepare = directive_text("do", [f'branch "{branch}" from "{start}"', *moves])
     question = _question(puzzle, [f"{key}: {value}" for key, value in settings.items()])
     return f"# {title}\n\n{text}\n\n{prepare}\n{question}"
 

@@ -30,16 +30,19 @@ def case_lesson(drawn: Round, rule: WrongRule) -> str:
 
 
 def round_step(
-    drawn: Round, title: str = "Your decision", start: str = "start", **settings: str
+    drawn: Round,
+    title: str = "Your decision",
+    start: str = "start",
+    branch: str = "round",
+    **settings: str,
 ) -> str:
     """Return a step that prepares a round on a new branch, and asks for its decision.
 
     The lesson needs the round's number of servers, ``no_op=off`` and ``client_timeout=60s``. Its bookmark
     ``start`` must mark a new cluster. ``settings`` are further lines of ``{decide}``, such as ``id``.
     """
-    branch = f'branch "{title.lower()}" from "{start}"'
     timing = () if drawn.is_on_whiteboard else (*TIMING, f"reseed {drawn.seed} fresh-timers")
-    statements = branch, *timing, *drawn.statements
+    statements = f'branch "{branch}" from "{start}"', *timing, *drawn.statements
     text = "Make the decision that Raft would make."
     if members := drawn.decision.server.log.configuration:
         text = (

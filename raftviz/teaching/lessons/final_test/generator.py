@@ -615,13 +615,14 @@ def _round(number: int, topic: str, draw: int) -> Round:
 def _drafts(number: int, place: int) -> Iterator[_Question]:
     """Yield random questions without an end. A round is always clear, so it needs no second draft."""
     kind, draw = _kind(number, place)
+    noun = selection_of(number).question_noun
     if isinstance(kind, str) and kind in PUZZLES:
         is_first = all(_kind(number, earlier)[0] != kind for earlier in range(place))
         level = LEVELS[1] if is_first else LEVELS[2]
-        yield RoundQuestion(_LESSONS[PUZZLES[kind].topic], draw_puzzle(kind, draw, level))
+        yield RoundQuestion(_LESSONS[PUZZLES[kind].topic], draw_puzzle(kind, draw, level), noun)
         return
     if isinstance(kind, str):
-        yield RoundQuestion(_LESSONS[kind], _round(number, kind, draw))
+        yield RoundQuestion(_LESSONS[kind], _round(number, kind, draw), noun)
         return
     random = RandomSource(KeyedRandom(number), place)
     while True:

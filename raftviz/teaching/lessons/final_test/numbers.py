@@ -60,6 +60,16 @@ class Selection:
     edition: int = 1
 
     @property
+    def title(self) -> str:
+        """What students and teachers call this kind of homework."""
+        return "Rounds" if self.is_practice else "Test"
+
+    @property
+    def question_noun(self) -> str:
+        """What students and teachers call one of the questions."""
+        return "round" if self.is_practice else "question"
+
+    @property
     def is_final_test(self) -> bool:
         """Whether the selection stands for the final test of an edition."""
         return self.numbers.start <= MAX_NUMBER
@@ -117,7 +127,8 @@ def title_of_test(number: int) -> str:
     """Return the title of the test with this number."""
     if number <= MAX_NUMBER:
         return f"Final test {number}"
-    return "Practice" if selection_of(number).is_practice else PERSONAL_TEST
+    chosen = selection_of(number)
+    return chosen.title if chosen.is_practice else PERSONAL_TEST
 
 
 def number_of_test(name: str) -> int:

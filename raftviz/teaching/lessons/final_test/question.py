@@ -23,6 +23,7 @@ from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader
 from raftviz.teaching.lessons.final_test.numbers import MINUTES, question_id
 from raftviz.teaching.lessons.parsing.directive import directive_text
+from raftviz.teaching.lessons.parsing.outline import STEP_ID
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.puzzles import puzzle_step
 from raftviz.teaching.lessons.questions import Question
@@ -149,13 +150,17 @@ class RoundQuestion:
 
     lesson: str
     drawn: Round | Puzzle
+    noun: str = "question"
+    """What the title of the step calls it."""
 
     def step(self, number: int) -> str:
         """Return the question in the format of a lesson file, as one step."""
-        title = f"Question {number}"
+        id_ = question_id(number)
+        title = f"{self.noun.capitalize()} {number} {STEP_ID.format(id_)}"
+        branch = f"question {number}"  # Handed-in files depend on this name.
         if isinstance(self.drawn, Puzzle):
-            return puzzle_step(self.drawn, title, START, id=question_id(number), lesson=self.lesson)
-        return round_step(self.drawn, title, START, id=question_id(number), lesson=self.lesson)
+            return puzzle_step(self.drawn, title, START, branch, id=id_, lesson=self.lesson)
+        return round_step(self.drawn, title, START, branch, id=id_, lesson=self.lesson)
 
     def is_clear(self) -> bool:
         """Return True, because the algorithm gives the answer."""

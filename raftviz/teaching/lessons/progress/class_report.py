@@ -139,8 +139,8 @@ def _reports_of_tests(
 def _report_of_topics(selection: Selection, tests: dict[int, list[StudentAnswer]]) -> LessonReport:
     """Sum up the personal tests or rounds of an assignment, in which each student has other questions."""
     answers = [answer for of_test in tests.values() for answer in of_test]
-    kind = "Rounds" if selection.is_practice else "Test"
-    title = f"{kind} on {', '.join(selection.topics)} ({counted(selection.questions, 'question')})"
+    length = counted(selection.questions, selection.question_noun)
+    title = f"{selection.title} on {', '.join(selection.topics)} ({length})"
     asked = selection.questions * sum(map(_students, tests.values()))
     correct = sum(answer.is_right for answer in answers)
     return LessonReport(title, _students(answers), asked, correct, ())

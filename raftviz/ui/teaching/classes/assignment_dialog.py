@@ -45,7 +45,7 @@ from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import SpinBox
 from raftviz.ui.base.widgets.plain_text import with_full_stop
-from raftviz.ui.teaching.classes.homework_choices import HomeworkChoices, target_of
+from raftviz.ui.teaching.classes.homework_choices import NEEDS_WINDOW, HomeworkChoices, target_of
 from raftviz.ui.teaching.classes.own_question_dialog import OwnQuestionDialog
 from raftviz.ui.teaching.classes.page_choice import PageChoice, page_beside, save_page
 from raftviz.ui.teaching.classes.quiz_dialog import QuizDialog
@@ -63,9 +63,8 @@ _SAME_POINTS = (
 def _listed_title(slide: Slide) -> str:
     if _is_test(slide):
         with suppress(ValueError):
-            return (
-                f"{slide.title} ({counted(read_selection(slide.activity).questions, 'question')})"
-            )
+            chosen = read_selection(slide.activity)
+            return f"{slide.title} ({counted(chosen.questions, chosen.question_noun)})"
     return slide.title
 
 
@@ -100,9 +99,10 @@ class AssignmentDialog(Dialog):
         self.list.itemDoubleClicked.connect(self.edit)
         self.page = PageChoice(lambda plan: self._packed(plan, self._opened.slides))
         self.page.box.toggled.connect(self._show_state)
+        self.page.box.toggled.connect(self.choices.show_window_needs)
         self.total, self.fault = text_label(tone="muted"), text_label(tone="broken")
         self._editing = push_button(
-            "Edit…", self.edit, tip="Edit your own question, or the topics of a test."
+            "Edit…", self.edit, tip="Edit your own question, or the topics of a test or of rounds."
         )
         self._up = push_button("Move up", self.move_up)
         self._remove = push_button("Remove", self.remove)
@@ -131,8 +131,8 @@ class AssignmentDialog(Dialog):
         column_layout(
             self,
             row_layout(None, field_label("Title", self.title), (self.title, 1)),
-            (row_layout(None, (left, 1), (right, 1), spacing=14), 1),
             self.page,
+            (row_layout(None, (left, 1), (right, 1), spacing=14), 1),
             self.fault,
             row_layout(None, opening, (self.total, 1), cancel, self._save_as, self._save),
             margins=18,
@@ -176,7 +176,7 @@ class AssignmentDialog(Dialog):
     def _show_state(self) -> None:
         for number, listed in enumerate(self.slides):
             if entry := self.list.topLevelItem(number):
-                mark = "Needs the window: " if self.page.window_need(listed) else ""
+                mark = f"{NEEDS_WINDOW}: " if self.page.window_need(listed) else ""
                 entry.setText(0, mark + _listed_title(listed))
         offered = (slide for slide in self.slides if not self.page.window_need(slide))
         given = [slide.points for slide in offered if slide.points]

@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable, Sequence
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QSignalBlocker, QSize, Qt, Signal
 from PySide6.QtGui import QPainter
 from PySide6.QtWidgets import (
+    QHeaderView,
     QStyle,
     QStyledItemDelegate,
     QStyleOptionViewItem,
@@ -12,12 +13,15 @@ from PySide6.QtWidgets import (
     QTreeWidgetItem,
 )
 
+from raftviz.teaching.homework.assignment import RUNS_CODE, window_need_of
 from raftviz.teaching.lessons.final_test.numbers import new_selection
 from raftviz.teaching.lessons.model import Lesson, LessonStep
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.teaching.classes.quiz_dialog import quiz_slide
+
+NEEDS_WINDOW = "Needs the window"
 
 _POINTS = 3
 """The points that a lesson or an exercise gives, until the teacher changes them."""
@@ -68,6 +72,11 @@ class HomeworkChoices(QTreeWidget):
     def __init__(self, lessons: Iterable[Lesson]) -> None:
         super().__init__()
         self.setHeaderHidden(True)
+        self.setColumnCount(2)
+        self.header().setStretchLastSection(False)
+        self.header().setSectionResizeMode(0, QHeaderView.ResizeMode.Stretch)
+        self.header().setSectionResizeMode(1, QHeaderView.ResizeMode.ResizeToContents)
+        self.hideColumn(1)
         self.setItemDelegate(_OutlinedTicks(self))
         self.setAccessibleName("What students can do")
         self.entries: dict[str, QTreeWidgetItem] = {}
@@ -76,7 +85,9 @@ class HomeworkChoices(QTreeWidget):
         """The lesson and the steps for which an entry stands."""
         root = self.invisibleRootItem()
         self._offer(root, quiz_slide(new_selection()), "A test on topics that you choose…")
-        self._offer(root, quiz_slide(new_selection(is_practice=True)), "Rounds of Practice…")
+        self._offer(
+            root, quiz_slide(new_selection(is_practice=True)), "Rounds on topics that you choose…"
+        )
         exercises = self._heading("Exercises of Write Raft")
         parts: dict[str, QTreeWidgetItem] = {}
         for lesson in lessons:
@@ -86,7 +97,7 @@ class HomeworkChoices(QTreeWidget):
                 self._offer_lesson(parts[lesson.part], lesson)
         for rule, exercise in EXERCISES.items():
             slide = Slide(0, exercise.title, points=_POINTS, activity=f"exercise:{rule}")
-            self._offer(exercises, slide)
+            self._offer(exercises, slide, need=RUNS_CODE)
         # With only the first part open, the challenges are visible without scrolling.
         next(iter(parts.values()), exercises).setExpanded(True)
         self.itemChanged.connect(self._report)
@@ -99,18 +110,25 @@ class HomeworkChoices(QTreeWidget):
 
     def _offer_lesson(self, part: QTreeWidgetItem, lesson: Lesson) -> None:
         whole = Slide(lesson.minutes, lesson.title, lesson=lesson.name, points=_POINTS)
-        entry = self._offer(part, whole, f"{lesson.title} ({lesson.minutes} min)")
+        need = window_need_of(lesson, lesson.steps, is_whole=True)
+        entry = self._offer(part, whole, f"{lesson.title} ({lesson.minutes} min)", need)
         self.contents[entry] = lesson, lesson.steps
         separator = " " if lesson.title.endswith(("?", "!", ".", ":")) else ": "
         for step in () if lesson.is_challenge else lesson.steps:
             if step.has_work:
                 title, link = lesson.title + separator + step.title, f"{lesson.name}#{step.id}"
-                below = self._offer(entry, Slide(0, title, lesson=link, points=1), step.title)
+                need = window_need_of(lesson, [step], is_whole=False)
+                below = self._offer(entry, Slide(0, title, lesson=link, points=1), step.title, need)
                 self.contents[below] = lesson, [step]
 
-    def _offer(self, parent: QTreeWidgetItem, slide: Slide, text: str = "") -> QTreeWidgetItem:
+    def _offer(
+        self, parent: QTreeWidgetItem, slide: Slide, text: str = "", need: str = ""
+    ) -> QTreeWidgetItem:
         entry = self.entries[target_of(slide)] = QTreeWidgetItem(parent, [text or slide.title])
         entry.setCheckState(0, Qt.CheckState.Unchecked)
+        if need:
+            entry.setText(1, NEEDS_WINDOW)
+            entry.setToolTip(1, f"This item {need}, so a web page cannot offer it.")
         self._slides[entry] = slide
         return entry
 
@@ -124,3 +142,7 @@ class HomeworkChoices(QTreeWidget):
             for target, entry in self.entries.items():
                 state = Qt.CheckState.Checked if target in targets else Qt.CheckState.Unchecked
                 entry.setCheckState(0, state)
+
+    def show_window_needs(self, is_page: bool) -> None:  # noqa: FBT001 - a slot
+        """If the teacher wants a web page, mark the entries that it cannot offer."""
+        self.setColumnHidden(1, not is_page)

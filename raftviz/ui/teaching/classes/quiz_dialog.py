@@ -32,12 +32,19 @@ from raftviz.ui.base.widgets.number_input import SpinBox
 from raftviz.ui.base.widgets.safe_html import PageBrowser, PageDocument
 from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html
 
+_STORED_ROUNDS = "Practice"
+"""In assignments of earlier releases, the generated title of rounds begins with this word."""
+
+
+def _title(kind: str, chosen: Selection) -> str:
+    if chosen.topics == TOPIC_NAMES:
+        return kind
+    return f"{kind}: {', '.join(SUBJECTS[name][0] for name in chosen.topics)}"
+
 
 def quiz_slide(chosen: Selection) -> Slide:
     """Return the item for a selection, with a point for each question."""
-    title = "Practice" if chosen.is_practice else "Test"
-    if chosen.topics != TOPIC_NAMES:
-        title += f": {', '.join(SUBJECTS[name][0] for name in chosen.topics)}"
+    title = _title(chosen.title, chosen)
     minutes = chosen.questions * (1 if chosen.is_practice else 2)
     return Slide(minutes, title, points=chosen.questions, activity=link_of(chosen))
 
@@ -47,15 +54,14 @@ class QuizDialog(Dialog):
 
     def __init__(self, parent: QWidget, slide: Slide, save: Callable[[Slide], object]) -> None:
         old = read_selection(slide.activity)
-        super().__init__(
-            "Rounds of Practice" if old.is_practice else "Test", parent, width=980, height=660
-        )
+        super().__init__(old.title, parent, width=980, height=660)
         self._slide, self._old, self._student = slide, old, 0
+        nouns = f"{old.question_noun}s"
         self.topics = {name: CheckBox(SUBJECTS[name][0]) for name in TOPIC_NAMES}
         for name, box in self.topics.items():
             box.setChecked(name in old.topics)
             box.toggled.connect(self._show_sample)
-        self.count = SpinBox(1, MOST_QUESTIONS, old.questions, "The number of questions.")
+        self.count = SpinBox(1, MOST_QUESTIONS, old.questions, f"The number of {nouns}.")
         self.count.valueChanged.connect(self._show_sample)
         self.preview = PageBrowser("Preview")
         # As the parent of the document, the browser would replace its pictures by empty ones.
@@ -68,17 +74,17 @@ class QuizDialog(Dialog):
         self.ok.setProperty("primary", "true")
         other = push_button("Another student", self._show_another)
         other.setAutoDefault(False)
-        about = "The student id determines the clusters in the questions. Only first answers count."
+        about = f"The student id determines the clusters in the {nouns}. Only first answers count."
         left = column_layout(
             None,
             field_label("Topics", self.topics[TOPIC_NAMES[0]]),
             *self.topics.values(),
-            row_layout(None, field_label("Questions", self.count), self.count, None),
+            row_layout(None, field_label(nouns.capitalize(), self.count), self.count, None),
             text_label(about, tone="muted"),
             None,
             spacing=10,
         )
-        heading = field_label("The questions of a sample student, with the answers", self.preview)
+        heading = field_label(f"The {nouns} of a sample student, with the answers", self.preview)
         right = column_layout(None, row_layout(None, (heading, 1), other), (self.preview, 1))
         column_layout(
             self,
@@ -103,7 +109,8 @@ class QuizDialog(Dialog):
         slide, old, new = self._slide, quiz_slide(self._old), quiz_slide(self._chosen)
         if self._chosen == self._old:
             return slide
-        title = new.title if slide.title == old.title else slide.title
+        is_generated = slide.title in (old.title, _title(_STORED_ROUNDS, self._old))
+        title = new.title if is_generated else slide.title
         points = new.points if slide.points == old.points else slide.points
         return attrs.evolve(new, title=title, points=points, note=slide.note)
 
@@ -117,7 +124,9 @@ class QuizDialog(Dialog):
         self.ok.setEnabled(bool(chosen.topics))
         self.preview.clear()
         self.preview.setPlaceholderText(
-            "Preparing the questions …" if chosen.topics else "Tick at least one topic."
+            f"Preparing the {chosen.question_noun}s …"
+            if chosen.topics
+            else "Tick at least one topic."
         )
         if chosen.topics:
             numbers = numbers_of_link(self._result().activity)

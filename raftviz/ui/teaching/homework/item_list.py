@@ -6,7 +6,7 @@ from functools import partial
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QPushButton
 
-from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, ItemKind
+from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import WrappingButton, push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
@@ -42,9 +42,10 @@ class ItemList(ScrollingDialog):
         grid = QGridLayout()
         grid.setColumnStretch(0, 1)
         grid.setHorizontalSpacing(16)
+        grid.setVerticalSpacing(6)
         for state in states:
             item, row = state.item, grid.rowCount() if self.buttons else 0
-            kind = "Write Raft" if item.kind is ItemKind.EXERCISE else item.kind.capitalize()
+            kind = item.kind_title
             points, left = f"{state.score.points:g} of {item.points}", state.left or "✓ finished"
             title = item.title if item.title.startswith(kind) else f"{kind}: {item.title}"
             button = self.buttons[item.id] = WrappingButton(title)
@@ -63,7 +64,9 @@ class ItemList(ScrollingDialog):
             )
             if state.reason:
                 button.setAccessibleDescription(state.reason)
-                grid.addWidget(text_label(state.reason, tone="muted"), row + 1, 0, 1, 3)
+                reason = text_label(state.reason, tone="muted")
+                reason.setContentsMargins(13, 0, 0, 8)  # It belongs to the button above it.
+                grid.addWidget(reason, row + 1, 0, 1, 3)
         self.hand_in = push_button("Hand in…", self._closing(hand_in))
         self.hand_in.setProperty("primary", "true")
         who = " ".join(filter(None, (store.student, store.student_id())))

@@ -53,7 +53,7 @@ def item_state(store: ProgressStore, item: AssignmentItem) -> ItemState:
     if item.kind is ItemKind.CHALLENGE:
         return ItemState(item, score, "not solved yet" if left else "", _reason(score))
     tasks = sum(map(is_task_id, left))
-    counts = (len(left) - tasks, "question"), (tasks, "task")
+    counts = (len(left) - tasks, item.question_noun), (tasks, "task")
     words = " and ".join(counted(count, noun) for count, noun in counts if count)
     return ItemState(item, score, words and f"{words} left", _reason(score))
 

@@ -53,7 +53,13 @@ class HomeworkPageExport:
                 variants += [(yield from self._lesson(lesson, share))]
             prepared.append(PageItem(item, tuple(lessons)))
             items.append(
-                {"id": item.id, "title": item.title, "points": item.points, "variants": variants}
+                {
+                    "id": item.id,
+                    "title": item.title,
+                    "points": item.points,
+                    "noun": item.question_noun,
+                    "variants": variants,
+                }
             )
         glossary = sorted(GLOSSARY, key=lambda entry: entry.word.lower())
         data = {

@@ -31,6 +31,15 @@ def test_the_list_marks_the_items_that_need_the_window(dialog) -> None:
     assert [title.startswith("Needs the window") for title in titles] == [False, True]
 
 
+def test_the_choices_are_marked_before_they_are_ticked(dialog) -> None:
+    assert dialog.choices.isColumnHidden(1)
+    dialog.page.box.click()
+    assert not dialog.choices.isColumnHidden(1)
+    targets = "split-votes", "test:practice", "exercise:may_vote", "three-split-votes"
+    marks = [bool(dialog.choices.entries[target].text(1)) for target in targets]
+    assert marks == [False, False, True, True]
+
+
 def test_the_total_omits_these_items(dialog) -> None:
     tick(dialog, "split-votes", "exercise:may_vote")
     dialog.page.box.click()
