@@ -78,13 +78,22 @@ class HomeworkController(QObject):
         (self.open if has_points else self._context.get(ClassPlans).open)(name)
 
     def open(self, name: str) -> None:
-        """Open an assignment, and show its list."""
+        """Open an assignment, ask who works on it, and show its list."""
         if self._read(Path(name).absolute()):
             self._preferences.add_recent(self._preferences.homework)
             if self._context.window.isVisible():
-                self._list_items()
-            else:  # At startup, the window would cover the list.
-                QTimer.singleShot(0, self, self._list_items)
+                self._begin()
+            else:  # At startup, the window would cover the dialog.
+                QTimer.singleShot(0, self, self._begin)
+
+    def _begin(self) -> None:
+        from raftviz.ui.teaching.homework.identity_dialog import ask_at_start
+
+        assert self.assignment is not None
+        if self._lessons.progress.store.student_id():
+            self._list_items()
+        else:
+            ask_at_start(self._context, self.assignment, self._list_items)
 
     def _read(self, path: Path) -> bool:
         """Make this file the open assignment. If it has an error, say so and return False."""
@@ -225,9 +234,9 @@ class HomeworkController(QObject):
             start()
         elif student_id:
             preparing = prepare_questions(item.test_number(student_id))
-            self._context.run_task("Preparing the questions …", preparing, done=start)
+            self._context.run_task(f"Preparing the {item.question_noun}s …", preparing, done=start)
         else:
-            ask_before_test(self._context, partial(self.open_item, item))
+            ask_before_test(self._context, item, partial(self.open_item, item))
 
     def _start_lesson(self, item: "AssignmentItem") -> None:
         from raftviz.teaching.homework.assignment import ItemKind

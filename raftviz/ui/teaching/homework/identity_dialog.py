@@ -1,4 +1,4 @@
-"""Asks for a student's name and id, before a test and before the student hands in the homework."""
+"""Asks for a student's name and id, when homework opens, before a test, and before handing in."""
 
 from collections.abc import Callable, Sequence
 from functools import partial
@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QFormLayout, QLineEdit
 
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import LONGEST_NAME
-from raftviz.teaching.homework.assignment import Assignment
+from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
 from raftviz.teaching.homework.hand_in import expected_score, submission_of, write_submission
 from raftviz.teaching.homework.submission import SUFFIX, Submission, SubmissionError
 from raftviz.teaching.lessons.progress.student_progress import StudentNameError
@@ -33,6 +33,7 @@ _OTHER_WORK = (
     "Also count the other answers on this computer",
     "These answers were given before a name was entered. Turn this on only if they are yours.",
 )
+_CHECK_ID = "Your id determines your questions, so check it now."
 _OTHER_ID = (
     "The id “{new}” gives other questions in tests and rounds than “{old}”. If “{new}” is your id, go back "
     "and answer these questions. If “{old}” is your id, hand in with it again: your answers are still saved."
@@ -61,13 +62,14 @@ class IdentityDialog(ScrollingDialog):
         self.go_on = push_button(word, self._identify)
         self.go_on.setProperty("primary", "true")
         self.go_on.setDefault(True)
+        self.cancel = push_button("Cancel", self.reject)
         self.fill(
             text_label(about),
             form,
             self.takes_over,
             explanation,
             self.error,
-            foot=(None, push_button("Cancel", self.reject), self.go_on),
+            foot=(None, self.cancel, self.go_on),
         )
         for widget in (self.takes_over, explanation):
             widget.setVisible("" in store.students())
@@ -90,10 +92,20 @@ class IdentityDialog(ScrollingDialog):
         self._then()
 
 
-def ask_before_test(context: AppContext, then: Callable[[], object]) -> None:
+def ask_at_start(context: AppContext, assignment: Assignment, then: Callable[[], object]) -> None:
+    """Ask for the name and the id. Call ``then`` also without them, because a teacher has no id."""
+    about = f"Enter your name and your student id for “{assignment.title}”."
+    if any(item.is_personal_test for item in assignment.items):
+        about += f" {_CHECK_ID}"
+    dialog = IdentityDialog(context, "Who are you?", about, "Begin", then)
+    dialog.cancel.setText("Later")
+    dialog.rejected.connect(then)
+    context.open_dialog(dialog)
+
+
+def ask_before_test(context: AppContext, item: AssignmentItem, then: Callable[[], object]) -> None:
     """Ask for the name and the id. Then call ``then``."""
-    about = "Your student id determines your questions. Check it, because another id gives another test."
-    context.open_dialog(IdentityDialog(context, "Test", about, "Start the test", then))
+    context.open_dialog(IdentityDialog(context, item.kind_title, _CHECK_ID, "Begin", then))
 
 
 def ask_to_hand_in(

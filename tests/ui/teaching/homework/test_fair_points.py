@@ -18,7 +18,7 @@ from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.question_card import NO_MISTAKE
 from raftviz.ui.teaching.share.page_form import PageForm
-from tests.ui.teaching.homework.test_homework import identify, open_item, shown
+from tests.ui.teaching.homework.test_homework import identify, open_item, postpone_name, shown
 from tests.ui.teaching.lessons.test_shipped_lessons import Student
 from tests.ui.user import Person, open_window
 
@@ -40,6 +40,7 @@ def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
     (tmp_path / "week.plan.md").write_text(ASSIGNMENT, encoding="utf-8")
     with open_window(qtbot, Session.of_settings(Settings())) as person:
         person.drop(tmp_path / "week.plan.md")
+        postpone_name(person)
         yield person
 
 

@@ -56,6 +56,7 @@ def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
     (tmp_path / "class").mkdir()
     with open_window(qtbot, Session.of_settings(Settings())) as person:
         person.drop(tmp_path / "week.plan.md")
+        postpone_name(person)
         yield person
         for dialog in person.window.findChildren(QDialog):
             dialog.reject()
@@ -64,6 +65,12 @@ def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
 def shown(person: Person, kind: type[Shown]) -> Shown:
     (dialog,) = (widget for widget in person.window.findChildren(kind) if widget.isVisible())
     return dialog
+
+
+def postpone_name(person: Person) -> None:
+    """If the window asks a student without an id for the name, click “Later”."""
+    if not person.window.lessons.progress.store.student_id():
+        shown(person, IdentityDialog).cancel.click()
 
 
 def open_item(person: Person, number: int) -> None:
@@ -151,6 +158,7 @@ def test_a_student_keeps_the_answers_in_a_corrected_assignment(
     editor.save(path)
     person.answer("reword")
     person.drop(path)
+    postpone_name(person)
     assert points(person)[:2] == [2, 3]
 
 
@@ -317,3 +325,21 @@ def test_the_list_names_a_shown_solution(person: Person, number: int) -> None:
     person.answer("show-solution")
     person.window.homework.bar.list.click()
     assert reasons(person)[number] == "You have used “Show me”."
+
+
+@pytest.mark.slow
+def test_opening_homework_asks_for_the_name_only_once(person: Person, tmp_path: Path) -> None:
+    shown(person, ItemList).reject()
+    person.drop(tmp_path / "week.plan.md")
+    identify(person, "Ada", "7")
+    shown(person, ItemList).reject()
+    person.drop(tmp_path / "week.plan.md")
+    assert "Ada 7" in shown(person, ItemList).summary.text()
+
+
+@pytest.mark.slow
+def test_the_list_has_no_gap_after_a_wrong_answer(person: Person, qapp) -> None:
+    answer(person, 0, "Five")
+    qapp.processEvents()
+    items = shown(person, ItemList)
+    assert items.height() <= items.preferred_size().height()

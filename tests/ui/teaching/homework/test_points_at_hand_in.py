@@ -26,8 +26,8 @@ def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
     with open_window(qtbot, Session.of_settings(Settings())) as student:
         lessons = student.window.lessons
         student.drop(tmp_path / "week.plan.md")
-        open_item(student, 0)
         identify(student, "Ada", "ab12")
+        open_item(student, 0)
         qtbot.waitUntil(lambda: lessons.run is not None, timeout=60_000)
         lessons.steps.answer(
             lessons.run.questions.correct_answer(lessons.run.current.question).value

@@ -19,7 +19,7 @@ from raftviz.ui.shell import main_window
 from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.homework.item_list import ItemList
 from tests.ui.teaching.homework.test_fair_points import state
-from tests.ui.teaching.homework.test_homework import open_item, shown
+from tests.ui.teaching.homework.test_homework import open_item, postpone_name, shown
 from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow
@@ -53,6 +53,7 @@ def receive(person: Person, folder: Path, title: str = "Week") -> None:
     item = "- 1 point: [A](lesson:a-leader-falls#do-you-remember)"
     path.write_text(f"---\ntitle: {title}\n---\n\n{item}\n", encoding="utf-8")
     person.drop(path)
+    postpone_name(person)
     shown(person, ItemList).reject()
 
 

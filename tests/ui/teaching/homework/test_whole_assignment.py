@@ -17,7 +17,13 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.teaching.homework.item_list import ItemList
-from tests.ui.teaching.homework.test_homework import identify, open_item, points, save_in
+from tests.ui.teaching.homework.test_homework import (
+    identify,
+    open_item,
+    points,
+    postpone_name,
+    save_in,
+)
 from tests.ui.user import ManualClock, Person
 
 ASSIGNMENT = b"""---
@@ -39,7 +45,8 @@ def window_of(qtbot: QtBot, folder: Path, student: str) -> Iterator[Person]:
     qtbot.addWidget(window)
     window.show()
     window.homework.open(str(folder / "week.plan.md"))
-    wait_for_list(qtbot, person := Person(window, clock))
+    postpone_name(person := Person(window, clock))
+    wait_for_list(qtbot, person)
     yield person
     for dialog in window.findChildren(QDialog):
         dialog.reject()
