@@ -321,7 +321,8 @@ def _choices(
 ) -> dict[float, str]:
     """Return the answers by their values. On a slide, they have the same letters as on its exported page."""
     servers = run.lesson.settings.servers
-    if run.is_slide:
+    has_room = question.about_bug != "code" or lessons.audience.sees_slide
+    if run.is_slide and has_room:
         return lettered_choices(question, servers)
     return question.choices(servers, "" if of_class else _name_for_order(run, lessons))
 
