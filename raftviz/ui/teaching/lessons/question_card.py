@@ -308,7 +308,9 @@ class PredictCard(QuestionCard):
         vote = wrong_vote(question, run.lesson.settings.servers, answer.poll, answer.correct.value)
         if vote and vote.is_playable and self._slide_text and not self._slide_text.explains:
             return ""  # The class has watched the effects.
-        return wrong_vote_text(vote, has_cluster=run.lesson.has_cluster) if vote else ""
+        is_hidden = self._slide_text is not None and self._slide_text.hides_picture
+        has_cluster = run.lesson.has_cluster and not is_hidden
+        return wrong_vote_text(vote, has_cluster=has_cluster) if vote else ""
 
 
 def _is_judged(answer: Answer) -> bool:
