@@ -149,6 +149,35 @@ def screenshot(
         render_screenshot(still, path)
 
 
+@attrs.frozen
+class _ExportOptions:
+    """The options of ``raftviz export`` that say what the new file contains."""
+
+    kind: OutputKind
+    from_ms: float | None
+    to_ms: float | None
+    choices_ms: float | None
+    at_ms: float | None
+    title: str | None
+    step: int | None
+    size: tuple[int, int] | None
+    theme: str
+    stops: bool
+    logs_only: bool
+
+    @property
+    def is_page(self) -> bool:
+        return self.kind is OutputKind.PAGE
+
+    @property
+    def is_picture(self) -> bool:
+        return self.kind in _PICTURES.values()
+
+    @property
+    def has_range(self) -> bool:
+        return (self.from_ms, self.to_ms) != (None, None)
+
+
 @click.command("export")
 @click.argument("run", nargs=-1, required=True, type=FILE_OR_NAME)
 @click.argument("out", type=FILE)
@@ -202,21 +231,7 @@ def screenshot(
 )
 @exit_on(UnreadableError)
 def export(
-    run: tuple[str, ...],
-    out: Path,
-    from_ms: float | None,
-    to_ms: float | None,
-    choices_ms: float | None,
-    at_ms: float | None,
-    title: str | None,
-    step: int | None,
-    pattern: Path | None,
-    size: tuple[int, int] | None,
-    theme: str,
-    level: Details,
-    *,
-    stops: bool,
-    logs_only: bool,
+    run: tuple[str, ...], out: Path, pattern: Path | None, level: Details, **chosen: Any
 ) -> None:
     """Save a run as a page that plays in every browser, as an animation, or as a picture.
 
@@ -228,20 +243,21 @@ def export(
     it. The page of a lesson or a class plan has a slide for each step. On the page of an assignment with the
     setting “form: page”, students do their homework.
     """
-    kind = _kind_of(out)
-    is_page, has_range = kind is OutputKind.PAGE, (from_ms, to_ms) != (None, None)
-    _check_picture_options(kind, at_ms, stops=stops, has_range=has_range)
-    if logs_only and kind not in _PICTURES.values():
-        exit_with_error("--logs-only is for pictures, whose names end in .pdf, .svg or .png")
-    _check_page_options(title, step, is_page=is_page, has_range=has_range)
-    source = attrs.evolve(RunSource.of(run, pattern, step), level=level)
-    if choices_ms is not None and (not is_page or source.kind in LESSONS):
+    options = _ExportOptions(_kind_of(out), **chosen)
+    _check_picture_options(options)
+    _check_page_options(options)
+    source = attrs.evolve(RunSource.of(run, pattern, options.step), level=level)
+    if options.choices_ms is not None and (not options.is_page or source.kind in LESSONS):
         exit_with_error("--choices-at is for the page (.html) of a scenario or a session")
-    if is_page and not (step or has_range) and (assignment := source.page_assignment()):
-        titled = attrs.evolve(assignment, title=title or assignment.title)
+    is_whole = not (options.step or options.has_range)
+    if options.is_page and is_whole and (assignment := source.page_assignment()):
+        titled = attrs.evolve(assignment, title=options.title or assignment.title)
         _export_homework(titled, checked(OutputFile(out, OutputKind.HOMEWORK_PAGE, source.files)))
-        return
-    file = checked(OutputFile(out, kind, source.files))
+    else:
+        _export_run(source, options, checked(OutputFile(out, options.kind, source.files)))
+
+
+def _export_run(source: RunSource, options: _ExportOptions, file: OutputFile) -> None:
     need_libraries()
     from raftviz.teaching.lessons.sharing.shared_run import ShareError
     from raftviz.ui.qapplication import application
@@ -250,20 +266,18 @@ def export(
     application(screen=False)
     with exit_on(AnimationError, ShareError), writing(file) as path:
         length = ""
-        if kind in _PICTURES.values():
-            length = _save_picture(
-                source, at_ms, path, theme, size, stops=stops, is_logs_only=logs_only
-            )
-        elif not is_page:
-            length = _save_animation(source.session(), from_ms, to_ms, path, theme, size)
-        elif source.kind in LESSONS and not has_range:
+        if options.is_picture:
+            length = _save_picture(source, options, path)
+        elif not options.is_page:
+            length = _save_animation(source.session(), options, path)
+        elif source.kind in LESSONS and not options.has_range:
             own_title, runs = source.shared_steps()
-            _save_page(runs, title or own_title, path)
+            _save_page(runs, options.title or own_title, path)
         else:
-            shared = _run(source.session(), from_ms, to_ms, choices_ms)
-            _save_page([shared], title or shared.title, path)
+            shared = _run(source.session(), options.from_ms, options.to_ms, options.choices_ms)
+            _save_page([shared], options.title or shared.title, path)
         written = path.stat().st_size
-    print_saved(file, f"Saved {out}: {length}{written:,} bytes.")
+    print_saved(file, f"Saved {file.path}: {length}{written:,} bytes.")
 
 
 def _export_homework(assignment: "Assignment", file: OutputFile) -> None:
@@ -289,61 +303,50 @@ def _kind_of(out: Path) -> OutputKind:
     return kind
 
 
-def _check_page_options(
-    title: str | None, step: int | None, *, is_page: bool, has_range: bool
-) -> None:
-    if not is_page and title:
+def _check_page_options(options: _ExportOptions) -> None:
+    if not options.is_page and options.title:
         exit_with_error("--title is for pages, whose names end in .html")
-    if is_page and step and has_range:
+    if options.is_page and options.step and options.has_range:
         exit_with_error(
             "the page of a step shows the whole step; remove --from and --to, or --step"
         )
 
 
-def _check_picture_options(
-    kind: OutputKind, at_ms: float | None, *, stops: bool, has_range: bool
-) -> None:
-    is_picture = kind in _PICTURES.values()
-    if stops and kind is not OutputKind.PDF:
+def _check_picture_options(options: _ExportOptions) -> None:
+    if options.stops and options.kind is not OutputKind.PDF:
         exit_with_error(
             "--stops writes several pages, so the name of the new file must end in .pdf"
         )
-    if stops and (has_range or at_ms is not None):
+    if options.stops and (options.has_range or options.at_ms is not None):
         exit_with_error("each stop has its own time; remove --at, --from and --to, or --stops")
-    if is_picture and has_range:
+    if options.is_picture and options.has_range:
         exit_with_error("a picture shows one moment; use --at instead of --from and --to")
-    if not is_picture and at_ms is not None:
+    if not options.is_picture and options.at_ms is not None:
         exit_with_error("--at is for pictures; use --from and --to for a page or an animation")
+    if options.logs_only and not options.is_picture:
+        exit_with_error("--logs-only is for pictures, whose names end in .pdf, .svg or .png")
 
 
-def _save_picture(
-    source: RunSource,
-    at_ms: float | None,
-    out: Path,
-    theme: str,
-    size: tuple[int, int] | None,
-    *,
-    stops: bool,
-    is_logs_only: bool,
-) -> str:
+def _save_picture(source: RunSource, options: _ExportOptions, out: Path) -> str:
     from raftviz.teaching.lessons.sharing.picture_pages import logs_only, shown_page
     from raftviz.ui.screenshot import go_to
     from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PictureExport, PicturePainter
     from raftviz.ui.teaching.share.stop_painter import PAGE_SIZE, StopsExport
 
-    if stops:
+    if options.stops:
         title, pages = source.stop_pages()
-        pages = [page.without_ring for page in pages] if is_logs_only else pages
+        pages = [page.without_ring for page in pages] if options.logs_only else pages
         run_with_progress(
-            "Writing", StopsExport(pages, out, THEMES[theme], title, size or PAGE_SIZE)
+            "Writing",
+            StopsExport(pages, out, THEMES[options.theme], title, options.size or PAGE_SIZE),
         )
         return f"{counted(len(pages), 'page')}, "
     session = source.session()
-    if at_ms is not None or source.kind not in LESSONS:  # A step or a slide is at its end.
-        go_to(session, at_ms)
+    if options.at_ms is not None or source.kind not in LESSONS:  # A step or a slide is at its end.
+        go_to(session, options.at_ms)
     page = shown_page(session)
-    page = logs_only(page) if is_logs_only or source.is_logs_only() else page
-    painter = PicturePainter(THEMES[theme], size or PICTURE_SIZE)
+    page = logs_only(page) if options.logs_only or source.is_logs_only() else page
+    painter = PicturePainter(THEMES[options.theme], options.size or PICTURE_SIZE)
     run_with_progress("Writing", PictureExport(page, out, painter, session.title))
     return ""
 
@@ -378,19 +381,14 @@ def _save_page(runs: list["SharedRun"], title: str, out: Path) -> None:
     run_with_progress("Writing", PageExport(title, runs, out))
 
 
-def _save_animation(
-    session: "Session",
-    from_ms: float | None,
-    to_ms: float | None,
-    out: Path,
-    theme: str,
-    size: tuple[int, int] | None,
-) -> str:
+def _save_animation(session: "Session", options: _ExportOptions, out: Path) -> str:
     from raftviz.ui.screenshot import go_to
     from raftviz.ui.teaching.share.animation import SIZE, AnimationExport
     from raftviz.ui.teaching.share.model import animation_times, duration_ms
 
-    go_to(session, to_ms)
-    times = animation_times(session, from_ms or 0, session.time_us / 1_000)
-    run_with_progress("Writing", AnimationExport(session, times, out, THEMES[theme], size or SIZE))
+    go_to(session, options.to_ms)
+    times = animation_times(session, options.from_ms or 0, session.time_us / 1_000)
+    run_with_progress(
+        "Writing", AnimationExport(session, times, out, THEMES[options.theme], options.size or SIZE)
+    )
     return f"{duration_ms(times) / 1_000:.1f} seconds, "

@@ -44,12 +44,13 @@ def text_tree(text: str, pictures: Mapping[str, str]) -> object:
 
 
 def page_html(name: str, title: str, *libraries: str, **contents: object) -> bytes:
-    """Return the page whose template, styles and script have this name. ``libraries`` are further scripts.
+    """Return the page whose body, styles and script have this name. ``libraries`` are further scripts.
 
     The result is ASCII, so that it stays the same if a web server names another encoding.
     """
     script = "".join(_asset(f"{part}.js") for part in ("common", *libraries, name))
-    text = Template(_asset(f"{name}.html")).substitute(
+    template = _asset("common.html").replace("$body\n", _asset(f"{name}.html"))
+    text = Template(template).substitute(
         {key: page_file.packed(content) for key, content in contents.items()},
         title=escape(title),
         hash=base64.b64encode(hashlib.sha256(script.encode()).digest()).decode(),
