@@ -50,12 +50,20 @@ function prose(tree) {
   if (typeof tree === "string") return tree;
   const [tag, ...contents] = tree;
   if (tag === "word") return glossaryWord(...contents);
+  if (tag === "chart") return chartCanvas(...contents);
   if (tag !== "picture") return element(tag, ...contents.map(prose));
   const canvas = element("canvas", contents[1]);
   createImageBitmap(new Blob([bytes(contents[0])])).then((image) => {
     Object.assign(canvas, { width: image.width, height: image.height }).getContext("2d").drawImage(image, 0, 0);
   });
   return canvas;
+}
+
+/** Show the panels from raftviz/ui/teaching/share/page_panels.py in an element. An open one stays open. */
+function showPanels(node, panels) {
+  const open = Boolean(node.querySelector("[open]"));
+  node.replaceChildren(...panels.map(prose));
+  for (const details of node.querySelectorAll("details")) details.open = open;
 }
 
 const darkness = matchMedia("(prefers-color-scheme: dark)");
@@ -96,3 +104,21 @@ function paintPart(context, [style, shape, x, y, width], numbers) {
   }
   context.restore();
 }
+
+/** Return a still picture. Each spot is a symbol and its position. */
+function paintedCanvas(size, spots, words) {
+  const scale = Math.min(3, 1.5 * devicePixelRatio);
+  const context = newCanvas(...size.map((length) => Math.round(length * scale)));
+  context.fillStyle = theme().surface;
+  context.fillRect(0, 0, context.canvas.width, context.canvas.height);
+  for (const [symbol, x, y] of spots) {
+    const [light, dark, numbers] = data.symbols[symbol].slice(5);
+    context.setTransform(scale, 0, 0, scale, x * scale, y * scale);
+    for (const part of darkness.matches ? dark : light) paintPart(context, data.parts[part], numbers);
+  }
+  context.canvas.setAttribute("role", "img");
+  context.canvas.setAttribute("aria-label", words);
+  return context.canvas;
+}
+
+const chartCanvas = (words, ...symbols) => paintedCanvas(data.symbols[symbols[0]].slice(2, 4), symbols.map((symbol) => [symbol, 0, 0]), words);

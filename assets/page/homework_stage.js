@@ -3,21 +3,7 @@ const FADE_MS = 450;
 const PICTURE_MS = 1500;
 const WORD_MS = 220;
 
-function paintedCanvas(picture) {
-  const scale = Math.min(3, 1.5 * devicePixelRatio);
-  const context = newCanvas(...picture.size.map((length) => Math.round(length * scale)));
-  context.fillStyle = theme().surface;
-  context.fillRect(0, 0, context.canvas.width, context.canvas.height);
-  for (const spot of picture.spots) {
-    const [symbol, x, y] = data.spots[spot];
-    const [light, dark, numbers] = data.symbols[symbol].slice(5);
-    context.setTransform(scale, 0, 0, scale, x * scale, y * scale);
-    for (const part of darkness.matches ? dark : light) paintPart(context, data.parts[part], numbers);
-  }
-  context.canvas.setAttribute("role", "img");
-  context.canvas.setAttribute("aria-label", picture.words ?? picture.caption);
-  return context.canvas;
-}
+const pictureCanvas = ({ size, spots, words, caption }) => paintedCanvas(size, spots.map((spot) => data.spots[spot]), words ?? caption);
 
 /** Return the scale below which a finger would touch two targets. Messages can be too close for any scale. */
 function leastScale(targets) {
@@ -28,6 +14,7 @@ function leastScale(targets) {
 class HomeworkStage {
   constructor() {
     this.node = element("section.card.stage");
+    this.panels = element("div.panels");
   }
 
   stop() {
@@ -38,7 +25,7 @@ class HomeworkStage {
   show(picture, below, buttonOf) {
     this.stop();
     const [width, height] = picture.size;
-    const frame = element("div.picture", paintedCanvas(picture));
+    const frame = element("div.picture", pictureCanvas(picture));
     const targets = buttonOf ? picture.targets : [];
     for (const { value, x, y, wide, high, isTile } of targets) {
       const target = frame.appendChild(buttonOf(value));
@@ -47,21 +34,24 @@ class HomeworkStage {
       for (const [name, share] of Object.entries(shares)) target.style[name] = `${100 * share}%`;
     }
     frame.style.minWidth = `${Math.ceil(width * Math.max(0.7, leastScale(targets)))}px`;
-    frame.style.maxWidth = `calc(var(--picture-height) * ${width / height})`;
+    frame.style.maxWidth = `calc((var(--picture-height) - var(--panel-height, 0px)) * ${width / height})`;
     const previous = this.node.querySelector(".picture canvas");
     if (previous && !stillness.matches) {
       frame.firstChild.after(Object.assign(previous, { className: "fading", ariaHidden: true }));
       previous.animate({ opacity: [1, 0] }, { duration: FADE_MS, fill: "forwards" }).onfinish = () => previous.remove();
     }
     const caption = element(picture.isHarm ? "p.caption.broken" : "p.caption", picture.caption);
-    this.replace(element("div.view", frame), caption, below ?? "");
+    showPanels(this.panels, picture.panels);
+    this.replace(element("div.view", frame), this.panels, caption, below ?? "");
   }
 
-  /** Replace the contents. A button with the same name keeps the focus. */
+  /** Replace the contents. The focus stays on the button with the same name, or else moves to the last button. */
   replace(...children) {
-    const focused = this.node.contains(document.activeElement) && document.activeElement.name;
+    const focused = document.activeElement;
+    const hadFocus = this.node.contains(focused);
     this.node.replaceChildren(...children);
-    if (focused) this.node.querySelector(`[name=${focused}]`)?.focus({ preventScroll: true });
+    const buttons = hadFocus ? [...this.node.querySelectorAll("button:enabled")] : [];
+    (buttons.find(({ name }) => name === focused.name) ?? buttons.at(-1))?.focus({ preventScroll: true });
   }
 
   /** Show the picture `at` of a film. If the film has a `sequel`, this function shows what follows it. */
@@ -88,7 +78,7 @@ class HomeworkStage {
     this.stop();
     const sides = endings.map((ending, side) => {
       const caption = element(ending.isHarm ? "p.broken" : "p", ending.caption);
-      return element("div", element("h2", ending.title), paintedCanvas(ending), caption, button("button", () => play(side), "Play this side"));
+      return element("div", element("h2", ending.title), pictureCanvas(ending), caption, button("button", () => play(side), "Play this side"));
     });
     this.replace(element("div.endings", ...sides));
   }

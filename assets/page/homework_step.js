@@ -15,7 +15,7 @@ class StepView {
   constructor(step, heading, student, store, links) {
     Object.assign(this, { parts: step.parts, heading, student, store, links });
     this.stage = new HomeworkStage();
-    this.story = Object.assign(element("div.story"), { tabIndex: -1 });
+    this.story = Object.assign(element("div.story"), { tabIndex: 0 });
     this.main = Object.assign(element("button.primary"), { id: "go" });
     this.skip = button("button", links.skip, "Answer later");
     const back = Object.assign(button("button", links.back, "Back"), { disabled: !links.back });
@@ -44,8 +44,7 @@ class StepView {
     this.story.replaceChildren(element("h2", this.heading), ...sections, following);
     this.story.scrollTop = at ? sections[at].offsetTop : 0;
     const news = current?.querySelector(".verdict") ?? current ?? (later.length ? following : null);
-    const { scrollTop, clientHeight } = this.story;
-    if (news) this.story.scrollTop = Math.min(news.offsetTop, Math.max(scrollTop, news.offsetTop + news.offsetHeight - clientHeight));
+    if (news) this.story.scrollTop = news.offsetTop;
     this.skip.hidden = true;
   }
 
@@ -53,8 +52,8 @@ class StepView {
     const part = this.parts[at];
     if (this.answerTo(part) !== undefined) return this.play(at, false);
     if (part.question) return this.ask(at);
-    this.tell(at);
     if (part.rest) this.stage.show(part.rest);
+    this.tell(at);
     if (at === this.parts.length - 1) this.offer(this.links.nextText, this.links.next);
     else this.offer("Play", () => this.play(at, true));
   }
@@ -107,6 +106,8 @@ class StepView {
     if (rest) this.stage.show(rest, isDecision ? choices : null, targetOf);
     this.tell(at, card);
     this.skip.hidden = !this.links.skip;
+    // The main button is disabled until an answer is marked, and would lose the focus.
+    if (document.activeElement === this.main) Object.assign(choices, { tabIndex: -1 }).focus({ preventScroll: true });
     mark(null);
   }
 

@@ -286,6 +286,8 @@
       this.why = element("div.why", element("div.said", this.sentence, this.steps), this.section);
       this.more = Object.assign(element("p.details"), { hidden: true });
       this.noteLine = element("p.muted", this.note);
+      this.panelArea = element("div.panels");
+      showPanels(this.panelArea, valueAt(this.panels, 0) ?? []);
       this.contents = element("ul.unseen");
       this.cards = this.violations.map(({ title, reasons, causes }) => {
         const links = causes.map(([words, count, at]) => this.link(count, at, words));
@@ -306,7 +308,7 @@
       stage.style.setProperty("--columns", `${this.diagram.size[0]}fr ${this.logs.size[0]}fr`);
       const heading = this.name ? [element("h2", this.name), this.noteLine] : [];
       this.parts = {
-        cluster: element("section.card.cluster", ...heading, stage, this.contents),
+        cluster: element("section.card.cluster", ...heading, stage, this.panelArea, this.contents),
         timeline: element("section.card.timeline", this.name && title("Timeline"), timeline.canvas),
         chapters: element("section.card.chapters", title("Story"), element("ul.links", ...this.links)),
       };
@@ -367,6 +369,8 @@
         this.flying = [];
         for (let i = 0; i < sent; i++) if (all[i][1] > count) this.flying.push(all[i]);
       }
+      const panels = valueAt(this.panels, count);
+      if (panels !== this.shown.panels) showPanels(this.panelArea, (this.shown.panels = panels));
       this.settle(now);
       this.chooseSentence(now);
       // On the whiteboard, each message has its sentence, and the last one tells the result of the move.
@@ -655,6 +659,17 @@
     return open ? (open.answer === undefined ? open.asked : open.known) : [Infinity, slide.duration];
   }
 
+  /** The first passage that hides the later ones: a question, or the end of a task that the reader has not watched. */
+  const barrier = () => slide.passages.find((passage) => (passage.question || passage.taskEnd) && !passage.isRevealed);
+
+  function revealWatchedTasks() {
+    const isReached = ([count, when]) => panes[0].count >= count && time >= Math.min(when, slide.duration);
+    while (barrier()?.taskEnd && (isReached(barrier().taskEnd) || isReached(limit()))) {
+      barrier().isRevealed = true;
+      showStory();
+    }
+  }
+
   function questionCard(passage) {
     const { answer, correct, choices, isRevealed } = passage;
     const choose = (value) => {
@@ -702,10 +717,11 @@
   }
 
   function showStory() {
-    const open = question();
+    const open = barrier();
     const shown = open ? slide.passages.slice(0, slide.passages.indexOf(open) + 1) : slide.passages;
     const note = !open && panes.length === 1 && panes[0].note;
     const parts = shown.map((passage) => {
+      if (passage.taskEnd) return passage.isRevealed ? "" : element("p.muted", "Play the run. Then the text continues.");
       if (!passage.question) return prose(passage.text);
       // A question is about the cluster at its time, so the run must play up to this time first.
       const isDue = passage.answer !== undefined || passage.isReached;
@@ -782,6 +798,7 @@
     isOnEvent = isAtRest = false;
     for (const one of panes) one.count = one === pane && at <= end ? count : one.countAt(time);
     panes[0].count = Math.min(panes[0].count, last);
+    revealWatchedTasks();
     const open = question();
     if (!open || time < end || panes[0].count < last) return;
     [playing, isAtRest] = [false, true];
@@ -847,7 +864,10 @@
     frameAt = now;
     frames++;
     const stops = panes.flatMap((pane) => pane.violations.filter((one) => one.stops).map(({ at: [count, when] }) => [when, pane, count]));
-    const stop = !question() && stops.filter(([when, pane, count]) => count > pane.count && when <= at).sort((a, b) => a[0] - b[0])[0];
+    const ahead = question() ? [] : stops.filter(([, pane, count]) => count > pane.count);
+    const taskEnd = barrier()?.taskEnd;
+    if (taskEnd) ahead.push([taskEnd[1], panes[0], taskEnd[0]]);
+    const stop = ahead.filter(([when]) => when <= at).sort((a, b) => a[0] - b[0])[0];
     const fork = forkAhead();
     if (fork && fork.at[1] <= at && !(stop && stop[2] <= fork.at[0])) return offer(fork);
     moveTo(...(stop || [at]));
@@ -880,15 +900,15 @@
 
   function showLegend() {
     if (!$("legend").open) return;
-    const rows = data.legend.map((row) => {
-      if (typeof row === "string") return element("h2", row);
-      const [title, words, spots, size] = row;
+    const known = data.legend.filter(([firstSlide]) => firstSlide <= $("slide").selectedIndex);
+    const rows = known.flatMap(([, group, title, words, spots, size], at) => {
       const board = new Board(title);
       board.resize(...size, size[0]);
       board.canvas.style.width = `${size[0]}px`;
       board.clear();
       for (const spot of spots) board.put(...spot);
-      return element("p", board.canvas, element("span", element("b", title), words));
+      const row = element("p", board.canvas, element("span", element("b", title), words));
+      return group === known[at - 1]?.[1] ? [row] : [element("h2", group), row];
     });
     $("legend").lastElementChild.replaceChildren(...rows);
   }

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from selenium.webdriver import Keys
 
 from raftviz.teaching.homework.assignment import Assignment
 from raftviz.teaching.homework.page_form import page_variants
@@ -27,6 +28,7 @@ ITEMS = f"""{OWN_LESSON}- 4 points: [Election](lesson:a-leader-falls)
   ```
 
 - 1 point: [Number](lesson:number)
+- 1 point: [Crash](lesson:crash)
 """
 
 NUMBER = f"""{point_lessons.HEAD}
@@ -40,6 +42,23 @@ because: A candidate begins the next term.
 
 ```{{do}}
 timeout S1
+```
+"""
+
+CRASH = f"""{point_lessons.HEAD}
+# Crash
+
+```{{until}} Crash S2.
+S2.crashed
+```
+
+```{{solution}}
+crash S2
+```
+
+```{{predict}} Does a majority run?
+- [x] Yes
+- [ ] No
 ```
 """
 
@@ -61,6 +80,7 @@ def page(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture(scope="module", autouse=True)
 def assignment(qapp, page: Path) -> Assignment:
     page.with_name("number.md").write_text(NUMBER, encoding="utf-8")
+    page.with_name("crash.md").write_text(CRASH, encoding="utf-8")
     return write_homework(page, ITEMS)
 
 
@@ -132,6 +152,21 @@ def test_a_number_can_be_typed(tablet, assignment):
     tablet.answer()
     tablet.tap("#home")
     assert points(tablet, assignment) == 1
+
+
+def test_the_keyboard_stays_in_a_film_at_its_first_picture(tablet):
+    tablet.tap(".item", "Own")
+    tablet.answer(1)
+    tablet.find("[name=earlier]").send_keys(Keys.ENTER)
+    assert tablet.texts(".stage button:enabled:focus")
+
+
+def test_tab_leads_to_a_question_that_follows_a_task(tablet):
+    tablet.tap(".item", "Crash")
+    while not tablet.texts(".question"):
+        tablet.find("#go").send_keys(Keys.ENTER)
+    tablet.press(Keys.TAB)
+    assert tablet.texts(".choices button:focus")
 
 
 def test_after_a_reload_the_first_answer_stays(tablet):

@@ -37,6 +37,7 @@ from raftviz.ui.teaching.share.page import STAGE, TEXT_SCALE
 from tests.browsers.browser import BROWSERS, LAPTOP, PHONE, Browser
 from tests.teaching.lessons import point_lessons, sample_lessons
 from tests.ui.teaching.share.pages import session_of, step_of, whole, write_page
+from tests.ui.teaching.share.test_homework_page import WRITES
 from tests.ui.user import open_window
 
 pytestmark = pytest.mark.usefixtures("qapp")
@@ -369,6 +370,28 @@ def test_a_step_has_its_glossary_and_no_panels_that_it_does_not_use(browser, tmp
     assert "leader: " in browser.text("#glossary p")
     parts = (".cluster", ".timeline", ".chapters", ".section")
     assert [part for part in parts if browser.find(part).is_displayed()] == [".cluster"]
+
+
+def test_the_text_after_a_task_appears_when_the_page_has_played_the_task(browser, tmp_path):
+    tasks = "".join(
+        f"```{{until}} Crash {name}.\n{name}.crashed\n```\n\n{name} is down.\n\n"
+        for name in ("S2", "S3")
+    )
+    solution = "```{solution}\nrun 1ms\ncrash S2\nrun 1ms\ncrash S3\n```\n"
+    shared = shared_step(sample_lessons.lesson(f"\n# Crashes\n\n{tasks}{solution}"), 0)
+    browser.open(write_page(tmp_path / "a.html", shared))
+    assert "is down" not in browser.text(".story")
+    browser.click("#play")
+    browser.wait_until(lambda: browser.text("#play") != "Pause")
+    assert browser.text(".story").count("is down") == 1
+
+
+def test_a_step_shows_the_bars_of_its_clients_as_far_as_it_has_played(browser, tmp_path):
+    browser.open(write_page(tmp_path / "a.html", shared_step(sample_lessons.lesson(WRITES), 0)))
+    assert browser.find(".panel canvas").get_attribute("aria-label").count("“ok”") == 1
+    browser.click(".choices button", "Yes")
+    browser.press(Keys.END)
+    assert browser.find(".panel canvas").get_attribute("aria-label").count("“ok”") == 2
 
 
 def test_readers_mark_several_servers_and_then_answer(browser, tmp_path):

@@ -71,6 +71,11 @@ def panels_of(step: model.LessonStep) -> set[str]:
     return {panel for watch in step.all(ViewDirective) for panel in watch.panels}
 
 
+def uses_panel(step: model.LessonStep, panel: str) -> bool:
+    """Return whether a step opens the panel with this id, or links to it."""
+    return panel in panels_of(step) or f"(view:{panel})" in _text_of(step.blocks)
+
+
 def mentions_timeline(step: model.LessonStep) -> bool:
     """Return whether the text of a step refers to the timeline."""
     return "timeline" in _text_of(step.blocks).lower()

@@ -5,6 +5,7 @@ from enum import StrEnum
 from urllib.parse import unquote
 
 from raftviz.core.reference.glossary import GLOSSARY, GlossaryEntry, entry_of, words_in
+from raftviz.core.reference.panel_titles import PANEL_TITLES
 from raftviz.teaching.lessons import model, step_needs
 from raftviz.teaching.lessons.parsing.markdown import markdown, text_of
 
@@ -36,6 +37,33 @@ def parts_of_step(lesson: model.Lesson, number: int, *, hides_bug: bool) -> froz
         PagePart.BUG_BADGE: step_needs.has_mentioned_bugs(lesson, number) or not hides_bug,
     }
     return frozenset(part for part in PagePart if is_shown[part])
+
+
+def panels_below_stage(step: model.LessonStep) -> tuple[str, ...]:
+    """Return the ids of the panels of a step that a page shows below its stage."""
+    panels = "clients", "state-machines", "inspector"
+    return tuple(panel for panel in panels if step_needs.uses_panel(step, panel))
+
+
+def omission_texts(step: model.LessonStep, shown: Iterable[str]) -> list[str]:
+    """Return a sentence in Markdown for each panel of a step that a page lacks.
+
+    ``shown`` has the panels that only this kind of page has. A timeline is only omitted as in the window.
+    """
+    known = {
+        "cluster",
+        "logs",
+        "timeline",
+        "lessons",
+        "glossary",
+        *panels_below_stage(step),
+        *shown,
+    }
+    return [
+        f"*This page omits raftviz's panel “{PANEL_TITLES[panel][0]}”.*"
+        for panel in PANEL_TITLES
+        if panel not in known and step_needs.uses_panel(step, panel)
+    ]
 
 
 def glossary_of(texts: Iterable[str]) -> list[GlossaryEntry]:

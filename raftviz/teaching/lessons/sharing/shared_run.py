@@ -1,6 +1,7 @@
 """What a shared page shows: a run or a step of a lesson, with texts and questions."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
 
 import attrs
 
@@ -26,13 +27,21 @@ from raftviz.teaching.lessons.questions import DecisionQuestion, Option, Questio
 from raftviz.teaching.lessons.running.concerns import answer_concern, asked_messages
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.sharing.lesson_parts import PagePart, parts_of_step
+from raftviz.teaching.lessons.sharing.lesson_parts import (
+    PagePart,
+    omission_texts,
+    panels_below_stage,
+    parts_of_step,
+)
 
 MAX_SHARED_EVENTS = 100_000
 """The maximum number of events that a page shows in each branch. A browser would need too long for more."""
 
 _MOST_ENTRIES = 3
 """The maximum number of log entries about which raftviz suggests a question."""
+
+_OWN_PANELS = ("story", "why", "rules", "variants", "legend")
+"""The panels whose contents a shared page shows in its own way."""
 
 
 class ShareError(ValueError):
@@ -70,6 +79,16 @@ class Prediction:
 
 
 @attrs.frozen
+class TaskEnd:
+    """The position at which a page has played a task. Later passages can tell its result."""
+
+    position: Cursor
+
+
+RunPassage = str | Prediction | TaskEnd
+
+
+@attrs.frozen
 class ReaderChoice:
     """What a page plays after the reader has pressed the button with the text ``label``."""
 
@@ -99,12 +118,13 @@ class SharedRun:
     """A run on a shared page. A comparison has two stretches, and all other runs have one.
 
     ``passages`` are texts in Markdown, and questions. Readers see a passage after they have answered the
-    questions before it. If ``is_whole`` is True, the page contains the whole session with all branches.
+    questions and watched the tasks before it. If ``is_whole`` is True, the page contains the whole session
+    with all branches.
     """
 
     title: str
     stretches: tuple[Stretch, ...]
-    passages: tuple[str | Prediction, ...] = ()
+    passages: tuple[RunPassage, ...] = ()
     pictures: Mapping[str, str] = attrs.field(factory=dict)
     is_whole: bool = False
     shows_notes: bool = True
@@ -118,6 +138,8 @@ class SharedRun:
     has_cluster: bool = True
     """See ``Lesson.has_cluster``."""
     parts: frozenset[PagePart] = frozenset(PagePart)
+    panels: tuple[str, ...] = ()
+    """The ids of the panels below the stage."""
 
     @property
     def texts(self) -> list[str]:
@@ -125,6 +147,7 @@ class SharedRun:
         return [
             passage if isinstance(passage, str) else passage.question.question
             for passage in self.passages
+            if not isinstance(passage, TaskEnd)
         ]
 
     def concern_at(self, moment: Moment, stretch: Stretch) -> Concern | None:
@@ -137,7 +160,9 @@ class SharedRun:
                 return Concern(needed=frozenset(asked_messages(prediction.question, moment)))
             if moment.count == prediction.known.count:
                 return answer_concern(prediction.question, prediction.known, moment)
-        return Concern(since=stretch.start.count) if moment.count == stretch.end.count else None
+        ends = [passage.position for passage in self.passages if isinstance(passage, TaskEnd)]
+        is_end = any(moment.count == end.count for end in (*ends, stretch.end))
+        return Concern(since=stretch.start.count) if is_end else None
 
     def moments(self, stretch: Stretch) -> Iterator[Moment]:
         """Yield the moments of a stretch. Those that readers can see before an answer keep it secret."""
@@ -195,40 +220,54 @@ def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAIL
     if number:
         run.go(number)
     session, step = run.session, lesson.steps[number]
-    start, asked = session.cursor, dict[int, Cursor]()
+    start, reached = session.cursor, dict[int, Cursor]()
     # An answer can reveal a bug, but the page has the same pictures before and after the answer.
     hidden, hides_bug = hidden_variants(lesson, run.steps), is_bug_hunt(lesson, run.steps)
-    solving = run.solving(step)
-    while True:
-        if run.current.question is not None:
-            asked.setdefault(run.current.block_index, session.cursor)
-        if next(solving, True):
-            break
+    for _ in chain([None], run.solving(step), [None]):
+        last = max(run.current.current_tasks, default=run.current.block_index)
+        for at in range(len(reached), last + 1):
+            reached[at] = session.cursor
     session.history.hidden_variants, session.history.is_bug_hunt = hidden, hides_bug
     end = session.cursor
-
-    def on_branch(position: Cursor) -> Cursor:
-        """Move a position to the last branch, because a step can go back to a bookmark."""
-        count = min(position.count, position.branch.shared_with(end.branch))
-        time_us = position.time_us if count == position.count else end.branch.time_at(count)
-        return Cursor(end.branch, count, min(time_us, end.time_us))
-
-    passages: list[str | Prediction] = []
-    for at, block in enumerate(step.blocks):
-        passage: str | Prediction = block_text(block)
-        if answer := run.current.answers.get(at):
-            judged = Cursor(answer.branch, answer.count, answer.correct.time_us)
-            known = on_branch(stop_position(session.history, answer) or judged)
-            position = on_branch(asked.get(at, start))
-            passages += [" ".join(facts)] if (facts := answer.question.facts) else []
-            passage = Prediction(answer.question, position, known, answer.correct.value)
-        passages += [passage] if passage else []
-    stretch = Stretch(session, on_branch(start), end)
+    passages = *omission_texts(step, _OWN_PANELS), *_step_passages(run, reached)
+    stretch = Stretch(session, _on_last_branch(start, end), end)
     title = f"{lesson.title}: {step.title}"
-    shared = SharedRun(title, (stretch,), tuple(passages), lesson.pictures, shows_notes=False)
+    shared = SharedRun(title, (stretch,), passages, lesson.pictures, shows_notes=False)
     secrecy = without_answers(run.secrecy, step.predictions)
     parts = parts_of_step(lesson, number, hides_bug=hides_bug)
-    return attrs.evolve(shared, secrecy=secrecy, has_cluster=lesson.has_cluster, parts=parts)
+    return attrs.evolve(
+        shared,
+        secrecy=secrecy,
+        has_cluster=lesson.has_cluster,
+        parts=parts,
+        panels=panels_below_stage(step),
+    )
+
+
+def _on_last_branch(position: Cursor, end: Cursor) -> Cursor:
+    """Move a position to the branch of a step's end, because a step can go back to a bookmark."""
+    count = min(position.count, position.branch.shared_with(end.branch))
+    time_us = position.time_us if count == position.count else end.branch.time_at(count)
+    return Cursor(end.branch, count, min(time_us, end.time_us))
+
+
+def _step_passages(run: LessonRun, reached: Mapping[int, Cursor]) -> Iterator[RunPassage]:
+    """Yield the passages of a solved step. ``reached`` has the position at which each block has appeared."""
+    end, is_after_task = run.session.cursor, False
+    for at, block in enumerate(run.current.step.blocks):
+        position, answer = _on_last_branch(reached.get(at, end), end), run.current.answers.get(at)
+        if text := " ".join(answer.question.facts) if answer else block_text(block):
+            if is_after_task:
+                yield TaskEnd(position)
+            yield text
+        if answer:
+            judged = Cursor(answer.branch, answer.count, answer.correct.time_us)
+            known = _on_last_branch(stop_position(run.session.history, answer) or judged, end)
+            yield Prediction(answer.question, position, known, answer.correct.value)
+        if isinstance(block, Task | PlayedAction):
+            is_after_task = True
+        elif text or answer:
+            is_after_task = False
 
 
 def block_text(block: Block) -> str:

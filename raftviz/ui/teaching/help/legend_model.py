@@ -8,6 +8,8 @@ from collections.abc import Iterator
 
 from raftviz.core.sim.host import Status
 from raftviz.system.immutable import value
+from raftviz.ui.base.theme.entry_tile import TileLook
+from raftviz.ui.stage.logs.pieces import BandLook, BlockLook, CommitLook, Look, SignLook
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.ring.message_data import MessageLook
 from raftviz.ui.stage.ring.picture import ClusterPicture
@@ -239,3 +241,30 @@ def kind_of(look: MessageLook) -> str:
     if token.is_held or token.outline == "lost":
         return "held" if token.is_held else "lost"
     return "shape:dot" if token.is_routine else f"shape:{look.shape}"
+
+
+def kinds_of_piece(look: Look) -> Iterator[str]:
+    """Yield the ids of the rows that explain a piece of the logs. Some of these ids have no row."""
+    match look:
+        case TileLook():
+            has = {
+                "cell:uncommitted": look.is_dashed and not look.hides_commit,
+                "cell:untold": look.hides_commit,
+                "cell:no-op": look.is_no_op,
+                "cell:members": look.members,
+                "cell:struck": look.is_struck,
+                "cell:repeated": look.is_repeated,
+                "cell:harmed": look.is_harmed,
+                "cell:memory": look.is_in_memory,
+            }
+            yield from filter(has.get, has)
+        case CommitLook():
+            yield "cell:committed"
+        case BandLook():
+            yield "mark:commit_index"
+        case BlockLook():
+            yield "cell:fold" if look.is_fold else "cell:snapshot"
+        case SignLook(shape="match" | "mismatch"):
+            yield "mark:check"
+        case SignLook():
+            yield f"mark:{look.shape}"

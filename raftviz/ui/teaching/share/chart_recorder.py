@@ -1,4 +1,4 @@
-"""Records the timeline as drawing primitives.
+"""Records charts as drawing primitives.
 
 The timeline calls ``QPainter`` directly, because the window paints thousands of its lines with one call.
 """
@@ -35,11 +35,21 @@ def recorded(paint: Callable[[QPainter], object]) -> list[Primitive]:
 
 
 class _ChartRecorder:
-    """Has the methods of ``QPainter`` that the timeline calls."""
+    """Has the methods of ``QPainter`` that the timeline and the chart of the clients call."""
 
     def __init__(self) -> None:
         self.primitives: list[Primitive] = []
         self._pen, self._brush, self._font, self._origin = QPen(), QBrush(), QFont(), QPointF()
+        self._saved: list[tuple[QPen, QBrush, QFont, QPointF]] = []
+
+    def save(self) -> None:
+        self._saved.append((self._pen, self._brush, self._font, QPointF(self._origin)))
+
+    def restore(self) -> None:
+        self._pen, self._brush, self._font, self._origin = self._saved.pop()
+
+    def setClipRect(self, _: QRectF) -> None:
+        """Do nothing, because a page has room for all rows, and paints their names over the bars."""
 
     def setRenderHint(self, *_: object, **__: object) -> None:
         """Do nothing, because a page smooths all lines."""

@@ -1,14 +1,19 @@
 """Paints the timeline of a shared page, and the charts in its legend, with the window's code."""
 
 from collections.abc import Callable, Generator, Sequence
+from typing import Any
 
 import attrs
 from PySide6.QtGui import QFont, QPainter
 
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_index import SLICE
+from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.int_columns import Ints
 from raftviz.core.session.stretch import Stretch
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.units import NEVER
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
 from raftviz.ui.base.theme.chart_style import Style
@@ -36,7 +41,9 @@ _WIDTHS = (350, 620, 1200)
 class ChartSymbols:
     """Paints the symbols of charts, which need a ``Style`` instead of a theme."""
 
-    def __init__(self, drawings: Drawings, font: QFont) -> None:
+    def __init__(self, drawings: Drawings) -> None:
+        font = QFont()
+        font.setPixelSize(12)
         self.drawings = drawings
         self._styles = {theme.name: Style.of(theme, font) for theme in THEMES}
         self.style = self._styles[THEMES[0].name]
@@ -60,7 +67,25 @@ def timelines(
     while not index.knows(stretch.end.count):
         index.extend(min(SLICE, stretch.end.count - index.read))
         yield
-    return [_timeline(symbols, stretch, index, bookmarks, width, run) for width in _WIDTHS]
+    asked = [passage.asked.count for passage in run.passages if isinstance(passage, Prediction)]
+    return [
+        _timeline(symbols, stretch, index, bookmarks, width, asked, run.secrecy)
+        for width in _WIDTHS
+    ]
+
+
+def still_timeline(
+    symbols: ChartSymbols, cursor: HistoryCursor, moment: Moment, width: int
+) -> list[int]:
+    """Return the symbols of a timeline from the beginning of the run up to a moment."""
+    branch, index = moment.branch, TimelineIndex(moment.history, moment.branch)
+    index.extend(moment.count - index.read)
+    end = Cursor(branch, moment.count, moment.time_us)
+    stretch = Stretch(cursor, Cursor(branch, 0, branch.begins_us), end)
+    asked = [moment.count] if moment.secrecy.shows_only_facts else []
+    timeline = _timeline(symbols, stretch, index, (), width, asked, moment.secrecy)
+    lanes, frame, words, _ = timeline["symbols"]
+    return [lanes, frame] if asked else [lanes, frame, words]
 
 
 def rows_without_hints(index: TimelineIndex, rows: Ints, asked: Sequence[int]) -> Ints:
@@ -75,11 +100,10 @@ def rows_without_hints(index: TimelineIndex, rows: Ints, asked: Sequence[int]) -
 
 
 def _for_page(
-    picture: TimelinePicture, index: TimelineIndex, stretch: Stretch, run: SharedRun
+    picture: TimelinePicture, index: TimelineIndex, stretch: Stretch, asked: Sequence[int]
 ) -> TimelinePicture:
     """Return the picture with the messages and actions that a page shows. A page cannot zoom."""
     scale, end_us = picture.scale, int(stretch.end.time_us)
-    asked = [passage.asked.count for passage in run.passages if isinstance(passage, Prediction)]
     rows = legs_in(index, stretch.start.time_us, end_us, end_us)
     shown = shown_at(scale, len(rows), can_zoom=False)
     rows = rows_without_hints(index, shown_rows(index, rows, shown, NEVER), asked)
@@ -97,8 +121,9 @@ def _timeline(
     index: TimelineIndex,
     bookmarks: Sequence[Bookmark],
     width: int,
-    run: SharedRun,
-) -> dict[str, object]:
+    asked: Sequence[int],
+    secrecy: Secrecy,
+) -> dict[str, Any]:
     style, start_us, end_us = symbols.style, stretch.start.time_us, int(stretch.end.time_us)
     left, wide = style.gutter, width - style.gutter - 10
     height = min(62 + max(84, 17 * index.servers), 260) + 15 * bool(bookmarks)
@@ -107,18 +132,17 @@ def _timeline(
     picture = picture_of(
         index, scale, lanes, end_us, style, TimelineContext(marked=tuple(bookmarks))
     )
-    picture = _for_page(picture, index, stretch, run)
-    asked = [passage.asked.count for passage in run.passages if isinstance(passage, Prediction)]
+    picture = _for_page(picture, index, stretch, asked)
     violations = [
         (
             violation.time_us,
             sorted(violation.servers),
-            run.secrecy.property_name(violation.property.title),
+            secrecy.property_name(violation.property.title),
         )
         for violation in stretch.violations
         if violation.event >= max([stretch.start.count, *asked])
     ]
-    pills, words = placed_labels(index, picture, style, violations, terms=run.secrecy.shows_terms)
+    pills, words = placed_labels(index, picture, style, violations, terms=secrecy.shows_terms)
 
     def paint(painter: QPainter, style: Style) -> None:
         painter.translate(left, 0)

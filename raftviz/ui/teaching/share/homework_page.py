@@ -5,20 +5,20 @@ The page has no simulator and computes no points. It shows prepared pictures, an
 
 from collections.abc import Generator, Iterator
 from pathlib import Path
+from typing import Any
 
 from raftviz.core.reference.glossary import GLOSSARY, plain_meaning
-from raftviz.core.reference.panel_titles import PANEL_TITLES
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.homework.assignment import Assignment
 from raftviz.teaching.homework.page_form import PageItem, PageLesson, hand_in_data, page_variants
-from raftviz.teaching.lessons.blocks import Prose, Task, ViewDirective
+from raftviz.teaching.lessons.blocks import Prose, Task
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.films import StepPart, step_parts
+from raftviz.teaching.lessons.sharing.lesson_parts import omission_texts, panels_below_stage
 from raftviz.teaching.lessons.sharing.shared_run import block_text
+from raftviz.teaching.lessons.step_needs import mentions_timeline
 from raftviz.ui.base.session.explained_event import DECISION_CAPTION
 from raftviz.ui.teaching.lessons.handouts.handout_blocks import (
-    message_contents,
-    needs_inspector,
     without_keys,
 )
 from raftviz.ui.teaching.share.homework_questions import (
@@ -27,9 +27,8 @@ from raftviz.ui.teaching.share.homework_questions import (
     tapped_answers,
 )
 from raftviz.ui.teaching.share.page_html import page_html, text_tree
+from raftviz.ui.teaching.share.page_panels import PagePanels
 from raftviz.ui.teaching.share.still_pictures import StillPictures
-
-_SHOWN_PANELS = ("cluster", "logs")
 
 
 class HomeworkPageExport:
@@ -80,29 +79,31 @@ class HomeworkPageExport:
         for number in variant.steps:
             if number != run.number and not (number == run.number + 1 and run.next()):
                 run.go(number)
-            parts = []
+            step, parts = run.current.step, []
+            ids = [*panels_below_stage(step), *["timeline"] * mentions_timeline(step)]
+            panels = PagePanels(self._pictures.charts, run.session, ids)
             for part in step_parts(run):
-                parts.append(self._part(run, part))
+                parts.append(self._part(run, part, panels))
                 if answer := part.answer:
                     question = yield from self._questions.preparing(run, answer)
                     parts[-1]["question"] = {**question, "key": keys[answer.question.id]}
                 yield
-            steps.append({"title": run.current.step.title, "parts": parts})
+            parts[0]["texts"][:0] = [text_tree(text, {}) for text in omission_texts(step, ())]
+            steps.append({"title": step.title, "parts": parts})
             self.progress += share / len(variant.steps)
         return {"steps": steps, "isTest": variant.lesson.is_test}
 
-    def _part(self, run: LessonRun, part: StepPart) -> dict[str, object]:
+    def _part(self, run: LessonRun, part: StepPart, panels: PagePanels) -> dict[str, Any]:
         texts = [text_tree(text, run.lesson.pictures) for text in _texts(part) if text]
         if not run.lesson.has_cluster:
             return {"texts": texts, "film": []}
-        answer, moment = part.answer, part.rest.moment
-        if answer and needs_inspector(run.current.step):
-            texts += [["p", ["b", title], f": {text}"] for title, text in message_contents(moment)]
+        answer = part.answer
         tapped = tapped_answers(run.session, answer) if answer else {}
-        rest = self._pictures.stage(part.rest, tapped)
+        rest = self._pictures.stage(part.rest, tapped, panels)
         if answer and answer.decision:
             rest["caption"] = f"{DECISION_CAPTION} {answer.question.question}"
-        return {"texts": texts, "rest": rest, "film": [*map(self._pictures.stage, part.film)]}
+        film = [self._pictures.stage(still, panels=panels) for still in part.film]
+        return {"texts": texts, "rest": rest, "film": film}
 
 
 def _texts(part: StepPart) -> Iterator[str]:
@@ -114,8 +115,5 @@ def _texts(part: StepPart) -> Iterator[str]:
             case Task():
                 sentence = without_keys(block.sentence) or block.sentence
                 yield f"> *The page plays this task for you:* {sentence}"
-            case ViewDirective():
-                for panel in (panel for panel in block.panels if panel not in _SHOWN_PANELS):
-                    yield f"*This page omits raftviz's panel “{PANEL_TITLES[panel][0]}”.*"
             case _:
                 yield block_text(block)

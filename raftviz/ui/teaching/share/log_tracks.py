@@ -34,6 +34,7 @@ from raftviz.ui.stage.logs.scene import HALO, LogsScene
 from raftviz.ui.stage.logs.whiteboard.model import WhiteboardTable
 from raftviz.ui.stage.logs.words import entry_words
 from raftviz.ui.stage.model.state import StageState
+from raftviz.ui.teaching.help.legend_model import kinds_of_piece
 from raftviz.ui.teaching.share.diagram_tracks import start_on_page
 from raftviz.ui.teaching.share.drawings import THEMES, Drawings, Table, Track
 
@@ -60,6 +61,8 @@ class LogTracks:
         self._table: LogsTable | None = None
         self._grid: LogGrid | None = None
         self._first = 0
+        self.kinds: set[str] = set()
+        """The ids of the rows of the legend that explain the pieces so far."""
         self._lists = Table(())
         self._parts: dict[object, ScenePart] = {}
         self._tracks: dict[object, Track] = defaultdict(Track)
@@ -195,6 +198,7 @@ class LogTracks:
     def _new_spot(self, piece: Piece) -> tuple[object, ...]:
         """Return the symbol and the position of a piece, followed by its index and its motion."""
         look, (x, y, wide, high), entry = piece.look, piece.box, piece.entry
+        self.kinds.update(kinds_of_piece(look))
         about = ""
         if entry and type(look) is TileLook:
             is_told = self._table is not None and "commits" in self._table.details

@@ -29,6 +29,7 @@ from raftviz.core.session.selection import PickedEvent, PickedViolation
 from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.details import Detail
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import UP
 from raftviz.core.sim.secrecy import Secrecy
@@ -38,7 +39,13 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.parsing.markdown import without_markup
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart, glossary_of
-from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, ShareError
+from raftviz.teaching.lessons.sharing.shared_run import (
+    Prediction,
+    RunPassage,
+    SharedRun,
+    ShareError,
+    TaskEnd,
+)
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import (
@@ -55,8 +62,9 @@ from raftviz.ui.teaching.help import legend_samples, ring_samples
 from raftviz.ui.teaching.help.legend_model import LEGEND, LegendRow
 from raftviz.ui.teaching.help.legend_panel import paint_timeline_sample
 from raftviz.ui.teaching.share.chart_tracks import ChartSymbols, timelines
-from raftviz.ui.teaching.share.drawings import Drawings, Table
+from raftviz.ui.teaching.share.drawings import Drawings, Table, Track
 from raftviz.ui.teaching.share.page_html import page_html, text_tree
+from raftviz.ui.teaching.share.page_panels import PagePanels
 from raftviz.ui.teaching.share.sentence_tracks import SentenceTracks
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 from raftviz.ui.teaching.share.stage_tracks import StageTracks
@@ -76,9 +84,16 @@ _AT_A_TIME = 250
 Each of them reads many events in a row, so that its code and its data stay in the processor's cache.
 """
 
-_OF_LOGS = ("cell:", "mark:")
-_OF_TIMELINE = ("band:follower", "band:candidate", "band:leader", "act")
-"""The beginnings of the ids of symbols that the legend explains even if a run does not show them."""
+_OF_TIMELINE = frozenset({"band:follower", "band:candidate", "band:leader", "act"})
+"""The ids of the symbols that the legend explains for each timeline."""
+
+_OF_DETAILS: dict[Detail, set[str]] = {
+    "terms": {"term"},
+    "timers": {"timer:election"},
+    "roles": {"role:follower", "role:candidate", "role:leader"},
+    "commits": {"cell:untold", "cell:uncommitted"},
+}
+"""The symbols that the legend omits as long as a lesson hides a detail."""
 
 
 class PageExport:
@@ -89,17 +104,18 @@ class PageExport:
         """The finished part of the export, from 0 to 1."""
         self._title, self._runs, self._path = title, runs, path
         self._share = 0.9 / sum(len(stretch) + 1 for run in runs for stretch in _stretches(run))
-        font = QFont()
-        font.setPixelSize(12)
-        self._drawings, self._texts, self._kinds = Drawings(), Table(""), set[str]()
-        self._family = font.family()
+        self._drawings, self._texts = Drawings(), Table("")
+        self._kinds: list[set[str]] = []
+        """The ids of the symbols that the legend explains for each slide."""
+        self._family = QFont().family()
         self._diagram = ShapeSymbols(self._drawings, self._family)
-        self._charts = ChartSymbols(self._drawings, font)
+        self._charts = ChartSymbols(self._drawings)
 
     def working(self) -> Generator[None, None, None]:
         """Write the file. Raises OSError or ShareError. If the export does not finish, no file changes."""
         slides, first = [], self._runs[0]
         for run in self._runs:
+            self._kinds.append({*_OF_TIMELINE} if PagePart.TIMELINE in run.parts else set())
             slides += [(yield from self._slide(run, _bookmarks(run)))]
         try:
             whole = page_file.whole_runs(first.stretches)
@@ -160,12 +176,7 @@ class PageExport:
             "hasCluster": run.has_cluster,
             "shows": {part.value: part in run.parts for part in PagePart},
             "forks": forks,
-            "passages": [
-                _question(passage, first)
-                if isinstance(passage, Prediction)
-                else {"text": text_tree(passage, run.pictures)}
-                for passage in run.passages
-            ],
+            "passages": [_passage(passage, run, first) for passage in run.passages],
         }
 
     def _pane(
@@ -205,7 +216,8 @@ class PageExport:
             self._check_size()
             self.progress = min(0.9, self.progress + len(batch) * self._share)
             yield
-        self._kinds |= stage.diagram.kinds
+        hidden = (_OF_DETAILS[detail] for detail in _OF_DETAILS.keys() - run.secrecy.details)
+        self._kinds[-1] |= stage.kinds.difference(*hidden)
         for line in sentences.story(run.secrecy):
             place = _place(stretch, stretch.moment(line.number + 1))
             chapters.append((*place, line.text, line.note, "term" if line.is_heading else "event"))
@@ -221,6 +233,7 @@ class PageExport:
             **sentences.data,
             **stage.data,
             "rests": rests,
+            "panels": (yield from self._panels(run, stretch)),
             "timelines": charts,
             "chapters": sorted(chapters, key=lambda chapter: chapter[:2]),
             "violations": cards,
@@ -229,6 +242,14 @@ class PageExport:
             else [],
         }
 
+    def _panels(self, run: SharedRun, stretch: Stretch) -> Generator[None, None, Track]:
+        panels, track = PagePanels(self._charts, stretch.cursor, run.panels), Track()
+        for moment in run.moments(stretch) if run.panels else ():
+            is_at_rest = run.concern_at(moment, stretch) is not None
+            track.note(moment.count - stretch.start.count, panels.at(moment, is_at_rest=is_at_rest))
+            yield
+        return track
+
     def _check_size(self) -> None:
         if len(self._drawings) > MAX_SYMBOLS:
             raise ShareError(
@@ -236,21 +257,18 @@ class PageExport:
             )
 
     def _legend(self) -> Iterator[object]:
-        """Yield the titles of groups, and the rows with their symbols."""
-        box = Box(0, 0, ring_samples.WIDTH, ring_samples.HEIGHT)
-        has_timeline = any(PagePart.TIMELINE in run.parts for run in self._runs)
-        group, always = None, _OF_LOGS + (_OF_TIMELINE if has_timeline else ())
+        """Yield each row with its group and its symbol, after the index of the first slide that needs it."""
+        box, group = Box(0, 0, ring_samples.WIDTH, ring_samples.HEIGHT), ""
         for row in LEGEND:
             if not isinstance(row, LegendRow):
                 group = row
-            elif self._kinds.intersection(row.kinds) or row.kinds[0].startswith(always):
-                yield from [group] if group else []
-                group, sample = None, row.sample
+            elif slides := [at for at, kinds in enumerate(self._kinds) if kinds & {*row.kinds}]:
+                sample = row.sample
                 if isinstance(sample, ClusterPicture):
                     spots = [*map(self._diagram.spot, shapes.whole(sample))]
                 else:
                     spots = [(self._chart_sample(sample, box), 0, 0)]
-                yield row.title, row.words, spots, box[2:]
+                yield slides[0], group, row.title, row.words, spots, box[2:]
 
     def _chart_sample(self, sample: legend_samples.LogsSample | TimelinePicture, box: Box) -> int:
         if isinstance(sample, TimelinePicture):
@@ -337,6 +355,14 @@ def _bugs(moment: Moment) -> Iterator[tuple[str, ...]]:
     """Yield the title of each enabled bug that no lesson hides, the correct behavior, the mistake and its effect."""
     for variant in filter(None, map(VARIANTS.get, moment.named_variants)):
         yield variant.title, *story_of(variant)
+
+
+def _passage(passage: RunPassage, run: SharedRun, stretch: Stretch) -> dict[str, object]:
+    if isinstance(passage, Prediction):
+        return _question(passage, stretch)
+    if isinstance(passage, TaskEnd):
+        return {"taskEnd": _place(stretch, passage.position)}
+    return {"text": text_tree(passage, run.pictures)}
 
 
 def _question(prediction: Prediction, stretch: Stretch) -> dict[str, object]:

@@ -55,7 +55,7 @@ def page_html(name: str, title: str, *libraries: str, **contents: object) -> byt
         title=escape(title),
         hash=base64.b64encode(hashlib.sha256(script.encode()).digest()).decode(),
         script=script,
-        style=_asset(f"{name}.css"),
+        style=_asset("common.css") + _asset(f"{name}.css"),
     )
     return text.encode("ascii", "xmlcharrefreplace")
 

@@ -43,6 +43,7 @@ class StageTracks:
         }
         self._told = {milestone.number + 1 for milestone in milestones.told_between(*period)}
         self.has_bug_badge = True
+        self._has_ring = False
         self._subjects = Track()
         self._violations: tuple[Violation, ...] = ()
         self._state: StageState | None = None
@@ -57,6 +58,11 @@ class StageTracks:
             "diagram": self.diagram.data,
             "logs": self._logs.data,
         }
+
+    @property
+    def kinds(self) -> set[str]:
+        """The ids of the rows of the legend that explain the symbols so far."""
+        return self._logs.kinds | (self.diagram.kinds if self._has_ring else {"term"})
 
     def rest(self, subject: SentenceSubject, state: StageState) -> dict[str, object]:
         """Return what the stage marks and draws at a resting point whose moment has been noted."""
@@ -75,6 +81,7 @@ class StageTracks:
             if violated := violations.get(count, ()):
                 self._violations += tuple(violated)
             self._state = state = stage_state(moment, self._violations, self._state)
+            self._has_ring |= not state.is_whiteboard
             if not self.has_bug_badge:
                 state = without_bug_badge(state)
             if state.is_whiteboard and rests(moment):

@@ -27,7 +27,9 @@ from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import Marks
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.teaching.share.chart_tracks import ChartSymbols
 from raftviz.ui.teaching.share.drawings import Drawings, Table
+from raftviz.ui.teaching.share.page_panels import PagePanels
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 
 FINGER_PX = 44
@@ -38,7 +40,7 @@ _WIDTH, _HEIGHT = 720, 420
 
 _HEADINGS_PX = 120
 _RING_HEIGHT, _WIDEST = 260, 2400
-_ENDING_WIDTH, _ENDING_ROW_PX = 360, 34
+_ENDING_WIDTH, _ENDING_ROW_PX = 360, 40
 _TEXT_PX = 13
 
 Spot = tuple[int, float, float]
@@ -52,17 +54,23 @@ class StillPictures:
         family = QFont().family()
         self._drawings, self._spots = Drawings(), Table()
         self._shapes, self._typeface = ShapeSymbols(self._drawings, family), QtTypeface(family)
+        self.charts = ChartSymbols(self._drawings)
 
     @property
     def data(self) -> dict[str, object]:
         """What all pictures share, as the script of the page reads it."""
         return {**self._drawings.data, "spots": self._spots.rows, "finger": FINGER_PX}
 
-    def stage(self, still: Still, answers: Mapping[Picked, float] | None = None) -> dict[str, Any]:
+    def stage(
+        self,
+        still: Still,
+        answers: Mapping[Picked, float] | None = None,
+        panels: PagePanels | None = None,
+    ) -> dict[str, Any]:
         """Return the picture of the stage. ``answers`` has the value of each object that students can tap."""
         answers = answers or {}
         frame = still_frame(still.moment, still.violations, still.point.subject)
-        table = table_of(frame.state, frame.subject)
+        table = _with_all_terms(table_of(frame.state, frame.subject))
         entries = [picked for picked in answers if isinstance(picked, PickedEntry)]
         areas, grid = _layout(frame, table, entries)
         marks: dict[Picked, AnswerMark] = dict.fromkeys(entries, "candidate")
@@ -90,11 +98,13 @@ class StillPictures:
             "caption": str(still.point.phrase),
             "isHarm": still.point.headline.is_violation,
             "words": " ".join((summary(still.moment), *rows)),
+            "panels": panels.at(still.moment) if panels else (),
             "targets": [_target(picked, answers[picked], box) for picked, box in boxes.items()],
         }
 
     def ending(self, table: LogsTable, reach: int) -> dict[str, object]:
         """Return a picture for half of the stage, with columns up to the index ``reach``."""
+        table = _with_all_terms(table)
         area = Box(0, 0, _ENDING_WIDTH, _HEADINGS_PX + _ENDING_ROW_PX * len(table.rows))
         pieces = _at_rest(pieces_of(table, grid_of(table, LogsRoom(area.w, area.h), reach)))
         spots = [self._spots.number(self._spot(piece, area)) for piece in pieces]
@@ -106,6 +116,12 @@ class StillPictures:
             (look, box), box, lambda theme: draw_look(look, box, theme, self._typeface)
         )
         return symbol, round(area.x + piece.box.x, 1), round(area.y + piece.box.y, 1)
+
+
+def _with_all_terms(table: LogsTable) -> LogsTable:
+    """Let each tile name its term. The window omits repeated terms, but it has tooltips and a legend."""
+    rows = (attrs.evolve(row, body=attrs.evolve(row.body, names_terms=True)) for row in table.rows)
+    return attrs.evolve(table, rows=tuple(rows))
 
 
 def _target(picked: Picked, value: float, box: Box) -> dict[str, object]:

@@ -46,7 +46,7 @@ def test_a_slide_names_the_stop_that_its_lesson_lacks():
 
 def test_a_sentence_replaces_only_the_text_of_its_stop_on_a_page():
     (run,) = prepared(slide_with(MOVES[:3], "step S1 appends entry 1")).shared_runs("A")
-    assert run.passages == ("A move.", "Mine.", "A move.")
+    assert run.texts == ["A move.", "Mine.", "A move."]
 
 
 def test_the_check_of_a_plan_finds_the_line_of_a_missing_stop(tmp_path):

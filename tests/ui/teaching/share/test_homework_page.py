@@ -12,12 +12,30 @@ from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.ui.teaching.share.homework_page import HomeworkPageExport
 from raftviz.ui.teaching.share.still_pictures import FINGER_PX
 from tests.course import shipped_course
-from tests.teaching.lessons import point_lessons
+from tests.teaching.lessons import point_lessons, sample_lessons
 from tests.ui.teaching.share.pages import block_of
 
 pytestmark = pytest.mark.usefixtures("qapp")
 
 OWN_LESSON = "- 3 points: [Own](lesson:own)\n"
+
+WRITES = """
+# Writes
+
+Look at the [bars](view:clients).
+
+```{do}
+request x=41 to S1 from C1
+run 100ms
+request x=42 to S1 from C1
+```
+
+```{predict} Does C1 get a second response?
+- Yes `if answered == 2`
+- No `if answered < 2`
+until: answered == 2
+```
+"""
 
 
 def write_homework(path: Path, items: str, lesson: str = point_lessons.LESSON) -> Assignment:
@@ -73,8 +91,37 @@ def test_a_highlighted_entry_has_a_frame(tmp_path):
 
 
 def test_a_missing_panel_is_named(tmp_path):
-    lesson = f"{point_lessons.HEAD}{point_lessons.SERVERS}\n```{{watch}}\npanels: timeline\n```\n"
-    assert "Timeline" in str(parts_of(tmp_path, lesson=lesson)[-1]["texts"])
+    lesson = f"{point_lessons.HEAD}{point_lessons.SERVERS}\n```{{watch}}\npanels: plots\n```\n"
+    assert "Plots" in str(parts_of(tmp_path, lesson=lesson)[0]["texts"])
+
+
+def test_the_bar_of_an_operation_gets_its_response_only_after_the_answer(tmp_path):
+    part = parts_of(tmp_path, lesson=sample_lessons.HEAD + WRITES)[0]
+    assert [str(still["panels"]).count("“ok”") for still in (part["rest"], part["film"][-1])] == [
+        1,
+        2,
+    ]
+
+
+@pytest.mark.parametrize(
+    ("text", "shown"),
+    [
+        ("Look at the [values](view:state-machines).", "→ 41"),
+        ("Look at the [fields](view:inspector).", "x=42"),
+        ("Look at the timeline.", "Timeline"),
+    ],
+)
+def test_a_question_has_the_panel_to_which_its_text_refers(tmp_path, text, shown):
+    lesson = sample_lessons.HEAD + WRITES.replace("Look at the [bars](view:clients).", text)
+    assert shown in str(parts_of(tmp_path, lesson=lesson)[0]["rest"]["panels"])
+
+
+def test_committed_entries_keep_their_terms(tmp_path):
+    end = parts_of(tmp_path, lesson=sample_lessons.HEAD + WRITES)[-1]["rest"]
+    data = block_of(tmp_path / "page.html", "data")
+    symbols = (data["symbols"][data["spots"][spot][0]] for spot in end["spots"])
+    texts = ([data["parts"][part][1] for part in symbol[5]] for symbol in symbols)
+    assert {"t2" in tile for tile in texts if {"x=41", "x=42"} & {*tile}} == {True}
 
 
 @pytest.mark.slow

@@ -7,8 +7,9 @@ import pytest
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart, glossary_of
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
+from raftviz.ui.teaching.help.legend_model import TITLES
 from raftviz.ui.teaching.share.page_form import PageForm
-from tests.teaching.lessons.sample_lessons import lesson
+from tests.teaching.lessons.sample_lessons import lesson, watching
 from tests.ui.base.files.test_save_and_open import choose_file
 from tests.ui.teaching.classes import test_class
 from tests.ui.teaching.share.pages import block_of, everything_in, write_page
@@ -67,3 +68,12 @@ def test_a_page_has_only_the_panels_of_its_step(text: str, parts: set[PagePart])
 def test_the_pictures_do_not_name_a_bug_that_only_the_answer_reveals(tmp_path: Path) -> None:
     page = write_page(tmp_path / "step.html", shared_step(lesson(REVEALED_BUG), 0))
     assert VARIANTS["no_log_check"].title not in everything_in(page)
+
+
+@pytest.mark.usefixtures("qapp")
+def test_the_legend_explains_only_what_the_steps_so_far_show(tmp_path: Path) -> None:
+    steps = lesson(watching("hide: terms") + "\n# Terms\n\nLook again.\n")
+    page = write_page(tmp_path / "steps.html", shared_step(steps, 0), shared_step(steps, 1))
+    first_slides = {title: slide for slide, _, title, *_ in block_of(page, "data")["legend"]}
+    kinds = "role:leader", "term", "cell:snapshot"
+    assert [first_slides.get(TITLES[kind]) for kind in kinds] == [0, 1, None]

@@ -262,6 +262,8 @@ class _Composer:
                     answer,
                 )
                 sheet, has_asked = "", True
+            elif not isinstance(passage, str):
+                continue
             elif has_asked and at > asked[-1]:
                 self.solutions.add(text_html(passage, run.pictures))
             else:
