@@ -49,7 +49,7 @@ CRASH = f"""{point_lessons.HEAD}
 # Crash
 
 ```{{until}} Crash S2.
-S2.crashed
+crashed(S2)
 ```
 
 ```{{solution}}

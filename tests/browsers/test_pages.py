@@ -37,7 +37,7 @@ from raftviz.ui.teaching.share.page import STAGE, TEXT_SCALE
 from tests.browsers.browser import BROWSERS, LAPTOP, PHONE, Browser
 from tests.teaching.lessons import point_lessons, sample_lessons
 from tests.ui.teaching.share.pages import session_of, step_of, whole, write_page
-from tests.ui.teaching.share.test_homework_page import WRITES
+from tests.ui.teaching.share.test_homework_page import TWO_TASKS, WRITES
 from tests.ui.user import open_window
 
 pytestmark = pytest.mark.usefixtures("qapp")
@@ -373,12 +373,7 @@ def test_a_step_has_its_glossary_and_no_panels_that_it_does_not_use(browser, tmp
 
 
 def test_the_text_after_a_task_appears_when_the_page_has_played_the_task(browser, tmp_path):
-    tasks = "".join(
-        f"```{{until}} Crash {name}.\n{name}.crashed\n```\n\n{name} is down.\n\n"
-        for name in ("S2", "S3")
-    )
-    solution = "```{solution}\nrun 1ms\ncrash S2\nrun 1ms\ncrash S3\n```\n"
-    shared = shared_step(sample_lessons.lesson(f"\n# Crashes\n\n{tasks}{solution}"), 0)
+    shared = shared_step(sample_lessons.lesson(TWO_TASKS), 0)
     browser.open(write_page(tmp_path / "a.html", shared))
     assert "is down" not in browser.text(".story")
     browser.click("#play")

@@ -327,6 +327,11 @@ class StepProgress:
         return found
 
     @property
+    def first_open_block(self) -> int:
+        """The index of the first unfinished block. ``block_index`` instead waits for all current tasks."""
+        return min(self.current_tasks.keys() - self.done_tasks.keys(), default=self.block_index)
+
+    @property
     def open_measurements(self) -> dict[int, MeasurementTask]:
         """The measurements that the student must make now, by the indexes of their blocks."""
         return {

@@ -14,7 +14,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.sentences import Text
-from raftviz.teaching.lessons.blocks import Block, ViewDirective
+from raftviz.teaching.lessons.blocks import Block, Prose, ViewDirective
 from raftviz.teaching.lessons.highlights import highlighted_objects
 from raftviz.teaching.lessons.running.concerns import answer_concern
 from raftviz.teaching.lessons.running.deciding_event import stop_position
@@ -75,11 +75,13 @@ def step_parts(run: LessonRun) -> Iterator[StepPart]:
     solving = run.solving(step.step)
     while not step.is_done:
         at, rest = (
-            step.block_index,
+            step.first_open_block,
             _with_highlights(shown_still(session), run.blocks.view_directive),
         )
-        last = max(step.current_tasks, default=at)
-        if not any(step.block_index > last for _ in chain(solving, [None])):
+        # A text between two tasks can tell the result of the first one.
+        tasks = (task for task in step.current_tasks if not _has_prose(blocks[at:task]))
+        last = max(tasks, default=at)
+        if not any(step.first_open_block > last for _ in chain(solving, [None])):
             break  # The step has no solution.
         answer = step.answers.get(at)
         film = _answer_film(run, answer) if answer else _action_film(run, rest.moment, at)
@@ -89,6 +91,10 @@ def step_parts(run: LessonRun) -> Iterator[StepPart]:
         pass
     end = _still(session, _moment(session, step.position, run.secrecy), session.concern())
     yield StepPart(blocks[first:], _with_highlights(end, run.blocks.view_directive))
+
+
+def _has_prose(blocks: tuple[Block, ...]) -> bool:
+    return any(isinstance(block, Prose) for block in blocks)
 
 
 def _with_highlights(still: Still, watch: ViewDirective | None) -> Still:

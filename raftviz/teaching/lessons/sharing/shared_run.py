@@ -224,8 +224,7 @@ def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAIL
     # An answer can reveal a bug, but the page has the same pictures before and after the answer.
     hidden, hides_bug = hidden_variants(lesson, run.steps), is_bug_hunt(lesson, run.steps)
     for _ in chain([None], run.solving(step), [None]):
-        last = max(run.current.current_tasks, default=run.current.block_index)
-        for at in range(len(reached), last + 1):
+        for at in range(len(reached), run.current.first_open_block + 1):
             reached[at] = session.cursor
     session.history.hidden_variants, session.history.is_bug_hunt = hidden, hides_bug
     end = session.cursor
@@ -257,7 +256,7 @@ def _step_passages(run: LessonRun, reached: Mapping[int, Cursor]) -> Iterator[Ru
     for at, block in enumerate(run.current.step.blocks):
         position, answer = _on_last_branch(reached.get(at, end), end), run.current.answers.get(at)
         if text := " ".join(answer.question.facts) if answer else block_text(block):
-            if is_after_task:
+            if is_after_task and not isinstance(block, Task):
                 yield TaskEnd(position)
             yield text
         if answer:

@@ -19,6 +19,29 @@ pytestmark = pytest.mark.usefixtures("qapp")
 
 OWN_LESSON = "- 3 points: [Own](lesson:own)\n"
 
+TWO_TASKS = """
+# Crashes
+
+```{until} Crash S2.
+crashed(S2)
+```
+
+S2 is down.
+
+```{until} Crash S3.
+crashed(S3)
+```
+
+S3 is down.
+
+```{solution}
+run 1ms
+crash S2
+run 1ms
+crash S3
+```
+"""
+
 WRITES = """
 # Writes
 
@@ -114,6 +137,11 @@ def test_the_bar_of_an_operation_gets_its_response_only_after_the_answer(tmp_pat
 def test_a_question_has_the_panel_to_which_its_text_refers(tmp_path, text, shown):
     lesson = sample_lessons.HEAD + WRITES.replace("Look at the [bars](view:clients).", text)
     assert shown in str(parts_of(tmp_path, lesson=lesson)[0]["rest"]["panels"])
+
+
+def test_a_text_between_two_tasks_follows_the_film_of_the_first(tmp_path):
+    parts = parts_of(tmp_path, lesson=sample_lessons.HEAD + WRITES + TWO_TASKS)[-3:]
+    assert [str(part["texts"]).count("is down") for part in parts] == [0, 1, 1]
 
 
 def test_committed_entries_keep_their_terms(tmp_path):
