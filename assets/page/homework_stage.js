@@ -34,6 +34,7 @@ class HomeworkStage {
       for (const [name, share] of Object.entries(shares)) target.style[name] = `${100 * share}%`;
     }
     frame.style.minWidth = `${Math.ceil(width * Math.max(0.7, leastScale(targets)))}px`;
+    this.node.style.setProperty("--least-width", frame.style.minWidth);
     frame.style.maxWidth = `calc((var(--picture-height) - var(--panel-height, 0px)) * ${width / height})`;
     const previous = this.node.querySelector(".picture canvas");
     if (previous && !stillness.matches) {

@@ -29,6 +29,7 @@ ITEMS = f"""{OWN_LESSON}- 4 points: [Election](lesson:a-leader-falls)
 
 - 1 point: [Number](lesson:number)
 - 1 point: [Crash](lesson:crash)
+- 1 point: [Deposits](lesson:clients#serial-numbers)
 """
 
 NUMBER = f"""{point_lessons.HEAD}
@@ -122,6 +123,13 @@ def test_taps_on_servers_messages_and_entries_give_points(tablet, assignment):
         tablet.answer(*(key for key in question.choices(5) if question.is_part_of(key, correct)))
         tablet.go_on()
     assert points(tablet, assignment) == 3
+
+
+def test_a_sideways_tablet_shows_all_entries_of_a_question_at_once(tablet):
+    tablet.resize(SIDEWAYS)
+    tablet.tap(".item", "Deposits")
+    view = tablet.find(".view")
+    assert view.get_property("scrollWidth") == view.get_property("clientWidth")
 
 
 def test_rounds_are_graded_as_the_page_has_judged_them(tablet, assignment):

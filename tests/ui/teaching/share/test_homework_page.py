@@ -140,7 +140,7 @@ def test_a_question_has_the_panel_to_which_its_text_refers(tmp_path, text, shown
 
 
 def test_a_text_between_two_tasks_follows_the_film_of_the_first(tmp_path):
-    parts = parts_of(tmp_path, lesson=sample_lessons.HEAD + WRITES + TWO_TASKS)[-3:]
+    parts = parts_of(tmp_path, lesson=sample_lessons.HEAD + WRITES + TWO_TASKS)[2:]
     assert [str(part["texts"]).count("is down") for part in parts] == [0, 1, 1]
 
 
