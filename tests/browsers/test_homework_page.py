@@ -169,12 +169,11 @@ def test_the_keyboard_stays_in_a_film_at_its_first_picture(tablet):
     assert tablet.texts(".stage button:enabled:focus")
 
 
-def test_tab_leads_to_a_question_that_follows_a_task(tablet):
+def test_a_question_that_follows_a_task_gets_the_focus(tablet):
     tablet.tap(".item", "Crash")
     while not tablet.texts(".question"):
         tablet.find("#go").send_keys(Keys.ENTER)
-    tablet.press(Keys.TAB)
-    assert tablet.texts(".choices button:focus")
+    assert tablet.texts(".question:focus-within")
 
 
 def test_after_a_reload_the_first_answer_stays(tablet):
