@@ -287,7 +287,7 @@ class RulePhrases:
 
     def applied_after_failure(self, result: int, last_applied: int, index: int) -> StepPhrase:
         verb = "stays" if result == last_applied else "becomes"
-        return StepPhrase(f"#{index} failed: last_applied {verb} {result}")
+        return StepPhrase(f"#{index} failed: lastApplied {verb} {result}")
 
     def session_id(self, result: int, index: int, client: int) -> StepPhrase:
         return StepPhrase(f"opens session {result} for {self.naming.name(client)}")
@@ -360,7 +360,7 @@ class RulePhrases:
         return StepPhrase(f"read index {result}" + (f", no commit in term {term}" * is_new))
 
     def read_is_ready(self, result: bool, index: int, commit: int, applied: int) -> StepPhrase:
-        return StepPhrase(f"last_applied {_at_least(applied, index)}", result)
+        return StepPhrase(f"lastApplied {_at_least(applied, index)}", result)
 
     def confirmed_round(
         self, result: int, confirmed: Mapping[int, int], members: Configuration

@@ -49,8 +49,7 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         "To execute the command of a [committed] [entry] on the [state machine]. All servers "
         "apply the same entries in the same order.",
         "§5.3",
-        ("applied", "applying", "last_applied"),
-        search_words=("lastApplied",),
+        ("applied", "applying", "last_applied", "lastApplied"),
     ),
     GlossaryEntry(
         "batch",
@@ -110,8 +109,8 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         "The [index] of the last [entry] that a server knows to be [committed]. The commit index never "
         "decreases while the server runs.",
         "§5.3",
-        ("commit_index",),
-        search_words=("commitIndex", "leaderCommit"),
+        ("commit_index", "commitIndex"),
+        search_words=("leaderCommit",),
     ),
     GlossaryEntry(
         "committed",
@@ -485,8 +484,7 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         "A period of time with at most one [leader]. Terms are numbered, and each [election] "
         "starts a new term. Servers reject requests with an old term.",
         "§5.1",
-        ("current_term",),
-        search_words=("currentTerm",),
+        ("current_term", "currentTerm"),
     ),
     GlossaryEntry(
         "up-to-date",
@@ -502,8 +500,8 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         "A server's decision that a [candidate] should become the [leader]. In each [term], a server votes for "
         "at most one candidate. The candidate's [log] must be at least as [up-to-date] as the server's log.",
         "§5.2, §5.4.1",
-        ("voted", "voted_for"),
-        search_words=("votedFor", "voteGranted"),
+        ("voted", "voted_for", "votedFor"),
+        search_words=("voteGranted",),
     ),
     GlossaryEntry(
         "whiteboard",

@@ -175,7 +175,7 @@ ARTICLES: dict[str, str] = {
         "Without the condition, the code is one line shorter and seems to work."
     ),
     "commit_min_log_len": (
-        "“Set the commit index to the minimum of leader_commit and the index of the last new "
+        "“Set the commit index to the minimum of leaderCommit and the index of the last new "
         "entry.” The last entry of the log is easier to find than the last new entry."
     ),
     "vote_not_persisted": (
@@ -199,7 +199,7 @@ ARTICLES: dict[str, str] = {
         "that the snapshot must end at the last applied entry."
     ),
     "apply_error_skips": (
-        "“Increase last_applied and execute this entry.” This does not say what happens if the "
+        "“Increase lastApplied and execute this entry.” This does not say what happens if the "
         "execution fails."
     ),
     "ack_before_commit": (
@@ -258,8 +258,8 @@ ARTICLES: dict[str, str] = {
         "entry of the follower."
     ),
     "pipeline_unchecked": (
-        "“Reply false if the log contains no entry at prev_log_index with the term "
-        "prev_log_term.” If all requests arrive in order, there is always an entry at this index. "
+        "“Reply false if the log contains no entry at prevLogIndex with the term "
+        "prevLogTerm.” If all requests arrive in order, there is always an entry at this index. "
         "So it seems unnecessary to check the term of this entry."
     ),
     "no_no_op": (
@@ -268,7 +268,7 @@ ARTICLES: dict[str, str] = {
     ),
     "vote_never_reset": (
         "“When you receive a higher term, set the current term and become a follower.” Only the "
-        "definition of voted_for says that a new term starts without a vote."
+        "definition of votedFor says that a new term starts without a vote."
     ),
     "vote_reset_in_term": (
         "“Become a follower” is often written as one function that resets all other fields. But a "
@@ -343,7 +343,7 @@ ARTICLES: dict[str, str] = {
         "the logs are equal, which is the usual case."
     ),
     "vote_saved_before_term": (
-        "“Save current_term and voted_for before you respond.” This does not say that a server can crash "
+        "“Save currentTerm and votedFor before you respond.” This does not say that a server can crash "
         "after it has saved only one of them."
     ),
     "snapshot_clears_log": (

@@ -117,8 +117,8 @@ SERVER_FIELDS = _by_name(
     PartField("server.log.last_index", name="last_log_index"),
     PartField("server.log.last_term", name="last_log_term"),
     PartField("server.log.snapshot_index", unknown="entries"),
-    PartField("server.role.match_index", "matchIndex", fact="match"),
-    PartField("server.role.next_index", "nextIndex"),
+    PartField("server.role.match_index", fact="match"),
+    PartField("server.role.next_index"),
     PartField(
         "server.role.flow",
         "AppendEntries requests without a response",

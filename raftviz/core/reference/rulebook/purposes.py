@@ -40,7 +40,7 @@ PURPOSES: Mapping[str, str] = {
         "Keeping it would leave the logs different. Deleting entries without a conflict breaks safety."
     ),
     "store-entries": (
-        "Requests can arrive late or twice. If a follower deleted all entries after prev_log_index, an "
+        "Requests can arrive late or twice. If a follower deleted all entries after prevLogIndex, an "
         "old request could delete confirmed entries. The leader still counts them, so this breaks safety."
     ),
     "follower-commits": (
@@ -107,7 +107,7 @@ PURPOSES: Mapping[str, str] = {
     ),
     "own-term-only": (
         "Counting copies of such an entry breaks safety (Figure 8). The entry is committed together with "
-        "a later entry of the leader's term, so commit_index must be able to skip it. "
+        "a later entry of the leader's term, so commitIndex must be able to skip it. "
         "A leader that stops at the earlier entry is safe, but commits nothing more."
     ),
 }

@@ -17,7 +17,7 @@ APPEND_ENTRIES = Chapter(
     (
         Rule(
             "refuse-old-leader",
-            "If the term of the request is lower than current_term, reject the request. The response contains the "
+            "If the term of the request is lower than currentTerm, reject the request. The response contains the "
             "current term.",
             (rules.accepts_leader, handle_append_entries),
             number=1,
@@ -72,7 +72,7 @@ REQUEST_VOTE = Chapter(
     (
         Rule(
             "refuse-old-candidate",
-            "If the candidate's term is lower than current_term, reject the request.",
+            "If the candidate's term is lower than currentTerm, reject the request.",
             (rules.accepts_term, handle_request_vote),
             number=1,
         ),

@@ -35,13 +35,13 @@ ALL_SERVERS = Chapter(
         ),
         Rule(
             "step-down",
-            "If a message contains a higher term than current_term, set current_term to the higher term "
+            "If a message contains a higher term than currentTerm, set currentTerm to the higher term "
             "and become a follower. An equal or lower term does not make a leader step down.",
             (step_down, rules.vote_in_term, handle_server_message),
         ),
         Rule(
             "ignore-stale",
-            "Ignore responses whose term is lower than current_term.",
+            "Ignore responses whose term is lower than currentTerm.",
             (rules.accepts_term, handle_server_message),
         ),
     ),

@@ -31,7 +31,7 @@ PERSISTENT = Chapter(
     (
         Rule(
             "current-term",
-            "current_term: the highest term that the server knows. It starts at 0 and never "
+            "currentTerm: the highest term that the server knows. It starts at 0 and never "
             "decreases.",
             (Persistent, Server),
             seen_in=changes(lambda was, now: was.current_term != now.current_term),
@@ -39,8 +39,8 @@ PERSISTENT = Chapter(
         ),
         Rule(
             "voted-for",
-            "voted_for: the candidate that the server voted for in its current term, if any. At the start "
-            "of each term, voted_for is empty.",
+            "votedFor: the candidate that the server voted for in its current term, if any. At the start "
+            "of each term, votedFor is empty.",
             (rules.vote_in_term, Persistent),
             seen_in=changes(lambda was, now: was.voted_for != now.voted_for),
             section="§5.2",
@@ -101,7 +101,7 @@ VOLATILE = Chapter(
     (
         Rule(
             "commit-index",
-            "commit_index: the index of the last entry that the server knows to be committed. It never "
+            "commitIndex: the index of the last entry that the server knows to be committed. It never "
             "decreases while the server runs.",
             (Server,),
             seen_in=changes(lambda was, now: was.commit_index != now.commit_index),
@@ -109,8 +109,8 @@ VOLATILE = Chapter(
         ),
         Rule(
             "last-applied",
-            "last_applied: the index of the last entry that the server has applied to its state machine. "
-            "It is never higher than commit_index.",
+            "lastApplied: the index of the last entry that the server has applied to its state machine. "
+            "It is never higher than commitIndex.",
             (Server,),
             seen_in=changes(lambda was, now: was.last_applied != now.last_applied),
             section="Figure 2",

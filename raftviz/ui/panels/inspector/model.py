@@ -378,8 +378,8 @@ def _role_rows(host: Host, naming: Naming) -> Iterator[InspectorRow]:
         yield _row(host, "granted", naming.names(role.granted), title)
         yield _row(host, "refused", naming.names(role.refused) if role.refused else NO_VALUE)
     elif not role.next_index and not role.match_index and "next_index" in host.unknown:
-        yield InspectorRow("nextIndex", UNKNOWN)
-        yield InspectorRow("matchIndex", UNKNOWN)
+        yield InspectorRow("next_index", UNKNOWN)
+        yield InspectorRow("match_index", UNKNOWN)
 
 
 def _follower_rows(host: Host, naming: Naming) -> Iterator[FollowerRow]:
@@ -392,8 +392,8 @@ def _follower_rows(host: Host, naming: Naming) -> Iterator[FollowerRow]:
         asked = selection.PickedField(host.id, "match_index", follower) if is_known else None
         yield FollowerRow(
             naming.name(follower),
-            InspectorRow("nextIndex", str(role.next_index.get(follower, UNKNOWN))),
-            InspectorRow("matchIndex", str(match), asked),
+            InspectorRow("next_index", str(role.next_index.get(follower, UNKNOWN))),
+            InspectorRow("match_index", str(match), asked),
         )
 
 

@@ -146,7 +146,7 @@ class FollowerTable(_Table):
         super().__init__()
         self.rows: list[tuple[GlossaryLabel, ValueLabel, ValueLabel]] = []
         self.setAccessibleName("Followers")
-        for column, title in enumerate(("nextIndex", "matchIndex"), 1):
+        for column, title in enumerate(("next_index", "match_index"), 1):
             head = self._name()
             head.say(title)
             self._grid.addWidget(head, 0, column, Qt.AlignmentFlag.AlignRight)
