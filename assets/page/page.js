@@ -713,7 +713,8 @@
       verdict = `${answer === correct ? "Correct." : wrong} ${passage.because}`.trim();
     }
     const lines = [element("div.choices", ...buttons), element(isRevealed ? "p.verdict" : "p.muted", verdict)];
-    return element("div.question", element("p", element("b", passage.question)), ...lines);
+    const facts = passage.facts && element("p", passage.facts);
+    return element("div.question", facts, element("p", element("b", passage.question)), ...lines);
   }
 
   function showStory() {

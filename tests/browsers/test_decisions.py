@@ -8,6 +8,8 @@ from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from tests.browsers.test_pages import browser, started  # noqa: F401 - fixtures
+from tests.teaching.lessons.slides.test_moment_decisions import slide_of
+from tests.teaching.lessons.slides.test_slides import prepared
 from tests.ui.teaching.share.pages import write_page
 
 # ruff: noqa: F811 - the arguments of tests name the imported fixtures
@@ -27,3 +29,12 @@ def test_a_deciding_reader_sees_neither_the_past_nor_the_network(qapp, browser, 
     assert not browser.find(".timeline").is_displayed()
     browser.click(".question button")
     browser.wait_until(browser.find(".timeline").is_displayed)
+
+
+def test_the_facts_of_a_decision_wait_until_they_are_true(qapp, browser, tmp_path):
+    (shared,) = prepared(slide_of("RequestVote S3 -> S2")).shared_runs("Mine")
+    browser.open(write_page(tmp_path / "page.html", shared))
+    assert "You have voted for S1" not in browser.text("body")
+    browser.press(Keys.END)
+    browser.wait_until(lambda: browser.texts(".question"))
+    assert "You have voted for S1" in browser.text(".question")

@@ -77,6 +77,11 @@ class Prediction:
             return moment.count <= self.asked.count or moment.count < self.known.count
         return moment.time_us <= self.known.time_us
 
+    @property
+    def text(self) -> str:
+        """The facts that readers need, and the question."""
+        return " ".join([*self.question.facts, self.question.question])
+
 
 @attrs.frozen
 class TaskEnd:
@@ -145,7 +150,7 @@ class SharedRun:
     def texts(self) -> list[str]:
         """The passages, with the words of each question in its place."""
         return [
-            passage if isinstance(passage, str) else passage.question.question
+            passage if isinstance(passage, str) else passage.text
             for passage in self.passages
             if not isinstance(passage, TaskEnd)
         ]
@@ -255,7 +260,7 @@ def _step_passages(run: LessonRun, reached: Mapping[int, Cursor]) -> Iterator[Ru
     end, is_after_task = run.session.cursor, False
     for at, block in enumerate(run.current.step.blocks):
         position, answer = _on_last_branch(reached.get(at, end), end), run.current.answers.get(at)
-        if text := " ".join(answer.question.facts) if answer else block_text(block):
+        if text := "" if answer else block_text(block):
             if is_after_task and not isinstance(block, Task):
                 yield TaskEnd(position)
             yield text

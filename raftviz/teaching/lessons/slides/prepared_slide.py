@@ -203,8 +203,6 @@ class PreparedSlide:
             if sentence and stop.name not in self.choices.removed:
                 yield as_markdown(sentence)
             if prediction and stop.state and stop.state.is_asking:
-                if facts := prediction.question.facts:
-                    yield " ".join(facts)
                 yield prediction
 
     def shared_runs(self, title: str) -> list[SharedRun]:

@@ -370,6 +370,7 @@ def _question(prediction: Prediction, stretch: Stretch) -> dict[str, object]:
     choices = question.choices(len(stretch.history.start.hosts), naming=stretch.history.naming)
     return {
         "question": question.question,
+        "facts": " ".join(question.facts),
         "choices": [(value, text, question.why_wrong(value)) for value, text in choices.items()],
         "isSeveral": question.kind == "several",
         "isCode": question.about_bug == "code",
