@@ -137,6 +137,10 @@ class QuizDialog(Dialog):
         lesson = LessonText.read(final_test_source(number)).parse()
         solved = yield from solving_lesson(lesson, len(lesson.steps))
         parts = [f"<p>{escape(_needed_lessons(lesson))}</p>"]
+        if (chosen := self._chosen).questions < len(chosen.topics):
+            parts.insert(
+                0, f"<p><b>To cover all ticked topics, choose more {chosen.question_noun}s.</b></p>"
+            )
         for step in lesson.steps:
             parts += _question_html(lesson, step, solved, self.devicePixelRatioF())
             yield

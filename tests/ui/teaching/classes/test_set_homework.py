@@ -228,3 +228,11 @@ def test_only_changed_rounds_get_the_current_edition(dialog, questions, end) -> 
     quiz.count.setValue(questions)
     quiz.accept()
     assert saved[0].activity.endswith(end)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("topics", [("elections",), ("elections", "terms")])
+def test_the_sample_says_if_the_rounds_are_too_few_for_the_topics(dialog, qtbot, topics):
+    quiz = QuizDialog(dialog, quiz_slide(Selection(topics, 1, is_practice=True)), print)
+    qtbot.waitUntil(lambda: "<img" in quiz.preview.toHtml(), timeout=60_000)
+    assert ("choose more rounds" in quiz.preview.toPlainText()) == (len(topics) > 1)
