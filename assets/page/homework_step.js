@@ -88,7 +88,7 @@ class StepView {
       const field = Object.assign(element("input"), { inputMode: "numeric" });
       field.oninput = () => mark(/^\s*(\d{1,6}|1000000)\s*$/.test(field.value) ? +field.value : null);
       field.addEventListener("keydown", (event) => event.key === "Enter" && this.main.click());
-      choices.append(element("label", "Your answer, a whole number from 0 to 1000000", field));
+      choices.append(element("label", "Your answer, as a whole number", field));
     }
     const isDecision = question.kind === "decide";
     let how = question.kind === "several" ? "Mark all that apply" : "Mark your answer";

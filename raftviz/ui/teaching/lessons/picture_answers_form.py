@@ -27,7 +27,6 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.picture_question import PictureQuestion, Verdict
 from raftviz.ui.base.theme.answer_mark import answer_badge
-from raftviz.ui.base.theme.entry_tile import tile_text
 from raftviz.ui.base.theme.icons import painted_icon
 from raftviz.ui.base.theme.primitive_painter import paint_primitives
 from raftviz.ui.base.theme.theme import Theme
@@ -36,6 +35,7 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import literal
 from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.entry_commands import entry_commands
 
 _ICON_PX = 20
 
@@ -64,6 +64,8 @@ class PointForm(QWidget):
         is_judged = answer is not None and answer.is_revealed and answer.departure is None
         self._correct = answer.correct.value if answer and is_judged else None
         self._targets = targets_of(question, self._run.lesson.settings.servers)
+        has_scene = is_open or answer is not None
+        self._commands = entry_commands(self._targets.values(), self._scene()) if has_scene else {}
         self._controller: SessionController | None = None
         self._shown_count = self._run.session.count
         self._asked: list[PictureQuestion] = []
@@ -108,15 +110,8 @@ class PointForm(QWidget):
 
     def _entry_text(self, target: EntryTarget) -> str:
         """Return the index of an entry, and its command if the rows have room for it."""
-        is_short = all(len(row) <= 3 for row in button_rows(self._targets.values()))
-        if is_short and (self._is_open or self._answer):
-            log = self._scene().hosts[target.server].server.log
-            if (
-                log.snapshot_index < target.index <= log.last_index
-                and 0 < len(text := tile_text(log[target.index])) <= 6
-            ):
-                return literal(f"{target.index}: {text}")
-        return str(target.index)
+        command = self._commands.get(target)
+        return literal(f"{target.index}: {command}") if command else str(target.index)
 
     def _button(self, value: float, target: Target) -> OptionButton:
         text = self._entry_text(target) if isinstance(target, EntryTarget) else target.text()

@@ -23,6 +23,7 @@ from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSessi
 from raftviz.ui.teaching.decisions.ending_tables import ending_tables
 from raftviz.ui.teaching.lessons.belief_runs import request_for
 from raftviz.ui.teaching.lessons.belief_session import BeliefSession
+from raftviz.ui.teaching.lessons.entry_commands import entry_commands
 from raftviz.ui.teaching.share.page_html import text_tree
 from raftviz.ui.teaching.share.still_pictures import StillPictures
 
@@ -65,9 +66,13 @@ class HomeworkQuestions:
     def _prediction(self, run: LessonRun, answer: Answer) -> Preparing:
         question, correct = answer.question, answer.correct.value
         servers, choices = run.lesson.settings.servers, []
-        has_targets = bool(targets_of(question, servers))
+        targets, asked = targets_of(question, servers), answer.asked_at
+        scene = StateCursor(run.session.history, asked.branch, asked.count)
+        commands = entry_commands(targets.values(), scene)
         for value, text in question.choices(servers).items():
             choice: dict[str, object] = {"value": value, "text": text}
+            if value in targets and (command := commands.get(targets[value])):
+                choice["text"] = f"{text}: {command}"
             if question.kind == "choose" and value != correct:
                 choice["why"] = text_tree(question.why_wrong(value), run.lesson.pictures)
                 variant = question.belief(value)
@@ -77,7 +82,7 @@ class HomeworkQuestions:
         return {
             "choices": choices,
             "right": [] if correct is None else [correct],
-            "isShuffled": question.is_shuffled and not has_targets,
+            "isShuffled": question.is_shuffled and not targets,
             "isDragged": bool(dragged_follower(question)),
             "isCode": question.about_bug == "code",
         }
