@@ -179,6 +179,11 @@ class Question(Block):
         """Sentences that students read before the question, because the answer depends on them."""
         return ()
 
+    @property
+    def brief_facts(self) -> tuple[str, ...]:
+        """The sentences that a class needs beside the picture, which shows the other ``facts``."""
+        return ()
+
     def belief(self, answer: float) -> str:
         """Return the variant of Raft in which this wrong answer would be correct, or an empty text."""
         at = int(answer)
@@ -245,6 +250,13 @@ class DecisionQuestion(Question):
             *map(str, decision_text.known_facts(decision, self.servers)),
             str(decision_text.arrival_text(decision)),
         )
+
+    @property
+    def brief_facts(self) -> tuple[str, ...]:
+        """Who the class is, and what this server has already decided."""
+        if self.decision is None:
+            return ()
+        return self.facts[0], *map(str, decision_text.premises(self.decision))
 
     def answer_in(self, scene: StateView) -> float | None:  # noqa: ARG002
         """Return Raft's answer, or None if the message has not come."""

@@ -201,10 +201,8 @@ class Layouts:
         elif self.is_focused != self._wants_focus:
             self._follow_focus()
         moment = show.shown.moment if show and show.shown and show.is_visible else None
-        if moment is not None:
-            # The panels were chosen for the recording, and the rows of its whiteboard need their room.
-            is_continued = self._window.context.session.session.history.continues_recording
-            self.show_for_step(() if is_continued else moment.panels)
+        if show is not None and moment is not None:
+            self.show_for_step(show.panels)
             if moment.prediction is None:
                 front = "inspector" if "inspector" in moment.panels else "story"
                 self._window.docks[front].raise_()  # instead of the lesson

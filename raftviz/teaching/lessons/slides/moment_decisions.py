@@ -56,7 +56,7 @@ def suggested_decisions(run: Session) -> list[DecisionQuestion]:
         decision = arrival.decision_for(question)
         if decision is not None and not decision.is_trivial:
             text = f"The class decides about the {message_words(message)}"
-            found[message] = attrs.evolve(question, question=text)
+            found[message] = attrs.evolve(question, question=text, within_us=QUESTION_US)
     return [*found.values()][:_MOST_SUGGESTIONS]
 
 

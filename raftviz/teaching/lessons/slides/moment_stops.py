@@ -127,6 +127,9 @@ def _with_question(
 
     earlier = [attrs.evolve(stop, state=before) for stop in stops if is_before(stop, asked)]
     rest = [*stops[len(earlier) :]]
+    if prediction.question.kind == "decide" and not choices.only_bookmarks:
+        # These stops show more than the server knows. Keep only those that the teacher has written for.
+        earlier = [stop for stop in earlier if stop.name in choices.sentences]
     question = rest.pop(0) if rest and rest[0].cursor == asked else Stop(asked, name="question")
     if known == asked and not choices.only_bookmarks:  # Show the answer in the question's picture.
         rest.insert(0, Stop(known, name="answer"))

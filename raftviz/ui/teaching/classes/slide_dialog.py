@@ -33,6 +33,7 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.number_input import SpinBox
 from raftviz.ui.base.widgets.plain_text import as_sentence
+from raftviz.ui.teaching.classes.decision_preview import DecisionPreview
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.what_if.kept_slide import picture_settings, what_if_title
 from raftviz.ui.teaching.lessons.controller import LessonController
@@ -151,8 +152,19 @@ class SlideDialog(_FormDialog):
         self.form.addRow("Show", self.end)
         self.form.addRow(native_keys("Page Down"), self.play)
         self.form.addRow("Ask first", self.question)
+        if "ask" not in settings:  # Otherwise, the question begins at a bookmark.
+            self._add_preview(session)
         self.form.addRow("Panels", row_layout(None, *self.panels.values(), None, margins=0))
         self.form.addRow("Details", FlowRow(*self.details.values(), spacing=12))
+
+    def _add_preview(self, session: Session) -> None:
+        self.preview, chooser = DecisionPreview(session), self.question
+        chooser.column.addWidget(self.preview)
+        self.preview.show_question(chooser.listed_question)
+        chooser.list.currentIndexChanged.connect(
+            lambda: self.preview.show_question(chooser.listed_question)
+        )
+        self.finished.connect(self.preview.search.stop)
 
     @property
     def _slide(self) -> Slide:
@@ -351,7 +363,9 @@ def edit_slide(context: AppContext, plans: ClassPlans, number: int) -> None:
 
     def reading() -> Generator[None, None, None]:
         prepared = (yield from show.cache.fresh(slide)) if slide.directives else None
-        found.extend(filter(None, [prepared.moment if prepared else None]))
+        if prepared and prepared.moment:
+            prepared.session.restore_cursor(prepared.moment.start)  # The first stop can be later.
+            found.append(prepared.moment)
 
     def save(changed: Slide) -> None:
         plans.change((*slides[:number], changed, *slides[number + 1 :]), number)

@@ -7,6 +7,7 @@ import attrs
 from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.compare.event_differences import Side
+from raftviz.core.session.selection import Picked
 from raftviz.core.session.undo import Cursor
 from raftviz.files.session_file import SessionFile
 from raftviz.teaching.lessons.slides.class_plan import Slide
@@ -52,6 +53,8 @@ class SlideShow(QObject):
         self.cache.progressed.connect(self.ticked)
         self.shown: PreparedSlide | None = None
         self._opened: Content | None = None
+        self._panels: tuple[str, ...] = ()
+        """The value of ``panels`` for which the window is arranged."""
         self._index = 0
         """The index of the last stop that the class has seen."""
         self._target: int | None = None
@@ -69,6 +72,7 @@ class SlideShow(QObject):
         self.detours.leaving_slide.connect(self._focus_own_side)
         self.vote = VotePlayback(context, self)
         self.vote.closed.connect(self._restore_view)
+        self.vote.changed.connect(self._follow_panels)
         for begun in (self.detours.begun, self.vote.story_begun):
             begun.connect(self._rearrange)
         self._lessons.steps.plays_vote = self._begin_vote
@@ -132,6 +136,21 @@ class SlideShow(QObject):
         is_open = self.shown is not None and self.shown.session is self._filing.session
         return is_open and self._opened == self.slide.content
 
+    @property
+    def panels(self) -> tuple[str, ...]:
+        """The panels of the slide's moment that have room now."""
+        # The panels were chosen for the recording, and the rows of its whiteboard need their room.
+        if self.shown is None or self._session.session.history.continues_recording:
+            return ()
+        # At a decision, panels are covered. Two endings need the whole screen.
+        is_deciding = self.shown.session.spoilers.secrecy.viewpoint is not None
+        return () if is_deciding or self.vote.endings else self.shown.panels
+
+    def _follow_panels(self) -> None:
+        before, self._panels = self._panels, self.panels
+        if before != self._panels and self.is_visible:
+            self.slide_shown.emit()
+
     # The clock
 
     def begin_class(self) -> None:
@@ -142,6 +161,8 @@ class SlideShow(QObject):
         moment = self.shown.moment if self.shown else None
         if not self.is_visible or (moment and moment.comparison[0]):
             self._reopen()
+        else:
+            self._select(self._session.selected)
 
     def _reopen(self, then: Callable[[], object] = lambda: None) -> None:
         self.open(self.number, self._index if self._opened == self.slide.content else 0, then)
@@ -196,6 +217,7 @@ class SlideShow(QObject):
             self._retitle()
             if self.shown is not None:
                 self._enter(self.shown, index)
+            self._panels = self.panels
             self.slide_shown.emit()
             self.changed.emit()
             if fault := self.cache.faults.get(slide.content):
@@ -233,7 +255,11 @@ class SlideShow(QObject):
             self._filing.take(SessionFile(prepared.session))
         self._refresh(prepared)
         self._session.comparing.show_saved()
-        self._session.select(prepared.selected)
+        self._select(prepared.selected)
+
+    def _select(self, picked: Picked | None) -> None:
+        self._session.select(None)  # This closes the buttons, even if the selection stays the same.
+        self._session.select(picked)
 
     def _focus_own_side(self) -> None:
         """In a comparison, give the focus back to the branch that has the stops."""
@@ -245,7 +271,7 @@ class SlideShow(QObject):
         """After a detour or a vote, show the selection and the comparison that belong to the slide."""
         if (shown := self.shown) is None or self._session.session is not shown.session:
             return
-        self._session.select(shown.selected)
+        self._select(shown.selected)
         if shown.moment is not None and shown.moment.comparison[0]:
             shown.session.compared, shown.session.is_right = shown.moment.comparison
             self._session.comparing.show_saved()
@@ -403,7 +429,9 @@ class SlideShow(QObject):
         selected = shown.selected
         shown.restore(shown.stops[index])
         self._refresh(shown)
-        if shown.selected != selected:
+        self._follow_panels()
+        # A decision clears the selection.
+        if shown.selected != selected or self._session.selected is None:
             self._session.select(shown.selected)
 
 

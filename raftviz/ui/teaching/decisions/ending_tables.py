@@ -40,7 +40,7 @@ def ending_tables(
     ]
     if _content(early[0]) == _content(early[1]):
         return titles, tables
-    return [f"Right after {run.branch.name}" for run in runs], early
+    return [f"Just after {run.branch.name}" for run in runs], early
 
 
 def harm_tables(harmed: HistoryCursor, correct: HistoryCursor) -> list[LogsTable]:

@@ -136,7 +136,8 @@ class PredictCard(QuestionCard):
     def _add_question(self, question: Question, *, is_answered: bool) -> None:
         explains = self._slide_text is None or self._slide_text.explains
         if question.facts and explains and not is_answered:
-            self.add(text_label(" ".join(question.facts)))
+            facts = question.facts if self._slide_text is None else question.brief_facts
+            self.add(text_label(" ".join(facts)))
         text = question.question if self._slide_text is None else question_for_class(question)
         self.add(text_label(native_keys(text), bold=True))
 
@@ -323,8 +324,7 @@ def _choices(
 ) -> dict[float, str]:
     """Return the answers by their values. On a slide, they have the same letters as on its exported page."""
     servers = run.lesson.settings.servers
-    has_room = question.about_bug != "code" or lessons.audience.sees_slide
-    if run.is_slide and has_room:
+    if lessons.audience.sees_slide or (run.is_slide and question.about_bug != "code"):
         return lettered_choices(question, servers)
     return question.choices(servers, "" if of_class else _name_for_order(run, lessons))
 

@@ -25,6 +25,8 @@ elect S3 with S2
 ```
 """
 
+INTRODUCTION = "```{stops}\nstart: Three servers begin.\n```\n"
+
 
 def deciding(message: str, run: str = RUN) -> str:
     return f"**Mine**\n{run}```{{decide}}\nmessage: {message}\n```\n"
@@ -40,6 +42,15 @@ def test_the_question_waits_for_a_message_of_a_later_move():
     slide.restore(asking)
     moment = slide.session.moment
     assert moment.state.flights[moment.secrecy.viewpoint.flight_id].source == 3
+
+
+def test_the_slide_opens_with_its_decision():
+    assert prepared(slide_of("RequestVote S3 -> S2")).stops[0].state.is_asking
+
+
+def test_an_earlier_stop_with_the_teachers_sentence_stays():
+    slide = prepared(slide_of("RequestVote S3 -> S2", RUN + INTRODUCTION))
+    assert [stop.state.is_asking for stop in slide.stops[:2]] == [False, True]
 
 
 def test_a_message_that_never_arrives_is_named():

@@ -138,7 +138,7 @@ class TestOnOneScreen:
 
     def test_the_buttons_of_a_server_close_after_use_and_stay_closed(self, person: Person) -> None:
         show, window = present(person, "class-of-45-minutes", 1), person.window
-        window.controller.select(PickedServer(4))
+        window.canvas.picked.emit(PickedServer(4))
         selection_buttons(window.canvas)["isolate"].click()
         assert not selection_buttons(window.canvas)
         show.forward()

@@ -9,7 +9,7 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.lessons.slides.class_vote import NOT_PLAYABLE
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
-from tests.teaching.lessons.slides.test_moment_decisions import deciding
+from tests.teaching.lessons.slides.test_moment_decisions import INTRODUCTION, deciding
 from tests.ui.teaching.classes.test_class import (
     begin,
     one_screen,
@@ -198,7 +198,7 @@ def test_a_decision_in_a_teachers_own_moment_follows_the_class(
 def test_page_down_finishes_a_playing_move_of_the_whiteboard(
     person: Person, tmp_path: Path
 ) -> None:
-    show = ask(person, tmp_path, deciding("RequestVote S3 -> S2"))
+    show = ask(person, tmp_path, deciding("RequestVote S3 -> S2") + INTRODUCTION)
     press(person, "present-next")
     person.wait(0.1)
     assert person.session.playback.playing

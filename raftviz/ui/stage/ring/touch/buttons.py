@@ -51,25 +51,31 @@ class SelectionButtons(QWidget):
             context.actions[command].changed.connect(self._follow)
         canvas.renewed.connect(self._follow)
         canvas.buttons_wanted.connect(self._take_focus)
-        canvas.picked.connect(self._open)
-        context.session.selection_changed.connect(self._open)
+        context.session.selection_changed.connect(self._follow_selection)
         context.session.edited.connect(self._close)
         canvas.installEventFilter(self)
 
-    def _open(self) -> None:
+    def open(self) -> None:
+        """Show the buttons, because the user has chosen the selected object."""
         if self._is_closed:
             self._is_closed = False
             self._follow()
 
+    def _follow_selection(self) -> None:
+        """A slide selects an object only to point at it. There, the buttons wait for a click or a key."""
+        self._is_closed = self._context.session.own_session.spoilers.is_slide
+        self._follow()
+
     def _close(self) -> None:
-        self._is_closed = self._canvas.is_in_lesson
+        is_slide = self._context.session.own_session.spoilers.is_slide
+        self._is_closed = self._canvas.is_in_lesson or (is_slide and self._is_closed)
         self._follow()
 
     def _run(self, place: int) -> None:
         self._context.actions[self.offers[place].command].trigger()
 
     def _take_focus(self) -> None:
-        self._open()
+        self.open()
         if self.isVisible():
             first = next(button for button in self.buttons if button.isEnabled())
             first.setFocus(Qt.FocusReason.TabFocusReason)

@@ -49,6 +49,7 @@ class TouchController(QObject):
     def _select(self, picked: Picked | None) -> None:
         """Select an object. Pause at a message, which would otherwise take its buttons away."""
         self._session.select(picked)
+        self._buttons.open()
         has_buttons = isinstance(picked, PickedMessage) and self._buttons.isVisible()
         if has_buttons and self._session.session.playback.playing:
             self._session.pause()

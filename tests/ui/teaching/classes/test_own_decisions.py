@@ -1,0 +1,68 @@
+"""A teacher's own slide with a decision is fit for a hall."""
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QApplication
+
+from raftviz.core.session.selection import PickedServer
+from raftviz.ui.stage.ring.touch.buttons import SelectionButtons
+from raftviz.ui.teaching.classes.slide_dialog import edit_slide
+from tests.teaching.lessons.slides.test_moment_decisions import deciding
+from tests.ui.teaching.classes.test_class import dialog_of, one_screen, person, projected
+from tests.ui.teaching.classes.test_open_questions import next_stop
+from tests.ui.teaching.classes.test_wrong_votes import ask
+from tests.ui.user import Person
+
+pytestmark = pytest.mark.slow
+
+__all__ = ["one_screen", "person"]
+
+MOMENT = "```{moment}\nscenario: leader-crashes\nto: 400 ms\npanels: timeline\nselect: S1\n```\n"
+
+VOTE = deciding("RequestVote * -> *", MOMENT)
+
+
+@pytest.mark.usefixtures("one_screen")
+def test_the_class_reads_lettered_choices_without_the_facts_of_the_picture(
+    person: Person, tmp_path: Path
+) -> None:
+    ask(person, tmp_path, VOTE, presents=True)
+    assert "A)" in projected(person)
+    assert "Your log is empty" not in projected(person)
+
+
+def test_panels_wait_for_the_answer(person: Person, tmp_path: Path) -> None:
+    ask(person, tmp_path, VOTE, presents=True)
+    assert not person.window.docks["timeline"].isVisible()
+    next_stop(person)
+    assert person.window.docks["timeline"].isVisible()
+
+
+def test_the_buttons_of_a_slides_server_wait_for_a_click(person: Person, tmp_path: Path) -> None:
+    ask(person, tmp_path, f"**Mine**\n{MOMENT}")
+    buttons = person.window.canvas.findChild(SelectionButtons)
+    assert not buttons.isVisible()
+    person.window.canvas.picked.emit(PickedServer(1))
+    assert buttons.isVisible()
+
+
+def test_the_dialog_tells_what_a_wrong_answer_will_show(person: Person, tmp_path: Path) -> None:
+    ask(person, tmp_path, deciding("RequestVote S3 -> S2"))
+    edit_slide(person.window.context, person.window.class_plans, 0)
+    preview = dialog_of(person).preview
+    while preview.search.isActive():
+        QApplication.processEvents()
+    assert "will show harm" in preview.label.text()
+
+
+def test_the_dialog_tries_a_newly_chosen_decision(person: Person, tmp_path: Path) -> None:
+    ask(person, tmp_path, f"**Mine**\n{MOMENT}")
+    edit_slide(person.window.context, person.window.class_plans, 0)
+    dialog = dialog_of(person)
+    questions = dialog.question.list
+    questions.setCurrentIndex(questions.findText("The class decides", Qt.MatchFlag.MatchStartsWith))
+    while dialog.preview.search.isActive():
+        QApplication.processEvents()
+    assert "will show" in dialog.preview.label.text()
