@@ -12,7 +12,7 @@ from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.world import World
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import mention
-from raftviz.raft.log import Entry
+from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import (
     AppendEntriesRequest,
     AppendEntriesResponse,
@@ -39,7 +39,8 @@ class SceneEffects:
     def __init__(self, decision: OpenDecision, start: World) -> None:
         self._decision, self._me = decision, decision.server.id
         self._past = start.branch
-        logs = [host.server.log for host in start.hosts.values()]
+        self._logs = {host.id: host.server.log for host in start.hosts.values()}
+        logs = [*self._logs.values()]
         self._agreed = min(log.last_common_index(logs[0]) for log in logs)
         """All logs were equal up to this index, so nothing about these entries is worth telling."""
 
@@ -239,16 +240,30 @@ class SceneEffects:
         elif decision.case in (d.ENTRY_DIFFERS, d.CONFLICT):
             index = decision.right if decision.case is d.CONFLICT else request.prev_log_index
             if (kept := new.log.slice(index, index)) and kept == old.log.slice(index, index):
-                yield (
-                    say(
-                        "You keep {entries} as {index:entry}, where {sender} has another entry. But you "
-                        "tell {sender} that your logs match up to {last:entry}.",
-                        entries=entries_words(kept),
-                        index=index,
-                        sender=sender,
-                        last=last,
-                    )
+                yield say(
+                    "{kept} But you tell {sender} that your logs match up to {last:entry}.",
+                    kept=self._kept_entries(old.log, index),
+                    sender=sender,
+                    last=last,
                 )
+
+    def _kept_entries(self, log: Log, last: int) -> Phrase:
+        """Name the entries up to ``last`` that the sender does not have. The harm begins with the first."""
+        sender, first = self._decision.flight.source, last
+        of_sender = self._logs.get(sender, log)
+        compacted = max(log.snapshot_index, of_sender.snapshot_index)
+        while compacted < first - 1 <= of_sender.last_index:
+            if log.term_at(first - 1) == of_sender.term_at(first - 1):
+                break
+            first -= 1
+        return say(
+            "You keep {entries} as {first:entry}, where {sender} has another entry."
+            if first == last
+            else "You keep {entries}, although {sender} has other entries from {first:entry} on.",
+            entries=entries_words(log.slice(first, last)),
+            first=first,
+            sender=mention(sender),
+        )
 
     def _had_confirmed(self, entry: Entry) -> bool:
         """Return whether the student's server had told a leader that it stores an entry."""

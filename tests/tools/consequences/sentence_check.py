@@ -363,6 +363,12 @@ def you_have(run, words, index):
     return any(names(words, entries_of(new, index, index)) for _, new in run.changes(run.me))
 
 
+@says("You keep <words>, although S. has other entries from entry <number> on")
+def you_keep_several(run, words, first):
+    last = run.decision.flight.message.prev_log_index
+    return any(names(words, entries_of(new, first, last)) for _, new in run.changes(run.me))
+
+
 @says("But you tell <server> that your logs match up to entry <number>")
 def you_confirm(run, leader, index):
     flight = run.decision.flight

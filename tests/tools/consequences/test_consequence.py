@@ -15,12 +15,14 @@ partition S2 S3\ntimeout S3\nrun 5ms"""
 """S1 has committed x=1 with S2, and S3 asks S2 for its vote."""
 
 
-def consequence(script: str, answer: int, voter: int = 2, most: int = 150, head: str = HEAD):
+def consequence(
+    script: str, answer: int, voter: int = 2, most: int = 150, head: str = HEAD, name: str = "vote"
+):
     session = Session.of_scenario(parse_scenario(head + script))
     session.seek(session.end_of(session.branch))
     world = World.at(session.history)
     (flight,) = (flight for flight in world.flights.values() if flight.target == voter)
-    decision = open_decisions(world, flight)["vote"]
+    decision = open_decisions(world, flight)[name]
     search = find_consequence(session.checker, session.cursor, decision, answer, most)
     return session, result_of(search)
 
