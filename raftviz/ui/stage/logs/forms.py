@@ -37,6 +37,14 @@ def grid_of(
     return grid_for(table, room, reach, scroll)
 
 
+def key_bottom(table: LogsTable, grid: LogGrid) -> float:
+    """Return the y coordinate at which the key below the logs ends, or 0 if there is none."""
+    places = grid.places
+    if isinstance(table, WhiteboardTable):
+        return places.bottom + places.line
+    return places.bottom + (1 + len(places.key)) * places.line + 2 if places.key else 0
+
+
 def scene_of(table: LogsTable, grid: LogGrid) -> LogsScene:
     """Return the parts of the picture."""
     if isinstance(table, WhiteboardTable):

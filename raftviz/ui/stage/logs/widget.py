@@ -28,7 +28,7 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.painted_area import PaintedArea, set_scroll_range
 from raftviz.ui.stage.logs import layout
-from raftviz.ui.stage.logs.forms import grid_of, pieces_of, table_of
+from raftviz.ui.stage.logs.forms import grid_of, key_bottom, pieces_of, table_of
 from raftviz.ui.stage.logs.goto_entry import GoToEntry
 from raftviz.ui.stage.logs.model import LogRow, LogsTable
 from raftviz.ui.stage.logs.next_index_handle import NextIndexHandle, next_index_handle
@@ -293,9 +293,13 @@ class LogsView(PaintedArea):
                 room = room._replace(least=round(room.least * self._slide_zoom))
         across, down = self.horizontalScrollBar(), self.verticalScrollBar()
         grid = grid_of(table, room, self._reach, (None, down.value()))
-        count, rows = grid.column_count, len(grid.places.visible)
         # A folded log can be scrolled by one column at least.
         has_fold = any(column.is_fold for column in grid.shape.columns)
+        above_buttons = room.height - self.going.sizeHint().height() - 1
+        if has_fold and key_bottom(table, grid) > above_buttons:
+            room = room._replace(height=above_buttons)
+            grid = grid_of(table, room, self._reach, (None, down.value()))
+        count, rows = grid.column_count, len(grid.places.visible)
         farthest = max(1, self._last_index - count - skipped) if has_fold else 0
         self._moves_itself = True
         set_scroll_range(across, max(1, count - 1), 1, farthest)

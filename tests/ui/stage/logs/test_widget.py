@@ -332,3 +332,13 @@ def test_heartbeats_do_not_arrange_the_logs(view: LogsView, monkeypatch) -> None
         view.grab()
 
     assert not calls
+
+
+def test_the_button_for_an_index_is_below_the_key(view: LogsView) -> None:
+    view.resize(300, 270)
+    view.set_selected(next(row.server for row in view.table.rows if row.head.sign != "crown"))
+    (key,) = (
+        piece.box for piece in view._pieces() if getattr(piece.look, "text", "") == "nextIndex"
+    )
+
+    assert key.y + key.h <= view.going.y()
