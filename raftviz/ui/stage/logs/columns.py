@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterator
 from functools import lru_cache
-from math import floor
+from math import ceil, floor
 from typing import NamedTuple
 
 from raftviz.raft.log import Log
@@ -49,11 +49,13 @@ def columns_for(
     span: tuple[int, int],
     shown: range | tuple[int, ...],
     harmed: tuple[int, ...] = (),
+    small: int = 0,
 ) -> tuple[Column, ...]:
     """Return a column for each index of ``shown``, and folds for the others.
 
     ``span`` is the index up to which all logs have a snapshot, and the last index. The first two
     ``harmed`` columns keep the room for their commands, if the others can still show their terms.
+    If all other commands fit in the text size ``small``, short ones leave room for long ones.
     """
     (compacted, last), before = span, 0
     parts: list[tuple[int, int, float, bool]] = []
@@ -73,18 +75,31 @@ def columns_for(
         if spare > _THINNEST * room.size:
             kept[index] = min(max(wanted.pop(index), _ROOMY * room.size), spare)
             free -= kept[index]
-    widths, most = sorted(wanted.values()), room.width
-    for at, wide in enumerate(widths):
-        if wide * (len(widths) - at) > free:
-            most = max(free / (len(widths) - at), room.size)
-            break
-        free -= wide
+    needed = {
+        index: min(wide, _needed(logs, index, small)) for index, wide in wanted.items() if small
+    }
+    if sum(needed.values()) <= free:
+        for index in sorted(needed, key=needed.__getitem__, reverse=True):
+            if needed[index] > _width_limit(room, wanted.values(), free):
+                kept[index] = needed[index]
+                free -= needed[index]
+                del wanted[index]
+    most = _width_limit(room, wanted.values(), free)
     columns, x = [], room.left
     for first, end, wide, is_fold in parts:
         given = wide if is_fold else kept.get(first, min(wide, most))
         columns.append(Column(first, end, x, floor(given), is_fold))
         x += columns[-1].w
     return tuple(columns)
+
+
+def _width_limit(room: ColumnRoom, widths: Collection[float], free: float) -> float:
+    """Return the width to which the widest columns must shrink, so that all fit."""
+    for at, wide in enumerate(sorted(widths)):
+        if wide * (len(widths) - at) > free:
+            return max(free / (len(widths) - at), room.size)
+        free -= wide
+    return room.width
 
 
 @lru_cache(maxsize=8)
@@ -96,9 +111,19 @@ def tight_width(log: Log, size: int) -> float:
     return min(wanted, (_ROOMY if wanted > _USUAL * size else _TIGHT) * size)
 
 
+def _commands(logs: tuple[Log, ...], index: int) -> list[str]:
+    return [tile_text(log[index]) for log in logs if log.snapshot_index < index <= log.last_index]
+
+
+def _needed(logs: tuple[Log, ...], index: int, size: int) -> int:
+    """Return the width below which a command at an index would be cut."""
+    widths = [text_width(text, size) + 8 for text in _commands(logs, index)]
+    return ceil(max([NARROW * size, *widths]))
+
+
 def _wanted(logs: tuple[Log, ...], index: int, size: int) -> float:
     """Return the width that the entries at an index need."""
-    texts = [tile_text(log[index]) for log in logs if log.snapshot_index < index <= log.last_index]
+    texts = _commands(logs, index)
     if texts and not any(texts):
         return _NO_OP * size
     longest = max([text_width(text, size) for text in texts], default=0.0) + 0.8 * size

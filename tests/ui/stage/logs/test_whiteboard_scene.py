@@ -4,15 +4,19 @@ from itertools import combinations
 
 import pytest
 
+from raftviz.core.analysis.answers import answers_at
 from raftviz.core.explain.moves.titles import move_title
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.secrecy import Secrecy
+from raftviz.system.generators import result_of
+from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.panels.moves.model import move_lines
 from raftviz.ui.stage.logs.forms import grid_of, pieces_of, table_of
 from raftviz.ui.stage.logs.headings import receipt_pieces
 from raftviz.ui.stage.logs.layout import LogsRoom
 from raftviz.ui.stage.logs.pieces import CapsuleLook, TextLook
+from raftviz.ui.stage.logs.whiteboard.answer_marks import with_candidacies
 from raftviz.ui.stage.logs.whiteboard.menu import moves_menu
 from raftviz.ui.stage.logs.whiteboard.offers import BoardCommand, MoveOffers
 from raftviz.ui.stage.model.state import stage_state
@@ -251,3 +255,31 @@ def test_the_note_of_a_waiting_read_hides_no_button(height):
     assert offers.table.facts[0].note
     buttons = [offer.move for offer in offers.all if offer.look and not offer.is_quiet]
     assert acts.ReachVoters(3, (1,)) in buttons
+
+
+REFUSED = f"{WRITTEN}; copy S1 -> S2; copy S1 -> S3 but hold response; elect S4 with S1 S2 S3 S5"
+
+
+def test_a_waiting_message_hides_no_vote():
+    offers = offers_of(board(REFUSED))
+    looks = [piece.look for piece in pieces_of(offers.table, offers.grid)]
+    lines = [line for look in looks if isinstance(look, CapsuleLook) for line in look.lines]
+    assert (lines.count("✗ refuses S4"), lines.count("from S3, waits")) == (3, 1)
+
+
+def test_at_an_open_question_a_defeated_candidate_shows_the_number_of_refusals():
+    session = board(REFUSED)
+    session.spoilers.of_lesson = lambda: Secrecy(hides_conclusions=True)
+    assert offers_of(session).table.facts[3].note.lines == ("S4 is not elected", "3 of 5 refused")
+
+
+def test_short_commands_leave_room_for_a_long_one():
+    session = board(f"{COMMITTED}; request pay=1; request c=1; request d=1; request e=1")
+    grid = offers_of(session, LogsRoom(836, 600, 18, 18, is_slide=True)).grid
+    assert grid.cell(2, 0).w >= text_width("pay=1", grid.shape.small)
+
+
+def test_a_waiting_message_does_not_hide_who_can_win():
+    session = board(REFUSED)
+    table = with_candidacies(offers_of(session).table, result_of(answers_at(session.moment)), 0)
+    assert table.facts[0].verdict == table.facts[1].note.lines[0]

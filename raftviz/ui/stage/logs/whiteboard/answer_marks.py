@@ -15,7 +15,7 @@ from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.pieces import AnswerLook, CapsuleLook, FrameLook, Piece
 from raftviz.ui.stage.logs.row_pieces import fitting
 from raftviz.ui.stage.logs.whiteboard.layout import server_box
-from raftviz.ui.stage.logs.whiteboard.model import WhiteboardTable
+from raftviz.ui.stage.logs.whiteboard.model import RowFacts, WhiteboardTable
 
 _SIGNS = {"safe": "✓", "open": "○", "doomed": "✗", "unknown": "?"}
 """What stands for each fate on a tile that is too narrow for the word."""
@@ -39,12 +39,16 @@ def with_candidacies(
             verdict = "✓ would vote" if voter in asking.voters else "✗ would refuse"
             notes[voter] = CapsuleLook((verdict, compared_logs(*last, logs[voter])))
     facts = (
-        own
-        if own.note and own.note.kind == "message"
-        else attrs.evolve(own, note=notes.get(row.server))
+        _with_note(own, notes.get(row.server))
         for row, own in zip(table.rows, table.facts, strict=True)
     )
     return attrs.evolve(table, facts=tuple(facts))
+
+
+def _with_note(facts: RowFacts, note: CapsuleLook | None) -> RowFacts:
+    if facts.note and facts.note.kind == "message":
+        return attrs.evolve(facts, verdict=note.lines[0] if note else "")
+    return attrs.evolve(facts, note=note, verdict="")
 
 
 def _chance(candidacy: Candidacy) -> CapsuleLook:

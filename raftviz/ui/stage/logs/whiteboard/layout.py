@@ -100,7 +100,7 @@ def whiteboard_grid(
     )
     places = _places(table, room, size, scroll[1])
     high = min(round(0.8 * places.pitch), round(3.6 * size))
-    columns = _columns(table, across, last, scroll[0])
+    columns = _columns(table, across, last, scroll[0], small)
     if table.you:  # Further columns would tell the length of a hidden log.
         columns = tuple(column for column in columns if column.first <= table.last_index + 1)
     shape = RowShape(columns, left, high, size, small)
@@ -145,7 +145,7 @@ def _fits(table: WhiteboardTable, room: LogsRoom, size: int, last: int) -> bool:
 
 
 def _columns(
-    table: WhiteboardTable, across: ColumnRoom, last: int, scrolled: int | None
+    table: WhiteboardTable, across: ColumnRoom, last: int, scrolled: int | None, small: int
 ) -> tuple[Column, ...]:
     extent = table.whole_extent or table.extent
     shown: range | tuple[int, ...] = range(1, last + 1)
@@ -166,6 +166,7 @@ def _columns(
         (extent.compacted, last),
         shown,
         () if table.is_figure else table.harmed_indexes,
+        0 if table.is_figure else small,
     )
 
 
@@ -203,6 +204,15 @@ def below_note(grid: LogGrid, at: int) -> Box | None:
     note, high = note_box(grid, at), round(1.6 * grid.shape.small)
     fits = note.h + 1.5 * high <= grid.places.pitch
     return note._replace(y=note.y + note.h, h=high) if fits else None
+
+
+def verdict_and_note(grid: LogGrid, at: int) -> tuple[Box, Box] | None:
+    """Return the rectangles of a verdict and the note below it, or None in a low row."""
+    note, line = note_box(grid, at), round(1.25 * grid.shape.small)
+    high = min(grid.places.pitch - 2 - line, round(2.7 * grid.shape.small))
+    y = note.y + note.h - high
+    boxes = note._replace(y=y - line, h=line), note._replace(y=y, h=high)
+    return boxes if high >= line else None
 
 
 def note_box(grid: LogGrid, at: int, lines: int = 2) -> Box:

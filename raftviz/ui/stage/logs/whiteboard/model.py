@@ -51,12 +51,14 @@ class RowFacts:
     note: CapsuleLook | None = None
     disk: str = ""
     """The term and the vote on disk. They give way to a note or a button."""
+    verdict: str = ""
+    """The server's part in an election, if the note is about something else. It stands above the note."""
 
     @property
     def words(self) -> str:
         """The vote and the note, for screen readers."""
         note = self.note.lines if self.note else ()
-        parts = dict.fromkeys((self.server.stored[1], *note, self.disk))
+        parts = dict.fromkeys((self.server.stored[1], self.verdict, *note, self.disk))
         return ", ".join(filter(None, parts))
 
 
@@ -124,14 +126,7 @@ def whiteboard_table(state: StageState, subject: SentenceSubject = NO_SUBJECT) -
         table.groups,
         table.harm,
         shows_repeats=table.shows_repeats,
-        facts=tuple(
-            RowFacts(
-                server_look(state, host),
-                next(_notes(state, host, election, fallen), None),
-                _disk_words(state, host),
-            )
-            for host in hosts.values()
-        ),
+        facts=tuple(_facts(state, host, election, fallen) for host in hosts.values()),
         receipts=tuple(receipts_at(moment)) if "commits" in state.details else (),
         message=message,
         fallen=fallen,
@@ -230,8 +225,38 @@ def waiting_at(state: StageState, server: int) -> list[Flight]:
     ]
 
 
-def _notes(
+def _facts(
     state: StageState, host: Host, election: ShownElection | None, fallen: Sequence[FallenEntries]
+) -> RowFacts:
+    vote = _election_note(state, host, election) if election else None
+    note = next(_notes(state, host, vote, fallen), None)
+    verdict = vote.lines[0] if vote and note is not vote else ""
+    return RowFacts(server_look(state, host), note, _disk_words(state, host), verdict)
+
+
+def _election_note(state: StageState, host: Host, election: ShownElection) -> CapsuleLook | None:
+    """Return the answer of a voter, or the defeat of the candidate."""
+    naming, secrecy = state.moment.naming, state.moment.secrecy
+    candidate = naming.name(election.candidate)
+    if answer := election.answers.get(host.id):
+        verdict = "✓ votes for" if answer.is_granted else "✗ refuses"
+        reason = (answer.comparison(naming),) if secrecy.shows_terms else ()
+        if answer.is_granted and (disk := _disk_words(state, host)):
+            reason = (disk,)
+        return CapsuleLook((f"{verdict} {candidate}", *reason))
+    if host.id != election.candidate or election.prospect in (Prospect.OPEN, Prospect.WON):
+        return None
+    if secrecy.hides_conclusions:  # Only count the answers that the other rows show.
+        refusals = sum(not answer.is_granted for answer in election.answers.values())
+        servers = len(state.cluster.hosts)
+        lines = f"{candidate} is not elected", f"{refusals} of {servers} refused"
+        return CapsuleLook(lines) if 2 * refusals >= servers else None
+    when = " now" if election.prospect is Prospect.UNREACHABLE else ""
+    return None if election.is_going_on else CapsuleLook((f"{candidate} cannot win{when}",))
+
+
+def _notes(
+    state: StageState, host: Host, vote: CapsuleLook | None, fallen: Sequence[FallenEntries]
 ) -> Iterator[CapsuleLook]:
     """Yield what can stand before the name of a server. There is room only for the first."""
     naming, secrecy = state.moment.naming, state.moment.secrecy
@@ -244,16 +269,8 @@ def _notes(
         yield CapsuleLook(part, "blame")
     if host.is_up and (read := read_words(host.server, secrecy)):
         yield CapsuleLook(read)
-    if election and (answer := election.answers.get(host.id)):
-        verdict = "✓ votes for" if answer.is_granted else "✗ refuses"
-        reason = (answer.comparison(naming),) if secrecy.shows_terms else ()
-        if answer.is_granted and (disk := _disk_words(state, host)):
-            reason = (disk,)
-        yield CapsuleLook((f"{verdict} {naming.name(election.candidate)}", *reason))
-    is_told = election and election.candidate == host.id and not secrecy.hides_conclusions
-    if election and is_told and election.prospect in (Prospect.LOG_BEHIND, Prospect.UNREACHABLE):
-        when = " now" if election.prospect is Prospect.UNREACHABLE else ""
-        yield CapsuleLook((f"{naming.name(host.id)} cannot win{when}",))
+    if vote:
+        yield vote
     for loss in fallen:
         if loss.server == host.id:
             yield CapsuleLook(("deleted", str(entries_words(loss.entries))))

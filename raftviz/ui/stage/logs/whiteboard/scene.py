@@ -147,7 +147,11 @@ def _beside_logs(table: WhiteboardTable, grid: LogGrid) -> Iterator[Piece]:
     for at in grid.places.visible:
         facts, y = table.facts[at], grid.places.tops[at]
         if facts.note and at not in passed:
-            yield Piece(attrs.evolve(facts.note, size=small), layout.note_box(grid, at))
+            box = layout.note_box(grid, at)
+            if facts.verdict and (boxes := layout.verdict_and_note(grid, at)):
+                upper, box = boxes
+                yield Piece(CapsuleLook((facts.verdict,), size=small), upper)
+            yield Piece(attrs.evolve(facts.note, size=small), box)
         elif facts.disk and at not in passed:
             yield Piece(CapsuleLook((facts.disk,), "plain", small), layout.note_box(grid, at, 1))
         if table.rows[at].server == table.own_server:
