@@ -242,6 +242,12 @@ def logs_table(
     )
 
 
+def with_all_terms(table: LogsTable) -> LogsTable:
+    """Let each tile name its term. A still picture has no tooltips for the omitted ones."""
+    rows = (attrs.evolve(row, body=attrs.evolve(row.body, names_terms=True)) for row in table.rows)
+    return attrs.evolve(table, rows=tuple(rows))
+
+
 def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     """Return the logs as the deciding server knows them. Only its own row has a band."""
     you = viewpoint.server

@@ -9,7 +9,7 @@ from PySide6.QtGui import QPainter
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.logs.forms import grid_of, pieces_of
-from raftviz.ui.stage.logs.model import LogsTable, extent_of
+from raftviz.ui.stage.logs.model import LogsTable, extent_of, with_all_terms
 from raftviz.ui.stage.logs.painter import logs_room, paint_pieces
 from raftviz.ui.stage.logs.pieces import Piece, TextLook
 
@@ -30,7 +30,7 @@ class EndingPair:
         )
         self._style, self._has_entries = style, both.last_index > 0
         self._grid = grid_of(both, logs_room(room.width(), room.height(), style))
-        self.pictures = [self._pieces(table) for table in tables]
+        self.pictures = [self._pieces(with_all_terms(table)) for table in tables]
         self._bounds = QRectF()
         for piece in self.pictures[0] + self.pictures[1]:
             self._bounds |= QRectF(*piece.box.grown(_MARGIN, _MARGIN))

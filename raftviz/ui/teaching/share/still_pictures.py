@@ -15,7 +15,7 @@ from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.logs.forms import grid_of, pieces_of, table_of
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom
-from raftviz.ui.stage.logs.model import LogsTable
+from raftviz.ui.stage.logs.model import LogsTable, with_all_terms
 from raftviz.ui.stage.logs.pieces import CapsuleLook, Piece
 from raftviz.ui.stage.logs.scene import answer_marks, user_marks
 from raftviz.ui.stage.logs.whiteboard.layout import server_box
@@ -70,7 +70,7 @@ class StillPictures:
         """Return the picture of the stage. ``answers`` has the value of each object that students can tap."""
         answers = answers or {}
         frame = still_frame(still.moment, still.violations, still.point.subject)
-        table = _with_all_terms(table_of(frame.state, frame.subject))
+        table = with_all_terms(table_of(frame.state, frame.subject))
         entries = [picked for picked in answers if isinstance(picked, PickedEntry)]
         areas, grid = _layout(frame, table, entries)
         marks: dict[Picked, AnswerMark] = dict.fromkeys(entries, "candidate")
@@ -104,7 +104,7 @@ class StillPictures:
 
     def ending(self, table: LogsTable, reach: int) -> dict[str, object]:
         """Return a picture for half of the stage, with columns up to the index ``reach``."""
-        table = _with_all_terms(table)
+        table = with_all_terms(table)
         area = Box(0, 0, _ENDING_WIDTH, _HEADINGS_PX + _ENDING_ROW_PX * len(table.rows))
         pieces = _at_rest(pieces_of(table, grid_of(table, LogsRoom(area.w, area.h), reach)))
         spots = [self._spots.number(self._spot(piece, area)) for piece in pieces]
@@ -116,12 +116,6 @@ class StillPictures:
             (look, box), box, lambda theme: draw_look(look, box, theme, self._typeface)
         )
         return symbol, round(area.x + piece.box.x, 1), round(area.y + piece.box.y, 1)
-
-
-def _with_all_terms(table: LogsTable) -> LogsTable:
-    """Let each tile name its term. The window omits repeated terms, but it has tooltips and a legend."""
-    rows = (attrs.evolve(row, body=attrs.evolve(row.body, names_terms=True)) for row in table.rows)
-    return attrs.evolve(table, rows=tuple(rows))
 
 
 def _target(picked: Picked, value: float, box: Box) -> dict[str, object]:

@@ -19,3 +19,13 @@ def test_an_entry_has_the_same_place_in_both_endings(servers, voters):
     pair = EndingPair(tables, QSizeF(600, 400), Style.of(LIGHT, QFont()))
     yours, rafts = (next(piece.box for piece in pieces if piece.entry) for pieces in pair.pictures)
     assert yours == rafts
+
+
+@pytest.mark.usefixtures("qapp")
+def test_a_committed_entry_names_its_term_as_in_the_other_ending():
+    sessions = (
+        board(f"{COMMITTED}; request x=B; {copy}whiteboard off")
+        for copy in ("copy S1 -> S2 S3; ", "")
+    )
+    pair = EndingPair(harm_tables(*sessions), QSizeF(600, 400), Style.of(LIGHT, QFont()))
+    assert {piece.look.has_term for piece in pair.pictures[0] if piece.entry} == {True}
