@@ -259,7 +259,7 @@ ARTICLES: dict[str, str] = {
     ),
     "pipeline_unchecked": (
         "“Reply false if the log contains no entry at prevLogIndex with the term "
-        "prevLogTerm.” If all requests arrive in order, there is always an entry at this index. "
+        "prevLogTerm.” If requests arrive in order, the previous one has usually stored this entry. "
         "So it seems unnecessary to check the term of this entry."
     ),
     "no_no_op": (

@@ -161,7 +161,7 @@ def _decision_lesson(
             break
         if found.flight.id == flight.id:
             return text
-    raise directive.error("a lesson does not reach this decision")
+    raise directive.error("homework cannot replay the run up to this decision")
 
 
 def _lesson(slide: Slide, start: str, blocks: str) -> str:

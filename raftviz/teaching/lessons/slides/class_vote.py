@@ -8,7 +8,7 @@ from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.step_progress import Poll
 
-NOT_PLAYABLE = "This vote does not steer a server, so the picture shows what really happens."
+NOT_PLAYABLE = "No server can follow this answer, so you see what really happens."
 
 
 @attrs.frozen

@@ -55,7 +55,7 @@ from raftviz.ui.teaching.lessons.controller import LessonController
 _KINDS = f"Assignments and class plans (*{ENDING})"
 _NEW = ClassPlan("Homework", ())
 _SAME_POINTS = (
-    "Students with the web page could not reach their points. "
+    "Students cannot earn these points in a browser. "
     "You can set these items in a second assignment without a page."
 )
 

@@ -18,7 +18,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.teaching.classes.homework_choices import target_of
 
 _RULES = (
-    "On the page and in the window, only questions then give points. Tasks, such as “Crash the leader”, give none. "
+    "With this option, only questions give points, in the browser and in raftviz. Tasks, such as “Crash the leader”, give none. "
     f"Tests and rounds have {POOL_SIZE} variants. A student who uses page and window gets a second try."
 )
 

@@ -225,7 +225,7 @@ class SlideShow(QObject):
             elif self.shown is not None and self.shown.unknown_stops:
                 unknown = as_sentence(self.shown.unknown_stops[0].message)
                 self._session.show_status(
-                    f"Slide {number + 1} skips a line of its stops. {unknown}"
+                    f"Slide {number + 1} lists a stop that does not exist, and skips it. {unknown}"
                 )
             then()
 

@@ -43,7 +43,7 @@ class ExamDialog(Dialog):
             1,
             MOST_GROUPS,
             exams.GROUPS,
-            "Up to three groups differ in at least one answer to each question.",
+            "With up to three groups, no two groups have the same solution to a whole question.",
         )
         self.seed = SpinBox(
             0, exams.MOST_SEED, exams.random_seed(), "The same seed gives the same exam."
