@@ -7,6 +7,7 @@ At the start of a connection, both processes prove that they know the token of t
 """
 
 import asyncio
+import contextlib
 import hmac
 import random
 import secrets
@@ -108,9 +109,9 @@ class BufferedConnection(Connection, asyncio.BufferedProtocol, ABC):
 class IncomingConnection(Connection, asyncio.Protocol):
     """A connection that another server or a client has opened.
 
-    For each frame, the connection calls ``handle`` with itself, the kind and the content. After all frames that
-    arrived together, it calls ``finish``. When the connection is closed, it calls ``ended``. If the reason was
-    invalid data, the second argument says what was wrong.
+    After a valid greeting, the connection calls ``greeted`` with the sender. For each later frame, it calls ``handle``
+    with itself, the kind and the content. After all frames that arrived together, it calls ``finish``. When the
+    connection is closed, it calls ``ended``. If the reason was invalid data, the second argument says what was wrong.
 
     ``max_files`` is the number of files and connections that the process can open. ``others`` is the number of
     connections that it already has.
@@ -121,6 +122,7 @@ class IncomingConnection(Connection, asyncio.Protocol):
         token: str,
         max_files: float,
         others: int,
+        greeted: Callable[[int], None],
         handle: "Callable[[IncomingConnection, int, Any], None]",
         finish: Callable[[], None],
         ended: "Callable[[IncomingConnection, str], None]",
@@ -134,6 +136,7 @@ class IncomingConnection(Connection, asyncio.Protocol):
         self._max_files = max_files
         self._others = others
         self._challenge = new_challenge()
+        self._greeted = greeted
         self._handle = handle
         self._finish = finish
         self._ended = ended
@@ -189,6 +192,7 @@ class IncomingConnection(Connection, asyncio.Protocol):
         self.transport.write(response_to(content, self._token, port))
         self.sender = content.server
         self._reader.limit = message_format.MAX_FRAME
+        self._greeted(content.server)
 
     def reject(self, error: str) -> None:
         """Close the connection, because it sent invalid data. ``error`` says what is wrong."""
@@ -360,6 +364,19 @@ class OutgoingLink(Connection, asyncio.Protocol):
             pass  # the other server does not run
         finally:
             self._connecting = None
+
+    def close_if_outdated(self) -> None:
+        """Close the connection if it leads to an earlier process of the other server.
+
+        The system can keep the sockets of a killed process open, as Wine sometimes does. Then no error ends the
+        connection, and the new process would never get a message.
+        """
+        if self.transport is None:
+            return
+        with contextlib.suppress(OSError):  # too many files are open
+            address = self._folder.address(self._target)
+            if address and self.transport.get_extra_info("peername") != (HOST, address.port):
+                self.transport.abort()
 
     def close(self) -> None:
         """Close the connection after the remaining data was sent."""

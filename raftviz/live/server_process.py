@@ -140,12 +140,18 @@ class ServerProcess:
             self._folder.token,
             self._max_files,
             len(self._incoming) + len(self._links),
+            self._greeted,
             self._handle,
             self._finish_inputs,
             self._connection_ended,
         )
         self._incoming.add(connection)
         return connection
+
+    def _greeted(self, sender: int) -> None:
+        """Check the link to a server that has connected, because each server connects after a restart."""
+        if sender in self._links:
+            self._links[sender].close_if_outdated()
 
     def _connection_ended(self, connection: IncomingConnection, error: str) -> None:
         """Record that a connection is closed. ``error`` says what was wrong if it sent invalid data."""
