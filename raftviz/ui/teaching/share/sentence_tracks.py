@@ -7,11 +7,12 @@ import attrs
 from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.hidden_ideas import shown_headline, shown_text
 from raftviz.core.explain.outcomes import Headline, milestone_headline, moment_headline, silence
-from raftviz.core.explain.point import StagePoint
+from raftviz.core.explain.point import StagePoint, point_at
 from raftviz.core.explain.story import Story, StoryLine
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind
+from raftviz.core.session.moves import rests
 from raftviz.core.session.notability import Notability, notability
 from raftviz.core.session.steps import is_step
 from raftviz.core.session.stretch import Stretch
@@ -133,7 +134,9 @@ class SentenceTracks:
     def _about(self, moment: Moment, violated: Sequence[Violation], *, has_steps: bool) -> _Texts:
         secrecy, number = moment.secrecy, self._texts.number
         last = None if secrecy.shows_only_facts else moment.last
-        if last is None or has_steps or violated:
+        if secrecy.shows_only_facts and rests(moment):
+            told = point_at(moment, self._milestones).headline
+        elif last is None or has_steps or violated:
             told = moment_headline(moment, violated)
         else:
             told = milestone_headline(moment, self._by_count.get(moment.count))

@@ -8,6 +8,7 @@ import pytest
 
 from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.subject import subject_of
+from raftviz.core.sim.secrecy import NO_SECRETS
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.reasons import ALREADY_DURABLE
@@ -320,3 +321,11 @@ def test_a_long_page_words_a_finished_disk_write_once_for_each_server(monkeypatc
         record for record in worded if [why.reason for why in record.because] == [ALREADY_DURABLE]
     ]
     assert sorted(write.part for write in writes) == [1, 2, 3, 4, 5]
+
+
+def test_before_a_question_a_whiteboard_begins_with_the_sentence_of_the_window():
+    stretch, table = stretch_of("cluster 3\nwhiteboard on\n"), Table("")
+    tracks = sentence_tracks.SentenceTracks(table, stretch)
+    tracks.note(0, stretch.moment(stretch.end.count, NO_SECRETS.only_facts), (), lacks_leader=True)
+    (sentence,) = tracks.data["events"][2]
+    assert table.rows[sentence] == "The cluster has no leader."
