@@ -1,4 +1,4 @@
-"""Puts the buttons for unplanned questions below the stage or the comparison of the main window."""
+"""Puts the buttons for unplanned questions below the stage, the comparison or the code of a slide."""
 
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.panels.compare.controller import CompareController
@@ -18,11 +18,10 @@ class ProjectedBar(WhatIfBar):
             context.get(ClassPlans),
             context.get(LessonController).audience,
         )
-        show, card = self._plans.show, window.cluster_dock.card.layout()
+        show = self._plans.show
         assert show is not None
-        assert card is not None
         super().__init__(context, show.detours, window.stage)
-        self._card, self._compare = card, context.get(CompareController)
+        self._window, self._compare = window, context.get(CompareController)
         self._has_sides = False
         self.status = text_label(tone="accent")
         """Replaces the status bar, which a presentation hides."""
@@ -30,6 +29,7 @@ class ProjectedBar(WhatIfBar):
         self._clear_status()
         self._place()
         context.session.comparing.changed.connect(self._place)
+        self._audience.slide_text_changed.connect(self._place)
         show.detours.refused.connect(self._show_status)
         show.slide_shown.connect(self._clear_status)
         for signal in (self._plans.changed, self._audience.changed, show.detours.changed):
@@ -37,11 +37,23 @@ class ProjectedBar(WhatIfBar):
         context.session.said.connect(self._say)
         show.ended.connect(self.deleteLater)
 
+    @property
+    def _is_below_code(self) -> bool:
+        text = self._audience.slide_text
+        return text is not None and text.hides_picture
+
+    def _show_menu(self) -> None:
+        if self._is_below_code:  # The teacher needs the picture to choose an action.
+            self._detours.begin()
+        super()._show_menu()
+
     def _place(self) -> None:
         view = self._compare.view if self._compare.showing else None
-        layout = view.layout() if view else self._card
+        dock = self._window.docks["lessons"] if self._is_below_code else self._window.cluster_dock
+        layout = (view or dock.card).layout()
         assert layout is not None
-        layout.addWidget(self)
+        if layout.indexOf(self) < 0:
+            layout.addWidget(self)
         self._show_if_needed()
         if view is not None and not self._has_sides:
             self._has_sides = True

@@ -80,6 +80,8 @@ class SlideLayout(QObject):
             self._leave_hall()
         else:
             text = slide_text(slide, stop)
+            if is_aside and text.hides_picture:  # Code and picture do not fit side by side.
+                text = SlideText()
             if show.vote.is_active:
                 text = SlideText(keeps_column=text.keeps_column and show.vote.endings is None)
             self._set_zoom(max(1.0, min(window.width() / _WIDTH, window.height() / _HEIGHT)))
@@ -96,7 +98,7 @@ class SlideLayout(QObject):
                     result = str(self._controller.point.phrase)
                 text, has_band = attrs.evolve(text, sentence=result), False
             self._arrange(text, has_band=has_band)
-            self._hide_picture(hidden=text.hides_picture and not is_aside)
+            self._hide_picture(hidden=text.hides_picture)
             if not session.playback.playing:  # If a poll vanishes, Qt moves the focus as Tab does.
                 window.stage.logs.note_input(by_keys=False)
         if is_aside:  # The other run has its own sentence.

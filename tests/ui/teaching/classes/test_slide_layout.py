@@ -3,9 +3,11 @@
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QApplication, QLabel
+from PySide6.QtWidgets import QApplication, QLabel, QMenu
 
 from raftviz.ui.base.theme.theme import PROJECTOR
+from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
+from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from raftviz.ui.teaching.lessons.scrolling import StepArea
 from tests.ui.teaching.classes.test_class import one_screen, person, press, projected
 from tests.ui.teaching.classes.test_wrong_votes import (
@@ -22,6 +24,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("one_screen")]
 
 __all__ = ["one_screen", "person"]
 
+CODE = "[Code](lesson:old-entries#find-the-missing-condition)"
 MOMENT = "**A moment**\n\n  ```{moment}\n  scenario: leader-crashes\n  to: 1 ms\n  ```\n"
 
 
@@ -109,10 +112,34 @@ def test_a_dark_presentation_keeps_its_large_text(person: Person):
 
 @pytest.mark.usefixtures("shipped")
 def test_choices_with_code_replace_the_picture_only_in_the_hall(person: Person, tmp_path: Path):
-    ask(person, tmp_path, "[Code](lesson:old-entries#find-the-missing-condition)", presents=True)
+    ask(person, tmp_path, CODE, presents=True)
     assert not person.window.stage.isVisible()
     press(person, "present")
     assert person.window.stage.isVisible()
+
+
+@pytest.mark.usefixtures("shipped")
+def test_what_if_replaces_choices_with_code_by_the_picture(person: Person, tmp_path: Path):
+    ask(person, tmp_path, CODE, presents=True)
+    bar = person.window.findChild(ProjectedBar)
+    assert bar.isVisible()
+    bar.buttons["what-if"].click()
+    bar.findChild(QMenu, "what-if").close()
+    assert person.window.stage.isVisible()
+    assert bar.isVisible()
+    assert not person.window.docks["lessons"].isVisible()
+
+
+@pytest.mark.usefixtures("shipped")
+def test_choices_with_code_return_with_their_votes(person: Person, tmp_path: Path):
+    show = ask(person, tmp_path, CODE, presents=True)
+    vote(person, 35, 80, 5)
+    show.detours.begin()
+    show.forward()
+    QApplication.processEvents()
+    (form,) = [form for form in person.window.findChildren(PollForm) if form.isVisible()]
+    assert [field.value() for field in form.hands] == [35, 80, 5]
+    assert not person.window.stage.isVisible()
 
 
 @pytest.mark.usefixtures("shipped")
