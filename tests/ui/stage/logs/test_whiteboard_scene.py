@@ -37,6 +37,14 @@ def test_each_band_ends_where_its_server_knows_the_commit():
     assert [row.band_end for row in rows] == [1, 0, 1, 0, 0]
 
 
+def test_the_key_has_room_for_all_of_its_words():
+    offers = offers_of(board(COMMITTED))
+    pieces = pieces_of(offers.table, offers.grid)
+    texts = {piece.look.text: piece for piece in pieces if isinstance(piece.look, TextLook)}
+    key = texts["this server knows: committed"]
+    assert key.box.w >= text_width(key.look.text, key.look.size)
+
+
 def test_a_partition_is_named_and_moves_no_row():
     table = offers_of(board("partition S1 S4")).table
     assert [row.server for row in table.rows] == [1, 2, 3, 4, 5]

@@ -112,7 +112,7 @@ def _key(table: WhiteboardTable, grid: LogGrid) -> Iterator[Piece]:
         yield Piece(TextLook(table.faults, size, "text", -1, bold=True), line._replace(w=wide))
         x = max(x, wide + size)
     for sign in filter(signs.__contains__, _KEY_WORDS):
-        wide, half = 0.92 * text_width(_KEY_WORDS[sign], size), 0.42 * size
+        wide, half = text_width(_KEY_WORDS[sign], size), 0.42 * size
         if x + 1.3 * size + wide <= grid.room.width:
             look = BandLook() if sign == "band" else SignLook(sign)
             yield Piece(look, Box.around(x + half, line.y + line.h / 2, half, half))
