@@ -64,8 +64,8 @@ QToolButton#more-tabs { color: $muted; background: $window; border: 1px solid tr
 QToolButton#more-tabs:hover, QToolButton#more-tabs:focus { color: $text; border-color: $accent; }
 QToolButton#more-tabs::menu-indicator { image: none; width: 0; }
 QFrame#transport { background: $surface; border: none; border-bottom: 1px solid $edge; }
-#transport QToolButton, #time-row > QToolButton { padding: 3px 12px; }
-#transport QToolButton:focus, #time-row > QToolButton:focus { padding: 2px 11px; }
+#transport QToolButton, #time-row > QToolButton { padding: 3px 10px; }
+#transport QToolButton:focus, #time-row > QToolButton:focus { padding: 2px 9px; }
 #acts QToolButton { padding: 3px 5px; }
 #acts QToolButton:focus, #acts QToolButton:checked { padding: 2px 4px; }
 QFrame[card="true"] { background: $surface; border: 1px solid $edge; border-radius: 10px; }
