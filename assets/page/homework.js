@@ -86,10 +86,9 @@
     const handIn = () => {
       const { name, id, answers } = store.student(student.id) ?? student;
       const file = HandIn.file(data.handIn, name, id, answers);
-      const href = URL.createObjectURL(new Blob([file.text], { type: "application/octet-stream" }));
-      Object.assign(element("a"), { href, download: file.name }).click();
+      Delivery.offer(file, status);
       const rest = open ? ` The file lacks ${counted(open, "answer")}. If you answer more, hand in again.` : "";
-      status.replaceChildren("Look for ", element("b", file.name), ` in your downloads, and upload it to your course. Do not edit it.${rest}`);
+      status.append(rest);
     };
     showCard(
       element("h2", element("bdi", student.name), ` (${student.id})`),
@@ -131,6 +130,7 @@
   $("close-glossary").onclick = () => $("glossary").close();
   addEventListener("beforeunload", (event) => store.unstored.size && event.preventDefault());
   darkness.onchange = show;
+  Delivery.warnAboutStorage();
   showPage();
   show();
 })();

@@ -236,3 +236,49 @@ def test_without_storage_the_page_warns_first_and_can_still_hand_in(tablet, assi
     tablet.sign_in("Bo", "8")
     answer_majority(tablet, 0)
     assert points(tablet, assignment) == 1
+
+
+def open_in_frame(tablet: Tablet, page: Path, sandbox: str) -> None:
+    """Show the page as a course platform does, in a frame that permits only ``sandbox``."""
+    course = page.with_name("course.html")
+    frame = f'<iframe src="{page.name}" sandbox="{sandbox}" width="740" height="900"></iframe>'
+    course.write_text(frame, encoding="utf-8")
+    tablet.driver.get(course.as_uri())
+    tablet.driver.switch_to.frame(0)
+
+
+def test_a_preview_without_scripts_says_what_to_do(tablet, page, assignment):
+    open_in_frame(tablet, page, "")
+    text = tablet.find("body").text
+    assert text.startswith(assignment.title)
+    assert "ask your teacher for a link" in text
+
+
+def test_only_a_foreign_frame_warns_that_it_may_forget_answers(tablet, page):
+    assert not tablet.texts("#in-frame")
+    open_in_frame(tablet, page, "allow-scripts allow-same-origin")
+    tablet.wait_until(lambda: tablet.texts("main > *"))
+    assert tablet.texts("#in-frame")
+
+
+def test_a_frame_that_blocks_downloads_offers_the_text_of_the_file(tablet, page):
+    open_in_frame(tablet, page, "allow-scripts")
+    tablet.wait_until(lambda: tablet.texts("main > *"))
+    tablet.find("#name").send_keys("Bo")
+    tablet.find("#student-id").send_keys("8", Keys.ENTER)
+    tablet.click(".hand-in")
+    assert "may block downloads" in tablet.text(".status")
+    tablet.click(".copy")
+    tablet.click(".correct")
+    tablet.run("document.querySelector('section').prepend(document.createElement('textarea'))")
+    tablet.find("textarea").send_keys(Keys.CONTROL, "v")
+    assert read_submission(tablet.find("textarea").get_property("value").encode()).name == "Bo"
+
+
+@pytest.mark.parametrize(("vendor", "warnings"), [("Apple Computer, Inc.", 1), ("Google Inc.", 0)])
+def test_only_safari_warns_that_it_deletes_answers(tablet, vendor, warnings):
+    script = f"() => Object.defineProperty(navigator, 'vendor', {{value: '{vendor}'}})"
+    pinned = tablet.driver.script.pin(script)
+    tablet.reload()
+    tablet.driver.script.unpin(pinned)
+    assert len(tablet.texts("#seven-days")) == warnings

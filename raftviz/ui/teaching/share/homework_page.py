@@ -69,7 +69,13 @@ class HomeworkPageExport:
             "glossary": [(entry.word, plain_meaning(entry)) for entry in glossary],
             **self._pictures.data,
         }
-        scripts = "hand_in", "homework_store", "homework_stage", "homework_step"
+        scripts = (
+            "hand_in",
+            "homework_store",
+            "homework_delivery",
+            "homework_stage",
+            "homework_step",
+        )
         write_atomically(self._path, page_html("homework", assignment.title, *scripts, data=data))
         self.progress = 1.0
 
