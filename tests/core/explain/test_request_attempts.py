@@ -3,6 +3,7 @@
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.request_attempts import MOST_ATTEMPTS
 from raftviz.core.session.selection import PickedEntry, PickedEvent
@@ -27,18 +28,18 @@ def retried(*lines, wait_ms=0):
 
 def causes(world, about):
     causality = CausalityIndex(world.history, world.branch)
+    causality.extend()
     moment = Moment(world.history, world.branch, len(world.branch), world.time_us)
     leader = leader_of(world.hosts)
     entry = PickedEntry(leader.id, leader.server.log.last_index, leader.server.current_term)
     subject = {
-        "entry": entry,
-        "append": PickedEvent(as_text(build_page(causality, moment, entry)).event),
+        "append": PickedEvent(event_of(causality, moment, entry)),
         "response": PickedEvent(len(world.branch) - 1),
     }[about]
     return as_text(build_page(causality, moment, subject)).causes
 
 
-@pytest.mark.parametrize("about", ["entry", "append", "response"])
+@pytest.mark.parametrize("about", ["append", "response"])
 def test_the_causes_begin_with_each_attempt_in_order(about) -> None:
     world, sent = retried()
     assert 2 < len(sent) <= MOST_ATTEMPTS
@@ -49,7 +50,7 @@ def test_the_causes_begin_with_each_attempt_in_order(about) -> None:
 
 def test_one_line_counts_the_middle_of_many_attempts() -> None:
     world, sent = retried("crash S3", wait_ms=5_000)
-    links = causes(world, "entry")[:MOST_ATTEMPTS]
+    links = causes(world, "append")[:MOST_ATTEMPTS]
     assert (links[0].target, links[-1].target) == (PickedEvent(sent[0]), PickedEvent(sent[-1]))
     (gap,) = (link for link in links if link.target is None)
     assert str(len(sent) - MOST_ATTEMPTS + 1) in gap.words

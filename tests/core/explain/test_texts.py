@@ -13,11 +13,8 @@ from raftviz.core.explain.pages.page import ExplanationPage
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.role_text import role_sentence
 from raftviz.core.session.selection import (
-    PickedEntry,
     PickedEvent,
-    PickedMessage,
     PickedServer,
-    PickedVote,
     Subject,
 )
 from raftviz.core.sim.history import Moment
@@ -49,17 +46,13 @@ def _eventful_world() -> World:
 
 
 def explanations() -> str:
-    """Return the pages of every event, and of some entries, votes and messages."""
+    """Return the pages of every event, and of each server."""
     world = _eventful_world()
     causality = CausalityIndex(world.history, world.branch)
     count = len(world.branch)
     moment = Moment(world.history, world.branch, count, world.time_us)
-    flights = [flight.id for record in world.branch.records() for flight in record.flights]
     subjects: list[Subject | None] = [PickedEvent(number) for number in range(count)]
     subjects += [subject_at(moment, PickedServer(server)) for server in (1, 2, 3)]
-    subjects += [PickedEntry(server, 2, 1) for server in (1, 2, 3)]
-    subjects += [PickedVote(candidate, voter, 1) for candidate in (1, 2) for voter in (1, 2, 3)]
-    subjects += [PickedMessage(flight) for flight in flights[:12]]
     pages = (as_text(build_page(causality, moment, subject)) for subject in subjects if subject)
     lines = [line for page in pages if page is not None for line in _lines(page)]
     return "\n".join([*lines, *_roles(causality)])

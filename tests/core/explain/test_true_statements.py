@@ -5,18 +5,15 @@ from random import Random
 
 import pytest
 
-from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.explain.copy_tally import why_uncommitted
 from raftviz.core.reference.rulebook import RULES
-from raftviz.core.session.selection import PickedEntry
 from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft.extensions.reasons import REFUSE_PRE_VOTE_LOG
 from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND, Explanation
 from raftviz.ui.stage.model.state import stage_state
-from tests.as_text import as_text
 from tests.core.explain.test_story import lines
-from tests.core.session.stories import ELECTED, played, shipped
+from tests.core.session.stories import ELECTED, played
 from tests.core.sim.whiteboards import FIGURE_8_C, WRITTEN, board
 from tests.random_runs import runs
 from tests.tools.consequences.campaign import random_scenario
@@ -25,32 +22,8 @@ STILL = "raft 1\ncluster 5 latency=10ms no_op=off election_timeout=60s..90s\n"
 LED = STILL + "timeout S1\nrun 100ms\n"
 
 
-def why(session, server, index, term):
-    causality = CausalityIndex(session.history, session.branch)
-    page = as_text(build_page(causality, session.moment, PickedEntry(server, index, term)))
-    return " ".join((page.answer, *(reason.sentence for reason in page.reasons)))
-
-
 def story(script):
     return [line.text for line in lines(played(script))]
-
-
-@pytest.mark.parametrize("holders", [3, 5])
-def test_why_does_not_claim_that_a_safe_entry_can_be_replaced(holders):
-    logs = "".join(f"server S{server + 1} term=1 log=1\n" for server in range(holders))
-    assert "replace" not in why(played(STILL + logs), 1, 1, 1)
-
-
-def test_why_does_not_claim_that_a_given_entry_is_uncommitted():
-    assert "not committed" not in why(played(STILL + "server S1 term=1 log=1\n"), 1, 1, 1)
-
-
-def test_each_given_entry_is_in_its_log_at_the_start():
-    session = shipped("figure-7")
-    session.go_to_start()
-    for host in session.history.start.hosts.values():
-        for entry in host.server.log:
-            assert "not in the log" not in why(session, host.id, entry.index, entry.term)
 
 
 def test_a_restarted_leader_is_not_said_to_have_left_its_entry_uncommitted():
@@ -113,13 +86,13 @@ def test_an_island_omits_crashed_servers_while_conclusions_are_hidden():
     ],
 )
 def test_why_gives_the_reason_for_which_an_entry_is_not_committed(moves, reason):
-    assert reason in why(board(moves), 1, 1, 1)
+    assert reason in str(why_uncommitted(board(moves).moment, 1, 1))
 
 
 def test_why_keeps_this_reason_secret_during_a_question():
     session = board(FIGURE_8_C)
     session.spoilers.of_lesson = lambda: OPEN_QUESTION
-    assert "majority" not in why(session, 1, 1, 1)
+    assert "majority" not in str(why_uncommitted(session.moment, 1, 1))
 
 
 def test_a_refused_vote_names_each_last_term_before_the_index():

@@ -12,6 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
+from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.event_text import event_sentence
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.tooltips import item_lines
@@ -136,8 +137,10 @@ def build_all_pages(moment: Moment, violations: list[Violation]) -> None:
             subjects += [PickedEntry(server.id, e.index, e.term) for e in server.log.slice(1, 5)]
             subjects += [PickedVote(server.id, voter, server.current_term) for voter in (1, 2, 3)]
     for subject in subjects:
-        page = as_text(build_page(threads, moment, subject, violations))
-        assert page is None or page.title
+        if isinstance(subject, PickedEvent | PickedViolation):
+            assert as_text(build_page(threads, moment, subject, violations)).title
+        else:
+            assert event_of(threads, moment, subject) in (None, *range(moment.count))
 
 
 def show_moment(moment: Moment) -> None:

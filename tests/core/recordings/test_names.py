@@ -81,8 +81,6 @@ def descriptions(found: ParsedRecording) -> Iterator[str]:
         ]
         for link in picked:
             shown += [as_text(inspect(moment, link)), item_lines(moment, record.time_us, link)]
-            if not isinstance(link, selection.PickedLink | selection.PickedServer):
-                shown += [as_text(build_page(causality, moment, link, []))]
         yield repr(shown)
 
 

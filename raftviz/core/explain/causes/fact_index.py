@@ -210,8 +210,6 @@ def _note_role(facts: FactIndex, number: int, old: Server, new: Server) -> None:
     role = new.role
     if type(role) is not type(old.role) or new.current_term != old.current_term:
         facts.note(("role", new.id), number, _ROLES.index(type(role)))
-        if isinstance(role, Leader):
-            facts.note(("leads", new.current_term), number, new.id)
     if isinstance(role, Leader):
         _note_progress(facts, number, old, new.id, role)
     elif isinstance(role, Candidate | PreCandidate):

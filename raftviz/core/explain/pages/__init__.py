@@ -1,1 +1,1 @@
-"""The pages of *History*, about events, entries, messages and votes."""
+"""The pages of *History*, about events and violations."""

@@ -5,8 +5,13 @@ import attrs
 from raftviz.core.explain.causes.cause_lookup import Cause
 from raftviz.core.explain.event_text import event_sentence
 from raftviz.core.explain.outcomes import outcome, own_reasons
-from raftviz.core.reference.rulebook import RULES
-from raftviz.core.session.selection import Picked, PickedClient, PickedEvent, PickedServer, Subject
+from raftviz.core.session.selection import (
+    Picked,
+    PickedClient,
+    PickedEvent,
+    PickedServer,
+    PickedViolation,
+)
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.time_display import TimeDisplay
@@ -30,7 +35,7 @@ class PageLink:
 
     words: Text
     about: Text = ""
-    target: Subject | None = None
+    target: PickedEvent | PickedViolation | None = None
 
 
 @attrs.frozen
@@ -38,16 +43,11 @@ class ReasonText:
     """A sentence that says why something happened, with the sections of the paper that explain it.
 
     ``rule`` is the id of the related rule in the rule book. If there is none, ``rule`` is empty.
-    ``sections`` are usually the sections of this rule.
     """
 
     sentence: Text
     rule: str = ""
-    sections: tuple[str, ...] = attrs.field()
-
-    @sections.default
-    def _sections(self) -> tuple[str, ...]:
-        return tuple(RULES[self.rule].section.split(", ")) if self.rule else ()
+    sections: tuple[str, ...] = ()
 
     @classmethod
     def of(cls, because: Explanation) -> "ReasonText":
@@ -59,22 +59,22 @@ class ReasonText:
 
 @attrs.frozen
 class ExplanationPage:
-    """The explanation of an event, a message, a vote or another item, with its causes and effects.
+    """The explanation of an event or a violation, with its causes and effects.
 
-    ``answer`` says why a server has its role, who stores an entry, or what came of a message. For other
-    items, it is empty. ``role_causes`` are the causes of the role, if the event has other causes.
+    If the user has asked about a server, ``answer`` says why it has its role. ``role_causes`` are the
+    causes of the role, if the event has other causes.
     For an event, ``title`` is its result, and ``about`` has its number, its time and what happened.
     The cluster diagram highlights the items in ``highlighted``. The timeline highlights ``events``.
     """
 
-    subject: Subject
+    subject: PickedEvent | PickedViolation
     title: Text
     about: Text
     reasons: tuple[ReasonText, ...]
     causes: tuple[PageLink, ...]
     effects: tuple[PageLink, ...]
-    event: int | None = None
-    highlighted: frozenset[Picked] = frozenset()
+    event: int
+    highlighted: frozenset[Picked]
     answer: Text = ""
     role_causes: tuple[PageLink, ...] = ()
 
@@ -83,7 +83,7 @@ class ExplanationPage:
         """The event of this page, followed by its causes and effects."""
         targets = [step.target for step in (*self.role_causes, *self.causes, *self.effects)]
         beside = [target.number for target in targets if isinstance(target, PickedEvent)]
-        return tuple(dict.fromkeys(([] if self.event is None else [self.event]) + beside))
+        return tuple(dict.fromkeys([self.event, *beside]))
 
 
 def part_picked(part: Address) -> Picked:

@@ -1,4 +1,4 @@
-"""Build the explanation page of an event, log entry, vote, message or violation."""
+"""Build the explanation page of an event or a violation."""
 
 from collections.abc import Iterator, Sequence
 
@@ -11,9 +11,6 @@ from raftviz.core.explain.causes.setting_causes import setting_causes
 from raftviz.core.explain.event_text import event_sentence, flight_words
 from raftviz.core.explain.outcomes import outcome
 from raftviz.core.explain.pages import page
-from raftviz.core.explain.pages.entry_page import entry_page
-from raftviz.core.explain.pages.message_page import message_page
-from raftviz.core.explain.pages.vote_page import vote_page
 from raftviz.core.explain.request_attempts import attempts_before
 from raftviz.core.explain.role_text import role_event, role_sentence
 from raftviz.core.properties.durability import has_confirmed_entries, lost_entries_advice
@@ -32,12 +29,12 @@ from raftviz.raft.server import Leader
 def build_page(
     causality: CausalityIndex,
     moment: Moment,
-    subject: selection.Subject,
+    subject: selection.PickedEvent | selection.PickedViolation,
     violations: Sequence[Violation] = (),
 ) -> page.ExplanationPage | None:
-    """Return the explanation page of an event or another item at the selected time.
+    """Return the explanation page of an event or a violation at the selected time.
 
-    If the item does not exist, return None. ``violations`` are all known violations. A
+    If it does not exist, return None. ``violations`` are all known violations. A
     ``PickedViolation`` contains a position in this list.
     """
     causality.extend()
@@ -47,12 +44,6 @@ def build_page(
             return (
                 _with_role(causality, moment, explained, subject) if subject.server else explained
             )
-        case selection.PickedEntry():
-            return entry_page(causality, moment, subject)
-        case selection.PickedVote():
-            return vote_page(causality, moment, subject)
-        case selection.PickedMessage():
-            return message_page(causality, moment, subject)
         case selection.PickedViolation(place=place) if 0 <= place < len(violations):
             return violation_page(moment, subject, violations[place])
     return None
@@ -140,7 +131,7 @@ def _effects(
                 flight=capitalized(flight_words(flight, moment.naming)),
                 state=state,
             )
-            yield page.PageLink(words, "", selection.PickedMessage(flight.id))
+            yield page.PageLink(words)
 
 
 def _highlighted(record: Record) -> frozenset[selection.Picked]:

@@ -7,7 +7,7 @@ from html import escape
 from PySide6.QtCore import Qt, Signal
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
-from raftviz.core.explain.causes.field_causes import event_of_field
+from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.election_start import is_win, win_of
 from raftviz.core.explain.hidden_ideas import shown_page
 from raftviz.core.explain.pages.navigation import NavigationHistory
@@ -17,14 +17,12 @@ from raftviz.core.explain.pages.repetitions import without_repetitions
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import (
     PickedEvent,
-    PickedField,
-    PickedMessage,
     PickedViolation,
     Subject,
 )
 from raftviz.core.session.session import Session
 from raftviz.core.sim.events import Acted, Woke
-from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Moment
+from raftviz.core.sim.history import Moment
 from raftviz.system.plurals import counted
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.glossary_label import SCHEME, with_words, word_of, word_tip
@@ -43,7 +41,7 @@ _BACK, _GO, _LIKELY, _RULE = "#back", "#go", "#likely", "#rule"
 
 
 class Explanation(IndexedView[CausalityIndex]):
-    """Shows the reason for an event, a message, an entry or a vote. The list shows its ``rows``.
+    """Shows the reason for an event or a violation. The list shows its ``rows``.
 
     It closes when the user plays on, performs an action, or goes back to a time before the event.
     """
@@ -98,7 +96,7 @@ class Explanation(IndexedView[CausalityIndex]):
 
     def go_there(self) -> None:
         """Show the cluster right after the explained event."""
-        if self.page is not None and self.page.event is not None:
+        if self.page is not None:
             self.event_wanted.emit(self.page.event)
 
     def show_more(self, heading: object) -> None:
@@ -154,8 +152,8 @@ class Explanation(IndexedView[CausalityIndex]):
         subject = self.walk.subject
         assert self._session is not None
         assert subject is not None
-        if isinstance(subject, PickedField):
-            self._explain_field(moment, causality, subject)
+        if not isinstance(subject, PickedEvent | PickedViolation):
+            self._explain_selection(moment, causality, subject)
             return
         violations = self._session.checker.violations
         events = moment.branch, moment.count, len(moment.branch), len(violations)
@@ -175,15 +173,14 @@ class Explanation(IndexedView[CausalityIndex]):
         texts = page.answer, page.title, page.about, *(told.sentence for told in page.reasons)
         self._show(page, self._html(page, moment), " ".join(str(text) for text in texts if text))
 
-    def _explain_field(self, moment: Moment, causality: CausalityIndex, field: PickedField) -> None:
-        """Explain the event that set the selected value. If no event has set it, inform the user."""
-        number = event_of_field(causality, moment, field)
-        self.walk = self.walk.without_missing(lambda subject: subject != field)
+    def _explain_selection(
+        self, moment: Moment, causality: CausalityIndex, picked: Subject
+    ) -> None:
+        """Show the event that explains a field, an entry, a message or a vote, or say that there is none."""
+        number = event_of(causality, moment, picked)
+        self.walk = self.walk.without_missing(lambda subject: subject != picked)
         if number is None:
-            name = moment.naming.name(field.owner)
-            self.said.emit(
-                f"{name}: the selected value has not changed since the start of the run."
-            )
+            self.said.emit("No earlier event explains this.")
             self.shut()
         else:
             self.walk = self.walk.go_to(len(self.walk.steps))
@@ -203,7 +200,7 @@ class Explanation(IndexedView[CausalityIndex]):
             rule = rule_html(moment_after(moment, page.subject.number + 1), self.theme)
         offers = (
             (_BACK, "Back", self.walk.place > 1),
-            (_GO, "Go to this event", page.event not in (None, moment.count - 1)),
+            (_GO, "Go to this event", page.event != moment.count - 1),
             (_RULE, "Rule and steps", bool(rule) and not self.shows_rule),
             (_LIKELY, "How likely was this?", self._win is not None),
         )
@@ -259,12 +256,12 @@ def _reason_html(told: ReasonText) -> str:
     return f"{sentence}&nbsp; {' · '.join(words)}" if words else sentence
 
 
-def _is_outdated(event: int | None, before: Moment, moment: Moment) -> bool:
+def _is_outdated(event: int, before: Moment, moment: Moment) -> bool:
     """Return whether a change of the displayed time makes the explanation of an event outdated.
 
     This is the case after an action, or if the event has not happened yet at the new time.
     """
-    if event is None or event == moment.count - 1:
+    if event == moment.count - 1:
         return False
     if moment.count < before.count:
         return event >= moment.count
@@ -281,17 +278,6 @@ def _explained_win(moment: Moment, subject: Subject) -> int | None:
     return win_of(moment, subject.server) if subject.server else None
 
 
-def _event_of(subject: Subject | None) -> int | None:
-    """Return the number of an event. For a message, return the number of the event that sent it."""
-    match subject:
-        case PickedEvent(number=number):
-            return number
-        case PickedMessage(flight_id=flight):
-            return flight // FLIGHTS_PER_EVENT
-    return None
-
-
 def _is_before(subject: Subject, count: int) -> bool:
-    """Return whether the first ``count`` events contain the start of an item, such as a message."""
-    event = _event_of(subject)
-    return not isinstance(subject, PickedViolation) and (event is None or event < count)
+    """Return whether an explanation is about one of the first ``count`` events."""
+    return isinstance(subject, PickedEvent) and subject.number < count

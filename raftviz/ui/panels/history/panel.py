@@ -220,9 +220,9 @@ class HistoryView(View):
         rows, count, open_row = self._rows, self._controller.session.count, -1
         if self.explanation.label.accessibleName():
             page = self.explanation.page
-            number = count - 1 if page is None or page.event is None else page.event
+            number = count - 1 if page is None else page.event
             at = bisect_right(rows, number, key=lambda row: row.number)
-            if page is not None and isinstance(page.subject, PickedEvent | PickedViolation):
+            if page is not None:
                 own = (n for n in reversed(range(at)) if _explained_event(rows[n]) == number)
                 open_row = next(own, -1)
             at = open_row + 1 or at

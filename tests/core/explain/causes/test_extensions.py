@@ -6,16 +6,17 @@ import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.event_causes import causes_of
+from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.event_text import event_sentence
 from raftviz.core.explain.outcomes import headline
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.tooltips import item_lines
-from raftviz.core.session.selection import PickedEntry, PickedEvent, PickedMessage, PickedVote
+from raftviz.core.session.selection import PickedEvent, PickedMessage, PickedVote
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
-from raftviz.raft.addresses import STANDARD_NAMING, name
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.cluster import READS, Options
 from raftviz.raft.extensions import reasons as why
 from raftviz.raft.messages import PreVoteRequest
@@ -23,7 +24,6 @@ from raftviz.raft.reasons import Reason
 from tests.as_text import as_text
 from tests.core.explain.event_ids import event_id
 from tests.core.sim.worlds import do, run, wait
-from tests.raft.extensions.clusters import cluster_with
 
 
 @cache
@@ -86,7 +86,7 @@ def test_every_event_and_message_can_be_explained(reads: str) -> None:
         assert "{" not in page.title
         assert 10 < len(headline(record, STANDARD_NAMING).sentence) < 120
         for flight in record.flights:
-            assert as_text(build_page(causality, moment, PickedMessage(flight.id))) is not None
+            assert event_of(causality, moment, PickedMessage(flight.id)) is not None
             assert item_lines(
                 moment_of(world, number + 1), record.time_us, PickedMessage(flight.id)
             )
@@ -126,7 +126,7 @@ def test_an_answer_to_a_read_is_caused_by_the_request() -> None:
     assert "C2 client_registered" in causes(eventful(), why.ANSWER_READS)
 
 
-def test_a_pre_vote_has_a_page_with_its_request_and_its_response() -> None:
+def test_a_pre_vote_leads_to_the_decision_of_the_voter() -> None:
     world = eventful()
     asked = first(world, why.GRANT_PRE_VOTE)
     event = world.branch[asked].event
@@ -134,25 +134,4 @@ def test_a_pre_vote_has_a_page_with_its_request_and_its_response() -> None:
     message = event.flight.message
     assert isinstance(message, PreVoteRequest)
     vote = PickedVote(message.candidate_id, event.flight.target, message.term, is_pre_vote=True)
-    page = as_text(build_page(causality_of(world), moment_of(world, asked + 1), vote))
-    assert page is not None
-    assert page.event == asked
-
-
-def test_the_page_of_an_ignored_vote_request_announces_no_response():
-    world = cluster_with(3, check_quorum=True)
-    do(world, "timeout S2")
-    run(world, 40)
-    vote = PickedVote(2, 3, 2)
-    assert as_text(build_page(causality_of(world), moment_of(world), vote)).effects == ()
-
-
-def test_an_entry_with_new_members_has_a_page() -> None:
-    world = eventful()
-    index, members = world.hosts[2].server.log.configurations[0]
-    entry = world.hosts[2].server.log[index]
-    page = as_text(
-        build_page(causality_of(world), moment_of(world), PickedEntry(2, index, entry.term))
-    )
-    assert page is not None
-    assert all(name(member) in page.title for member in members.members)
+    assert event_of(causality_of(world), moment_of(world, asked + 1), vote) == asked

@@ -3,10 +3,9 @@
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.causes.field_causes import event_of_field
+from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.event_text import event_sentence
 from raftviz.core.explain.outcomes import outcome
-from raftviz.core.explain.pages.message_page import NOT_SENT
 from raftviz.core.explain.pages.navigation import (
     LONGEST,
     NavigationHistory,
@@ -17,30 +16,24 @@ from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.selection import (
     PickedClient,
-    PickedEntry,
     PickedEvent,
     PickedField,
     PickedLink,
-    PickedMessage,
     PickedServer,
     PickedViolation,
-    PickedVote,
     Subject,
 )
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history
 from raftviz.files.trace_files import open_recording
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import STANDARD_NAMING
-from raftviz.raft.cluster import Cluster, Options
-from raftviz.raft.log import Log
-from raftviz.raft.server import Persistent
+from raftviz.raft.cluster import Cluster
 from raftviz.raft.variants import variant_rules
 from raftviz.resources import asset_path
 from tests.as_text import as_text
-from tests.core.explain.event_ids import START, linked_events
+from tests.core.explain.event_ids import linked_events
 from tests.core.recordings.recording_builder import read_bytes, write_recording
 from tests.core.sim.worlds import a_world, do, led_by, run, wait
 from tests.tools.search.random_run import run_random
@@ -125,7 +118,14 @@ class TestEvents:
         wait(world, "messages == 2")
         page = page_of(world, PickedEvent(len(world.branch) - 1))
         assert len(page.effects) == 2
-        assert all(isinstance(step.target, PickedMessage) for step in page.effects)
+        assert all(step.words.endswith("is in flight") for step in page.effects)
+
+    def test_before_a_message_is_sent_it_is_not_in_flight(self) -> None:
+        world = a_world(3)
+        do(world, "timeout S1")
+        wait(world, "messages == 2")
+        page = page_of(world, PickedEvent(len(world.branch) - 1), 0)
+        assert [is_later(link) for link in page.effects] == [True, True]
 
     def test_an_action_on_a_message_is_not_an_effect_of_sending_the_message(self) -> None:
         world = a_world(3)
@@ -134,7 +134,7 @@ class TestEvents:
         sent = len(world.branch) - 1
         do(world, "hold RequestVote S1 -> S2")
         page = page_of(world, PickedEvent(sent))
-        assert all(isinstance(step.target, PickedMessage) for step in page.effects)
+        assert all(step.words.endswith("is in flight") for step in page.effects)
 
     def test_the_first_event_has_no_cause(self) -> None:
         world = a_world(3)
@@ -157,185 +157,6 @@ class TestEvents:
     def test_an_event_that_is_not_recorded_has_no_page(self, answered: World) -> None:
         threads = CausalityIndex(answered.history, answered.branch)
         assert as_text(build_page(threads, at(answered), PickedEvent(len(answered.branch)))) is None
-
-
-class TestEntries:
-    def test_the_page_of_an_entry_begins_with_the_request_and_ends_with_the_response(
-        self, answered: World
-    ) -> None:
-        page = page_of(answered, PickedEntry(2, 2, 1))
-        assert page.title.endswith(": x=1")
-        asked, appended, stored = led(answered, page)
-        assert (asked, appended) == ("request x=1 to S1", "S1 command_appended")
-        assert stored == "S2 entries_appended"
-        assert caused(answered, page) == [
-            "S2 write_completed",
-            "S1 match_index_advanced entry_committed",
-            "C1 request_completed",
-            "S2 leader_commit_received",
-        ]
-
-    def test_the_page_of_an_entry_quotes_the_response_to_its_command(self) -> None:
-        world = led_by(1, 3)
-        for count, command in enumerate(("x=7", "get x"), 1):
-            do(world, f"request {command} to S1")
-            wait(world, f"answered == {count}")
-        assert "“7”" in str(page_of(world, PickedEntry(1, 3, 1)).effects[-1].words)
-
-    def test_on_the_leader_appending_an_entry_also_stores_it(self, answered: World) -> None:
-        page = page_of(answered, PickedEntry(1, 2, 1))
-        assert led(answered, page) == ["request x=1 to S1", "S1 command_appended"]
-
-    def test_an_uncommitted_entry_can_still_be_replaced(self, answered: World) -> None:
-        stored = page_of(answered, PickedEntry(2, 2, 1)).event
-        assert stored is not None
-        early, late = (page_of(answered, PickedEntry(2, 2, 1), n) for n in (stored + 1, None))
-        assert early.about != late.about
-        assert early.reasons != late.reasons
-
-    def test_an_entry_says_that_the_leader_does_not_count_its_copy_before_it_has_stored_it(
-        self,
-    ) -> None:
-        world = led_by(1, 3)
-        do(world, "fill-disk S1", "request x=1 to S1")
-        run(world, 1_000)
-        assert world.hosts[1].server.leader_id == 1
-        waiting = page_of(world, PickedEntry(1, 2, 1))
-        assert [reason.rule for reason in waiting.reasons if reason.rule] == [
-            "commit",
-            "persist-first",
-        ]
-        do(world, "free-disk S1")
-        run(world, 5)
-        stored = page_of(world, PickedEntry(1, 2, 1))
-        assert [reason.rule for reason in stored.reasons if reason.rule] == ["commit"]
-
-    def test_the_page_of_a_replaced_entry_says_that_it_was_deleted(self) -> None:
-        world = led_by(1, 3, options=Options(no_op=False))
-        do(world, "partition S1 | S2 S3", "request x=1 to S1")
-        wait(world, 'copies("x=1") == 1')
-        do(world, "timeout S2")
-        wait(world, "leader == S2")
-        do(world, "request y=2 to S2")
-        wait(world, 'committed("y=2")')
-        do(world, "heal")
-        wait(world, "logs_agree", within_ms=20_000)
-        page = page_of(world, PickedEntry(1, 1, 1))
-        assert [reason.rule for reason in page.reasons] == ["replace-entries"]
-        effects = caused(world, page)
-        assert any("conflicting_entries_replaced" in effect for effect in effects)
-        assert not any("entry_committed" in effect for effect in effects)
-
-    def test_the_page_of_an_entry_that_a_crash_deleted_does_not_blame_a_leader(self) -> None:
-        world = led_by(1, 3, disk_us=(ms(40), ms(40)))
-        index = world.hosts[1].server.log.last_index + 1
-        do(world, "request x=1 to S1")
-        wait(world, f"S1.last_log_index == {index}")
-        do(world, "crash S1")
-        page = page_of(world, PickedEntry(1, index, world.hosts[1].server.current_term))
-        assert [reason.rule for reason in page.reasons] == ["restart"]
-
-    def test_an_entry_that_never_existed_has_no_page(self, answered: World) -> None:
-        threads = CausalityIndex(answered.history, answered.branch)
-        assert as_text(build_page(threads, at(answered), PickedEntry(2, 9, 1))) is None
-
-    def test_an_entry_of_the_start_has_a_page_before_the_first_event(self) -> None:
-        world = a_world(3, start={1: Persistent(1, 0, Log.of_terms(1))})
-        page = page_of(world, PickedEntry(1, 1, 1))
-        assert page.title.endswith(": x=1")
-        assert led(world, page) == [START]
-
-
-class TestVotes:
-    def elected(self) -> World:
-        world = a_world(3)
-        do(world, "timeout S1")
-        wait(world, "leader == S1")
-        run(world, 60)
-        return world
-
-    def test_the_page_of_a_granted_vote(self) -> None:
-        world = self.elected()
-        page = page_of(world, PickedVote(1, 2, 1))
-        assert led(world, page) == ["timeout S1", "S2 higher_term vote_granted"]
-        assert "S1 election_won" in caused(world, page)
-
-    def test_the_page_of_a_candidates_vote_for_itself(self) -> None:
-        world = self.elected()
-        assert led(world, page_of(world, PickedVote(1, 1, 1))) == ["timeout S1"]
-
-    def test_the_page_of_a_rejected_vote_names_the_earlier_vote(self) -> None:
-        world = a_world(3)
-        do(world, "timeout S1", "timeout S2")
-        run(world, 80)
-        page = page_of(world, PickedVote(1, 2, 1))
-        assert led(world, page) == ["timeout S1", "timeout S2", "S2 already_voted"]
-
-    def test_the_page_of_a_vote_whose_request_was_lost(self) -> None:
-        world = a_world(3)
-        do(world, "crash S2", "timeout S1")
-        run(world, 60)
-        page = page_of(world, PickedVote(1, 2, 1))
-        assert any("receiver_crashed" in cause for cause in led(world, page))
-
-    def test_the_page_of_a_vote_in_flight(self) -> None:
-        world = a_world(3)
-        do(world, "timeout S1")
-        wait(world, "messages == 2")
-        asked = page_of(world, PickedVote(1, 2, 1))
-        wait(world, "S2.voted_for == 1 and messages == 2", within_ms=100)
-        given = page_of(world, PickedVote(1, 2, 1))
-        assert given.about != asked.about
-
-    def test_a_vote_that_was_not_requested_has_no_page(self) -> None:
-        world = self.elected()
-        threads = CausalityIndex(world.history, world.branch)
-        assert as_text(build_page(threads, at(world), PickedVote(1, 2, 7))) is None
-
-
-class TestMessages:
-    def test_the_effects_of_a_message_begin_with_its_arrival(self, answered: World) -> None:
-        number = event_that(answered, why.LEADER_APPENDS)
-        sent = next(
-            flight
-            for n in range(number, len(answered.branch))
-            for flight in answered.branch[n].flights
-            if flight.source == 1 and flight.target == 2
-        )
-        page = page_of(answered, PickedMessage(sent.id))
-        assert page.title.startswith("AppendEntries S1 → S2, term 1")
-        assert led(answered, page) == ["S1 write_completed"]
-        assert caused(answered, page)[:2] == ["S2 entries_appended", "S2 write_completed"]
-
-    def test_the_page_of_a_message_in_flight(self) -> None:
-        world = a_world(3)
-        do(world, "timeout S1")
-        wait(world, "messages == 2")
-        flight = next(iter(world.flights.values()))
-        page = page_of(world, PickedMessage(flight.id))
-        assert caused(world, page) == [START]  # no event yet
-
-    def test_before_a_message_is_sent_it_is_not_in_flight(self) -> None:
-        world = a_world(3)
-        do(world, "timeout S1")
-        wait(world, "messages == 2")
-        flight = next(iter(world.flights.values()))
-        assert page_of(world, PickedMessage(flight.id), 0).about == NOT_SENT
-        assert all(is_later(link) for link in page_of(world, PickedEvent(flight.cause), 0).effects)
-
-    def test_actions_on_a_message_are_among_its_causes(self) -> None:
-        world = a_world(3)
-        do(world, "timeout S1")
-        wait(world, "messages == 2")
-        flight = next(f for f in world.flights.values() if f.target == 2)
-        acts = ["delay RequestVote S1 -> S2 by 30ms", "hold RequestVote S1 -> S2"]
-        do(world, *acts)
-        assert led(world, page_of(world, PickedMessage(flight.id)))[1:] == acts
-
-    def test_a_message_that_does_not_exist_has_no_page(self, answered: World) -> None:
-        threads = CausalityIndex(answered.history, answered.branch)
-        for flight_id in (-1, 3, 1 << 60):
-            assert as_text(build_page(threads, at(answered), PickedMessage(flight_id))) is None
 
 
 class TestViolations:
@@ -460,7 +281,7 @@ class TestFields:
     ) -> None:
         threads = CausalityIndex(answered.history, answered.branch)
         threads.extend()
-        number = event_of_field(threads, at(answered), PickedField(owner, field, of=2))
+        number = event_of(threads, at(answered), PickedField(owner, field, of=2))
         assert number is not None
         record = answered.branch[number]
         assert record.part == owner
@@ -471,14 +292,14 @@ class TestFields:
         run(world, 1)
         threads = CausalityIndex(world.history, world.branch)
         threads.extend()
-        assert event_of_field(threads, at(world), PickedField(1, "timer")) is None
+        assert event_of(threads, at(world), PickedField(1, "timer")) is None
 
     def test_a_value_that_a_crash_reset_links_to_the_crash(self, answered: World) -> None:
         world = World.at(answered.history, answered.branch, new_branch="crashed")
         do(world, "crash S2")
         threads = CausalityIndex(world.history, world.branch)
         threads.extend()
-        number = event_of_field(threads, at(world), PickedField(2, "commit_index"))
+        number = event_of(threads, at(world), PickedField(2, "commit_index"))
         assert number == len(world.branch) - 1
 
 

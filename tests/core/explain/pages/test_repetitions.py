@@ -11,7 +11,7 @@ from raftviz.core.explain.clauses import join_clauses
 from raftviz.core.explain.pages.page import ExplanationPage, PageLink, ReasonText, details
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.explain.pages.repetitions import without_repetitions
-from raftviz.core.session.selection import PickedEvent, PickedMessage
+from raftviz.core.session.selection import PickedEvent
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.files.scenario_files import read_scenario
@@ -29,7 +29,6 @@ def pages(request: pytest.FixtureRequest) -> list[ExplanationPage]:
     for number in range(min(len(branch), 250)):
         moment = Moment(history, branch, number + 1, branch[number].time_us)
         subjects = [PickedEvent(number), PickedEvent(number, server=1)]
-        subjects += [PickedMessage(flight.id) for flight in branch[number].flights[:1]]
         found += [build_page(causality, moment, subject) for subject in subjects]
     assert len(found) > 100
     return found
@@ -70,7 +69,7 @@ def test_the_clauses_of_a_title_are_not_repeated_in_the_reasons() -> None:
     title = join_clauses(
         [say("{me} moved to term 2", me=voter), say("{me} voted for S1", me=voter)]
     )
-    page = ExplanationPage(PickedEvent(0), title, "", reasons, (), ())
+    page = ExplanationPage(PickedEvent(0), title, "", reasons, (), (), 0, frozenset())
     assert [reason.sentence for reason in as_text(without_repetitions(page)).reasons] == [
         "Its term was 1.",
         "S3 voted.",
@@ -79,6 +78,6 @@ def test_the_clauses_of_a_title_are_not_repeated_in_the_reasons() -> None:
 
 def test_a_detail_that_begins_with_the_words_of_its_link_replaces_them() -> None:
     link = PageLink("S4 waited", details("Event 1", "S4 waited, because S2 led"), PickedEvent(0))
-    page = ExplanationPage(PickedEvent(1), "S4 timed out", "", (), (link,), ())
+    page = ExplanationPage(PickedEvent(1), "S4 timed out", "", (), (link,), (), 1, frozenset())
     (cause,) = as_text(without_repetitions(page)).causes
     assert (cause.words, cause.about) == ("S4 waited, because S2 led", "Event 1")

@@ -15,7 +15,6 @@ from raftviz.core.session.notability import Notability, notability
 from raftviz.core.session.selection import (
     PickedEntry,
     PickedEvent,
-    PickedMessage,
     PickedServer,
     PickedViolation,
     PickedVote,
@@ -387,7 +386,7 @@ class TestWaysToOpen:
         assert person.selected_server() is None
         assert person.window.controller.selected_server == 1
         person.choose("why")
-        assert subject(person) == PickedEntry(1, 2, 1)
+        assert (shown_record(person).part, len(shown_record(person).after.server.log)) == (1, 2)
 
     @pytest.mark.slow
     def test_a_right_click_on_an_entry_opens_its_menu(self, person: Person, qtbot: QtBot) -> None:
@@ -415,7 +414,7 @@ class TestWaysToOpen:
         assert person.window.controller.selected == PickedEntry(4, 1, 1)
         person.press("Shift+L")
         person.press("Q")
-        assert subject(person) == PickedEntry(4, 2, 1)
+        assert event_id(shown_record(person)).startswith("S4 entries_appended")
 
     @pytest.mark.slow
     def test_a_selected_vote_can_be_explained(self, person: Person) -> None:
@@ -431,7 +430,7 @@ class TestWaysToOpen:
         assert person.window.controller.selected == pip.picked
         assert f"S{pip.picked.candidate}" in person.window.canvas.tip_at(QPointF(pip.x, pip.y))
         person.press("Q")
-        assert subject(person) == pip.picked
+        assert "election_started" in event_id(shown_record(person))
         person.press("O")
         assert isinstance(person.window.controller.selected, PickedVote)
         assert person.window.controller.selected.voter == 1
@@ -441,8 +440,8 @@ class TestWaysToOpen:
         step_to_a_commit(person)
         person.press("M")
         person.press("Q")
-        assert isinstance(view(person).walk.subject, PickedMessage)
-        assert "→" in title(person)
+        flight = person.state.flights[person.window.controller.selected.flight_id]
+        assert shown_record(person).part == flight.source
 
     @pytest.mark.slow
     def test_a_field_of_the_inspector_leads_to_the_event_that_changed_it(
@@ -485,7 +484,7 @@ class TestWaysToOpen:
         flight = branch[sent].flights[0].id
         spot = Spot(branch[sent].time_us, sent, flight=flight)
         by_id(person.window.branches.spot_actions(spot))["explain"].trigger()
-        assert view(person).walk.subject == PickedMessage(flight)
+        assert shown_record(person).ended == flight
 
     @pytest.mark.slow
     def test_the_band_and_a_shortcut_explain_a_violated_property(self, person: Person) -> None:
