@@ -15,18 +15,15 @@ from importlib import metadata
 from pathlib import Path
 from typing import NamedTuple
 
+from PySide6.QtCore import qVersion
+
 from app import PROJECT
 from app.contents import Entry
+from raftviz.ui.base.qt.notice import library_notice
 
 _LICENSE_FILE = re.compile(r"licen[cs]e|copying|notice", re.IGNORECASE)
 
-_INTRODUCTION = """\
-This app contains the software below. The folder with the same name has the texts of its licenses.
-
-Qt, PySide6 and Shiboken are used under the LGPL, version 3. They are unchanged, and you can replace
-their files in this app. Their source code and the licenses of their parts are at https://code.qt.io.
-
-"""
+_INTRODUCTION = "This app contains the software below. The folder with the same name has the texts of its licenses."
 
 
 class Component(NamedTuple):
@@ -42,7 +39,7 @@ def write_licenses(folder: Path, entries: Iterable[Entry]) -> None:
     sources = {Path(source) for _, source, kind in entries if source and kind != "SYMLINK"}
     components = [
         Component("raftviz", "", [PROJECT / "LICENSE"]),
-        Component("Qt", "", sorted((PROJECT / "app" / "licenses").iterdir())),
+        Component("Qt", qVersion(), sorted((PROJECT / "app" / "licenses").iterdir())),
         _python(),
         *_pip_packages(sources),
         *_conda_packages(sources),
@@ -55,7 +52,8 @@ def write_licenses(folder: Path, entries: Iterable[Entry]) -> None:
     lines = sorted(
         {f"{component.name} {component.version}".strip() for component in components}, key=str.lower
     )
-    (folder / "README.txt").write_text(_INTRODUCTION + "\n".join(lines) + "\n", encoding="utf-8")
+    paragraphs = _INTRODUCTION, *library_notice(), "\n".join(lines)
+    (folder / "README.txt").write_text("\n\n".join(paragraphs) + "\n", encoding="utf-8")
 
 
 def _python() -> Component:
@@ -74,6 +72,9 @@ def _pip_packages(sources: set[Path]) -> Iterator[Component]:
 
 
 def _is_license(path: Path) -> bool:
+    # In the folder for licenses, a file can have the name of a library, such as "pdfium.txt".
+    if ".dist-info/licenses/" in path.as_posix():
+        return True
     return bool(_LICENSE_FILE.search(path.name)) and path.suffix not in (".py", ".pyc")
 
 

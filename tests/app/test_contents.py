@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 from PIL import Image
+from PySide6.QtCore import qVersion
 
 from app import AppError, contents
 from app.archive import pack, unpack
@@ -127,3 +128,24 @@ def test_the_licenses_cover_the_packages_of_the_bundled_files(
     folders = {path.name.lower() for path in tmp_path.iterdir()}
     assert {"raftviz", "qt", "pillow"} <= folders
     assert "click" not in folders
+
+
+@pytest.fixture
+def licenses(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Return the folder with the licenses of an app that contains pypdfium2."""
+    package = metadata.distribution("pypdfium2")
+    monkeypatch.setattr(metadata, "distributions", lambda: [package])
+    write_licenses(tmp_path, entries(str(package.locate_file("pypdfium2/__init__.py"))))
+    return tmp_path
+
+
+def test_the_licenses_name_the_source_of_this_version_of_qt(licenses: Path) -> None:
+    assert f"the tag v{qVersion()} of https://" in (licenses / "README.txt").read_text("utf-8")
+
+
+@pytest.mark.parametrize(
+    "notice",
+    ["Qt/*-ICU.txt", "Qt/*-libjpeg-turbo.txt", "Qt/*-libtiff.txt", "pypdfium2/*-pdfium.txt"],
+)
+def test_the_licenses_cover_the_libraries_inside_qt_and_pdfium(licenses: Path, notice: str) -> None:
+    assert [*licenses.glob(notice)]

@@ -5,6 +5,7 @@ from PySide6.QtCore import Qt
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.selection import PickedServer
 from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
+from raftviz.ui.base.qt.notice import library_notice
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import Can, Run, WindowCommand, requires
 from raftviz.ui.base.widgets.buttons import push_button
@@ -90,7 +91,7 @@ def _fit_timeline(context: AppContext) -> None:
 
 def _show_about(context: AppContext) -> None:
     dialog, text = ScrollingDialog("About raftviz", context.window, width=480), text_label()
-    set_html(text, _ABOUT.format(version=version()))
+    set_html(text, _ABOUT.format(version=version(), notice="</p><p>".join(library_notice())))
     text.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
     dialog.fill(text, foot=(None, push_button("Close", dialog.reject)))
     context.open_dialog(dialog)
@@ -115,7 +116,8 @@ _ABOUT = """
 <p>The algorithm follows Diego Ongaro and John Ousterhout, <i>In Search of an Understandable
 Consensus Algorithm</i> (2014), and Diego Ongaro's dissertation. The window shows the state of a
 real implementation, which runs in a simulated network.</p>
-<p>MIT license.</p>
+<p>raftviz has the MIT license.</p>
+<p>{notice}</p>
 """
 
 _THEMES = (
