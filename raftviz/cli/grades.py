@@ -16,7 +16,7 @@ from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.text_rules import without_control_characters
 from raftviz.teaching.homework.changed_points import changes_path, read_changes
-from raftviz.teaching.homework.grade_table import as_csv, import_hint, left_out
+from raftviz.teaching.homework.grade_table import as_csv, import_hint, left_out, student_count
 from raftviz.teaching.homework.gradebook import FileChoice, Gradebook, GradeRow, ProblemCause
 from raftviz.teaching.homework.roster import Roster, TableForm, read_roster
 
@@ -40,7 +40,8 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     type=click.Choice([form.value for form in TableForm]),
     default=TableForm.SPREADSHEET.value,
     show_default=True,
-    help="The program that reads the saved table. Moodle and Canvas get the total of each student, without the items.",
+    help="The program that reads the saved table. Moodle and Canvas get the total of each student, without the items. "
+    "moodle-feedback has only the students with a remark.",
 )
 @click.option(
     "--roster",
@@ -156,11 +157,10 @@ def _corrected(
 def _save(book: Gradebook, table: OutputFile, form: TableForm, *, is_quiet: bool) -> None:
     with output.writing(table) as path:
         write_atomically(path, as_csv(book, form))
-    omitted = left_out(book, form)
-    for name, reason in omitted:
+    for name, reason in left_out(book, form):
         output.print_warning(f"the table omits {name}: {reason}")
     if not is_quiet:
-        students = counted(len(book.rows) - len(omitted), "student")
+        students = counted(student_count(book, form), "student")
         saved = f"The points of {students} were saved to {table.path}. {import_hint(book, form)}"
         output.print_saved(table, saved.rstrip())
 

@@ -51,7 +51,7 @@ class OutputKind(Enum):
         "a table of grades that raftviz has written",
         (
             r"\ufeff?(?:id,name,.*,total,possible points(?:,remarks)?"
-            r"|(?:ID number|Email address|Username),Full name,(?:[^,\r]*|\".*\")"
+            r"|(?:ID number|Email address|Username),Full name,(?:Feedback,)?(?:[^,\r]*|\".*\")"
             r'|Student,ID,SIS User ID,SIS Login ID,Section,(?:[^,]*|".*")\r\nPoints Possible,.*)\r\n'
         ),
     )

@@ -1,4 +1,8 @@
-"""Write a gradebook as CSV, for a spreadsheet or for the grade import of Moodle or Canvas."""
+"""Write a gradebook as CSV, for a spreadsheet or for the grade import of Moodle or Canvas.
+
+In Moodle's import, an empty cell deletes the existing grade or feedback, and a shorter row is an error. So a
+table for Moodle has no empty cell of these kinds: it omits the student, or the column.
+"""
 
 import csv
 import html
@@ -10,9 +14,11 @@ from raftviz.system.text_rules import as_spreadsheet_text, without_control_chara
 from raftviz.teaching.homework.gradebook import Gradebook, GradeRow
 from raftviz.teaching.homework.roster import RosterStudent, TableForm
 
-__all__ = ["TableForm", "as_csv", "import_hint", "left_out"]
+__all__ = ["TableForm", "as_csv", "empty_total_reason", "import_hint", "left_out", "student_count"]
 
 Cell = str | float | None
+
+_FOR_MOODLE = TableForm.MOODLE, TableForm.MOODLE_FEEDBACK
 
 _CANVAS_TOTALS = re.compile(r"(?:Current|Final|Override) (?:Score|Points|Grade)")
 """Canvas ignores a column whose title contains these words with these capitals."""
@@ -31,11 +37,21 @@ def left_out(book: Gradebook, form: TableForm) -> list[tuple[str, str]]:
     return [(row.name, reason) for row, _, reason in _students(book, form) if reason]
 
 
+def student_count(book: Gradebook, form: TableForm) -> int:
+    """Return how many students have a row in the table."""
+    return sum(not reason for _, _, reason in _students(book, form))
+
+
+def empty_total_reason(row: GradeRow) -> str:
+    """Return why a student has no total."""
+    return "an item has no points yet" if row.file else "no file was graded"
+
+
 def import_hint(book: Gradebook, form: TableForm) -> str:
     """Return what the teacher must know to import the table. For a spreadsheet, it is empty."""
     if form is TableForm.SPREADSHEET:
         return ""
-    if form is TableForm.MOODLE and _lacks_moodle_ids(book):
+    if form in _FOR_MOODLE and _lacks_moodle_ids(book):
         return (
             "Moodle cannot import this table, because the roster has no ID numbers, email addresses or "
             "usernames. Use Moodle's export of the grades as the roster, or save the table for a spreadsheet."
@@ -44,7 +60,7 @@ def import_hint(book: Gradebook, form: TableForm) -> str:
         hint = (
             "The ids are as the students typed them. Add a roster to check them before the import."
         )
-    elif form is TableForm.MOODLE:
+    elif form in _FOR_MOODLE:
         hint = f"In Moodle, import this CSV file into the gradebook, and map from and to “{_moodle_column(book)[0]}”."
     else:
         hint = f"Canvas puts the points into the assignment “{book.title}”, or asks which assignment you mean."
@@ -52,10 +68,11 @@ def import_hint(book: Gradebook, form: TableForm) -> str:
         hint += f" Canvas does not scale points, so set the assignment's possible points to {book.possible:g}."
     else:
         hint += f" Moodle does not scale points, so set the assignment's maximum grade to {book.possible:g}."
-    if _has_remarks(book) and form is TableForm.MOODLE:
-        hint += " Map the column “Feedback” to the assignment's feedback. Students can then read your remarks."
-    elif _has_remarks(book):
-        hint += " Your remarks are not in this table. The table for a spreadsheet has them."
+    if _has_feedback(book, form):
+        hint += " If you map the column “Feedback” to the assignment's feedback, your remarks replace the feedback of these students."
+    elif any(map(_has_remark, book.rows)):
+        other = "“Moodle, only students with remarks” (moodle-feedback)"
+        hint += f" Your remarks are not in this table. The table for {other if form in _FOR_MOODLE else 'a spreadsheet'} has them."
     return hint
 
 
@@ -70,9 +87,9 @@ def _rows(book: Gradebook, form: TableForm) -> Iterator[list[Cell]]:
                 start = _exact_id(row.student_id), row.name
                 end = [_remarks(book, row)] if remarks else []
                 yield [*start, *row.points, row.final_total, book.possible, *end]
-        case TableForm.MOODLE:
+        case TableForm.MOODLE | TableForm.MOODLE_FEEDBACK:
             title, field = _moodle_column(book)
-            feedback = ["Feedback"] if _has_remarks(book) else []
+            feedback = ["Feedback"] if _has_feedback(book, form) else []
             yield [title, "Full name", *feedback, book.title]
             for row, student in students:
                 said = [_as_moodle_text(_remarks(book, row))] if feedback else []
@@ -90,13 +107,15 @@ def _students(book: Gradebook, form: TableForm) -> Iterator[tuple[GradeRow, Rost
     """Yield each row with its ids, and the reason why the platform cannot import it."""
     listed = {student.id: student for student in book.roster.students} if book.roster else {}
     title, field = _moodle_column(book)
-    for row in book.rows:
+    for row in filter(_has_remark, book.rows) if form is TableForm.MOODLE_FEEDBACK else book.rows:
         student, reason = listed.get(row.student_id, RosterStudent(row.name, row.student_id)), ""
         if form is not TableForm.SPREADSHEET and row.is_unknown:
             reason = f"the id {row.student_id} is not in the roster"
-        elif form is TableForm.MOODLE and getattr(student, field) in ("", "0"):
+        elif form in _FOR_MOODLE and getattr(student, field) in ("", "0"):
             # Moodle would give these points to the student in the previous row.
             reason = f"the student has no “{title}”"
+        elif form in _FOR_MOODLE and row.final_total is None:
+            reason = empty_total_reason(row)
         elif form is TableForm.CANVAS and "Points Possible" in row.name:
             reason = "Canvas would read this row as the possible points"
         yield row, student, reason
@@ -123,8 +142,14 @@ def _canvas_ids(book: Gradebook, student: RosterStudent) -> tuple[str, str, str]
     return student.upload_id if is_canvas else "", student.number, student.login or student.email
 
 
-def _has_remarks(book: Gradebook) -> bool:
-    return any(change and change.remark for row in book.rows for change in row.changes)
+def _has_remark(row: GradeRow) -> bool:
+    return any(change and change.remark for change in row.changes)
+
+
+def _has_feedback(book: Gradebook, form: TableForm) -> bool:
+    """Return whether the table is for Moodle, and each of its students has a remark."""
+    rows = [row for row, _, reason in _students(book, form) if not reason]
+    return form in _FOR_MOODLE and bool(rows) and all(map(_has_remark, rows))
 
 
 def _as_moodle_text(text: str) -> str:

@@ -27,6 +27,8 @@ class TableForm(StrEnum):
     SPREADSHEET = "spreadsheet"
     MOODLE = "moodle"
     CANVAS = "canvas"
+    MOODLE_FEEDBACK = "moodle-feedback"
+    """The table for Moodle, with only the students who have a remark."""
 
 
 @attrs.frozen

@@ -3,11 +3,14 @@
 import csv
 import io
 
+import attrs
 import pytest
 
 from raftviz.files.output_file import OutputFile, OutputKind
-from raftviz.teaching.homework.grade_table import TableForm, as_csv
-from raftviz.teaching.homework.gradebook import Gradebook, GradeColumn, GradeRow
+from raftviz.teaching.homework.grade_table import TableForm, as_csv, import_hint, left_out
+from raftviz.teaching.homework.gradebook import Gradebook, GradeColumn, GradeRow, PointChange
+
+WHOLE_CLASS = TableForm.SPREADSHEET, TableForm.MOODLE, TableForm.CANVAS
 
 
 def book(name="Ada", student_id="17", code=0):
@@ -15,6 +18,12 @@ def book(name="Ada", student_id="17", code=0):
     return Gradebook(
         "Week 1, logs", columns, (GradeRow(student_id, name, (2.5, code), "f"),), (), ()
     )
+
+
+def book_with_one_remark():
+    changes = PointChange("18", "a", 3, 10, "Well argued"), None
+    bob = GradeRow("18", "Bob", (3, 0), "g", changes=changes)
+    return attrs.evolve(book(), rows=(*book().rows, bob))
 
 
 def cells(data):
@@ -28,7 +37,7 @@ def test_a_spreadsheet_gets_the_points_of_each_item():
     ]
 
 
-@pytest.mark.parametrize(("form", "column"), [*zip(TableForm, (-2, -1, -1), strict=True)])
+@pytest.mark.parametrize(("form", "column"), [(TableForm.SPREADSHEET, -2), (TableForm.CANVAS, -1)])
 def test_a_total_with_unchecked_code_is_empty(form, column):
     assert cells(as_csv(book(code=None), form))[-1][column] == ""
 
@@ -39,7 +48,7 @@ def test_names_stay_intact_after_a_byte_order_mark(name):
     assert (data[:3], cells(data)[1][1]) == (b"\xef\xbb\xbf", name)
 
 
-@pytest.mark.parametrize("form", TableForm)
+@pytest.mark.parametrize("form", WHOLE_CLASS)
 @pytest.mark.parametrize(
     ("text", "cell"), [("=1+1", "'=1+1"), ("@A1", "'@A1"), (" -1", "' -1"), ("a;=1", "a;'=1")]
 )
@@ -48,7 +57,7 @@ def test_formulas_stay_text(form, text, cell):
 
 
 def test_only_a_spreadsheet_needs_protection_for_leading_zeros():
-    tables = (as_csv(book(student_id="007"), form) for form in TableForm)
+    tables = (as_csv(book(student_id="007"), form) for form in WHOLE_CLASS)
     assert [b"'007" in data for data in tables] == [True, False, False]
 
 
@@ -56,6 +65,27 @@ def test_moodle_gets_the_id_number_and_the_total():
     assert cells(as_csv(book(), TableForm.MOODLE)) == [
         ["ID number", "Full name", "Week 1, logs"],
         ["17", "Ada", "2.5"],
+    ]
+
+
+def test_moodle_gets_no_empty_total_that_would_delete_a_grade():
+    assert cells(as_csv(book(code=None), TableForm.MOODLE))[1:] == []
+    assert left_out(book(code=None), TableForm.MOODLE) == [("Ada", "an item has no points yet")]
+
+
+def test_moodle_gets_no_empty_feedback_that_would_delete_feedback():
+    table = cells(as_csv(book_with_one_remark(), TableForm.MOODLE))
+    assert table[1:] == [["17", "Ada", "2.5"], ["18", "Bob", "3"]]
+
+
+def test_the_hint_names_the_table_with_the_remarks():
+    assert TableForm.MOODLE_FEEDBACK in import_hint(book_with_one_remark(), TableForm.MOODLE)
+
+
+def test_the_table_with_feedback_has_only_students_with_a_remark():
+    assert cells(as_csv(book_with_one_remark(), TableForm.MOODLE_FEEDBACK)) == [
+        ["ID number", "Full name", "Feedback", "Week 1, logs"],
+        ["18", "Bob", "Votes: Well argued", "3"],
     ]
 
 
@@ -70,7 +100,7 @@ def test_canvas_gets_its_five_columns_and_the_possible_points():
 @pytest.mark.parametrize("form", TableForm)
 def test_a_command_replaces_its_own_table_but_no_other(tmp_path, form):
     out = OutputFile(tmp_path / "grades.csv", OutputKind.GRADES)
-    out.path.write_bytes(as_csv(book(), form))
+    out.path.write_bytes(as_csv(book_with_one_remark(), form))
     out.check()
     out.path.write_bytes(b"id,name,exam\r\n17,Ada,3\r\n")
     with pytest.raises(FileExistsError):

@@ -147,20 +147,23 @@ def test_a_table_for_canvas_has_the_ids_of_the_roster_and_no_unknown_id(roster):
     ]
     assert [[name for name, _ in left_out(book, form)] for form in TableForm] == [
         [],
+        ["Bär, Jörg", "Eve"],
         ["Eve"],
-        ["Eve"],
+        [],
     ]
 
 
 def test_moodle_gets_email_addresses_if_a_student_has_no_id_number(roster):
-    book = gradebook_of(roster=roster(PARTICIPANTS.replace("120", "")))
+    files = graded("Ada", student_id="ada@example.org"), graded("Jörg", student_id="jb@example.org")
+    book = gradebook_of(*files, roster=roster(PARTICIPANTS.replace("120", "")))
     firsts = [line.split(",")[0] for line in lines(book, TableForm.MOODLE)]
     assert firsts == ["Email address", "ada@example.org", "jb@example.org"]
 
 
 def test_moodle_gets_no_row_with_an_empty_id(roster):
-    book = gradebook_of(roster=roster("Name,ID number,Email\nAda,1,\nBob,,b@example.org\n"))
-    assert lines(book, TableForm.MOODLE)[1:] == ["1,Ada,"]
+    files = graded("Ada", student_id="1"), graded("Bob", student_id="b@example.org")
+    book = gradebook_of(*files, roster=roster("Name,ID number,Email\nAda,1,\nBob,,b@example.org\n"))
+    assert lines(book, TableForm.MOODLE)[1:] == ["1,Ada,0"]
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,13 @@ from PySide6.QtWidgets import QMenu, QPushButton, QStackedLayout, QTabWidget, QW
 from raftviz.files.scenario_files import file_name_for
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.plurals import counted
-from raftviz.teaching.homework.grade_table import TableForm, as_csv, import_hint, left_out
+from raftviz.teaching.homework.grade_table import (
+    TableForm,
+    as_csv,
+    empty_total_reason,
+    import_hint,
+    left_out,
+)
 from raftviz.teaching.homework.gradebook import FileChoice, Gradebook
 from raftviz.ui.base.files.controller import nothing
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -36,6 +42,7 @@ _READERS = {
     TableForm.SPREADSHEET: "a spreadsheet",
     TableForm.MOODLE: "Moodle",
     TableForm.CANVAS: "Canvas",
+    TableForm.MOODLE_FEEDBACK: "Moodle, only students with remarks",
 }
 
 
@@ -266,7 +273,7 @@ def _warnings(book: Gradebook) -> list[str]:
 def _import_notes(book: Gradebook, form: TableForm) -> str:
     omitted = left_out(book, form)
     empty = [
-        (row.name, "an item has no points yet" if row.file else "no file was graded")
+        (row.name, empty_total_reason(row))
         for row in book.rows
         if row.final_total is None and row.name not in dict(omitted)
     ]
