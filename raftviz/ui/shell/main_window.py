@@ -150,7 +150,6 @@ class MainWindow(WindowParts):
         from raftviz.ui.teaching.exams.commands import show_exam
 
         self.command_actions["recent"].setMenu(self.recent)
-        self.command_actions["class-plans"].setMenu(self.class_plans.menu)
         self.filing.changed.connect(self._show_file)
         self.opener.settings_wanted.connect(self.cluster_settings.ask_for_cluster)
         self.opener.lesson_wanted.connect(self.lessons.resume)

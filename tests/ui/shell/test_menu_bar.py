@@ -17,7 +17,7 @@ from raftviz.ui.base.qt.menu_keys import _LETTERS, MENUS
 from raftviz.ui.shell import context_menu
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.teaching.home.entrances import ENTRANCES
+from raftviz.ui.teaching.home.entrances import ENTRANCES, MORE, TEACH
 from tests.ui.user import Person
 
 MOST_ENTRIES = 45
@@ -137,7 +137,8 @@ def test_texts_name_existing_menu_entries(menus: dict[str, list[QAction]], clone
         for title, menu in menus.items()
     }
     known |= {title: tuple(map(titles.get, commands)) for title, commands in SUBMENUS}
-    known["Home"] = tuple(entrance.title for entrance in ENTRANCES.values())
+    known["Home"] = tuple(entrance.title for id_, entrance in ENTRANCES.items() if id_ != MORE)
+    known[ENTRANCES[TEACH].title] = (ENTRANCES[MORE].title,)
     for entrance in ENTRANCES.values():
         commands = chain.from_iterable(entrance.sections.values())
         word = entrance.title.split()[-1]

@@ -33,11 +33,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
         _add_moment,
     ),
     WindowCommand(
-        "class-plans", "Class plans", "Lessons", ("Ctrl+Alt+C",),
-        "Open a class plan, which is a list of slides: lessons, and moments of your own.",
-        lambda c: c.get(ClassPlans).show_menu(),
-    ),
-    WindowCommand(
         "set-homework", "Set homework…", "Lessons", ("Ctrl+8",),
         "Choose lessons, exercises, a test and your own questions, give them points, and save them as one file.",
         _set_homework,

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 import attrs
 from PySide6.QtCore import QObject, Signal
-from PySide6.QtWidgets import QMenu
 
 from raftviz.files.scenario_files import file_name_for, path_exists
 from raftviz.system.atomic_write import write_atomically
@@ -16,7 +15,7 @@ from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.qt.file_watcher import FileWatcher
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.widgets.plain_text import literal, with_full_stop
+from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.classes.slide_history import PlanVersion, SlideHistory
 
 if TYPE_CHECKING:
@@ -31,7 +30,7 @@ _NEW_TITLE = "My class"
 
 
 class ClassPlans(QObject):
-    """Stores the open class plan and its file. ``menu`` lists all class plans."""
+    """Stores the open class plan and its file."""
 
     changed = Signal()
     """Emitted when the slides or the current slide have changed, or the plan was opened or closed."""
@@ -56,34 +55,12 @@ class ClassPlans(QObject):
         """The contents of the file when it was last read or written."""
         self._watcher = FileWatcher(self)
         self._watcher.changed.connect(self._reread)
-        self.menu = QMenu("Class plans", context.window)
-        self.menu.aboutToShow.connect(self._fill)
 
     @property
     def lesson_folders(self) -> list[Path]:
         """The folders with the teacher's lessons to which the plan can link."""
         beside = [self.path.parent] if self.path else []
         return [*beside, *self._context.preferences.lesson_folders]
-
-    def _fill(self) -> None:
-        from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
-        from raftviz.teaching.lessons.slides.class_plan import read_plan, read_plan_bytes
-
-        self.menu.clear()
-        for folder in (shipped_folder(), *self._context.preferences.lesson_folders):
-            for path in plans_in(folder):
-                try:
-                    title = read_plan(read_plan_bytes(path)).title
-                except (OSError, ScriptError):
-                    title = path.name  # The window shows the reason when the user opens this plan.
-                action = self.menu.addAction(literal(title))
-                action.setToolTip(str(path))
-                action.triggered.connect(lambda _=False, path=path: self.open(str(path)))
-
-    def show_menu(self) -> None:
-        """Show the list of class plans in the middle of the window."""
-        window = self._context.window
-        self.menu.popup(window.mapToGlobal(window.rect().center()))
 
     def open(self, name: str) -> None:
         """Open the class plan in this file, and show its first slide. If the file has an error, say so."""
@@ -98,6 +75,8 @@ class ClassPlans(QObject):
             return
         self.close()
         self._remember(Path(name).absolute(), data)
+        for path in self._own_path():
+            self._context.preferences.add_recent(str(path))
         self._take(plan, 0).open(0)
 
     def close(self) -> None:
@@ -155,6 +134,13 @@ class ClassPlans(QObject):
             self._say(f"The slides stay as they are. {self.path.name}: {_reason(error)}")
 
     # Change the plan
+
+    def begin(self, slide: "Slide") -> None:
+        """Close the open plan, begin a new one with this slide, and show the slide."""
+        self.close()
+        self.add(slide)
+        if self.show is not None:
+            self.show.open(0)
 
     def add(self, slide: "Slide") -> None:
         """Insert a slide after the current one. If no plan is open, begin a new plan."""

@@ -19,8 +19,8 @@ def show_exam(context: AppContext, name: str = "") -> None:
 
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
-        "exam", "Create an exam…", "Lessons", (),
+        "exam", "Print an exam…", "Lessons", (),
         "Choose topics, and save sheets to print for several groups, with a separate key.",
-        show_exam,
+        show_exam, formerly=("Create an exam…",),
     ),
 )  # fmt: skip

@@ -41,7 +41,7 @@ class ExamDialog(Dialog):
     def __init__(self, context: AppContext, file: Path | None = None) -> None:
         opened = read_exam(file) if file else None
         super().__init__(
-            file.name if file else "Create an exam", context.window, width=1060, height=720
+            file.name if file else "Print an exam", context.window, width=1060, height=720
         )
         self._context, self._replaced, self._opened = context, list[int](), opened
         self._seed, self._saved = exams.random_seed(), Path(file or "exam").with_suffix(".pdf")
@@ -220,6 +220,7 @@ class ExamDialog(Dialog):
             self._tell(f"{file.path} cannot be written: {error.strerror or error}.", "broken")
         else:
             self._saved = path
+            self._context.preferences.add_recent(str(exam_path(path)))
             self._show()
             self._tell(f"Saved {listed(file.path.name for file in files)} in {path.parent}.", "")
             self._open.show()

@@ -3,6 +3,7 @@
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand
 from raftviz.ui.teaching.home.controller import HomeController
+from raftviz.ui.teaching.home.entrances import CLASSES, LEARN
 
 
 def _toggle_at_start(context: AppContext) -> None:
@@ -18,12 +19,17 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "welcome", "Course", "Help", ("Ctrl+Shift+H",),
         "Show the chapters of the course on the home page.",
-        lambda c: c.get(HomeController).show_chapters(), formerly=("Welcome", "Welcome page"),
+        lambda c: c.get(HomeController).show_at(LEARN), formerly=("Welcome", "Welcome page"),
     ),
     WindowCommand(
         "lessons", "Lessons", "Lessons", ("Ctrl+Shift+L",),
         "Show the open lesson. If no lesson is open, show the course.",
         lambda c: c.get(HomeController).show_course(),
+    ),
+    WindowCommand(
+        "class-plans", "Give a class…", "Lessons", ("Ctrl+Alt+C",),
+        "Present your own PDF with live slides between its pages, or a class that is ready.",
+        lambda c: c.get(HomeController).show_at(CLASSES), formerly=("Class plans",),
     ),
     WindowCommand(
         "welcome-at-start", "Show the home page at startup", "Help", ("Ctrl+Alt+W",),

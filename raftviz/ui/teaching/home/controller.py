@@ -18,7 +18,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.home.entrances import ENTRANCES, LEARN, PRACTICE
+from raftviz.ui.teaching.home.entrances import CLASSES, ENTRANCES, LEARN, PRACTICE, TEACH
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 if TYPE_CHECKING:
@@ -76,7 +76,7 @@ class HomeController(QObject):
 
         practice = PracticeController(self._context)
         practice.finished.connect(self._show_summary)
-        self._lessons.practice_wanted.connect(self._show_practice)
+        self._lessons.practice_wanted.connect(partial(self.show_at, PRACTICE))
         return practice
 
     def set_theme(self, theme: Theme) -> None:
@@ -109,15 +109,15 @@ class HomeController(QObject):
             context.modes.enter(mode, has_hint=True)
             context.update_actions()
 
-    def show_chapters(self) -> None:
-        """Show the page with the chapters of the course."""
+    def show_at(self, id_: str) -> None:
+        """Show the page with the sheet that has this id."""
         self.show()
-        self.show_sheet(LEARN)
+        self.show_sheet(id_)
 
     def show_course(self) -> None:
         """Show the open lesson. If no lesson is open, show the chapters."""
         if self._lessons.run is None:
-            self.show_chapters()
+            self.show_at(LEARN)
         else:
             self._context.show_panel("lessons")
 
@@ -143,6 +143,11 @@ class HomeController(QObject):
         elif id_.partition("/")[0] == PRACTICE:
             page.show_sheet(self._practice_sheets(page).sheet(id_))
             page.focus_on(left)
+        elif id_ in (TEACH, CLASSES):
+            from raftviz.ui.teaching.home.teacher_sheets import classes_sheet, teach_sheet
+
+            create = teach_sheet if id_ == TEACH else classes_sheet
+            page.show_sheet(create(self._context, page.wanted))
         elif id_ in ENTRANCES:
             from raftviz.ui.teaching.home.job_sheets import job_sheet
 
@@ -156,10 +161,6 @@ class HomeController(QObject):
         from raftviz.ui.teaching.home.practice_sheets import PracticeSheets
 
         return PracticeSheets(self._context, page.wanted, self.practice)
-
-    def _show_practice(self) -> None:
-        self.show()
-        self.show_sheet(PRACTICE)
 
     def _show_summary(self) -> None:
         self.show()

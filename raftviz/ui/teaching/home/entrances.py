@@ -11,14 +11,14 @@ class Entrance(NamedTuple):
     sections: dict[str, tuple[str, ...]]
 
 
-LEARN, EXPLORE, TEACH, TESTS, OWN_LESSONS, PRACTICE = (
+LEARN, EXPLORE, TESTS, OWN_LESSONS, PRACTICE = (
     "learn",
     "explore",
-    "teach",
     "tests",
     "own-lessons",
     "practice",
 )
+TEACH, CLASSES, MORE = "teach", "classes", "more"
 """The ids of pages that show more than commands. The id of a chapter's page is its title."""
 
 ENTRANCES = {
@@ -29,14 +29,15 @@ ENTRANCES = {
     ),
     TEACH: Entrance(
         "Teach",
-        "Slides, homework, exams and your own lessons",
+        "Classes, homework and exams",
+        {"": ("class-plans", "set-homework", "grade-homework", "exam")},
+    ),
+    MORE: Entrance(
+        "More",
+        "Other commands for teachers",
         {
-            "In a lecture": (
-                "export-picture", "class-plans", "add-slide", "present", "poll", "handout",
-            ),
-            "Homework, exams and progress": (
-                "set-homework", "grade-homework", "exam", "class-report", "progress-table", "students",
-            ),
+            "In a class": ("present", "add-slide", "poll", "handout", "export-picture"),
+            "Progress of students": ("class-report", "progress-table", "students"),
             "Your own lessons": (
                 "write-lesson", "my-lessons", "record-acts", "own-lessons", "no-own-lessons",
             ),

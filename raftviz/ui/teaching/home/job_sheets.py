@@ -7,11 +7,9 @@ from PySide6.QtGui import QAction
 
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons import catalog
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_of
-from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.home.entrances import ENTRANCES, EXPLORE, TEACH
+from raftviz.ui.teaching.home.entrances import ENTRANCES, EXPLORE, MORE, TEACH
 from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet
 from raftviz.ui.teaching.home.tiles import Tile
 
@@ -37,13 +35,6 @@ WHITEBOARDS = {
 }
 """The same for the scenarios that begin on the whiteboard."""
 
-PLANS = {
-    "figure-8": ("Slides: Figure 8", "Five pictures of logs, and a vote."),
-    "figure-7": ("Slides: Figure 7", "Seven different logs, and a vote."),
-    "class-of-45-minutes": ("Slides: a class of 45 minutes", "Elections and log replication."),
-}
-"""A title and a sentence for each class plan that comes with raftviz."""
-
 
 def command_tile(action: QAction, wanted: HomeRequests) -> Tile:
     """Return the tile of a command. If the command cannot run now, the tile says what to do first."""
@@ -61,7 +52,8 @@ def job_sheet(
 ) -> HomeSheet:
     """Return the sheet of an entrance. ``start_cluster`` receives a number of servers."""
     entrance = ENTRANCES[id_]
-    sheet = HomeSheet(id_, entrance.title, entrance.about, wanted)
+    up = (TEACH, ENTRANCES[TEACH].title) if id_ == MORE else ("", "Home")
+    sheet = HomeSheet(id_, entrance.title, entrance.about, wanted, up)
     if id_ == EXPLORE:
         sizes = [_cluster_tile(size, start_cluster) for size in _SIZES]
         other = command_tile(context.actions["new"], wanted)
@@ -75,8 +67,6 @@ def job_sheet(
         sheet.add_section("Make moves on the whiteboard", boards, narrowest=215, most=4)
         scenarios = _scenario_tiles(SCENARIOS, wanted)
         sheet.add_section("Watch a scenario", scenarios, narrowest=270, most=4)
-    if id_ == TEACH:
-        sheet.add_section("Ready to present", _plan_tiles(context.get(ClassPlans)))
     for heading, commands in entrance.sections.items():
         sheet.add_section(
             heading, [command_tile(context.actions[command], wanted) for command in commands]
@@ -96,12 +86,4 @@ def _scenario_tiles(scenarios: dict[str, tuple[str, str]], wanted: HomeRequests)
     return [
         Tile(name, *texts, partial(wanted.file.emit, str(files[name]))).arrange()
         for name, texts in scenarios.items()
-    ]
-
-
-def _plan_tiles(plans: ClassPlans) -> list[Tile]:
-    folder = catalog.shipped_folder()
-    return [
-        Tile(name, *texts, partial(plans.open, str(folder / f"{name}.plan.md"))).arrange()
-        for name, texts in PLANS.items()
     ]

@@ -22,8 +22,8 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: c.get(HomeworkController).hand_in(), _has_homework,
     ),
     WindowCommand(
-        "grade-homework", "Grade homework…", "Lessons", ("Ctrl+Alt+U",),
+        "grade-homework", "Grade…", "Lessons", ("Ctrl+Alt+U",),
         "Compute the points for the files that students have handed in, and save them as a table.",
-        lambda c: c.get(HomeworkController).grade(),
+        lambda c: c.get(HomeworkController).grade(), formerly=("Grade homework…",),
     ),
 )  # fmt: skip

@@ -33,7 +33,7 @@ class GradingDialog(ScrollingDialog):
     def __init__(
         self, context: AppContext, given: GivenFiles, grade: Callable[[GradingJob], object]
     ) -> None:
-        super().__init__("Grade homework", context.window, width=580)
+        super().__init__("Grade", context.window, width=580)
         self._context, self._grade = context, grade
         self.job: GradingJob | None = None
         self._files: list[Path] = []

@@ -52,10 +52,8 @@ def one_screen(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def begin(person: Person) -> SlideShow:
-    """Choose the plan in the menu."""
-    menu = person.window.class_plans.menu
-    menu.aboutToShow.emit()
-    next(action for action in menu.actions() if action.text() == "My class").trigger()
+    """Choose the plan on the home page."""
+    person.home("classes")["class.plan.md"].click()
     return person.window.class_plans.show
 
 
@@ -185,8 +183,7 @@ class TestPreparing:
     @pytest.mark.slow
     def test_the_included_plan_is_changed_in_a_copy(self, person: Person, tmp_path: Path) -> None:
         plans = person.window.class_plans
-        plans.menu.aboutToShow.emit()
-        plans.menu.actions()[0].trigger()
+        person.home("classes")["class-of-45-minutes"].click()
         person.window.findChild(SlideList).move_slide(0, 1)
         assert plans.path.parent == tmp_path
 

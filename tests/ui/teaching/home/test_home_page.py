@@ -12,9 +12,13 @@ from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.ui.base.files.autosave import AutosaveController
 from raftviz.ui.panels.cluster_settings.new_cluster_dialog import NewCluster
 from raftviz.ui.shell.command_table import COMMANDS
+from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
+from raftviz.ui.teaching.classes.slide_dialog import SlideDialog
 from raftviz.ui.teaching.home.controller import STAYING
 from raftviz.ui.teaching.home.entrances import ENTRANCES
-from raftviz.ui.teaching.home.job_sheets import PLANS, SCENARIOS, WHITEBOARDS
+from raftviz.ui.teaching.home.job_sheets import SCENARIOS, WHITEBOARDS
+from raftviz.ui.teaching.home.teacher_sheets import PLANS
+from raftviz.ui.teaching.home.tiles import Tile
 from tests.teaching.lessons.sample_lessons import complete_steps
 from tests.ui.user import Person, SharedWindow
 
@@ -40,9 +44,60 @@ def test_the_page_names_only_existing_commands_and_all_scenarios() -> None:
 
 @pytest.mark.parametrize("name", PLANS)
 def test_a_tile_opens_a_shipped_class_plan(person: Person, name: str) -> None:
-    person.home("teach")[name].click()
+    person.home("classes")[name].click()
     assert person.window.class_plans.path.name == f"{name}.plan.md"
     assert not person.window.home.is_shown
+
+
+def test_teach_shows_four_jobs(person: Person) -> None:
+    tiles = [button for button in person.home("teach").values() if isinstance(button, Tile)]
+    titles = ["Give a class…", "Set homework…", "Grade…", "Print an exam…"]
+    assert [tile.title.text() for tile in tiles] == titles
+
+
+@pytest.mark.parametrize(("button", "sheet"), [("class-plans", "classes"), ("more", "more")])
+def test_teach_leads_to_a_sheet_and_esc_leads_back(person: Person, button: str, sheet: str) -> None:
+    person.home("teach")[button].click()
+    assert person.window.home.page.sheet.id == sheet
+    type_key(person, "Esc")
+    assert person.window.home.page.sheet.id == "teach"
+
+
+def test_a_new_plan_begins_with_its_first_slide(person: Person, tmp_path: Path, qtbot) -> None:
+    person.window.context.preferences.lesson_folder = str(tmp_path)
+    person.home("classes")["figure-8"].click()
+    person.home("classes")["new-plan"].click()
+    dialog = person.window.findChild(SlideDialog)
+    dialog.title.setText("Welcome")
+    dialog.submit()
+    qtbot.waitUntil(lambda: not person.window.home.is_shown)
+    plans = person.window.class_plans
+    assert ([slide.title for slide in plans.plan.slides], plans.path.parent) == (
+        ["Welcome"],
+        tmp_path,
+    )
+
+
+def test_an_opened_plan_is_among_the_recent_files_and_own_plans(
+    person: Person, tmp_path: Path
+) -> None:
+    (path := tmp_path / "week.plan.md").write_text("# Week\n\n- 2 min: Welcome\n", encoding="utf-8")
+    person.window.class_plans.open(str(path))
+    assert person.home("teach")["recent"].toolTip() == str(path)
+    assert person.home("classes")[path.name].title.text() == "Week"
+
+
+def test_teach_lists_no_recent_scenario(person: Person, tmp_path: Path) -> None:
+    person.window.context.preferences.add_recent(str(tmp_path / "run.raft"))
+    assert "recent" not in person.home("teach")
+
+
+def test_a_recent_assignment_opens_for_editing(person: Person, tmp_path: Path) -> None:
+    path = tmp_path / "week.plan.md"
+    path.write_text("# Week\n\n- 4 points: [Election](lesson:a-leader-falls)\n", encoding="utf-8")
+    person.window.context.preferences.add_recent(str(path))
+    person.home("teach")["recent"].click()
+    assert person.window.findChild(AssignmentDialog).path == path
 
 
 def test_enter_continues_the_begun_lesson(person: Person) -> None:

@@ -44,7 +44,7 @@ def words(person: Person) -> str:
 @pytest.mark.slow
 def test_the_lessons_of_a_folder_are_listed_and_opened(person: Person, folder: Path) -> None:
     assert "own-lessons" not in person.home()
-    person.home("teach")["my-lessons"].click()
+    person.home("more")["my-lessons"].click()
     person.window.findChild(MyLessonsDialog).choose.click()
     assert file_dialog(person).fileMode() is QFileDialog.FileMode.Directory
     choose_file(person, folder)

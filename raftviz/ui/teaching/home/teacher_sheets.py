@@ -1,0 +1,110 @@
+"""The sheets for teachers: their four jobs with their recent files, and the classes that they can give."""
+
+from collections.abc import Iterator
+from functools import partial
+from pathlib import Path
+
+from PySide6.QtWidgets import QFrame
+
+from raftviz.files.document_kind import DocumentKind, kind_of_file
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
+from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
+from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.home.entrances import CLASSES, ENTRANCES, MORE, TEACH
+from raftviz.ui.teaching.home.job_sheets import command_tile
+from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet, shortened, text_button
+from raftviz.ui.teaching.home.tiles import GAP, Tile, TileGrid, note_label
+
+PLANS = {
+    "figure-8": ("Figure 8", "Five pictures of logs, and a vote."),
+    "figure-7": ("Figure 7", "Seven different logs, and a vote."),
+    "class-of-45-minutes": ("A class of 45 minutes", "Elections and log replication."),
+}
+"""A title and a sentence for each class plan that comes with raftviz."""
+
+
+def teach_sheet(context: AppContext, wanted: HomeRequests) -> HomeSheet:
+    """Return the sheet with a tile for each job of a teacher, and the recent files beside them."""
+    entrance = ENTRANCES[TEACH]
+    sheet = HomeSheet(TEACH, entrance.title, entrance.about, wanted)
+    jobs = [command_tile(context.actions[id_], wanted) for id_ in entrance.sections[""]]
+    sheet.main_button = jobs[0]
+    card = QFrame()
+    card.setProperty("card", "true")
+    heading = text_label("Recent files", scale=1.3, bold=True)
+    files = column_layout(card, heading, margins=(18, 14, 16, 12), spacing=3)
+    for path in _recent(context, DocumentKind.CLASS_PLAN, DocumentKind.EXAM):
+        show = partial(_open, context, wanted, path)
+        button = text_button("recent", shortened(path.name), show, str(path))
+        button.setProperty("accent", "true")
+        files.addLayout(row_layout(None, button, None))
+    if files.count() == 1:
+        files.addWidget(note_label("Your classes, assignments and exams appear here."))
+    files.addStretch(1)
+    more = text_button(MORE, "More ›", partial(wanted.sheet.emit, MORE), ENTRANCES[MORE].about)
+    more.setProperty("accent", "true")
+    body = row_layout(None, (TileGrid(jobs, narrowest=200, most=2), 2), (card, 1), spacing=GAP)
+    add_items(sheet.column, (body, 2), row_layout(None, more, None), None)
+    return sheet
+
+
+def classes_sheet(context: AppContext, wanted: HomeRequests) -> HomeSheet:
+    """Return the sheet on which a teacher begins a class plan, or opens one."""
+    about, up = "Slides on which the cluster runs", (TEACH, ENTRANCES[TEACH].title)
+    sheet, plans = HomeSheet(CLASSES, "Give a class", about, wanted, up), context.get(ClassPlans)
+    about = "Write the first slide, and then add lessons and moments of a cluster."
+    new = Tile("new-plan", "New class plan…", about, partial(_begin_plan, context))
+    sheet.add_section("", [new.arrange()])
+    ready = [
+        Tile(name, *texts, partial(plans.open, str(shipped_folder() / f"{name}.plan.md"))).arrange()
+        for name, texts in PLANS.items()
+    ]
+    sheet.add_section("Ready to present", ready)
+    if own := [*_own_plans(context)]:
+        sheet.add_section("Your class plans", own)
+    sheet.column.addStretch(1)
+    return sheet
+
+
+def _own_plans(context: AppContext) -> Iterator[Tile]:
+    """Yield a tile for each recent plan, and for each plan in the teacher's folder, except assignments."""
+    stored = (path for folder in context.preferences.lesson_folders for path in plans_in(folder))
+    for path in dict.fromkeys((*_recent(context, DocumentKind.CLASS_PLAN), *stored)):
+        plan, show = _plan_in(path), partial(context.get(ClassPlans).open, str(path))
+        if not plan.has_points:
+            yield Tile(path.name, plan.title, path.name, show).arrange()
+
+
+def _recent(context: AppContext, *kinds: DocumentKind) -> list[Path]:
+    paths = map(Path, context.preferences.recent)
+    return [path for path in paths if kind_of_file(path) in kinds]
+
+
+def _plan_in(path: Path) -> ClassPlan:
+    """Return the plan in a file. After an error, return an empty plan: opening the file shows the reason."""
+    try:
+        return read_plan(read_plan_bytes(path))
+    except (OSError, ScriptError):
+        return ClassPlan(path.name, ())
+
+
+def _open(context: AppContext, wanted: HomeRequests, path: Path) -> None:
+    """Open a file. An assignment opens for editing, unless it is the user's own homework."""
+    from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog  # noqa: PLC0415 - rarely needed
+
+    if _plan_in(path).has_points and str(path) != context.preferences.homework:
+        editor = AssignmentDialog(context)
+        editor.load(path)
+        context.open_dialog(editor)
+    else:
+        wanted.file.emit(str(path))
+
+
+def _begin_plan(context: AppContext) -> None:
+    from raftviz.ui.teaching.classes.slide_dialog import SlideDialog  # noqa: PLC0415 - rarely needed
+
+    context.open_dialog(SlideDialog(context, Slide(2, ""), context.get(ClassPlans).begin))
