@@ -7,6 +7,7 @@ from pathlib import Path
 from PySide6.QtWidgets import QFrame
 
 from raftviz.files.document_kind import DocumentKind, kind_of_file
+from raftviz.files.scenario_files import path_exists
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
 from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
@@ -48,7 +49,7 @@ def teach_sheet(context: AppContext, wanted: HomeRequests) -> HomeSheet:
     more = text_button(MORE, "More ›", partial(wanted.sheet.emit, MORE), ENTRANCES[MORE].about)
     more.setProperty("accent", "true")
     body = row_layout(None, (TileGrid(jobs, narrowest=200, most=2), 2), (card, 1), spacing=GAP)
-    add_items(sheet.column, (body, 2), row_layout(None, more, None), None)
+    add_items(sheet.column, (body, 1), row_layout(None, more, None), None)
     return sheet
 
 
@@ -80,7 +81,7 @@ def _own_plans(context: AppContext) -> Iterator[Tile]:
 
 
 def _recent(context: AppContext, *kinds: DocumentKind) -> list[Path]:
-    paths = map(Path, context.preferences.recent)
+    paths = map(Path, filter(path_exists, context.preferences.recent))
     return [path for path in paths if kind_of_file(path) in kinds]
 
 

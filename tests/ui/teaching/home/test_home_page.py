@@ -81,20 +81,25 @@ def test_a_new_plan_begins_with_its_first_slide(person: Person, tmp_path: Path, 
 def test_an_opened_plan_is_among_the_recent_files_and_own_plans(
     person: Person, tmp_path: Path
 ) -> None:
-    (path := tmp_path / "week.plan.md").write_text("# Week\n\n- 2 min: Welcome\n", encoding="utf-8")
+    (path := tmp_path / "week.plan.md").write_text(
+        "---\ntitle: Week\n---\n\n- 2 min: Welcome\n", encoding="utf-8"
+    )
     person.window.class_plans.open(str(path))
     assert person.home("teach")["recent"].toolTip() == str(path)
     assert person.home("classes")[path.name].title.text() == "Week"
 
 
 def test_teach_lists_no_recent_scenario(person: Person, tmp_path: Path) -> None:
-    person.window.context.preferences.add_recent(str(tmp_path / "run.raft"))
+    (path := tmp_path / "run.raft").touch()
+    person.window.context.preferences.add_recent(str(path))
     assert "recent" not in person.home("teach")
 
 
 def test_a_recent_assignment_opens_for_editing(person: Person, tmp_path: Path) -> None:
     path = tmp_path / "week.plan.md"
-    path.write_text("# Week\n\n- 4 points: [Election](lesson:a-leader-falls)\n", encoding="utf-8")
+    path.write_text(
+        "---\ntitle: Week\n---\n\n- 4 points: [Election](lesson:a-leader-falls)\n", encoding="utf-8"
+    )
     person.window.context.preferences.add_recent(str(path))
     person.home("teach")["recent"].click()
     assert person.window.findChild(AssignmentDialog).path == path
