@@ -133,7 +133,8 @@ const HandIn = (() => {
   }
 
   // Returns the name and the text of the file. "answers" has the values of first answers by their keys.
-  function file(data, name, id, answers) {
+  // "hasOtherName" comes from AnswerStore.
+  function file(data, name, id, answers, hasOtherName = false) {
     const content = {
       format: data.head.format, // raftviz recognizes the file by its first key.
       ...data.head,
@@ -145,6 +146,7 @@ const HandIn = (() => {
       left_out: {},
       assignment_version: data.version,
       handed_in_s: Math.floor(Date.now() / 1000),
+      other_name: hasOtherName,
     };
     for (const [itemId, variants] of Object.entries(data.items)) {
       const lesson = variants[variant(data, itemId, id)];

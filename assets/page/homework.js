@@ -85,7 +85,7 @@
     status.setAttribute("role", "status");
     const handIn = () => {
       const { name, id, answers } = store.student(student.id) ?? student;
-      const file = HandIn.file(data.handIn, name, id, answers);
+      const file = HandIn.file(data.handIn, name, id, answers, store.hasOtherName(id));
       Delivery.offer(file, status);
       const rest = open ? ` The file lacks ${counted(open, "answer")}. If you answer more, hand in again.` : "";
       status.append(rest);

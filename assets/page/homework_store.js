@@ -54,10 +54,19 @@ class AnswerStore {
     return students.filter(Boolean).sort((a, b) => a.name.localeCompare(b.name));
   }
 
+  /** Return whether this browser has answered under another name or id than this student's. */
+  hasOtherName(id) {
+    const isOther = (student) => student.wasRenamed || this.keyOf(student.id) !== this.keyOf(id);
+    return this.students.some((student) => isOther(student) && Object.keys(student.answers).length > 0);
+  }
+
   /** Give a student another name and id. The answers stay. */
   rename(student, name, id) {
     const key = this.keyOf(student.id);
-    const isStored = this.write({ name, id, answers: student.answers });
+    const spelling = (text) => HandIn.studentKey(data.handIn, text);
+    const isOther = key !== this.keyOf(id) || spelling(name) !== spelling(student.name);
+    const wasRenamed = student.wasRenamed || (isOther && Object.keys(student.answers).length > 0);
+    const isStored = this.write({ ...student, name, id, wasRenamed });
     if (key === this.keyOf(id)) return;
     this.unstored.delete(key);
     if (isStored) localStorage.removeItem(key);
@@ -65,6 +74,7 @@ class AnswerStore {
 
   /** Store an answer, unless the question already has one. */
   answer(student, key, value) {
+    student.wasRenamed ||= this.student(student.id)?.wasRenamed;
     student.answers = { [key]: value, ...student.answers, ...this.student(student.id)?.answers };
     this.write(student);
   }

@@ -207,6 +207,7 @@ class ProblemCause(StrEnum):
     UNKNOWN_ID = "unknown id"
     OTHER_ID = "other id"
     OTHER_NAME = "other name"
+    EARLIER_NAME = "earlier name"
     MISSING = "missing"
     LATE = "late"
     IDENTICAL = "identical"

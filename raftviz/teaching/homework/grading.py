@@ -51,6 +51,11 @@ _COUNTED_AT_ONCE = 100
 
 _SET_POINTS = "This item stays empty until you set its points"
 
+_EARLIER_NAME = (
+    "the browser or window that saved this file had also answered questions of this homework under another "
+    "name or id. This happens if students share a device, or correct their name or id"
+)
+
 
 class GradingError(Exception):
     """No file can be graded, because the assignment has an error or the workers do not run."""
@@ -224,6 +229,8 @@ def _grade_file(assignment: Assignment, task: _Task) -> _Outcome:
         for item in assignment.items
         if (count := submission.left_out.get(item.id))
     ]
+    if submission.has_other_name:
+        notes.append(problem(name, ProblemCause.EARLIER_NAME, _EARLIER_NAME, is_graded=True))
     if _is_renamed(name, submission):
         words = f"the file was renamed. It contains the homework of {_who(submission)}"
         notes.append(problem(name, ProblemCause.RENAMED, words, is_graded=True))

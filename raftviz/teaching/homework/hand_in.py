@@ -17,6 +17,7 @@ from raftviz.teaching.homework.gradebook import Score
 from raftviz.teaching.homework.scoring import codes_of, score, score_item, with_checked_code
 from raftviz.teaching.homework.submission import SeenResult, Submission, submission_bytes
 from raftviz.teaching.homework.work_matching import version_of
+from raftviz.teaching.lessons.final_test.numbers import number_of_test
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, step_ids
 from raftviz.teaching.lessons.progress.evidence_replay import replay
@@ -49,7 +50,19 @@ def submission_of(
         if (ids := store.evidence.left_out(item.work_keys(student_id)) & item.work_ids(student_id))
     }
     submission = submission_with(assignment, name, student_id, evidence)
-    return attrs.evolve(submission, results=results, left_out=left_out)
+    others = store.evidence.tried_by_others()
+    has_other_name = any(_is_among(item, others, student_id) for item in lessons)
+    return attrs.evolve(
+        submission, results=results, left_out=left_out, has_other_name=has_other_name
+    )
+
+
+def _is_among(item: AssignmentItem, tries: Collection[tuple[str, str]], student_id: str) -> bool:
+    """Return whether one of these tries is on an item. Each variant of a personal test counts."""
+    if item.pool:
+        return any(number_of_test(key.partition("@")[0]) in item.pool.numbers for key, _ in tries)
+    keys, ids = item.work_keys(student_id), item.work_ids(student_id)
+    return any(key in keys and id_ in ids for key, id_ in tries)
 
 
 def submission_with(

@@ -66,6 +66,8 @@ class Submission:
     """The ``AssignmentVersion.text`` of the student's version. Files of earlier releases lack it."""
     handed_in_s: int = attrs.field(default=0, eq=False)
     """When the file was written, as Unix time on the student's clock, or 0."""
+    has_other_name: bool = False
+    """Whether the browser or the window had answered questions of the assignment under another name or id."""
 
     @property
     def file_name(self) -> str:
@@ -96,6 +98,7 @@ def submission_bytes(submission: Submission) -> bytes:
         "left_out": dict(submission.left_out),
         "assignment_version": submission.version,
         "handed_in_s": submission.handed_in_s,
+        "other_name": submission.has_other_name,
     }
     content["checksum"] = _checksum(content)
     lines = (
@@ -130,6 +133,7 @@ def read_submission(data: bytes) -> Submission:
         left_out = _optional(content, "left_out", dict[str, int])
         known = _optional(content, "assignment_version", str)
         time_s = _optional(content, "handed_in_s", int)
+        has_other_name = _optional(content, "other_name", bool)
     except ValueError as error:
         raise SubmissionError(f"the file is invalid: {error}") from error
     return Submission(
@@ -143,6 +147,7 @@ def read_submission(data: bytes) -> Submission:
         left_out,
         known,
         time_s,
+        has_other_name,
     )
 
 

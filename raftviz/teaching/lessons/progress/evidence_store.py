@@ -21,6 +21,12 @@ if TYPE_CHECKING:
 _OF_LESSON = "student = ? AND lesson IN (SELECT value FROM json_each(?))"
 _OF_ANY_EDITION = "student = ? AND instr(lesson || '@', ? || '@') = 1"
 
+FORMER_NAME = " "
+"""In the table ``reset``, this student has the tries under names and ids that were changed or removed.
+
+No real student can have this name.
+"""
+
 
 class FirstTry(NamedTuple):
     """What counts for a question or a task. ``chosen`` is the text of the first answer to a question."""
@@ -80,6 +86,18 @@ class EvidenceStore:
             failed = f"SELECT id FROM attempt WHERE {_OF_LESSON} AND NOT right"
             rows += self._execute(f"{reset} UNION {failed}", *unnamed, *unnamed)
         return {id_ for (id_,) in rows}
+
+    def tried_by_others(self) -> set[tuple[str, str]]:
+        """Return the work key and the id of each question and task that was tried under another name or id."""
+        rows = "SELECT lesson, id FROM {} WHERE student NOT IN ('', ?)"
+        query = f"{rows.format('attempt')} UNION {rows.format('reset')}"
+        return {(key, id_) for key, id_ in self._execute(query, self._student, self._student)}
+
+    def keep_under_former_name(self) -> None:
+        """Keep what this student has tried for ``tried_by_others``, without the name and the answers."""
+        for table in ("attempt", "reset") if self._student else ():
+            tried = f"SELECT ?, lesson, id FROM {table} WHERE student = ?"
+            self._execute(f"INSERT OR IGNORE INTO reset {tried}", FORMER_NAME, self._student)
 
     def copy_resets(self, old: "WorkKeys", new: "WorkKeys", ids: Mapping[str, str]) -> None:
         """Copy to a corrected lesson what was reset and what is homework. ``ids`` has the ids in this lesson."""

@@ -19,7 +19,7 @@ from raftviz.teaching.lessons.parsing.outline import LessonIds, shipped_summarie
 from raftviz.teaching.lessons.progress.answer_editions import belongs_to
 from raftviz.teaching.lessons.progress.asked_question import AskedQuestion
 from raftviz.teaching.lessons.progress.database_file import DatabaseFile, Statement
-from raftviz.teaching.lessons.progress.evidence_store import EvidenceStore
+from raftviz.teaching.lessons.progress.evidence_store import FORMER_NAME, EvidenceStore
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.progress_tables import (
     FINISHED,
@@ -90,8 +90,9 @@ class ProgressStore:
         return EvidenceStore(self._file.execute, self.student)
 
     def all_evidence(self) -> list[EvidenceStore]:
-        """Return the evidence of each student on this computer, also of the student without a name."""
-        return [EvidenceStore(self._file.execute, student) for student in {"", *self.students()}]
+        """Return the evidence of each student on this computer, also without a name and under former names."""
+        students = {"", FORMER_NAME, *self.students()}
+        return [EvidenceStore(self._file.execute, student) for student in students]
 
     def opened_version(self, assignment_id: str) -> str:
         """Return the text that describes the version of an assignment that was opened last, if any."""
@@ -339,6 +340,9 @@ class ProgressStore:
                 raise StudentNameError(f"a student with the name “{other}” already exists{advice}")
             if self.student_id(other).casefold() == student_id.casefold():
                 raise StudentNameError(f"the student “{other}” already has this id{advice}")
+        old_id = self.student_id() or student_id
+        if (self.student.casefold(), old_id.casefold()) != (name.casefold(), student_id.casefold()):
+            self.evidence.keep_under_former_name()
         owners = [self.student] if self.student else []
         if not self.student if takes_unnamed_work is None else takes_unnamed_work:
             owners.append("")
@@ -361,6 +365,7 @@ class ProgressStore:
 
         The student without a name always exists. So this student is only reset, as by ``forget``.
         """
+        EvidenceStore(self._file.execute, name).keep_under_former_name()
         if not name:
             EvidenceStore(self._file.execute, name).forget(None)
         kept = () if name else ("reset", "assigned")
