@@ -89,7 +89,7 @@ def grades(
 ) -> None:
     """Grade the homework of a class, with one row for each student.
 
-    ASSIGNMENT is the class plan with points that the students received. FILES are the files that they
+    ASSIGNMENT is the class plan with points, or the page that the students got. FILES are the files that they
     handed in, folders with these files, or zip archives from Moodle or Canvas. Each file that cannot be
     graded is listed with its cause. Points that you have changed in the window are used, too.
 
@@ -134,6 +134,7 @@ def _corrected(
 ) -> "Assignment":
     from raftviz.teaching.homework.corrections import with_versions  # noqa: PLC0415
     from raftviz.teaching.homework.work_matching import version_of  # noqa: PLC0415
+    from raftviz.teaching.lessons.slides.class_plan import editable_bytes  # noqa: PLC0415
 
     old = _read(original) if original else homework
     if old.id != homework.id:
@@ -146,6 +147,7 @@ def _corrected(
         output.print_warning("--reworded has found no changed text to confirm")
         return homework
     try:
+        editable_bytes(path)  # A page of homework must not become a class plan.
         write_atomically(path, correction.data)
     except OSError as error:
         output.exit_with_error(f"{path} cannot be saved: {error.strerror or error}")

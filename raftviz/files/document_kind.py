@@ -39,13 +39,16 @@ EXAM_START = r'\s*\{(?s:.*)"format"\s*:\s*"raftviz exam"'
 
 _PAGE = re.compile(r"<!doctype html|<html|<!-- saved from", re.IGNORECASE)
 
+ASSIGNMENT_ELEMENT = r"""(?i:<script\b[^<>]{0,200}\bid=["']?raftviz-assignment\b[^<>]{0,200}>)"""
+"""The start of the element in which a page of homework contains its assignment. It begins the page's body."""
+
 
 class DocumentKind(Enum):
     """What a file is: its content in words, its usual ending, and the command that uses the file."""
 
     SCENARIO = "a scenario", ".raft", "open"  # or a saved session
     RECORDING = "a recording", ".jsonl", "open"
-    CLASS_PLAN = "a class plan", ".plan.md", "lessons", "play"
+    CLASS_PLAN = "a class plan", ".plan.md", "lessons", "play"  # or the page of an assignment
     LESSON = "a lesson", ".md", "lessons", "play"
     PROGRESS = "the progress of students", ".sqlite", "lessons", "report"
     RULES = "Python code", ".py", "lab", "check"
@@ -77,6 +80,16 @@ def kind_of_file(name: InputName | Path) -> DocumentKind:
     lower = str(name).lower()
     kinds = (kind for kind in DocumentKind if lower.endswith(kind.ending))
     return next(kinds, otherwise)
+
+
+def is_assignment_page(name: InputName | Path) -> bool:
+    """Return whether a file is the page that students get. The window shows it only as homework."""
+    head = _head_of(name)
+    return _contains_assignment(head.decode(encoding_of(head), "replace").strip())
+
+
+def _contains_assignment(text: str) -> bool:
+    return bool(_PAGE.match(text) and re.search(ASSIGNMENT_ELEMENT, text))
 
 
 def several_files_fault(names: Sequence[InputName]) -> str:
@@ -133,7 +146,8 @@ def _kind_of(head: bytes) -> DocumentKind | None:
         kind = DocumentKind.EXAM if re.match(EXAM_START, text) else kind
         return DocumentKind.HOMEWORK if _HOMEWORK.match(text) else kind
     if _PAGE.match(text) or _SCENARIO.match(text):
-        return DocumentKind.PAGE if _PAGE.match(text) else DocumentKind.SCENARIO
+        kind = DocumentKind.PAGE if _PAGE.match(text) else DocumentKind.SCENARIO
+        return DocumentKind.CLASS_PLAN if _contains_assignment(text) else kind
     lines = filter(None, (plain(line).strip() for line in text.splitlines()))
     if set(next(lines, "")) != {"-"}:
         return None

@@ -19,7 +19,7 @@ from typing import BinaryIO
 import attrs
 
 from raftviz.core.recordings.schema import SCHEMA
-from raftviz.files.document_kind import EXAM_START, DocumentKind, kind_of_file
+from raftviz.files.document_kind import ASSIGNMENT_ELEMENT, EXAM_START, DocumentKind, kind_of_file
 from raftviz.system.atomic_write import check_replaceable
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import MAX_SIZE, encoding_of
@@ -42,7 +42,10 @@ class OutputKind(Enum):
         ),
     )
     PAGE = "a shared page", r"""(?is:\s*<[!h].*<script\b[^<>]{0,200}\bid=["']?raftviz-runs\b)"""
-    HOMEWORK_PAGE = "a page of homework", r"(?is:\s*<[!h].*\nconst HandIn =)"
+    HOMEWORK_PAGE = (
+        "a page of homework",
+        rf"(?is:\s*<[!h].*(?:{ASSIGNMENT_ELEMENT}|\nconst HandIn =))",
+    )
     HTML_HANDOUT = (
         "a handout",
         r'<!DOCTYPE html><html><head><meta charset="utf-8"><title>[^<]*</title><style>\s*body \{ font',

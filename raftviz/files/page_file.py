@@ -1,7 +1,7 @@
 """Store runs in a shared page, which is an HTML file, and open them again.
 
-A page contains each run as the text of a session or a recording. raftviz reads only this text. It never
-runs the script of a page.
+A page contains each run as the text of a session or a recording, and a page of homework contains the text of
+its assignment. raftviz reads only these texts. It never runs the script of a page.
 """
 
 import base64
@@ -10,6 +10,7 @@ import json
 import re
 import zlib
 from collections.abc import Generator, Iterable, Iterator, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -24,6 +25,7 @@ from raftviz.core.sim.events import Acted, Noted
 from raftviz.core.sim.history import History, Record, Recording
 from raftviz.core.sim.history_tail import HistoryTail
 from raftviz.core.sim.links.network import Network
+from raftviz.files.document_kind import ASSIGNMENT_ELEMENT
 from raftviz.files.output_file import OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.session_file import SessionLoader
@@ -31,10 +33,10 @@ from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.files.trace_files import RecordingOpening
 from raftviz.system.immutable import NOTHING
 from raftviz.system.input_errors import ScriptError
-from raftviz.system.text_file import MAX_SIZE, encoding_of
+from raftviz.system.text_file import MAX_SIZE, encoding_of, read_start
 
 VERSION = 1
-"""The version of the format in which a page contains its runs."""
+"""The version of the format in which a page contains its runs or its assignment."""
 
 MAX_RUNS = 256 << 20
 """The maximum size of a page, and of its runs after they are unpacked, in bytes."""
@@ -64,16 +66,32 @@ def packed(data: object) -> str:
     return base64.b64encode(zlib.compress(text, _COMPRESSION)).decode()
 
 
-def unpacked(text: str) -> Any:
-    """Return the data that ``packed`` has encoded. Raises ValueError."""
+def unpacked(text: str, max_size: int = MAX_RUNS) -> Any:
+    """Return the data that ``packed`` has encoded, if it has at most ``max_size`` bytes. Raises ValueError."""
     unpacker = zlib.decompressobj()
     try:
-        data = unpacker.decompress(base64.b64decode(text), MAX_RUNS)
+        data = unpacker.decompress(base64.b64decode(text), max_size)
         if unpacker.eof:
             return json.loads(data)
     except (binascii.Error, zlib.error, RecursionError) as error:
         raise ValueError(error) from error
     raise ValueError("the data is incomplete or too large")
+
+
+def assignment_in(path: Path, max_size: int) -> bytes:
+    """Return the assignment in a page of homework, as the bytes of a class plan. Raises OSError.
+
+    JSON and Base64 make a text longer, so this reads and unpacks a small multiple of ``max_size``.
+    """
+    data = read_start(path, 3 * max_size)
+    found = re.search(f"{ASSIGNMENT_ELEMENT}([^<]*)", data.decode(encoding_of(data), "replace"))
+    with suppress(ValueError):
+        match found and unpacked(found[1], 2 * max_size):
+            case {"version": int(version)} if version > VERSION:
+                raise OSError("this homework needs a newer version of raftviz")
+            case {"text": str(text)}:
+                return text.encode()
+    raise OSError("the assignment in this page is damaged or incomplete; download the page again")
 
 
 def whole_runs(stretches: Sequence[Stretch]) -> Generator[None, None, list[Run]]:
@@ -211,8 +229,8 @@ class PageOpening(RunsOpening):
         found = _RUNS.search(html)
         if found is None and re.match(OutputKind.HOMEWORK_PAGE.start, html):
             raise UnreadableError(
-                f"{self.name} is homework for a browser. In raftviz, open the file of the assignment, "
-                "whose name ends in .plan.md"
+                f"{self.name} is homework for a browser, and does not contain its assignment. In raftviz, "
+                "open the file whose name ends in .plan.md"
             )
         if found is None:
             raise UnreadableError(

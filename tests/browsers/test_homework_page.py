@@ -6,10 +6,11 @@ from pathlib import Path
 import pytest
 from selenium.webdriver import Keys
 
-from raftviz.teaching.homework.assignment import Assignment
+from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.page_form import page_variants
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import read_submission
+from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
 from raftviz.ui.teaching.share.stage_pictures import FINGER_PX
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import SIDEWAYS, UPRIGHT, Tablet
@@ -220,6 +221,23 @@ def test_a_corrected_id_keeps_the_answers(tablet, assignment):
     tablet.sign_in("李明", "77")
     file = read_submission(tablet.hand_in())
     assert (file.name, file.student_id, score(assignment, file).total) == ("李明", "77", 1)
+
+
+@pytest.mark.parametrize("button", [".leave", ".correct"])
+@pytest.mark.parametrize("has_answered", [False, True])
+def test_the_file_shows_answers_under_another_name(tablet, button, has_answered):
+    if has_answered:
+        answer_majority(tablet, 0)
+    assert not read_submission(tablet.hand_in()).has_other_name
+    tablet.tap(button)
+    tablet.sign_in("Bo", "8")
+    tablet.reload()
+    assert read_submission(tablet.hand_in()).has_other_name == has_answered
+
+
+def test_the_window_opens_the_document_that_a_browser_saves(tablet, assignment, tmp_path):
+    (saved := tmp_path / "saved.htm").write_text(tablet.driver.page_source, "utf-8")
+    assert read_assignment(read_plan_bytes(saved)).fingerprint == assignment.fingerprint
 
 
 def test_the_glossary_finds_a_word(tablet):

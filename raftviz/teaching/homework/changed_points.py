@@ -31,8 +31,9 @@ class _Content(msgspec.Struct, forbid_unknown_fields=True):
 
 
 def changes_path(assignment: Path) -> Path:
-    """Return the file with the changes, such as ``week-3.changed-points.json`` for ``week-3.plan.md``."""
-    return assignment.with_name(assignment.name.removesuffix(".md").removesuffix(".plan") + SUFFIX)
+    """Return the file with the changes: ``week-3.changed-points.json`` for ``week-3.plan.md`` and its page."""
+    stem = assignment.name.removesuffix(".html").removesuffix(".md").removesuffix(".plan")
+    return assignment.with_name(stem + SUFFIX)
 
 
 def read_changes(path: Path, assignment_id: str) -> tuple[PointChange, ...]:

@@ -112,7 +112,8 @@ def _sentences(old: Assignment, new: Assignment) -> Iterator[str]:
 def _form_sentences(old: Assignment, new: Assignment) -> Iterator[str]:
     if old.is_page != new.is_page:
         tasks = "give no points" if new.is_page else "give points"
-        yield f"From now on, tasks {tasks}. Files from the former version are graded as before."
+        where = "also in a browser" if new.is_page else "only in raftviz"
+        yield f"From now on, tasks {tasks}, and students can answer {where}. Files from the former version are graded as before."
         if any(item.is_personal_test for item in new.items):
             yield "Students who open this version get other tests and rounds, and must answer them again."
     elif new.is_page and old.fingerprint != new.fingerprint:

@@ -22,7 +22,6 @@ from raftviz.teaching.lessons.source import (
     LessonText,
     UnreadableLessonError,
     generated_lesson,
-    read_bytes,
 )
 
 MAX_FILES = 200
@@ -182,12 +181,12 @@ def check_file(source: LessonSource, names: set[str], runs: int = 0) -> list[Les
     ``runs`` says how often the lesson is tested. If it is 0, the default is used.
     """
     try:
-        if isinstance(source, Path) and is_plan(source):
+        if isinstance(source, Path) and is_plan(source) and source.is_file():
             beside = names_of(map(read_listed_file, lessons_in(source.parent)))
-            return check_plan(
-                read_bytes(source, class_plan.MAX_SIZE), names | beside, source.parent
-            )
+            return check_plan(class_plan.read_plan_bytes(source), names | beside, source.parent)
         text = LessonText.read(source)
     except UnreadableLessonError as error:
         return [LessonFault(0, error.problem)]
+    except OSError as error:
+        return [LessonFault(0, f"cannot be read: {error.strerror or error}")]
     return check_lesson(text.decode, names, runs)

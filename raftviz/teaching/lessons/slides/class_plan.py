@@ -21,6 +21,7 @@ from pathlib import Path
 import attrs
 
 from raftviz.core.scenario.typed_text import list_item
+from raftviz.files.document_kind import is_assignment_page
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plain_text import plain
 from raftviz.system.text_file import decode_text
@@ -240,9 +241,22 @@ def _is_link(title: str) -> bool:
 
 
 def read_plan_bytes(path: Path) -> bytes:
-    """Return the contents of a class plan's file. Raises OSError."""
+    """Return the contents of a class plan's file, or the assignment in a page of homework. Raises OSError."""
+    if is_assignment_page(path):
+        from raftviz.files.page_file import assignment_in  # noqa: PLC0415 - slow to import
+
+        return assignment_in(path, MAX_SIZE)
     with path.open("rb") as file:
         return file.read(MAX_SIZE + 1)
+
+
+def editable_bytes(path: Path) -> bytes:
+    """Like ``read_plan_bytes``, but refuse a page of homework. An editor would show its answers, or replace it."""
+    if is_assignment_page(path):
+        raise OSError(
+            f"this page is for students; choose the teacher's file, which ends in {ENDING}"
+        )
+    return read_plan_bytes(path)
 
 
 def _slide(lines: Sequence[str], line: int) -> Slide:

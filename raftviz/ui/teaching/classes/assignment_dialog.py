@@ -1,4 +1,4 @@
-"""The dialog in which a teacher sets homework, and saves it as one file."""
+"""The dialog in which a teacher sets homework, and saves it: a page for the students, and a plan to keep."""
 
 import secrets
 from collections.abc import Callable, Generator
@@ -31,6 +31,7 @@ from raftviz.teaching.lessons.slides.class_plan import (
     MAX_POINTS,
     ClassPlan,
     Slide,
+    editable_bytes,
     points_text,
     read_plan,
     read_plan_bytes,
@@ -53,11 +54,7 @@ from raftviz.ui.teaching.classes.step_preview import StepPreview
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 _KINDS = f"Assignments and class plans (*{ENDING})"
-_NEW = ClassPlan("Homework", ())
-_SAME_POINTS = (
-    "Students cannot earn these points in a browser. "
-    "You can set these items in a second assignment without a page."
-)
+_NEW = ClassPlan("Homework", (), is_page=True)
 
 
 def _listed_title(slide: Slide) -> str:
@@ -94,8 +91,6 @@ class AssignmentDialog(Dialog):
         self.list.currentItemChanged.connect(self._show_state)
         self.list.itemDoubleClicked.connect(self.edit)
         self.page = PageChoice(lambda plan: self._packed(plan, self._opened.slides))
-        self.page.box.toggled.connect(self._show_state)
-        self.page.box.toggled.connect(self.choices.show_window_needs)
         self.total, self.fault = text_label(tone="muted"), text_label(tone="broken")
         self._editing = push_button(
             "Edit…", self.edit, tip="Edit your own question, or the topics of a test or of rounds."
@@ -174,8 +169,8 @@ class AssignmentDialog(Dialog):
             if entry := self.list.topLevelItem(number):
                 mark = f"{NEEDS_WINDOW}: " if self.page.window_need(listed) else ""
                 entry.setText(0, mark + _listed_title(listed))
-        offered = (slide for slide in self.slides if not self.page.window_need(slide))
-        given = [slide.points for slide in offered if slide.points]
+        self.page.show_for(self.slides)
+        given = [slide.points for slide in self.slides if slide.points]
         self.total.setText(f"{counted(len(given), 'item')}, {points_text(sum(given))}")
         slide = self.slides[self._row] if 0 <= self._row < len(self.slides) else None
         self._editing.setEnabled(
@@ -269,7 +264,7 @@ class AssignmentDialog(Dialog):
 
     def ask_to_save(self) -> None:
         """Ask for the name of the file, and save the assignment."""
-        dialog = self._file_dialog("Save assignment")
+        dialog = self._file_dialog("Save your file. The page for students is saved beside it")
         dialog.setAcceptMode(QFileDialog.AcceptMode.AcceptSave)
         name = file_name_for(self._title) + ("-homework" if self._is_from_lecture else "") + ENDING
         is_same = self._opened.has_points and self._title == self._opened.title
@@ -292,15 +287,16 @@ class AssignmentDialog(Dialog):
     def load(self, path: Path) -> None:
         """Show the slides of an assignment or a class plan. If the file has an error, say so."""
         try:
-            plan = read_plan(data := read_plan_bytes(path))
+            plan = read_plan(data := editable_bytes(path))
         except (OSError, ScriptError) as error:
             self._fail(f"{path.name} was not opened: {getattr(error, 'strerror', None) or error}")
             return
+        self.page.is_wanted = plan.is_page or not plan.has_points
+        plan = attrs.evolve(plan, is_page=self.page.is_wanted)
         self._opened, self.path, self.slides = plan, path.absolute(), [*plan.slides]
         self._opened_data = data
         self.setWindowTitle(f"Correct {path.name}" if plan.has_points else "Set homework")
         self.title.setText(plan.title)
-        self.page.box.setChecked(plan.is_page)
         self._show_slides(0)
 
     def save(self, path: Path) -> None:
@@ -313,9 +309,6 @@ class AssignmentDialog(Dialog):
             if path.exists():  # The file dialog has not asked about this name.
                 self._fail(f"{path.name} already exists; to replace it, choose its whole name")
                 return
-        if needs := self.page.need_sentences(self.slides):
-            self._ask_to_omit(path, needs)
-            return
         found: list[Correction] = []
         finished = [0.0]
         self._context.run_task(
@@ -326,20 +319,6 @@ class AssignmentDialog(Dialog):
             failures=(OSError, ScriptError),
             progress=lambda: finished[-1],
         )
-
-    def _ask_to_omit(self, path: Path, needs: list[str]) -> None:
-        others = [slide for slide in self.slides if not self.page.window_need(slide)]
-
-        def omit() -> None:
-            self.slides = others
-            self._show_slides(-1)
-            self.save(path)
-
-        answers: list[Answer] = [("keep", "Keep editing", nothing)]
-        if any(slide.points for slide in others):
-            answers.insert(0, ("omit", "Save without these items", omit))
-        details = "\n".join((*needs, "", _SAME_POINTS))
-        ConfirmDialog("These items need the window", details, answers, self).open()
 
     def _packed(self, plan: ClassPlan, earlier: tuple[Slide, ...]) -> ClassPlan:
         folder = self.path.parent if self.path else None
@@ -384,10 +363,7 @@ class AssignmentDialog(Dialog):
         """Write the page first, because this can fail or be cancelled."""
         assignment = read_assignment(data)
         finish = partial(self._write_plan, path, assignment)
-        if assignment.is_page:
-            save_page(self._context, assignment, page_beside(path), finish, self._report)
-        else:
-            finish()
+        save_page(self._context, assignment, page_beside(path), finish, self._report)
 
     def _write_plan(self, path: Path, assignment: Assignment) -> None:
         try:
@@ -395,17 +371,21 @@ class AssignmentDialog(Dialog):
         except OSError as error:
             self._report(error)
             return
-        if assignment.is_page:
-            advice = f"Give your students this file, and the web page {page_beside(path).name} beside it."
-        elif assignment.id == self._opened.assignment_id and self._opened.has_points:
-            advice = "Grading uses it from now on. Students who are still working can open it, and keep their work."
-        else:
-            advice = "Give this one file to your students."
         self.path = path.absolute()
         self._context.preferences.add_recent(str(path))
-        self.accept()
-        self._context.session.show_status(f"The assignment was saved in {path}. {advice}")
-        self.saved.emit(path)
+
+        def close() -> None:
+            self.accept()
+            self._context.session.show_saved_file(page_beside(path))
+            self.saved.emit(path)
+
+        where = "in a browser or in raftviz" if assignment.is_page else "in raftviz"
+        details = (
+            f"Students open it {where}.\n\nKeep {path.name} to yourself: it shows the correct answers. "
+            f"You need it to grade and to correct the homework.\n\nBoth files are in {self.path.parent}"
+        )
+        advice = f"Give your students only {page_beside(path).name}"
+        ConfirmDialog(advice, details, [("done", "Close", close)], self).open()
 
     def _report(self, error: Exception) -> None:
         reason = getattr(error, "strerror", None) or getattr(error, "message", error)
@@ -421,7 +401,7 @@ class AssignmentDialog(Dialog):
         self._after_discarding(partial(self.done, QDialog.DialogCode.Rejected))
 
     def _after_discarding(self, go_on: Callable[[], object]) -> None:
-        shown = self._title, tuple(self.slides), self.page.box.isChecked()
+        shown = self._title, tuple(self.slides), self.page.is_wanted
         if shown == (self._opened.title, self._opened.slides, self._opened.is_page):
             go_on()
             return

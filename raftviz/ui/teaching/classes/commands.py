@@ -34,7 +34,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "set-homework", "Set homework…", "Lessons", ("Ctrl+8",),
-        "Choose lessons, exercises, a test and your own questions, give them points, and save them as one file.",
+        "Choose lessons, exercises, a test and your own questions, give them points, and save one file for your students.",
         _set_homework,
     ),
     WindowCommand(

@@ -81,7 +81,6 @@ class HomeworkChoices(QTreeWidget):
         self.header().setStretchLastSection(False)
         self.header().setSectionResizeMode(0, QHeaderView.ResizeMode.Stretch)
         self.header().setSectionResizeMode(1, QHeaderView.ResizeMode.ResizeToContents)
-        self.hideColumn(1)
         self.setItemDelegate(_OutlinedTicks(self))
         self.setAccessibleName("What students can do")
         self.entries: dict[str, QTreeWidgetItem] = {}
@@ -133,7 +132,7 @@ class HomeworkChoices(QTreeWidget):
         entry.setCheckState(0, Qt.CheckState.Unchecked)
         if need:
             entry.setText(1, NEEDS_WINDOW)
-            entry.setToolTip(1, f"This item {need}, so a web page cannot offer it.")
+            entry.setToolTip(1, f"This item {need}, so a browser cannot offer it.")
         self._slides[entry] = slide
         return entry
 
@@ -147,7 +146,3 @@ class HomeworkChoices(QTreeWidget):
             for target, entry in self.entries.items():
                 state = Qt.CheckState.Checked if target in targets else Qt.CheckState.Unchecked
                 entry.setCheckState(0, state)
-
-    def show_window_needs(self, is_page: bool) -> None:  # noqa: FBT001 - a slot
-        """If the teacher wants a web page, mark the entries that it cannot offer."""
-        self.setColumnHidden(1, not is_page)

@@ -38,8 +38,7 @@ class OwnQuestionDialog(ScrollingDialog):
         for field, answer in zip(self.misconceptions, old.answers, strict=False):
             field.setText(answer.misconception)
         self.note = text_label(
-            "A student who chooses a wrong answer sees its misconception word for word. "
-            "Students can also read the correct answer in the assignment file.",
+            "A student who chooses a wrong answer sees its misconception word for word.",
             tone="muted",
         )
         self.fault = text_label(tone="broken")

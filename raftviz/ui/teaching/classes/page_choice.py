@@ -1,4 +1,4 @@
-"""The part of *Set homework…* with which a teacher also offers an assignment as a web page."""
+"""The part of *Set homework…* that decides whether students can answer in a browser, and writes their page."""
 
 from collections.abc import Callable, Generator, Iterable
 from pathlib import Path
@@ -9,6 +9,7 @@ from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.homework.assignment import PAGE_VARIANTS, Assignment, read_assignment
 from raftviz.teaching.lessons.final_test.links import is_test_link
+from raftviz.teaching.lessons.final_test.pool import POOL_SIZE
 from raftviz.teaching.lessons.sharing.shared_run import ShareError
 from raftviz.teaching.lessons.slides.class_plan import ENDING, ClassPlan, Slide
 from raftviz.teaching.lessons.source import LessonNotFoundError
@@ -18,10 +19,11 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.teaching.classes.homework_choices import target_of
 
-_RULES = (
-    "With this option, only questions give points, in the browser and in raftviz. Tasks, such as “Crash the leader”, give none. "
-    f"Tests and rounds have {PAGE_VARIANTS} variants. A student who uses page and window gets a second try."
+_IN_BROWSER = (
+    "Only questions give points, also in raftviz. Tasks, such as “Crash the leader”, give none. "
+    f"Tests and rounds have {PAGE_VARIANTS} variants."
 )
+_IN_WINDOW = f"Students open their file in raftviz. Questions and tasks give points. Tests and rounds have {POOL_SIZE} variants."
 
 
 class PageChoice(QWidget):
@@ -31,15 +33,28 @@ class PageChoice(QWidget):
         super().__init__()
         self._pack = pack
         self._needs: dict[tuple[str, ...], str] = {}
-        self.box = CheckBox("Also save a web page, for students with a tablet or without raftviz")
-        rules = text_label(_RULES, tone="muted")
-        column_layout(self, self.box, rules, margins=0, spacing=4)
-        rules.hide()
-        self.box.toggled.connect(rules.setVisible)
+        self.is_wanted = True
+        """The teacher's choice. The box shows it, unless an item needs the window."""
+        self.box = CheckBox("Students can also answer in a browser, such as on a tablet")
+        self.rules = text_label(tone="muted")
+        column_layout(self, self.box, self.rules, margins=0, spacing=4)
+        self.box.clicked.connect(self._take_choice)
+
+    def _take_choice(self) -> None:
+        self.is_wanted = self.box.isChecked()
+        self.show_for(())
+
+    def show_for(self, slides: Iterable[Slide]) -> None:
+        """Show the choice. If one of these items needs the window, turn the box off, and say why."""
+        needs = [f"“{slide.title}” {need}" for slide in slides if (need := self.window_need(slide))]
+        self.box.setEnabled(not needs)
+        self.box.setChecked(self.is_wanted and not needs)
+        rules = _IN_BROWSER if self.box.isChecked() else _IN_WINDOW
+        self.rules.setText(f"{needs[0]}, so it needs the window. {rules}" if needs else rules)
 
     def window_need(self, slide: Slide) -> str:
-        """If the teacher wants a page, return why it cannot offer this item, or an empty text."""
-        if not (self.box.isChecked() and slide.points and target_of(slide)):
+        """Return why a browser cannot offer this item, or an empty text."""
+        if not (slide.points and target_of(slide)):
             return ""
         if is_test_link(slide.activity):  # A page offers all tests, and packing one takes long.
             return ""
@@ -51,10 +66,6 @@ class PageChoice(QWidget):
             except (LessonNotFoundError, ScriptError):
                 return ""  # Saving reports the error.
         return self._needs[key]
-
-    def need_sentences(self, slides: Iterable[Slide]) -> list[str]:
-        """Return a sentence for each item that the page cannot offer."""
-        return [f"“{slide.title}” {need}." for slide in slides if (need := self.window_need(slide))]
 
 
 def page_beside(path: Path) -> Path:
@@ -82,7 +93,7 @@ def save_page(
             raise ShareError(f"{path.name}: {error.strerror or error}") from error
 
     context.run_task(
-        "Saving the web page …",
+        "Saving the page for students …",
         writing(),
         done=done,
         failed=failed,

@@ -64,10 +64,10 @@ class ClassPlans(QObject):
 
     def open(self, name: str) -> None:
         """Open the class plan in this file, and show its first slide. If the file has an error, say so."""
-        from raftviz.teaching.lessons.slides.class_plan import read_plan, read_plan_bytes
+        from raftviz.teaching.lessons.slides.class_plan import editable_bytes, read_plan
 
         try:
-            data = read_plan_bytes(Path(name))
+            data = editable_bytes(Path(name))
             plan = read_plan(data)
         except (OSError, ScriptError) as error:
             message = f"The class plan {name} was not opened: {_reason(error)}"

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, QTimer
 from PySide6.QtWidgets import QFileDialog
 
+from raftviz.files.document_kind import is_assignment_page
 from raftviz.files.scenario_files import path_exists
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
@@ -74,7 +75,7 @@ class HomeworkController(QObject):
         try:
             has_points = read_plan(read_plan_bytes(Path(name))).has_points
         except (OSError, ScriptError):
-            has_points = False  # ``ClassPlans`` reports the error
+            has_points = is_assignment_page(name)  # Both ways of opening report the error.
         (self.open if has_points else self._context.get(ClassPlans).open)(name)
 
     def open(self, name: str) -> None:
@@ -114,7 +115,11 @@ class HomeworkController(QObject):
             self._filing.ask(
                 f"“{path.name}” cannot be opened as homework.",
                 as_sentence(str(getattr(error, "strerror", None) or error)),
-                *([edit] if isinstance(error, ScriptError) else []),
+                *(
+                    [edit]
+                    if isinstance(error, ScriptError) and not is_assignment_page(path)
+                    else []
+                ),
                 ("close", "Close", nothing),
             )
             return False
@@ -178,7 +183,7 @@ class HomeworkController(QObject):
     def show_list(self) -> None:
         """Show the items of the open assignment. If none is open, ask for its file."""
         if not self._preferences.homework:
-            kinds = "Assignments (*.md);;All files (*)"
+            kinds = "Assignments (*.html *.htm *.md);;All files (*)"
             dialog = QFileDialog(
                 self._context.window, "Open assignment", self._filing.folder, kinds
             )

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QFileDialog
 
-from raftviz.files.document_kind import DocumentKind, kind_of_file
+from raftviz.files.document_kind import DocumentKind, is_assignment_page, kind_of_file
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.teaching.homework.assignment import ItemKind
@@ -46,7 +46,10 @@ class GradingDialog(ScrollingDialog):
         self._no_roster = link_button("Remove", partial(self._use_roster, None))
         mode = QFileDialog.FileMode
         plan = partial(
-            self._ask, "Choose the assignment", f"Assignments (*{ENDING} *.md)", self._choose_plan
+            self._ask,
+            "Choose the assignment",
+            f"Assignments (*{ENDING} *.md *.html)",
+            self._choose_plan,
         )
         roster = partial(self._ask, "Choose the roster", ROSTER_KINDS, self._choose_roster)
         work = partial(self._ask, "Choose the files of the students", take=self.take_files)
@@ -132,7 +135,7 @@ class GradingDialog(ScrollingDialog):
 
     def _show(self, error: str = "") -> None:
         job, files = self.job, self._files
-        plan = "Choose the file that you gave to your students."
+        plan = f"Choose the file that “Set homework…” has saved for you. Its name ends in {ENDING}."
         roster = self._roster and self._roster.name
         if job:
             points = counted(job.assignment.points, "point")
@@ -177,8 +180,8 @@ class GradingDialog(ScrollingDialog):
 
 
 def _known_plans(context: AppContext) -> Iterator[str]:
-    """Yield the class plans that the user has opened or saved, the latest first."""
+    """Yield the class plans that the user has opened or saved, the latest first. A page can be outdated."""
     preferences, edited = context.preferences, context.get(ClassPlans).path
     for name in (*preferences.recent, preferences.homework, str(edited or "")):
-        if name and kind_of_file(name) is DocumentKind.CLASS_PLAN:
+        if name and kind_of_file(name) is DocumentKind.CLASS_PLAN and not is_assignment_page(name):
             yield name

@@ -1,13 +1,17 @@
 """Writes an assignment as one HTML file, in which students answer by touch and hand in.
 
 The page has no simulator and computes no points. It shows prepared pictures, and stores first answers.
+It also contains the assignment for the window. If the assignment needs the window, the page only says so.
 """
 
 from collections.abc import Generator, Iterator
 from pathlib import Path
 from typing import Any
 
+import attrs
+
 from raftviz.core.reference.glossary import GLOSSARY, plain_meaning
+from raftviz.files import page_file
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.homework.assignment import Assignment
 from raftviz.teaching.homework.page_form import PageItem, PageLesson, hand_in_data, page_variants
@@ -19,6 +23,7 @@ from raftviz.teaching.lessons.sharing.lesson_parts import omission_texts, panels
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.sharing.part_pictures import part_pictures
 from raftviz.teaching.lessons.sharing.shared_run import block_text
+from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.step_needs import mentions_timeline
 from raftviz.ui.base.session.explained_event import DECISION_CAPTION
 from raftviz.ui.teaching.share.homework_questions import (
@@ -26,9 +31,11 @@ from raftviz.ui.teaching.share.homework_questions import (
     Preparing,
     tapped_answers,
 )
-from raftviz.ui.teaching.share.page_html import page_html, text_tree
+from raftviz.ui.teaching.share.page_html import cover_html, page_html, text_tree
 from raftviz.ui.teaching.share.page_panels import PagePanels
 from raftviz.ui.teaching.share.stage_pictures import StagePictures
+
+_SCRIPTS = "hand_in", "homework_store", "homework_delivery", "homework_stage", "homework_step"
 
 
 class HomeworkPageExport:
@@ -43,6 +50,17 @@ class HomeworkPageExport:
 
     def working(self) -> Generator[None, None, None]:
         """Write the file. Raises OSError or ScriptError. If the export does not finish, no file changes."""
+        title, assignment = self._assignment.title, _for_window(self._assignment)
+        if self._assignment.is_page:
+            data = yield from self._data()
+            html = page_html("homework", title, *_SCRIPTS, data=data, assignment=assignment)
+        else:
+            html = cover_html(title, assignment)
+        write_atomically(self._path, html)
+        self.progress = 1.0
+
+    def _data(self) -> Preparing:
+        """Return what the scripts of the page read."""
         assignment, prepared, items = self._assignment, [], []
         for item in assignment.items:
             lessons, variants = [], []
@@ -61,7 +79,7 @@ class HomeworkPageExport:
                 }
             )
         glossary = sorted(GLOSSARY, key=lambda entry: entry.word.lower())
-        data = {
+        return {
             "id": assignment.id,
             "title": assignment.title,
             "items": items,
@@ -69,15 +87,6 @@ class HomeworkPageExport:
             "glossary": [(entry.word, plain_meaning(entry)) for entry in glossary],
             **self._pictures.data,
         }
-        scripts = (
-            "hand_in",
-            "homework_store",
-            "homework_delivery",
-            "homework_stage",
-            "homework_step",
-        )
-        write_atomically(self._path, page_html("homework", assignment.title, *scripts, data=data))
-        self.progress = 1.0
 
     def _lesson(self, variant: PageLesson, share: float) -> Preparing:
         run, steps = LessonRun(variant.lesson), []
@@ -116,6 +125,17 @@ class HomeworkPageExport:
             rest["caption"] = f"{DECISION_CAPTION} {answer.question.question}"
         playback = [self._pictures.stage(picture, panels=panels) for picture in later]
         return {"texts": texts, "rest": rest, "playback": playback}
+
+
+def _for_window(assignment: Assignment) -> dict[str, object]:
+    """Return what ``page_file.assignment_in`` reads: the items, without other slides and the notes of slides."""
+    plan, lines = read_plan(assignment.data), {item.line for item in assignment.items}
+    slides = tuple(
+        attrs.evolve(slide, note="", source="") if slide.note else slide
+        for slide in plan.slides
+        if slide.line in lines
+    )
+    return {"version": page_file.VERSION, "text": attrs.evolve(plan, slides=slides).text}
 
 
 def _texts(part: StepPart) -> Iterator[str]:

@@ -60,5 +60,12 @@ def page_html(name: str, title: str, *libraries: str, **contents: object) -> byt
     return text.encode("ascii", "xmlcharrefreplace")
 
 
+def cover_html(title: str, assignment: object) -> bytes:
+    """Return a page without a script, which contains an assignment and says how to open it in the window."""
+    template = Template(_asset("homework_cover.html"))
+    text = template.substitute(title=escape(title), assignment=page_file.packed(assignment))
+    return text.encode("ascii", "xmlcharrefreplace")
+
+
 def _asset(name: str) -> str:
     return asset_path("page", name).read_text(encoding="utf-8")

@@ -6,11 +6,12 @@ import pytest
 
 from raftviz.files.page_file import PageOpening
 from raftviz.files.scenario_files import UnreadableError
+from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from tests.cli.test_run import raftviz
 from tests.teaching.homework.test_corrections import QUESTION
 from tests.teaching.homework.test_page_form import as_page
-from tests.ui.teaching.classes.test_set_homework import dialog, person, saved, tick
+from tests.ui.teaching.classes.test_set_homework import dialog, person, question_of, saved, tick
 
 __all__ = ["dialog", "person"]
 
@@ -26,33 +27,61 @@ def plan(tmp_path: Path) -> Path:
 
 def test_the_list_marks_the_items_that_need_the_window(dialog) -> None:
     tick(dialog, "split-votes", "exercise:may_vote")
-    dialog.page.box.click()
     titles = [dialog.list.topLevelItem(row).text(0) for row in range(2)]
     assert [title.startswith("Needs the window") for title in titles] == [False, True]
 
 
 def test_the_choices_are_marked_before_they_are_ticked(dialog) -> None:
-    assert dialog.choices.isColumnHidden(1)
-    dialog.page.box.click()
-    assert not dialog.choices.isColumnHidden(1)
     targets = "split-votes", "test:rounds", "exercise:may_vote", "three-split-votes"
     marks = [bool(dialog.choices.entries[target].text(1)) for target in targets]
     assert marks == [False, False, True, True]
 
 
-def test_the_total_omits_these_items(dialog) -> None:
+def test_an_item_that_needs_the_window_turns_the_browser_off_and_says_why(dialog) -> None:
     tick(dialog, "split-votes", "exercise:may_vote")
-    dialog.page.box.click()
-    assert dialog.total.text().startswith("1 item,")
+    assert (dialog.page.box.isChecked(), dialog.page.box.isEnabled()) == (False, False)
+    assert "runs the student's code" in dialog.page.rules.text()
 
 
-def test_both_files_are_saved_without_these_items(dialog, plan: Path, qtbot) -> None:
+@pytest.mark.parametrize("is_wanted", [True, False])
+def test_the_choice_returns_when_this_item_is_removed(dialog, *, is_wanted: bool) -> None:
+    if not is_wanted:
+        dialog.page.box.click()
+    tick(dialog, "exercise:may_vote")
+    dialog.remove()
+    assert (dialog.page.box.isChecked(), dialog.page.box.isEnabled()) == (is_wanted, True)
+
+
+def test_an_assignment_for_the_window_keeps_its_form(dialog, plan: Path, qtbot) -> None:
+    plan.write_text(QUESTION, "utf-8")
+    dialog.load(plan)
+    assert not saved(dialog, plan, qtbot).is_page
+
+
+def test_the_page_contains_the_items_that_need_the_window(dialog, plan: Path, qtbot) -> None:
     dialog.load(plan)
     dialog.title.setText("Another week")
     tick(dialog, "exercise:may_vote")
     found = saved(dialog, plan.with_name("2.1.plan.md"), qtbot)
-    assert [(item.id, item.is_page) for item in found.items] == [("question:majority", True)]
-    assert plan.with_name("2.1.html").is_file()
+    assert [item.is_page for item in found.items] == [False, False]
+    assert read_plan_bytes(plan.with_name("2.1.html")) == found.data
+
+
+def test_saving_says_which_file_is_for_whom(dialog, plan: Path, qtbot) -> None:
+    dialog.load(plan)
+    dialog.save_changes()
+    question_of(dialog, qtbot).buttons[0].click()
+    message = question_of(dialog, qtbot)
+    assert message.question == "Give your students only week.html"
+    assert "Keep week.plan.md" in message.details
+
+
+@pytest.mark.parametrize("added", ["exercise:may_vote", "mine"])
+def test_a_correction_renews_the_page(dialog, plan: Path, qtbot, added: str) -> None:
+    raftviz("export", str(plan), str(page := plan.with_name("week.html")))
+    dialog.load(plan)
+    tick(dialog, added)
+    assert saved(dialog, plan, qtbot).data == read_plan_bytes(page)
 
 
 def test_the_page_replaces_no_other_file(dialog, plan: Path, qtbot) -> None:
@@ -78,7 +107,9 @@ def test_the_command_writes_and_replaces_the_page_for_homework(plan: Path) -> No
         assert "homework with 1 item" in result.output
 
 
-def test_opening_the_page_in_raftviz_names_the_right_file(plan: Path) -> None:
-    raftviz("export", str(plan), page := str(plan.with_name("week.html")))
+def test_a_page_of_an_earlier_release_names_the_right_file(tmp_path: Path) -> None:
+    (page := tmp_path / "week.html").write_text(
+        "<!DOCTYPE html><script>\nconst HandIn = 1", "utf-8"
+    )
     with pytest.raises(UnreadableError, match="is homework for a browser"):
-        PageOpening(page).read_runs()
+        PageOpening(str(page)).read_runs()

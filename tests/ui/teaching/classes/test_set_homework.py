@@ -36,14 +36,23 @@ def tick(dialog: AssignmentDialog, *targets: str) -> None:
             dialog.findChildren(QuizDialog)[-1].accept()
 
 
+def question_of(dialog: AssignmentDialog, qtbot) -> ConfirmDialog:
+    """Wait until the dialog asks something, or says that it has saved."""
+
+    def shown() -> list[ConfirmDialog]:
+        return [child for child in dialog.findChildren(ConfirmDialog) if child.isVisible()]
+
+    qtbot.waitUntil(lambda: bool(shown()) or dialog.fault.isVisible(), timeout=120_000)
+    assert shown(), dialog.fault.text()
+    return shown()[0]
+
+
 def saved(dialog: AssignmentDialog, path: Path, qtbot) -> Assignment:
     with qtbot.waitSignal(dialog.accepted):
         dialog.save(path)
-        qtbot.waitUntil(
-            lambda: dialog.isHidden() or bool(dialog.findChild(ConfirmDialog)), timeout=60_000
-        )
-        if question := dialog.findChild(ConfirmDialog):
+        if (question := question_of(dialog, qtbot)).buttons[0].objectName() == "save":
             question.buttons[0].click()
+        question_of(dialog, qtbot).buttons[0].click()
     return read_assignment(path.read_bytes())
 
 
@@ -191,7 +200,6 @@ def test_the_question_dialog_says_what_students_can_read(dialog) -> None:
     note = dialog.findChild(OwnQuestionDialog).note
     assert note.isVisible()
     assert "misconception word for word" in note.text()
-    assert "correct answer in the assignment file" in note.text()
 
 
 @pytest.mark.slow

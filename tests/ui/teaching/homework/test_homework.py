@@ -157,6 +157,7 @@ def test_a_student_keeps_the_answers_in_a_corrected_assignment(
     editor.slides = [*read_plan(corrected.replace("term have?", "term have ?").encode()).slides]
     editor.save(path)
     person.answer("reword")
+    person.answer("done")
     person.drop(path)
     postpone_name(person)
     assert points(person)[:2] == [2, 3]
