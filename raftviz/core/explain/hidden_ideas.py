@@ -121,11 +121,9 @@ def shown_page(page: "ExplanationPage", moment: Moment) -> "ExplanationPage":
         page,
         title=plain(page.title) or LATER_LESSON,
         about=whole(page.about),
-        answer=plain(page.answer),
         reasons=tuple(reason for reason in reasons if reason.sentence or not hides_terms),
         causes=links(page.causes),
         effects=links(page.effects),
-        role_causes=links(page.role_causes),
     )
 
 

@@ -59,14 +59,9 @@ class PickedVote:
 
 @value
 class PickedEvent:
-    """An event of the current branch, by its number.
-
-    If the user selected a server and asked for an explanation, ``server`` is this server. The
-    explanation then begins with the role of the server. Otherwise, ``server`` is 0.
-    """
+    """An event of the current branch, by its number."""
 
     number: int
-    server: int = 0
 
 
 @value

@@ -8,14 +8,10 @@ from collections.abc import Iterator
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.outcomes import headline
-from raftviz.core.explain.pages.navigation import subject_at
 from raftviz.core.explain.pages.page import ExplanationPage
 from raftviz.core.explain.pages.page_builder import build_page
-from raftviz.core.explain.role_text import role_sentence
 from raftviz.core.session.selection import (
     PickedEvent,
-    PickedServer,
-    Subject,
 )
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import ms
@@ -46,34 +42,18 @@ def _eventful_world() -> World:
 
 
 def explanations() -> str:
-    """Return the pages of every event, and of each server."""
+    """Return the pages of every event."""
     world = _eventful_world()
     causality = CausalityIndex(world.history, world.branch)
     count = len(world.branch)
     moment = Moment(world.history, world.branch, count, world.time_us)
-    subjects: list[Subject | None] = [PickedEvent(number) for number in range(count)]
-    subjects += [subject_at(moment, PickedServer(server)) for server in (1, 2, 3)]
-    pages = (as_text(build_page(causality, moment, subject)) for subject in subjects if subject)
+    subjects = [PickedEvent(number) for number in range(count)]
+    pages = (as_text(build_page(causality, moment, subject)) for subject in subjects)
     lines = [line for page in pages if page is not None for line in _lines(page)]
-    return "\n".join([*lines, *_roles(causality)])
-
-
-def _roles(causality: CausalityIndex) -> Iterator[str]:
-    """Yield the sentences about all roles that the servers had."""
-    history, branch = causality.history, causality.branch
-    moments = [Moment(history, branch, count, 0) for count in range(len(branch))]
-    sentences = (
-        str(role_sentence(causality, moment, server))
-        for moment in moments
-        for server in history.start.hosts
-    )
-    yield from dict.fromkeys(sentences)
+    return "\n".join(lines)
 
 
 def _lines(page: ExplanationPage) -> Iterator[str]:
-    if page.answer:
-        yield page.answer
-    yield from (f"    ← {link.words}" for link in page.role_causes)
     yield page.title
     yield f"    {page.about}"
     yield from (f"    because {reason.sentence}" for reason in page.reasons)

@@ -31,7 +31,7 @@ def subject_at(moment: Moment, selected: Picked | PickedEvent | None) -> Subject
         case PickedServer(id=part) | PickedClient(id=part):
             last = moment.branch.last_change(part, moment.count)
             if last is not None:
-                return PickedEvent(last, max(part, 0))
+                return PickedEvent(last)
     return PickedEvent(moment.count - 1) if moment.count else None
 
 

@@ -61,8 +61,6 @@ class ReasonText:
 class ExplanationPage:
     """The explanation of an event or a violation, with its causes and effects.
 
-    If the user has asked about a server, ``answer`` says why it has its role. ``role_causes`` are the
-    causes of the role, if the event has other causes.
     For an event, ``title`` is its result, and ``about`` has its number, its time and what happened.
     The cluster diagram highlights the items in ``highlighted``. The timeline highlights ``events``.
     """
@@ -75,13 +73,11 @@ class ExplanationPage:
     effects: tuple[PageLink, ...]
     event: int
     highlighted: frozenset[Picked]
-    answer: Text = ""
-    role_causes: tuple[PageLink, ...] = ()
 
     @property
     def events(self) -> tuple[int, ...]:
         """The event of this page, followed by its causes and effects."""
-        targets = [step.target for step in (*self.role_causes, *self.causes, *self.effects)]
+        targets = [step.target for step in (*self.causes, *self.effects)]
         beside = [target.number for target in targets if isinstance(target, PickedEvent)]
         return tuple(dict.fromkeys([self.event, *beside]))
 

@@ -2,8 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-import attrs
-
 from raftviz.core.explain.bug_text import bug_sentence
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.event_causes import causes_of
@@ -12,7 +10,6 @@ from raftviz.core.explain.event_text import event_sentence, flight_words
 from raftviz.core.explain.outcomes import outcome
 from raftviz.core.explain.pages import page
 from raftviz.core.explain.request_attempts import attempts_before
-from raftviz.core.explain.role_text import role_event, role_sentence
 from raftviz.core.properties.durability import has_confirmed_entries, lost_entries_advice
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session import selection
@@ -40,10 +37,7 @@ def build_page(
     causality.extend()
     match subject:
         case selection.PickedEvent(number=number) if 0 <= number < len(moment.branch):
-            explained = _event_page(causality, moment, number, violations)
-            return (
-                _with_role(causality, moment, explained, subject) if subject.server else explained
-            )
+            return _event_page(causality, moment, number, violations)
         case selection.PickedViolation(place=place) if 0 <= place < len(violations):
             return violation_page(moment, subject, violations[place])
     return None
@@ -72,22 +66,6 @@ def _event_page(
         number,
         _highlighted(record),
     )
-
-
-def _with_role(
-    causality: CausalityIndex,
-    moment: Moment,
-    explained: page.ExplanationPage,
-    subject: selection.PickedEvent,
-) -> page.ExplanationPage:
-    """Add the role of the selected server to the page of an event, and the causes of this role."""
-    since, branch = role_event(causality, moment, subject.server), moment.branch
-    causes: tuple[page.PageLink, ...] = ()
-    if since is not None and since != subject.number:
-        causes = tuple(_causes(causality, moment, since, branch[since]))
-        causes = causes or (page.link_to_event(branch, since, history=moment.history),)
-    answer = role_sentence(causality, moment, subject.server)
-    return attrs.evolve(explained, subject=subject, role_causes=causes, answer=answer)
 
 
 def _causes(

@@ -1,7 +1,7 @@
 """Removes repeated sentences from a page of *History*.
 
 The parts of a page are built separately. For example, the title of an event consists of the first
-sentences of its reasons, and the cause of a role can also be the cause of an event.
+sentences of its reasons.
 """
 
 from collections.abc import Iterable, Iterator
@@ -16,15 +16,12 @@ from raftviz.raft.sentences import Phrase, Text, as_phrase, paragraph
 def without_repetitions(page: ExplanationPage) -> ExplanationPage:
     """Return a page that says each sentence once. It leads to the same events and rules."""
     said = _SaidSentences(page.title)
-    answer = said.new_part(page.answer)
     about = details(*said.details(page.about))
     return attrs.evolve(
         page,
-        answer=answer,
         about=about,
         reasons=tuple(said.reasons(page.reasons)),
         causes=tuple(said.links(page.causes)),
-        role_causes=tuple(said.links(page.role_causes)),
         effects=tuple(said.links(page.effects)),
     )
 

@@ -100,7 +100,7 @@ class SessionSelector(SessionPlayer):
         ):
             server = 0 if selected is None else selected.id
             number = session.milestones.last_stop(session.branch, session.count, server)
-            return selected if number is None else PickedEvent(number, server)
+            return selected if number is None else PickedEvent(number)
         return selected
 
     def select_next_message(self, step: int = 1) -> None:

@@ -8,7 +8,7 @@ from PySide6.QtCore import Qt, Signal
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex, causality_indexes
 from raftviz.core.explain.causes.selected_event import event_of
-from raftviz.core.explain.election_start import is_win, win_of
+from raftviz.core.explain.election_start import is_win
 from raftviz.core.explain.hidden_ideas import shown_page
 from raftviz.core.explain.pages.navigation import NavigationHistory
 from raftviz.core.explain.pages.page import MAX_LINKS_SHOWN, ExplanationPage, PageLink, ReasonText
@@ -170,7 +170,7 @@ class Explanation(IndexedView[CausalityIndex]):
             self._added.clear()
         self._win = _explained_win(moment, page.subject)
         self._without_causes = _text_without_causes(moment, page.subject)
-        texts = page.answer, page.title, page.about, *(told.sentence for told in page.reasons)
+        texts = page.title, page.about, *(told.sentence for told in page.reasons)
         self._show(page, self._html(page, moment), " ".join(str(text) for text in texts if text))
 
     def _explain_selection(
@@ -205,7 +205,7 @@ class Explanation(IndexedView[CausalityIndex]):
             (_LIKELY, "How likely was this?", self._win is not None),
         )
         paragraphs = (
-            *(f"<b>{with_words(str(text))}</b>" for text in (page.answer, page.title) if text),
+            f"<b>{with_words(str(page.title))}</b>",
             *([rule] if rule and self.shows_rule else map(_reason_html, page.reasons)),
             page.about and f"<small>{escape(str(page.about))}</small>",
             " · ".join(f'<a href="{link}">{text}</a>' for link, text, can in offers if can),
@@ -218,12 +218,13 @@ class Explanation(IndexedView[CausalityIndex]):
         yield Row(Kind.REASON, self.label.accessibleName(), number, self.label.text(), term=term)
         if page is None:
             return
-        lists = {"Causes of the role": page.role_causes}
         if isinstance(page.subject, PickedViolation):
-            lists["Events that together violate the property"] = page.causes
+            lists = {"Events that together violate the property": page.causes}
         else:
-            lists["Causes"] = page.causes or (PageLink(self._without_causes),)
-            lists[_EFFECTS] = page.effects
+            lists = {
+                "Causes": page.causes or (PageLink(self._without_causes),),
+                _EFFECTS: page.effects,
+            }
         for heading, links in lists.items():
             kind, most = (Kind.EFFECT, 0) if heading == _EFFECTS else (Kind.CAUSE, MAX_LINKS_SHOWN)
             shown = links[: most + self._added[heading]]
@@ -270,12 +271,10 @@ def _is_outdated(event: int, before: Moment, moment: Moment) -> bool:
 
 
 def _explained_win(moment: Moment, subject: Subject) -> int | None:
-    """If a page is about a leader or its election, return the event in which this leader won."""
+    """If a page is about the event in which a leader won, return the number of this event."""
     if not isinstance(subject, PickedEvent) or moment.history.is_recording:
         return None
-    if is_win(moment.branch[subject.number]):
-        return subject.number
-    return win_of(moment, subject.server) if subject.server else None
+    return subject.number if is_win(moment.branch[subject.number]) else None
 
 
 def _is_before(subject: Subject, count: int) -> bool:

@@ -162,7 +162,7 @@ class HistoryView(View):
         if row is not None and row.kind is kind and row.target:
             self.look_at(row.target)
         elif page is not None:
-            links = page.effects if is_effect else (*page.role_causes, *page.causes)
+            links = page.effects if is_effect else page.causes
             self.look_at(next((link.target for link in links if link.target), None))
 
     def focus_fork(self) -> None:

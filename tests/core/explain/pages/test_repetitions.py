@@ -28,15 +28,14 @@ def pages(request: pytest.FixtureRequest) -> list[ExplanationPage]:
     found = []
     for number in range(min(len(branch), 250)):
         moment = Moment(history, branch, number + 1, branch[number].time_us)
-        subjects = [PickedEvent(number), PickedEvent(number, server=1)]
-        found += [build_page(causality, moment, subject) for subject in subjects]
+        found.append(build_page(causality, moment, PickedEvent(number)))
     assert len(found) > 100
     return found
 
 
 def sentences(page: ExplanationPage) -> Iterator[str]:
-    links = (*page.role_causes, *page.causes, *page.effects)
-    texts = [page.answer, page.title, page.about, *(reason.sentence for reason in page.reasons)]
+    links = (*page.causes, *page.effects)
+    texts = [page.title, page.about, *(reason.sentence for reason in page.reasons)]
     for text in (*texts, *(link.words for link in links), *(link.about for link in links)):
         yield from filter(None, re.split(r"\. | · |\.$", text))
 

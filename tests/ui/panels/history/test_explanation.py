@@ -61,10 +61,9 @@ def subject(person: Person) -> object:
 
 def rows(person: Person, *, below: bool = False) -> list[Row]:
     """Return the rows that lead to the causes of the event, or to its effects."""
-    page = view(person).page
     if below:
         return listed.rows(person, Kind.EFFECT)
-    return [row for row in listed.rows(person, Kind.CAUSE)[len(page.role_causes) :] if row.target]
+    return [row for row in listed.rows(person, Kind.CAUSE) if row.target]
 
 
 def row(person: Person, words: str) -> Row:
@@ -272,20 +271,7 @@ class TestHistory:
             if record.part == leader and notability(record) >= Notability.COMMIT
         )
         assert last < (session.branch.last_change(leader, session.count) or 0)
-        assert f"S{leader} is the leader" in view(person).label.accessibleName()
-        assert subject(person) == PickedEvent(last, leader)
-
-    @pytest.mark.slow
-    def test_the_votes_of_a_leader_come_before_the_causes_of_its_last_event(
-        self, person: Person
-    ) -> None:
-        step_to_a_commit(person)
-        leader = person.leader().id
-        person.window.controller.select(PickedServer(leader))
-        person.press("Q")
-        votes = [found.text for found in listed.rows(person, Kind.CAUSE)[:3]]
-        assert len([words for words in votes if "voted for" in words]) == 3
-        assert len(rows(person)) > 0
+        assert subject(person) == PickedEvent(last)
 
     @pytest.mark.slow
     def test_a_pause_keeps_explaining_the_selected_server(self, person: Person) -> None:
@@ -297,7 +283,7 @@ class TestHistory:
         person.press("Q")
         last = person.session.branch.last_change(3, person.session.count)
         assert last is not None
-        assert subject(person) == PickedEvent(last, 3)
+        assert subject(person) == PickedEvent(last)
 
     @pytest.mark.slow
     def test_another_branch_keeps_shared_explanations(self, person: Person) -> None:
@@ -592,18 +578,16 @@ def test_a_long_word_does_not_widen_the_panel(person: Person) -> None:
 
 
 @pytest.mark.slow
-def test_the_title_and_the_answer_link_their_terms_to_the_glossary(person: Person) -> None:
+def test_the_title_links_its_terms_to_the_glossary(person: Person) -> None:
     person.elect()
     person.window.controller.select(PickedServer(person.leader().id))
     person.press("Q")
     wanted = []
     view(person).word_wanted.connect(wanted.append)
-    headings = re.findall("<b>(.*?)</b>", view(person).label.text())
-    assert len(headings) == 2
-    for heading in headings:
-        link = re.search(r'href="(word:[^"]+)"', heading)[1]
-        view(person).label.linkActivated.emit(link)
-        assert link == f"word:{wanted.pop()}"
+    (title,) = re.findall("<b>(.*?)</b>", view(person).label.text())
+    link = re.search(r'href="(word:[^"]+)"', title)[1]
+    view(person).label.linkActivated.emit(link)
+    assert link == f"word:{wanted.pop()}"
 
 
 def test_the_list_survives_an_explanation_that_has_not_yet_followed_an_undo(person: Person) -> None:

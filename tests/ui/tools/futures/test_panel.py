@@ -7,9 +7,9 @@ from PySide6.QtCore import QPointF, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.core.explain.election_start import leader_at
+from raftviz.core.explain.election_start import leader_at, win_of
 from raftviz.core.scenario.parser import parse_scenario
-from raftviz.core.session.selection import PickedEntry, PickedServer
+from raftviz.core.session.selection import PickedEntry, PickedEvent, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Recording
 from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION
@@ -170,11 +170,10 @@ def test_results_disappear_if_their_past_is_undone(shared_window) -> None:
 
 
 @pytest.mark.slow
-def test_why_on_a_leader_repeats_its_election(shared_window) -> None:
+def test_the_explanation_of_a_win_repeats_its_election(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH + "until leader\nrun 200ms\n"))
     leader = leader_at(person.session.moment)
-    person.window.controller.select(PickedServer(leader))
-    person.window.command_actions["why"].trigger()
+    person.window.context.show_in_panel("story", PickedEvent(win_of(person.session.moment, leader)))
     click_link(person, "How likely was this?")
     finish(view)
     assert view.inquiry.origins[0].moment.time_us == ms(600)
