@@ -301,35 +301,3 @@ def message_field_text(field: str, value: object, naming: Naming) -> str:
     if isinstance(value, Configuration):
         return value.text_in(naming)
     return value.text if isinstance(value, Command) else str(value)
-
-
-def message_title(flight: Flight, naming: Naming) -> Text:
-    """Return a message's type, sender, receiver and content: ``AppendEntries S1 → S2, term 2, entry 4``."""
-    message = flight.message
-    title = flight_title(flight, naming)
-    if isinstance(message, messages.ClientRequest):
-        return say("{title}: {command}", title=title, command=command_words(message.command.text))
-    term = getattr(message, "term", 0)
-    title = say("{title}[, <term> {term}]", title=title, term=term) if term else title
-    if isinstance(message, messages.AppendEntriesRequest):
-        first, last = message.prev_log_index + 1, message.last_new_index
-        if not message.entries:
-            return say("{title}, <heartbeat>", title=title)
-        return (
-            say("{title}, {last:entry}", title=title, last=last)
-            if first == last
-            else say("{title}, entries {first}–{last}", title=title, first=first, last=last)
-        )
-    if isinstance(message, messages.RequestVoteResponse | messages.PreVoteResponse):
-        return say(
-            "{title}, {granted}",
-            title=title,
-            granted="granted" if message.vote_granted else "rejected",
-        )
-    if isinstance(message, messages.AppendEntriesResponse):
-        return say(
-            "{title}, {accepted}",
-            title=title,
-            accepted="accepted" if message.success else "rejected",
-        )
-    return title

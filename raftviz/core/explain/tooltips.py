@@ -1,10 +1,11 @@
 """The tooltips of the cluster diagram, for servers, clients, messages, votes and links."""
 
-from collections.abc import Iterator, Set
+from collections.abc import Iterator
 
 from raftviz.core.explain.bug_text import servers_with, title_of
 from raftviz.core.explain.event_text import (
     field_name,
+    flight_title,
     is_unused_field,
     lost_words,
     message_field_text,
@@ -190,13 +191,6 @@ def _client_lines(client: Client, naming: Naming) -> Iterator[Text]:
         yield f"{counted(client.answered, 'request')} completed"
 
 
-def _message_title(message: messages.Message, unknown: Set[str]) -> str:
-    """Return the type of a message: “RequestVote” or “AppendEntries (heartbeat)”."""
-    told = "entries" not in unknown
-    heartbeat = told and isinstance(message, messages.AppendEntriesRequest) and not message.entries
-    return messages.message_name(message) + (" (heartbeat)" if heartbeat else "")
-
-
 def _flight_lines(moment: Moment, number: int, time_us: float) -> Iterator[Text]:
     flight = moment.branch.flights(moment.count).get(number)
     if flight is not None:
@@ -224,12 +218,7 @@ def _arrival_words(moment: Moment, flight: Flight, time_us: float) -> str:
 
 def _message_lines(flight: Flight, naming: Naming) -> Iterator[Text]:
     message, unknown = flight.message, flight.unknown
-    yield say(
-        "{message_title} {source} → {target}",
-        message_title=_message_title(message, unknown),
-        source=naming.mention(flight.source),
-        target=naming.mention(flight.target),
-    )
+    yield flight_title(flight, naming)
     if isinstance(message, messages.ClientRequest):
         yield f"command {value_or_unknown(flight, 'command', command_words(message.command.text))}"
         return

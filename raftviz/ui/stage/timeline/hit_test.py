@@ -5,14 +5,14 @@ from textwrap import shorten
 import numpy as np
 
 from raftviz.core.explain.action_text import event_words
-from raftviz.core.explain.event_text import flight_title, message_title
+from raftviz.core.explain.event_text import flight_title, flight_words
 from raftviz.core.explain.unknown_values import value_or_unknown
 from raftviz.core.sim.actions.types import MessageAction
 from raftviz.core.sim.events import Acted, Lost
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
-from raftviz.raft.sentences import Phrase, Text, joined, say
+from raftviz.raft.sentences import Phrase, Text, capitalized, joined, say
 from raftviz.system.immutable import value
 from raftviz.ui.base.theme.event_codes import DOWN, ROLE_WORDS, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
@@ -119,7 +119,7 @@ def leg_words(index: TimelineIndex, row: int, head_us: int) -> Text:
     ended = index.legs.value(row, "ended")
     fate = MessageFate(index.legs.value(row, "fate"))
     when = index.history.times.when
-    lines = [message_title(flight, index.history.naming)]
+    lines = [capitalized(flight_words(flight, index.history.naming))]
     if "sent_us" not in flight.unknown:
         lines.append(f"Sent{when('at', flight.sent_us)}")
     end = when("at", index.legs.value(row, "end"))

@@ -454,7 +454,7 @@ def test_the_tooltip_of_a_message_names_its_type() -> None:
     index = index_for(world)
     row = int(np.flatnonzero(index.legs.column("kind") == Kind.VOTE_REQUEST)[0])
 
-    assert str(leg_words(index, row, world.time_us)).startswith("RequestVote S")
+    assert str(leg_words(index, row, world.time_us)).startswith("A vote request from S")
     assert len(str(leg_words(index, row, world.time_us)).splitlines()) > 1
 
 
