@@ -24,7 +24,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.messages import ClientResponse
 from raftviz.raft.server import Leader, Server
 from raftviz.raft.state_machine import passenger_of
-from raftviz.system.text_rules import for_display
+from raftviz.system.text_rules import elided, for_display
 
 _MOST_VIOLATIONS = 40
 """Only this number of the latest violations is considered."""
@@ -388,8 +388,7 @@ def _entry_name(entry: Entry) -> str:
 
 
 def _short(text: str) -> str:
-    text = for_display(text)
-    return text if len(text) <= _LONGEST_COMMAND else text[: _LONGEST_COMMAND - 1] + "…"
+    return elided(for_display(text), _LONGEST_COMMAND)
 
 
 _FINDERS: dict[properties.Property, Callable[[_Conflict], Harm]] = {

@@ -99,7 +99,6 @@ class DecisionStep:
 class Decision:
     """The steps that a server took in an event, and their ``result``, such as “refuses”, or ""."""
 
-    server: int
     steps: tuple[DecisionStep, ...]
     result: str
 
@@ -133,7 +132,7 @@ def decision_at(moment: Moment) -> Decision | None:
         return None
     steps = tuple(_without_repeats(_steps(replay, moment.naming)))
     result = _result(replay.because, moment.naming)
-    return Decision(replay.server.id, steps, result) if steps else None
+    return Decision(steps, result) if steps else None
 
 
 def decision_line(moment: Moment) -> str:

@@ -20,7 +20,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.server import Leader, Server
 from raftviz.raft.state_machine import INVALID_COMMAND, SESSION_EXPIRED, command_words, passenger_of
 from raftviz.system.immutable import frequent_value
-from raftviz.system.text_rules import for_display
+from raftviz.system.text_rules import elided, for_display
 
 _LONGEST = 14
 """The maximum number of characters of a command, a value or a name in these words."""
@@ -364,5 +364,4 @@ def _result_text(moment: Moment, command: str, result: str) -> str:
 
 
 def _short(text: str) -> str:
-    text = for_display(text)
-    return text if len(text) <= _LONGEST else f"{text[: _LONGEST - 1]}…"
+    return elided(for_display(text), _LONGEST)

@@ -22,13 +22,13 @@ def attempts_before(past: EventFacts, record: Record) -> list[Cause]:
     if isinstance(event, Delivered):
         flight = event.flight
         if isinstance(flight.message, ClientRequest):
-            return attempts(past, flight.source, flight.message.command.serial, flight.cause + 1)
+            return _attempts(past, flight.source, flight.message.command.serial, flight.cause + 1)
         if isinstance(flight.message, ClientResponse):
-            return attempts(past, flight.target, flight.message.serial, flight.cause + 1)
+            return _attempts(past, flight.target, flight.message.serial, flight.cause + 1)
     return []
 
 
-def attempts(past: EventFacts, client: int, serial: int, before: int) -> list[Cause]:
+def _attempts(past: EventFacts, client: int, serial: int, before: int) -> list[Cause]:
     """Return the events before the position ``before`` in which a client sent one request, in order."""
     events: list[int] = []
     for event, sent in past.facts.backwards(("asked", client), before):

@@ -12,6 +12,7 @@ from raftviz.core.sim.fault_reasons import OWN_RULE
 from raftviz.raft import reasons as why
 from raftviz.raft.reasons import Explanation, Reason
 from raftviz.raft.rules import Rules
+from raftviz.system.text_rules import elided
 
 _MAX_LENGTH = 60
 """The maximum length of a result in an explanation."""
@@ -70,8 +71,8 @@ class OwnRules:
                 {
                     "me": server,
                     "rule": name,
-                    "result": _short(result),
-                    "expected": _short(expected),
+                    "result": elided(repr(result), _MAX_LENGTH),
+                    "expected": elided(repr(expected), _MAX_LENGTH),
                 },
             )
             for name, (result, expected) in self._differences.items()
@@ -83,8 +84,3 @@ class OwnRules:
             if explanation.reason not in wrong
         )
         return (*differences, *facts)
-
-
-def _short(result: object) -> str:
-    text = repr(result)
-    return text if len(text) <= _MAX_LENGTH else f"{text[: _MAX_LENGTH - 1]}…"

@@ -11,7 +11,7 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import BranchLabel
-from raftviz.core.sim.units import duration_text
+from raftviz.core.sim.units import whole_ms_text
 from raftviz.core.sim.world import World
 from raftviz.raft.variants import variant_named
 from raftviz.system.plurals import counted
@@ -113,7 +113,7 @@ def finding_of(
     runner = run_to_violation(plan, goal)
     violation, actions, servers = _violation_of(runner), len(runner.steps), plan.settings.servers
     says = f"{violation.property.title} is violated after {counted(actions, 'action')} in a cluster of "
-    took = duration_text(violation.time_us // 1000 * 1000)
+    took = whole_ms_text(violation.time_us)
     says += f"{counted(servers, 'server')}, at {took}."
     if minimal and actions > 1:
         says += " All of these actions are necessary."

@@ -42,12 +42,6 @@ def test_each_change_gives_its_clause_a_sentence_of_its_own():
     assert all(sentence[0].isupper() and sentence.endswith(".") for sentence in sentences)
 
 
-def test_the_parts_of_a_clause_make_its_sentence():
-    for clause in CLAUSES:
-        words = (part if isinstance(part, str) else part.wording for part in clause.parts)
-        assert "".join(words) == clause.sentence()
-
-
 @pytest.mark.parametrize("change", CHANGES)
 def test_a_clause_names_the_rule_of_the_book_whose_code_changes(change):
     code = {thing for rule in place_of(change)[0].book for thing in BOOK[rule].code}

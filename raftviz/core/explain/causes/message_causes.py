@@ -37,11 +37,11 @@ def causes_of_ending(lookup: CauseLookup, flight: Flight) -> Iterator[Cause]:
     If the message was lost, also explain the loss.
     """
     for number, _ in lookup.past.facts.backwards(("changed in flight", flight.id), lookup.number):
-        yield Cause(number, act_words(lookup.past.branch[number], flight, lookup.naming))
+        yield Cause(number, _act_words(lookup.past.branch[number], flight, lookup.naming))
     if lookup.number and lookup.record.time_us == lookup.past.branch[lookup.number - 1].time_us:
         previous = lookup.past.branch[lookup.number - 1]
         if _is_about(previous, flight):
-            yield Cause(lookup.number - 1, act_words(previous, flight, lookup.naming))
+            yield Cause(lookup.number - 1, _act_words(previous, flight, lookup.naming))
     event = lookup.record.event
     if isinstance(event, Lost):
         yield from _lost(lookup, flight, event.why)
@@ -59,7 +59,7 @@ def _is_about(record: Record, flight: Flight) -> bool:
     )
 
 
-def act_words(record: Record, flight: Flight, naming: Naming) -> Text:
+def _act_words(record: Record, flight: Flight, naming: Naming) -> Text:
     """Return a text that says what an action did to a message in flight."""
     act = record.event.act if isinstance(record.event, Acted) else None
     sender, receiver = naming.mention(flight.source), naming.mention(flight.target)

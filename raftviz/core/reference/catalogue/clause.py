@@ -46,15 +46,6 @@ class Clause:
     slots: tuple[Slot, ...]
     condition_template: str = ""
 
-    @property
-    def parts(self) -> tuple[str | Slot, ...]:
-        """The fixed words and the slots, in reading order."""
-        first, *texts = self.template.split("{}")
-        parts: list[str | Slot] = [first]
-        for slot, text in zip(self.slots, texts, strict=True):
-            parts += (slot, text)
-        return tuple(parts)
-
     def sentence(self, changes: Collection[str] = ()) -> str:
         """Return the sentence with the alternatives that are among ``changes``."""
         return self.template.format(*(slot.wording_with(changes) for slot in self.slots))
