@@ -1,7 +1,7 @@
 """The rows of the inspector, and the fields that can be explained."""
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.causes.field_causes import event_of_field
+from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.session.selection import PickedClient, PickedServer
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
@@ -29,7 +29,7 @@ def test_every_value_with_an_explanation_was_set_by_an_event() -> None:
     assert len(rows) > 20
     for row in rows:
         assert row.field is not None
-        assert event_of_field(causality, now(world), row.field) is not None, row.title
+        assert event_of(causality, now(world), row.field) is not None, row.title
 
 
 def test_initial_values_have_no_explanation() -> None:
