@@ -22,7 +22,6 @@ from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, BranchLabel
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import LONGEST_NAME
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.theme.icons import branch_icon
 from raftviz.ui.base.theme.theme import BRANCH_COLORS, LIGHT, Theme, shape_words
 from raftviz.ui.base.widgets.combo_box import ComboBox
@@ -30,7 +29,7 @@ from raftviz.ui.base.widgets.dialog import ConfirmDialog, ScrollingDialog
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import add_items
 from raftviz.ui.base.widgets.plain_text import literal
-from raftviz.ui.stage.timeline.branch_drag import Spot
+from raftviz.ui.stage.timeline.spot import Spot
 from raftviz.ui.stage.timeline.widget import TimelineView
 
 _LISTED = 20
@@ -58,11 +57,8 @@ class BranchController(QObject):
         """Connect the signals of the timeline, such as a click on a branch or a bookmark."""
         timeline.branch_picked.connect(self.look_at)
         timeline.bookmark_picked.connect(self.go_to)
-        timeline.branch_wanted.connect(self._open_at_spot)
         timeline.all_branches_wanted.connect(lambda: self._context.open_panel("story").focus_fork())
         timeline.context_wanted.connect(lambda spot, at: self.pop_up(self.spot_actions(spot), at))
-        pull = Mode("Cancel the new branch", lambda: timeline.is_pulling, timeline.cancel_drag)
-        timeline.pull_started.connect(lambda: self._context.modes.enter(pull, has_hint=True))
 
     def set_theme(self, theme: Theme) -> None:
         """Use the colors of ``theme`` for icons and dialogs."""
@@ -101,11 +97,6 @@ class BranchController(QObject):
         if spot.event is not None:
             return partial(self._controller.seek_event, spot.event)
         return partial(self._controller.seek, spot.time_us)
-
-    def _open_at_spot(self, spot: Spot | None) -> None:
-        if spot is not None:
-            self._way_to(spot)()
-        self._controller.open_branch()
 
     def compare_with(self, branch: Branch) -> None:
         """Compare the current branch with another branch."""

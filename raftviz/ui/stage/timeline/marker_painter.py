@@ -9,13 +9,11 @@ from PySide6.QtGui import QColor, QFontMetricsF, QPainter, QPainterPath
 
 from raftviz.core.sim.time_display import TimeDisplay
 from raftviz.raft.addresses import Naming
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.chart_style import LEFT, RIGHT, Style, colored, pen, write
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.icons import paint_flag, paint_shape
 from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
-from raftviz.ui.stage.timeline.branch_drag import Pull
 from raftviz.ui.stage.timeline.labels import Pill, Violation, Word, note_box
 from raftviz.ui.stage.timeline.server_names import server_names
 
@@ -137,13 +135,7 @@ class OverTime(Protocol):
 
 
 def paint_axis(
-    painter: QPainter,
-    picture: OverTime,
-    style: Style,
-    cursor_us: int,
-    *,
-    begins_us: int = 0,
-    grip: bool = False,
+    painter: QPainter, picture: OverTime, style: Style, cursor_us: int, *, begins_us: int = 0
 ) -> None:
     """Paint the time axis and the current time. The history begins at ``begins_us``.
 
@@ -156,65 +148,29 @@ def paint_axis(
         begin = max(0.0, scale.x(begins_us))
         painter.fillRect(QRectF(begin, y - 1, min(x, scale.width) - begin, 3), QColor(theme.accent))
     metrics = QFontMetricsF(style.small)
-    plate = cursor_plate(picture, style, cursor_us, grip=grip)
+    plate = _cursor_plate(picture, style, cursor_us)
     for tick in picture.ticks:
         at, wide = scale.x(tick.time_us), metrics.horizontalAdvance(tick.label) / 2
         left, right = at - wide - 4, at + wide + 4
-        covered = plate is not None and left < plate.right and right > plate.box.left()
+        covered = plate is not None and left < plate.right() and right > plate.left()
         if wide <= at <= scale.width - wide and not covered:
             box = QRectF(at - wide - 2, y + 4, 2 * wide + 4, style.axis - 5)
             write(painter, box, tick.label, style.small, theme.muted)
     painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=True)
     if plate is not None:
-        colored(painter, None, theme.accent).drawRoundedRect(plate.box, 4, 4)
-        if plate.grip is not None:
-            _paint_grip(painter, plate.grip, style)
-        write(painter, plate.box, plate.text, style.bold, theme.on_accent)
+        colored(painter, None, theme.accent).drawRoundedRect(plate, 4, 4)
+        write(painter, plate, picture.times.text(cursor_us), style.bold, theme.on_accent)
 
 
-@value
-class Plate:
-    """The label with the current time on the axis, and the fork symbol (``grip``) beside it.
-
-    The user can drag a new branch from the fork symbol.
-    """
-
-    text: str
-    box: QRectF
-    grip: QRectF | None
-
-    @property
-    def right(self) -> float:
-        """The right edge of the label.
-
-        If the fork symbol is beside the label, this is the right edge of the symbol.
-        """
-        return (self.grip or self.box).right()
-
-
-def cursor_plate(picture: OverTime, style: Style, cursor_us: int, *, grip: bool) -> Plate | None:
-    """Return the label with the current time, or None if this time is outside the visible range."""
+def _cursor_plate(picture: OverTime, style: Style, cursor_us: int) -> QRectF | None:
+    """Return the box of the label with the current time, or None if this time is not visible."""
     scale, x = picture.scale, picture.scale.x(cursor_us)
     if not 0 <= x <= scale.width:
         return None
     text = picture.times.text(cursor_us)
     half = QFontMetricsF(style.bold).horizontalAdvance(text) / 2 + 7 * style.unit
-    wide = 21 * style.unit if grip else 0.0
-    middle = min(max(x, half + 1), scale.width - half - wide - 1)
-    top, high = picture.lanes.foot + 3, style.axis - 4
-    box = QRectF(middle - half, top, 2 * half, high)
-    return Plate(text, box, QRectF(box.right() + 1, top, wide - 1, high) if grip else None)
-
-
-def _paint_grip(painter: QPainter, grip: QRectF, style: Style) -> None:
-    """Paint the fork symbol, from which the user can drag a new branch."""
-    painter.drawRoundedRect(grip, 4, 4)
-    left, right = grip.left() + 5 * style.unit, grip.right() - 4 * style.unit
-    high, low = grip.center().y() - 3 * style.unit, grip.center().y() + 4 * style.unit
-    path = QPainterPath(QPointF(left + 1, high))
-    path.cubicTo(left + 6, high, left + 3, low, right, low)
-    colored(painter, pen(style.theme.on_accent, 1.6 * style.unit)).drawPath(path)
-    painter.drawLine(QLineF(left, high, right, high))
+    middle = min(max(x, half + 1), scale.width - half - 1)
+    return QRectF(middle - half, picture.lanes.foot + 3, 2 * half, style.axis - 4)
 
 
 def paint_cursor(painter: QPainter, picture: OverTime, style: Style, cursor_us: int) -> None:
@@ -327,28 +283,3 @@ def paint_beside(painter: QPainter, picture: "TimelinePicture", style: Style) ->
     for y, text in zip(rows, words, strict=False):
         box = QRectF(0, y - high / 2, style.gutter - 10 * style.unit, high)
         write(painter, box, text, style.small, style.theme.muted, RIGHT)
-
-
-def paint_pull(painter: QPainter, picture: "TimelinePicture", style: Style, pull: Pull) -> None:
-    """Paint a preview of the new branch, and the time at which the branch begins."""
-    theme, lanes, unit = style.theme, picture.lanes, style.unit
-    x, bottom, low = picture.scale.x(pull.time_us), lanes.bottom - 10 * unit, lanes.foot - 2 * unit
-    painter.setPen(pen(theme.accent, 2.0 * unit, 3.0, 2.0))
-    painter.drawLine(QLineF(x, lanes.top, x, bottom))
-    if not pull.ready:
-        return
-    path = QPainterPath(QPointF(x, bottom))
-    path.lineTo(x, low - 8 * unit)
-    path.quadTo(x, low, x + 8 * unit, low)
-    path.lineTo(x + 46 * unit, low)
-    colored(painter, pen(theme.accent, 3.0 * unit)).drawPath(path)
-    words, metrics = (
-        f"New branch{picture.times.when('at', pull.time_us)}",
-        QFontMetricsF(style.bold),
-    )
-    wide = metrics.horizontalAdvance(words) + 14 * unit
-    high = metrics.height() + 4 * unit
-    left = min(max(x + 12 * unit, 2.0), picture.scale.width - wide - 2)
-    box = QRectF(left, low - high - 6 * unit, wide, high)
-    colored(painter, pen(theme.accent, 1.0), theme.surface).drawRoundedRect(box, 5, 5)
-    write(painter, box, words, style.bold, theme.accent)

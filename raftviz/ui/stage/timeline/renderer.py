@@ -21,7 +21,6 @@ from raftviz.ui.base.theme.selection_frame import selection_frame
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.stage.timeline import branches_and_bookmarks, hit_test, labels, marker_painter
-from raftviz.ui.stage.timeline.branch_drag import BRANCH_HINT, HINT, Control, Pull, Spot
 from raftviz.ui.stage.timeline.chart_cache import EDGE_PX, PaintedChart
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.lane_painter import paint_chart, paint_subject
@@ -36,6 +35,7 @@ from raftviz.ui.stage.timeline.scene import (
 )
 from raftviz.ui.stage.timeline.server_names import server_names
 from raftviz.ui.stage.timeline.shown_messages import Shown, shown_at
+from raftviz.ui.stage.timeline.spot import HINT, Control, Spot
 
 Found = (
     hit_test.Hit
@@ -186,13 +186,12 @@ class TimelineRenderer:
         painter: QPainter,
         moment: Moment,
         hovered: Found | None,
-        pull: Pull | None = None,
         subjects: Sequence[int] = (),
     ) -> None:
         """Paint the whole timeline.
 
-        ``hovered`` is the item under the mouse pointer. ``pull`` is the branch that the user is
-        creating by dragging. ``subjects`` are the rows of the messages that have a halo.
+        ``hovered`` is the item under the mouse pointer. ``subjects`` are the rows of the messages that
+        have a halo.
         """
         style, picture, cursor_us = self.style, self.picture, moment.time_us
         painter.save()
@@ -213,15 +212,11 @@ class TimelineRenderer:
             painter.fillRect(later, QColor(style.theme.raised))
             pills, words = self._labels_until(x)
         begins_us = self.index.branch.begins_us
-        marker_painter.paint_axis(
-            painter, picture, style, cursor_us, begins_us=begins_us, grip=self._can_fork
-        )
+        marker_painter.paint_axis(painter, picture, style, cursor_us, begins_us=begins_us)
         marker_painter.paint_cursor(painter, picture, style, cursor_us)
         marker_painter.paint_terms(painter, pills, style, self._kept)
         marker_painter.paint_labels(painter, picture, style, hovered)
         marker_painter.paint_words(painter, words, style)
-        if pull is not None:
-            marker_painter.paint_pull(painter, picture, style, pull)
         painter.restore()
         clients, lanes = self.index.has_clients, picture.lanes
         box = QRectF(0, lanes.top - 1, style.gutter, lanes.foot - lanes.top + style.axis)
@@ -303,12 +298,11 @@ class TimelineRenderer:
     @property
     def hint(self) -> str:
         """The tooltip for empty parts of the timeline."""
-        hint = f"{HINT}\n{BRANCH_HINT}" if self._can_fork else HINT
-        return hint if self.picture.shown is Shown.ALL else f"Zoom in to see all messages.\n{hint}"
+        return HINT if self.picture.shown is Shown.ALL else f"Zoom in to see all messages.\n{HINT}"
 
     def hit(self, x: float, y: float, moment: Moment) -> Found | None:
         """Return the item at a position in the widget, or None. ``moment`` is the displayed one."""
-        found = self._item_at(x, y, moment.time_us)
+        found = self._item_at(x, y)
         return None if self._is_hidden(found, moment) else found
 
     def _is_hidden(self, found: Found | Split | None, moment: Moment) -> bool:
@@ -322,14 +316,11 @@ class TimelineRenderer:
                 )
         return False
 
-    def _item_at(self, x: float, y: float, cursor_us: int) -> Found | None:
+    def _item_at(self, x: float, y: float) -> Found | None:
         picture, pointer, lanes = self.picture, self._pointer(x, y), self.picture.lanes
         if pointer.x < 0:
             is_beside = lanes.rows and lanes.bottom <= y <= lanes.foot
             return Control.ALL_BRANCHES if is_beside else None
-        plate = marker_painter.cursor_plate(picture, self.style, cursor_us, grip=self._can_fork)
-        if plate is not None and plate.grip is not None and plate.grip.contains(pointer.x, y):
-            return Control.FORK
         flag = branches_and_bookmarks.flag_at(picture.flags, picture.lanes, pointer.x, y)
         if flag is not None:
             return flag
@@ -338,11 +329,6 @@ class TimelineRenderer:
         if y < picture.lanes.bottom:
             return hit_test.hit(self.index, picture, self.head_us, pointer)
         return branches_and_bookmarks.track_at(picture.tracks, pointer.x, y, pointer.reach)
-
-    @property
-    def _can_fork(self) -> bool:
-        """Whether the user can create a branch. In a recording, this is not possible."""
-        return not self.index.history.is_recording
 
     def spot(self, found: Found | None, time_us: int) -> Spot:
         """Return the event, branch or bookmarks that belong to an item.

@@ -21,7 +21,6 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.base.widgets.time_chart import TimeChart
-from raftviz.ui.stage.timeline.branch_drag import HINT, BranchDrag, Control, Spot
 from raftviz.ui.stage.timeline.branches_and_bookmarks import (
     FlagSign,
     SideTrack,
@@ -31,6 +30,7 @@ from raftviz.ui.stage.timeline.branches_and_bookmarks import (
 )
 from raftviz.ui.stage.timeline.chart_cache import PaintedChart
 from raftviz.ui.stage.timeline.numpy_import import NumpyImport
+from raftviz.ui.stage.timeline.spot import HINT, Control, Spot
 
 if TYPE_CHECKING:
     from raftviz.ui.stage.timeline.index import TimelineIndex
@@ -70,18 +70,10 @@ class TimelineView(TimeChart):
     """Emitted when the user clicks another branch. The argument is this ``Branch``."""
     bookmark_picked = Signal(object)
     """Emitted when the user clicks a bookmark. The argument is this ``Bookmark``."""
-    branch_wanted = Signal(object)
-    """Emitted when the user wants to create a branch at a position of the timeline.
-
-    The argument is the ``Spot`` at this position. If the argument is None, the branch begins at the
-    current time.
-    """
     all_branches_wanted = Signal()
     """Emitted when the user clicks the text beside the other branches, such as “branches” or “+3
     more”.
     """
-    pull_started = Signal()
-    """Emitted when the user starts to drag an event or the fork symbol, to create a branch."""
     looked = Signal(object)
     """Emitted when the user zooms or scrolls. The argument is the new visible time range."""
 
@@ -116,7 +108,6 @@ class TimelineView(TimeChart):
         self._marks: PaintMarks | None = None
         self._sheet: TimelineRenderer | None = None
         self._hovered: Found | None = None
-        self._drag: BranchDrag | None = None
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setAccessibleName(panel_title("timeline"))
         self.setAccessibleDescription(HINT)
@@ -304,9 +295,8 @@ class TimelineView(TimeChart):
         if sheet is None or self._moment is None:
             self._first_painted.emit()
             return
-        pull = self._drag.pull if self._drag is not None else None
         message = self._selected.flight_id if isinstance(self._selected, PickedMessage) else None
-        sheet.paint(painter, self._moment, self._hovered, pull, sheet.rows_of(message, self._lit))
+        sheet.paint(painter, self._moment, self._hovered, sheet.rows_of(message, self._lit))
         sheet.paint_lit(painter, self._lit)
         if server := server_of(self._selected):
             sheet.paint_selected(painter, server)
@@ -318,76 +308,6 @@ class TimelineView(TimeChart):
         self._forget()
 
     # Handle mouse and keyboard input
-
-    @guarded
-    def mousePressEvent(self, event: QMouseEvent) -> None:
-        """If the mouse is pressed on an event or the fork symbol, start to drag a new branch."""
-        if event.button() == Qt.MouseButton.LeftButton:
-            self._drag = self._drag_from(event.position())
-        super().mousePressEvent(event)
-
-    @guarded
-    def mouseMoveEvent(self, event: QMouseEvent) -> None:
-        """While the user drags a new branch, show where the branch would begin.
-
-        Otherwise, change the current time or scroll the timeline.
-        """
-        drag, at, was_pulling = self._drag, event.position(), self.is_pulling
-        if drag is None or self._panned is not None or self._window.is_dragged:
-            super().mouseMoveEvent(event)
-        elif drag.move(at, self._time_at(at)):
-            if not was_pulling:
-                self.pull_started.emit()
-            self.viewport().setCursor(Qt.CursorShape.ClosedHandCursor)
-            self.viewport().update()
-        elif drag.event is not None:
-            super().mouseMoveEvent(event)
-
-    @guarded
-    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        """If the user has dragged a new branch far enough, create the branch. Otherwise, handle a click."""
-        drag = self._drag
-        pulled = drag is not None and (drag.pull is not None or drag.event is None)
-        if drag is None or not pulled or event.button() != Qt.MouseButton.LeftButton:
-            super().mouseReleaseEvent(event)
-            return
-        self.cancel_drag()
-        if drag.pull is None:
-            self.branch_wanted.emit(None)
-        elif drag.pull.ready:
-            self.branch_wanted.emit(Spot(drag.pull.time_us, drag.pull.event))
-
-    @property
-    def is_pulling(self) -> bool:
-        """Whether the user is creating a branch by dragging."""
-        return self._drag is not None and self._drag.pull is not None
-
-    def cancel_drag(self) -> None:
-        """Cancel the drag without creating a branch."""
-        self._release()
-
-    def _release(self) -> None:
-        super()._release()
-        self._drag = None
-        self.viewport().unsetCursor()
-        self.viewport().update()
-
-    def _drag_from(self, at: QPointF) -> BranchDrag | None:
-        """Return a drag that can create a branch.
-
-        Return None if neither the fork symbol nor an event is at this position, or if a recording is
-        open.
-        """
-        sheet, moment = self._shown(), self._moment
-        if sheet is None or moment is None:
-            return None
-        bottom, found = sheet.picture.lanes.bottom, self._found(at)
-        if found is Control.FORK:
-            return BranchDrag(at, bottom)
-        if moment.history.is_recording:
-            return None
-        spot = sheet.spot(found, 0)
-        return None if spot.event is None else BranchDrag(at, bottom, spot.event, spot.time_us)
 
     def _context_at(self, at: QPointF | None) -> tuple[object, QPointF]:
         """Return the ``Spot`` at a position, or at the current time if ``at`` is None."""
@@ -406,7 +326,7 @@ class TimelineView(TimeChart):
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
         """If the user double-clicks an empty area, zoom out to show the whole branch."""
         found = self._found(event.position())
-        taken = isinstance(found, FlagSign | SideTrack) or found is Control.FORK
+        taken = isinstance(found, FlagSign | SideTrack)
         if event.button() == Qt.MouseButton.LeftButton and not taken:
             self.fit_all()
 
@@ -455,10 +375,7 @@ class TimelineView(TimeChart):
 
     def _point_at(self, at: QPointF) -> None:
         found = self._found(at)
-        if found is Control.FORK:
-            self.viewport().setCursor(Qt.CursorShape.OpenHandCursor)
-        else:
-            show_clickable(self.viewport(), found is not None)
+        show_clickable(self.viewport(), found is not None)
         if found != self._hovered:
             self._hovered = found
             self.viewport().update()

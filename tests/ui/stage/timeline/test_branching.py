@@ -18,9 +18,8 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.panels.history.branch_controller import NameAndNoteDialog
 from raftviz.ui.shell.context_menu import context_actions
-from raftviz.ui.stage.timeline.branch_drag import GRIP_WORDS, HINT, Spot
-from raftviz.ui.stage.timeline.marker_painter import cursor_plate
 from raftviz.ui.stage.timeline.renderer import TimelineRenderer
+from raftviz.ui.stage.timeline.spot import Spot
 from tests.ui.panels.history.listed import history
 from tests.ui.user import Person, SharedWindow, by_id, entries_of
 
@@ -52,15 +51,7 @@ def place(person: Person, time_us: float, lane: int = 0) -> QPoint:
     return QPoint(round(x), round(shown.picture.lanes.y(lane)))
 
 
-def grip(person: Person) -> QPoint:
-    shown = sheet(person)
-    plate = cursor_plate(shown.picture, shown.style, person.session.time_us, grip=True)
-    assert plate is not None
-    assert plate.grip is not None
-    return (plate.grip.center() + QPointF(shown.style.gutter, 0)).toPoint()
-
-
-def drag(person: Person, *spots: QPoint, release: bool = True) -> None:
+def drag(person: Person, *spots: QPoint) -> None:
     view = person.window.timeline.viewport()
     QTest.mousePress(view, LEFT, pos=spots[0])
     for before, after in pairwise(spots):
@@ -75,8 +66,7 @@ def drag(person: Person, *spots: QPoint, release: bool = True) -> None:
                 Qt.KeyboardModifier.NoModifier,
             )
             QApplication.sendEvent(view, event)
-    if release:
-        QTest.mouseRelease(view, LEFT, pos=spots[-1])
+    QTest.mouseRelease(view, LEFT, pos=spots[-1])
 
 
 def open_context_menu(
@@ -120,68 +110,10 @@ def at_axis(person: Person, time_us: int) -> QPoint:
     return QPoint(place(person, time_us).x(), round(sheet(person).picture.lanes.foot) + 8)
 
 
-class TestDraggingBranches:
-    @pytest.mark.slow
-    def test_dragging_the_fork_symbol_creates_a_branch_where_it_is_dropped(
-        self, person: Person
-    ) -> None:
-        drag(person, grip(person), QPoint(place(person, ms(200)).x(), grip(person).y()))
-        session = person.session
-        assert session.branch.name == "new branch"
-        assert session.branch.forked_us == pytest.approx(ms(200), abs=1_500)
-        assert session.branch.parent is session.history.root
-
-    @pytest.mark.slow
-    def test_clicking_the_fork_symbol_creates_a_branch_at_the_cursor(self, person: Person) -> None:
-        QTest.mouseClick(person.window.timeline.viewport(), LEFT, pos=grip(person))
-        assert person.session.branch.forked_us == ms(450)
-
-    def test_a_dragged_branch_shows_where_it_would_begin(self, person: Person) -> None:
-        before = person.window.timeline.grab().toImage()
-        drag(person, grip(person), place(person, ms(200), 5), release=False)
-        pulled = person.window.timeline._drag
-        assert pulled is not None
-        assert pulled.pull is not None
-        assert pulled.pull.time_us == pytest.approx(ms(200), abs=1_500)
-        assert person.window.timeline.grab().toImage() != before
-        assert person.session.time_us == ms(450)
-        QTest.mouseRelease(person.window.timeline.viewport(), LEFT, pos=place(person, ms(200), 5))
-
-    def test_escape_cancels_the_drag(self, person: Person) -> None:
-        person.press("3")
-        drag(person, grip(person), place(person, ms(200), 5), release=False)
-        QTest.keyClick(person.window.timeline, Qt.Key.Key_Escape)
-        QTest.mouseRelease(person.window.timeline.viewport(), LEFT, pos=place(person, ms(200), 5))
-        assert len(person.session.history.visible) == 1
-        assert person.selected_server() == 3
-
-    def test_an_event_can_be_dragged_down_out_of_its_lane(self, person: Person) -> None:
-        start = crash_spot(person)
-        below = QPoint(start.x() + 6, round(sheet(person).picture.lanes.bottom) + 8)
-        drag(person, start, below)
-        assert person.session.branch.number == 1
-        assert person.session.branch.fork == crash(person) + 1
-
-    def test_a_short_drag_of_an_event_creates_no_branch(self, person: Person) -> None:
-        start = crash_spot(person)
-        drag(person, start, start + QPoint(0, 20))
-        assert len(person.session.history.visible) == 1
-        assert person.session.time_us == ms(450)
-
-    def test_dragging_sideways_moves_the_cursor(self, person: Person) -> None:
-        drag(person, place(person, ms(400), 0), place(person, ms(250), 0))
-        assert person.session.time_us == pytest.approx(ms(250), abs=1_500)
-        assert len(person.session.history.visible) == 1
-
-    def test_creating_a_branch_can_be_undone_with_one_key(self, person: Person) -> None:
-        drag(person, grip(person), QPoint(place(person, ms(200)).x(), grip(person).y()))
-        person.press("Ctrl+Z")
-        assert len(person.session.history.visible) == 1
-        assert person.session.branch is person.session.history.root
-
-    def test_tooltips_explain_how_to_create_a_branch(self, person: Person) -> None:
-        assert HINT in sheet(person).hint
-        assert person.window.timeline.words_at(QPointF(grip(person))) == GRIP_WORDS
+def test_dragging_sideways_moves_the_cursor(person: Person) -> None:
+    drag(person, place(person, ms(400), 0), place(person, ms(250), 0))
+    assert person.session.time_us == pytest.approx(ms(250), abs=1_500)
+    assert len(person.session.history.visible) == 1
 
 
 class TestContextMenu:

@@ -21,9 +21,9 @@ from raftviz.core.sim.world import World, new_history
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.base.theme.time_axis import TimeScale
-from raftviz.ui.stage.timeline.branch_drag import HINT
 from raftviz.ui.stage.timeline.chart_cache import PaintedChart
 from raftviz.ui.stage.timeline.scene import arrows, legs_in
+from raftviz.ui.stage.timeline.spot import HINT
 from raftviz.ui.stage.timeline.widget import TimelineView
 from tests.ui.worlds import timeline_index
 
