@@ -177,12 +177,10 @@ class RandomWindowActions(RuleBasedStateMachine):
         assert window.timeline._moment == moment
 
     @invariant()
-    def history_and_the_timeline_show_all_visible_branches(self) -> None:
-        session, window = self.session, self.person.window
+    def history_shows_all_visible_branches(self) -> None:
+        session = self.session
         forks = {row.target for row in rows(self.person, Kind.FORK)}
         assert forks == set(session.history.visible) - {session.branch}
-        others = {other.branch for other in window.timeline._context.others}
-        assert others == set(session.history.visible) - {session.branch}
 
     @invariant()
     def what_is_selected_exists(self) -> None:

@@ -22,8 +22,6 @@ from raftviz.ui.base.theme.time_axis import Lanes
 _USUAL_FONT_PX = 12.0
 _LOW_PITCH_PX = 15.0
 """If the row of a server is lower than this, the timeline has its compact form."""
-_MOST_ROWS = 6
-"""The maximum number of branches that the timeline shows in addition to the current branch."""
 
 
 @value(eq=False)
@@ -69,33 +67,22 @@ class Style:
         """The height of the time axis at the bottom of the chart."""
         return 19 * self.unit
 
-    def lanes(self, servers: int, height: float, *, flags: bool = False, others: int = 0) -> Lanes:
+    def lanes(self, servers: int, height: float, *, flags: bool = False) -> Lanes:
         """Return the vertical positions of the chart's rows. The row of a server is called a lane.
 
-        If ``flags`` is True, there is a row for bookmarks above the lanes. If the chart is high
-        enough, there are rows for ``others`` other branches below the lanes. In a low chart,
+        If ``flags`` is True, there is a row for bookmarks above the lanes. In a low chart,
         bookmarks share the row of the clients.
         """
-        unit, row = self.unit, 14 * self.unit
+        unit = self.unit
         above = 15 * unit if flags else 0.0
         inner = max(height - self.margin - self.axis - above, 40.0)
-        if inner < (22 + _LOW_PITCH_PX * servers) * unit + (1.25 * row if others else 0.0):
-            return self._compact_lanes(servers, height, flags=flags, others=others)
-        spare = inner - (22 + 18 * servers) * unit
-        rows = min(others, _MOST_ROWS, max(1, int(spare // row)))
-        below = (rows + 0.25) * row if rows else 0.0
-        inner = max(inner - below, 40.0)
-        top = self.margin + above
-        return Lanes(servers, top, inner, min(22 * unit, inner / 4), above, rows, row, unit)
-
-    def _compact_lanes(self, servers: int, height: float, *, flags: bool, others: int) -> Lanes:
-        unit, row, strip = self.unit, 12 * self.unit, 15 * self.unit
+        if inner >= (22 + _LOW_PITCH_PX * servers) * unit:
+            return Lanes(
+                servers, self.margin + above, inner, min(22 * unit, inner / 4), above, unit
+            )
+        strip = 15 * unit
         inner = max(height - 2 * unit - self.axis, strip + 25.0)
-        rows = int(others > 0 and inner - 1.25 * row >= strip + 7 * servers * unit)
-        inner -= 1.25 * row * rows
-        return Lanes(
-            servers, 2 * unit, inner, strip, strip * flags, rows, row, unit, is_compact=True
-        )
+        return Lanes(servers, 2 * unit, inner, strip, above, unit, is_compact=True)
 
     def band_px(self, lanes: Lanes, part: float) -> float:
         """Return the thickness in pixels of the bar that shows the role of a server over time.

@@ -91,9 +91,8 @@ class TimeScale:
 class Lanes:
     """The heights and vertical positions of the rows in the timeline.
 
-    The rows from the top are: bookmarks (height ``flags``), clients and network (``strip``), one
-    row for each server, and ``rows`` rows for other branches. ``unit`` is 1 at the normal font
-    size.
+    The rows from the top are: bookmarks (height ``flags``), clients and network (``strip``), and one
+    row for each server. ``unit`` is 1 at the normal font size.
 
     If ``is_compact`` is True, the rows are too low for labels between them. Then bookmarks and the
     labels of all actions are in the row of the clients.
@@ -104,8 +103,6 @@ class Lanes:
     height: float
     strip: float
     flags: float = 0.0
-    rows: int = 0
-    row: float = 0.0
     unit: float = 1.0
     is_compact: bool = False
 
@@ -116,18 +113,8 @@ class Lanes:
 
     @property
     def bottom(self) -> float:
-        """The lower edge of the last server's row."""
+        """The lower edge of the last server's row, where the time axis begins."""
         return self.top + self.height
-
-    @property
-    def foot(self) -> float:
-        """The lower edge of the rows for other branches, where the time axis begins."""
-        return self.bottom + (self.rows + 0.25) * self.row if self.rows else self.bottom
-
-    @property
-    def track_rows(self) -> tuple[float, ...]:
-        """The vertical centers of the rows for other branches."""
-        return tuple(self.bottom + (at + 0.6) * self.row for at in range(self.rows))
 
     @property
     def pitch(self) -> float:

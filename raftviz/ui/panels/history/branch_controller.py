@@ -54,10 +54,8 @@ class BranchController(QObject):
         self._theme = LIGHT
 
     def connect_timeline(self, timeline: TimelineView) -> None:
-        """Connect the signals of the timeline, such as a click on a branch or a bookmark."""
-        timeline.branch_picked.connect(self.look_at)
+        """Connect the signals of the timeline, such as a click on a bookmark."""
         timeline.bookmark_picked.connect(self.go_to)
-        timeline.all_branches_wanted.connect(lambda: self._context.open_panel("story").focus_fork())
         timeline.context_wanted.connect(lambda spot, at: self.pop_up(self.spot_actions(spot), at))
 
     def set_theme(self, theme: Theme) -> None:
@@ -322,10 +320,8 @@ class BranchController(QObject):
         return action
 
     def spot_actions(self, spot: Spot) -> Iterator[QAction]:
-        """Yield the menu entries for the branch, bookmark or time at a position on the timeline."""
-        if spot.branch is not None:
-            yield from self.branch_actions(spot.branch)
-        elif spot.marked:
+        """Yield the menu entries for the bookmark or the time at a position on the timeline."""
+        if spot.marked:
             yield from self.bookmark_actions(spot.marked)
         else:
             when = self._session.history.times.when("At", spot.time_us).strip()

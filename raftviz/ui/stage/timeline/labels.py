@@ -8,7 +8,7 @@ from raftviz.ui.base.theme.event_codes import ROLE_WORDS, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
-from raftviz.ui.stage.timeline.branches_and_bookmarks import Measure
+from raftviz.ui.stage.timeline.bookmark_flags import Measure
 
 if TYPE_CHECKING:
     from raftviz.ui.stage.timeline.scene import Band

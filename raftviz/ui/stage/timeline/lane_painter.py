@@ -74,7 +74,7 @@ class _Chart:
         painter.setPen(pen(theme.ring))
         for tick in picture.ticks:
             x = round(picture.scale.x(tick.time_us))
-            painter.drawLine(QLineF(x, lanes.top, x, lanes.foot))
+            painter.drawLine(QLineF(x, lanes.top, x, lanes.bottom))
         for server in range(1, lanes.servers + 1):
             painter.drawLine(QLineF(0, int(lanes.y(server)), wide, int(lanes.y(server))))
         begin, end = max(0.0, picture.begin_x), min(picture.head_x, wide)
@@ -84,7 +84,7 @@ class _Chart:
                 area = QRectF(left, lanes.top, right - left, lanes.height)
                 painter.fillRect(area, QColor(theme.raised))
         painter.setPen(pen(theme.edge))
-        painter.drawLine(QLineF(0, lanes.foot, wide, lanes.foot))
+        painter.drawLine(QLineF(0, lanes.bottom, wide, lanes.bottom))
         if not lanes.is_compact:
             painter.setPen(pen(theme.link))
             painter.drawLine(QLineF(begin, round(lanes.y(0)), end, round(lanes.y(0))))

@@ -1,17 +1,17 @@
-"""Paints everything over the chart of the timeline, such as labels, branches, bookmarks and the time axis."""
+"""Paints everything over the chart of the timeline, such as labels, bookmarks and the time axis."""
 
 from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Protocol
 
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
-from PySide6.QtGui import QColor, QFontMetricsF, QPainter, QPainterPath
+from PySide6.QtGui import QColor, QFontMetricsF, QPainter
 
 from raftviz.core.sim.time_display import TimeDisplay
 from raftviz.raft.addresses import Naming
 from raftviz.ui.base.theme.chart_style import LEFT, RIGHT, Style, colored, pen, write
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.theme.icons import paint_flag, paint_shape
+from raftviz.ui.base.theme.icons import paint_flag
 from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.stage.timeline.labels import Pill, Violation, Word, note_box
@@ -23,9 +23,6 @@ if TYPE_CHECKING:
 
 EARLIER_EVENTS = "Earlier events were deleted"
 """The text in the timeline before the beginning of a history that became too long."""
-
-_TURN_PX = 5.0
-"""The radius of the curve at the beginning of another branch, in pixels."""
 
 
 # Actions, violations and their labels
@@ -141,7 +138,7 @@ def paint_axis(
 
     If a label of the axis would overlap the current time, the label is left out.
     """
-    theme, scale, y = style.theme, picture.scale, picture.lanes.foot
+    theme, scale, y = style.theme, picture.scale, picture.lanes.bottom
     x = scale.x(cursor_us)
     painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=False)
     if x > 0:
@@ -170,7 +167,7 @@ def _cursor_plate(picture: OverTime, style: Style, cursor_us: int) -> QRectF | N
     text = picture.times.text(cursor_us)
     half = QFontMetricsF(style.bold).horizontalAdvance(text) / 2 + 7 * style.unit
     middle = min(max(x, half + 1), scale.width - half - 1)
-    return QRectF(middle - half, picture.lanes.foot + 3, 2 * half, style.axis - 4)
+    return QRectF(middle - half, picture.lanes.bottom + 3, 2 * half, style.axis - 4)
 
 
 def paint_cursor(painter: QPainter, picture: OverTime, style: Style, cursor_us: int) -> None:
@@ -180,7 +177,7 @@ def paint_cursor(painter: QPainter, picture: OverTime, style: Style, cursor_us: 
         return
     for color, width in ((theme.surface, 4.0), (theme.accent, 2.0)):
         painter.setPen(pen(color, width * style.unit))
-        painter.drawLine(QLineF(x, top, x, picture.lanes.foot))
+        painter.drawLine(QLineF(x, top, x, picture.lanes.bottom))
     handle = [(-6.5, -8), (6.5, -8), (6.5, -2), (0, 5), (-6.5, -2)]
     colored(painter, pen(theme.surface, 1.2), theme.accent)
     painter.drawPolygon([QPointF(x + dx * style.unit, top + dy * style.unit) for dx, dy in handle])
@@ -191,95 +188,32 @@ def paint_names(
 ) -> None:
     """Paint the servers' names beside their lines."""
     lanes, theme, right = picture.lanes, style.theme, style.gutter - 10 * style.unit
-    high = lanes.foot - lanes.top + style.axis
+    high = lanes.bottom - lanes.top + style.axis
     painter.fillRect(QRectF(0, lanes.top - 1, style.gutter, high), QColor(theme.surface))
     height = QFontMetricsF(style.bold).height()
     for name in server_names(lanes, style, naming):
         if name.is_shown:
             box = name.box.adjusted(-2, -height, 0, height)
             write(painter, box, name.text, name.font, theme.text, RIGHT)
-    unit = QRectF(0, lanes.foot + 4, right, style.axis - 5)
+    unit = QRectF(0, lanes.bottom + 4, right, style.axis - 5)
     write(painter, unit, picture.times.unit, style.small, theme.muted, RIGHT)
     if clients:
         box = QRectF(0, lanes.y(0) - height / 2, right, height)
         write(painter, box, "clients", style.small, theme.muted, RIGHT)
 
 
-# Other branches below the timeline, and bookmarks above it
-
-
-def paint_strips(painter: QPainter, picture: "TimelinePicture", style: Style) -> None:
-    """Paint the lines of other branches, and a vertical line at each time when two branches begin to differ.
-
-    If the shown branch begins at this time, the vertical line is dashed. If another branch begins,
-    the line is dotted.
-    """
-    theme, lanes, wide = style.theme, picture.lanes, picture.scale.width
-    for fork in picture.forks:
-        dashes = (4.0, 3.0) if fork.own else (1.0, 3.0)
-        colored(painter, pen(theme.branch(fork.color), 1.5 * style.unit, *dashes))
-        painter.drawLine(QLineF(fork.x, lanes.top, fork.x, lanes.bottom))
-    turn = _TURN_PX * style.unit
-    for track in picture.tracks.tracks:
-        if 0 <= track.x0 <= wide:
-            path = QPainterPath(QPointF(track.x0, lanes.bottom))
-            path.lineTo(track.x0, track.y - turn)
-            path.quadTo(track.x0, track.y, track.x0 + min(turn, track.x1 - track.x0), track.y)
-            colored(
-                painter, pen(theme.branch(track.branch.label.color), 2.0 * style.unit)
-            ).drawPath(path)
-    for track in picture.tracks.tracks:
-        start = max(track.x0 + turn, -10.0)
-        if track.x1 > start:
-            painter.setPen(pen(theme.branch(track.branch.label.color), 2.4 * style.unit))
-            painter.drawLine(QLineF(start, track.y, track.x1, track.y))
-            painter.drawLine(QLineF(track.x1, track.y - 3, track.x1, track.y + 3))
-    if lanes.rows:
-        painter.setPen(pen(theme.edge))
-        painter.drawLine(QLineF(0, lanes.bottom, wide, lanes.bottom))
-
-
-def paint_labels(
-    painter: QPainter, picture: "TimelinePicture", style: Style, hovered: object = None
-) -> None:
-    """Paint the bookmarks, and the names beside the lines of other branches."""
-    theme, lanes, unit = style.theme, picture.lanes, style.unit
+def paint_flags(painter: QPainter, picture: "TimelinePicture", style: Style) -> None:
+    """Paint the bookmarks with their names."""
+    theme, lanes, metrics = style.theme, picture.lanes, QFontMetricsF(style.small)
     faint = QColor(theme.accent)
     faint.setAlpha(90)
-    for flag in picture.flags.flags:
+    for flag in picture.flags:
         painter.setPen(pen(faint, 1.0, 2.0, 3.0))
         painter.drawLine(QLineF(flag.x, lanes.flag_line, flag.x, lanes.bottom))
         several = len(flag.marked) > 1
         paint_flag(painter, theme, flag.x, lanes.flag_line, 0.76 * lanes.flags, several=several)
         if flag.label is not None:
-            _paint_name(painter, style, QRectF(*flag.label), flag.text, theme.accent)
-    for track in picture.tracks.tracks:
-        box = QRectF(*track.label)
-        painter.fillRect(box, QColor(theme.accent_soft if track == hovered else theme.surface))
-        paint_shape(
-            painter, theme, track.branch.label.color, box.left() + 5 * unit, track.y, 3.6 * unit
-        )
-        box.setLeft(box.left() + 12 * unit)
-        _paint_name(painter, style, box, track.other.title, theme.text, fill=False)
-    for begin in picture.flags.begins:
-        _paint_name(painter, style, QRectF(*begin.label), begin.text, theme.branch(begin.color))
-
-
-def _paint_name(
-    painter: QPainter, style: Style, box: QRectF, text: str, color: str, *, fill: bool = True
-) -> None:
-    if fill:
-        painter.fillRect(box, QColor(style.theme.surface))
-    middle, metrics = Qt.TextElideMode.ElideMiddle, QFontMetricsF(style.small)
-    write(painter, box, metrics.elidedText(text, middle, box.width() + 1), style.small, color, LEFT)
-
-
-def paint_beside(painter: QPainter, picture: "TimelinePicture", style: Style) -> None:
-    """Write “branches” beside the lines of other branches, and how many branches are not shown."""
-    rows, high = picture.lanes.track_rows, picture.lanes.row
-    words = ["branches"] + [""] * (len(rows) - 1)
-    if picture.tracks.more:
-        words[-1] = f"+{picture.tracks.more} more"
-    for y, text in zip(rows, words, strict=False):
-        box = QRectF(0, y - high / 2, style.gutter - 10 * style.unit, high)
-        write(painter, box, text, style.small, style.theme.muted, RIGHT)
+            box = QRectF(*flag.label)
+            painter.fillRect(box, QColor(theme.surface))
+            name = metrics.elidedText(flag.text, Qt.TextElideMode.ElideMiddle, box.width() + 1)
+            write(painter, box, name, style.small, theme.accent, LEFT)

@@ -8,7 +8,7 @@ import numpy as np
 from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter
 
-from raftviz.core.session.bookmarks import bookmarks_text
+from raftviz.core.session.bookmarks import Bookmark, bookmarks_text
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
@@ -20,7 +20,7 @@ from raftviz.ui.base.theme.primitive_painter import box_of, paint_primitives
 from raftviz.ui.base.theme.selection_frame import selection_frame
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
-from raftviz.ui.stage.timeline import branches_and_bookmarks, hit_test, labels, marker_painter
+from raftviz.ui.stage.timeline import bookmark_flags, hit_test, labels, marker_painter
 from raftviz.ui.stage.timeline.chart_cache import EDGE_PX, PaintedChart
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.lane_painter import paint_chart, paint_subject
@@ -35,17 +35,11 @@ from raftviz.ui.stage.timeline.scene import (
 )
 from raftviz.ui.stage.timeline.server_names import server_names
 from raftviz.ui.stage.timeline.shown_messages import Shown, shown_at
-from raftviz.ui.stage.timeline.spot import HINT, Control, Spot
+from raftviz.ui.stage.timeline.spot import Spot
 
-Found = (
-    hit_test.Hit
-    | Control
-    | branches_and_bookmarks.FlagSign
-    | branches_and_bookmarks.SideTrack
-    | hit_test.EarlierAction
-)
+Found = hit_test.Hit | bookmark_flags.FlagSign | hit_test.EarlierAction
 """An item that the user can click: a message, an action, a change of a server's state, a bookmark's
-flag, another branch, or the label of an earlier action.
+flag, or the label of an earlier action.
 """
 
 PaintMarks = Callable[[QPainter, TimeScale, Lanes, Style], None]
@@ -58,7 +52,7 @@ def picture_of(
     lanes: Lanes,
     head_us: int,
     style: Style,
-    context: branches_and_bookmarks.TimelineContext,
+    marked: Sequence[Bookmark],
     known_count: int = NEVER,
     fresh_us: float = -inf,
 ) -> TimelinePicture:
@@ -71,7 +65,7 @@ def picture_of(
         tick_px=84 * style.unit,
         known_count=known_count,
         fresh_us=fresh_us,
-        context=context,
+        marked=marked,
         measure=QFontMetricsF(style.small).horizontalAdvance,
     )
 
@@ -111,7 +105,7 @@ def placed_labels(
         labels.Saying(mark.x, mark.lane, str(hit_test.mark_words(index, mark))) for mark in marks
     ]
     sizes = _label_sizes(style.font, style)
-    flags = picture.flags.boxes(lanes)
+    flags = bookmark_flags.flag_boxes(picture.flags, lanes)
     return pills, labels.placed_words(said, lanes, scale.width, sizes, pills, flags)
 
 
@@ -137,7 +131,7 @@ class TimelineRenderer:
     _chart: PaintedChart
     _kept: PixmapCache
     _violations: Sequence[labels.Violation]
-    context: branches_and_bookmarks.TimelineContext
+    marked: Sequence[Bookmark]
     _marks: PaintMarks | None = None
     known_count: int = NEVER
     shows_terms: bool = True
@@ -153,7 +147,7 @@ class TimelineRenderer:
         self.picture = picture = self._painted_chart()
         sizes = _label_sizes(self.style.small, self.style)
         earlier = hit_test.earlier_action(self.index, self.scale, picture.lanes, sizes)
-        flags = picture.flags.boxes(picture.lanes)
+        flags = bookmark_flags.flag_boxes(picture.flags, picture.lanes)
         self.earlier = None if earlier and any(map(earlier.pill.box.touches, flags)) else earlier
         self.pills, self.words = placed_labels(
             self.index, picture, self.style, self._violations, self.earlier, terms=self.shows_terms
@@ -161,19 +155,14 @@ class TimelineRenderer:
 
     def _painted_chart(self) -> TimelinePicture:
         """Paint what has changed in the chart, and return the positions of everything in it."""
-        index, scale, style, context = self.index, self.scale, self.style, self.context
-        lanes = style.lanes(
-            index.servers,
-            self.height,
-            flags=bool(context.marked or context.beginnings),
-            others=len(context.others),
-        )
+        index, scale, style = self.index, self.scale, self.style
+        lanes = style.lanes(index.servers, self.height, flags=bool(self.marked))
         shown = shown_at(scale, len(legs_in(index, scale.start_us, scale.end_us, self.head_us)))
         of = (index, style, lanes, scale.us_per_px, shown, self.known_count, self._violations)
         x = self._chart.carry_on(of, scale, self.height, self.ratio)
         fresh_us = scale.time_us(x - EDGE_PX)
         picture = picture_of(
-            index, scale, lanes, self.head_us, style, context, self.known_count, fresh_us
+            index, scale, lanes, self.head_us, style, self.marked, self.known_count, fresh_us
         )
         with self._chart.painter(x, QColor(style.theme.surface)) as painter:
             paint_chart(painter, picture, style)
@@ -204,22 +193,21 @@ class TimelineRenderer:
         # Paint the labels after the marks, so that no mark covers a label.
         if self._marks is not None:
             self._marks(painter, picture.scale, picture.lanes, style)
-        marker_painter.paint_strips(painter, picture, style)
         pills, words = list(self.pills), list(self.words)
         if moment.known_us < self.head_us:
             x = self.scale.x(moment.known_us)
-            later = QRectF(x, 0, self.scale.width - x, picture.lanes.foot)
+            later = QRectF(x, 0, self.scale.width - x, picture.lanes.bottom)
             painter.fillRect(later, QColor(style.theme.raised))
             pills, words = self._labels_until(x)
         begins_us = self.index.branch.begins_us
         marker_painter.paint_axis(painter, picture, style, cursor_us, begins_us=begins_us)
         marker_painter.paint_cursor(painter, picture, style, cursor_us)
         marker_painter.paint_terms(painter, pills, style, self._kept)
-        marker_painter.paint_labels(painter, picture, style, hovered)
+        marker_painter.paint_flags(painter, picture, style)
         marker_painter.paint_words(painter, words, style)
         painter.restore()
         clients, lanes = self.index.has_clients, picture.lanes
-        box = QRectF(0, lanes.top - 1, style.gutter, lanes.foot - lanes.top + style.axis)
+        box = QRectF(0, lanes.top - 1, style.gutter, lanes.bottom - lanes.top + style.axis)
 
         def paint_names_in(p: QPainter, room: QRectF) -> None:
             p.translate(room.topLeft() - box.topLeft())
@@ -229,7 +217,6 @@ class TimelineRenderer:
 
         names = tuple(map(self.index.history.naming.name, range(1, lanes.servers + 1)))
         self._kept.paint(painter, box, (lanes, clients, names), paint_names_in)
-        marker_painter.paint_beside(painter, picture, style)
 
     def _labels_until(self, x: float) -> tuple[list[labels.Pill], list[labels.Word]]:
         """Return the labels to the left of ``x``. Their places do not reveal the events after it."""
@@ -250,11 +237,9 @@ class TimelineRenderer:
         painter.setClipRect(QRectF(0, 0, self.scale.width, self.height))
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
 
-    def still_shows(
-        self, head_us: int, read: int, context: branches_and_bookmarks.TimelineContext
-    ) -> bool:
+    def still_shows(self, head_us: int, read: int, marked: Sequence[Bookmark]) -> bool:
         """Return whether the painted timeline is still valid after new events."""
-        if context is not self.context:
+        if marked != self.marked:
             return False
         if self.picture.shown is Shown.NONE:
             return int(self.scale.x(head_us)) == int(self.scale.x(self.head_us))
@@ -295,11 +280,6 @@ class TimelineRenderer:
             frame = box_of(name.box).grown(3, 0)
             paint_primitives(painter, selection_frame(frame, self.style.theme))
 
-    @property
-    def hint(self) -> str:
-        """The tooltip for empty parts of the timeline."""
-        return HINT if self.picture.shown is Shown.ALL else f"Zoom in to see all messages.\n{HINT}"
-
     def hit(self, x: float, y: float, moment: Moment) -> Found | None:
         """Return the item at a position in the widget, or None. ``moment`` is the displayed one."""
         found = self._item_at(x, y)
@@ -317,30 +297,27 @@ class TimelineRenderer:
         return False
 
     def _item_at(self, x: float, y: float) -> Found | None:
-        picture, pointer, lanes = self.picture, self._pointer(x, y), self.picture.lanes
+        picture, pointer = self.picture, self._pointer(x, y)
         if pointer.x < 0:
-            is_beside = lanes.rows and lanes.bottom <= y <= lanes.foot
-            return Control.ALL_BRANCHES if is_beside else None
-        flag = branches_and_bookmarks.flag_at(picture.flags, picture.lanes, pointer.x, y)
+            return None
+        flag = bookmark_flags.flag_at(picture.flags, picture.lanes, pointer.x, y)
         if flag is not None:
             return flag
         if self.earlier is not None and self.earlier.pill.box.contains(pointer.x, y):
             return self.earlier
         if y < picture.lanes.bottom:
             return hit_test.hit(self.index, picture, self.head_us, pointer)
-        return branches_and_bookmarks.track_at(picture.tracks, pointer.x, y, pointer.reach)
+        return None
 
     def spot(self, found: Found | None, time_us: int) -> Spot:
-        """Return the event, branch or bookmarks that belong to an item.
+        """Return the event or the bookmarks that belong to an item.
 
         For a message, this is the event that sent it. ``time_us`` is the time of the mouse position.
         """
         event = flight = None
         match found:
-            case branches_and_bookmarks.FlagSign(marked=marked):
+            case bookmark_flags.FlagSign(marked=marked):
                 return Spot(time_us, marked=marked)
-            case branches_and_bookmarks.SideTrack(branch=branch):
-                return Spot(time_us, branch=branch)
             case ActionMark(event=number) | Band(event=number) if number >= 0:
                 event = number
             case int(row):
@@ -367,14 +344,11 @@ class TimelineRenderer:
                 box,
                 mark,
             )
-        for flag in self.picture.flags.flags:
+        for flag in self.picture.flags:
             for bookmark in flag.marked:
                 alone = attrs.evolve(flag, marked=(bookmark,))
                 words = f"Bookmark {bookmarks_text([bookmark], self.picture.times)}"
                 yield ("bookmark", bookmark.name), words, flag.box(lanes), alone
-        for track in self.picture.tracks.tracks:
-            words = branches_and_bookmarks.track_words(track.other)
-            yield ("branch", track.branch.number), words, track.label, track
 
     def words_at(self, x: float, y: float, moment: Moment) -> Text:
         """Return the tooltip for a position. The tooltip describes the item or the server at this position.
@@ -387,10 +361,8 @@ class TimelineRenderer:
             found = hit_test.band_at(self.picture, at) or hit_test.split_at(self.picture, at)
         words: Text
         match None if self._is_hidden(found, moment) else found:
-            case branches_and_bookmarks.FlagSign(marked=marked):
+            case bookmark_flags.FlagSign(marked=marked):
                 words = bookmarks_text(marked, self.picture.times)
-            case branches_and_bookmarks.SideTrack() as track:
-                words = branches_and_bookmarks.track_words(track.other)
             case ActionMark() as mark:
                 words = _told(hit_test.mark_tip(self.index, mark), moment)
             case Band() as band:
@@ -399,7 +371,7 @@ class TimelineRenderer:
                 words = hit_test.split_words(self.index, split)
             case int(row):
                 words = hit_test.leg_words(self.index, row, self.head_us)
-            case hit_test.EarlierAction(tip=words) | Control(value=words):
+            case hit_test.EarlierAction(tip=words):
                 pass
             case _:
                 words = ""

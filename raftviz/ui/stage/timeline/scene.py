@@ -1,11 +1,12 @@
 """Calculates the positions of everything on the timeline, such as arrows and symbols."""
 
 from bisect import bisect_right
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from operator import itemgetter
 
 import numpy as np
 
+from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.int_columns import Floats, Ints
 from raftviz.core.sim.history import History
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
@@ -15,7 +16,7 @@ from raftviz.ui.base.theme.event_codes import MessageFate
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale, ticks
 from raftviz.ui.stage.model.islands import Groups
-from raftviz.ui.stage.timeline import branches_and_bookmarks
+from raftviz.ui.stage.timeline import bookmark_flags
 from raftviz.ui.stage.timeline.index import WHOLE_WAY, TimelineIndex
 from raftviz.ui.stage.timeline.shown_messages import Shown, shown_at, shown_rows
 
@@ -85,19 +86,6 @@ class ActionMark:
     event: int
 
 
-@value
-class ForkMark:
-    """The point where two branches begin to differ.
-
-    If the shown branch begins at this point, ``own`` is True.
-    """
-
-    x: float
-    name: str
-    own: bool
-    color: int
-
-
 @value(eq=False)
 class TimelinePicture:
     """The positions of everything that the timeline shows.
@@ -116,9 +104,7 @@ class TimelinePicture:
     splits: tuple[Split, ...]
     bands: tuple[Band, ...]
     marks: tuple[ActionMark, ...]
-    forks: tuple[ForkMark, ...]
-    tracks: branches_and_bookmarks.SideTracks
-    flags: branches_and_bookmarks.FlagRow
+    flags: tuple[bookmark_flags.FlagSign, ...]
     ticks: tuple[Tick, ...]
     end_note: str = ""
     begins_later: bool = False
@@ -140,15 +126,15 @@ def timeline_picture(
     tick_px: float = 90.0,
     known_count: int = NEVER,
     fresh_us: float = -NEVER,
-    context: branches_and_bookmarks.TimelineContext | None = None,
-    measure: branches_and_bookmarks.Measure = _estimated,
+    marked: Sequence[Bookmark] = (),
+    measure: bookmark_flags.Measure = _estimated,
 ) -> TimelinePicture:
     """Calculate the positions of everything on the timeline.
 
     The branch of ``index`` is simulated up to ``head_us``. Arrows that ended before
-    ``fresh_us`` are left out, because the caller has already painted them.
+    ``fresh_us`` are left out, because the caller has already painted them. ``marked`` are the
+    bookmarks on the branch.
     """
-    context = context or branches_and_bookmarks.context_of(index.history, index.branch)
     rows = legs_in(index, scale.start_us, scale.end_us, head_us)
     shown = shown_at(scale, len(rows))
     if fresh_us > scale.start_us:
@@ -164,9 +150,7 @@ def timeline_picture(
         tuple(_splits(index, scale, head_us)),
         tuple(band for lane in index.spans for band in _bands(index, lane, scale, head_us)),
         _marks(index, scale),
-        _forks(context, scale),
-        branches_and_bookmarks.side_tracks(context.others, scale, lanes, measure),
-        branches_and_bookmarks.flag_row(context, scale, lanes, measure),
+        bookmark_flags.placed_flags(marked, scale, lanes, measure),
         ticks(scale, tick_px, index.history.times),
         end_note(index.history),
         begins_later=index.branch.begins_us > 0,
@@ -286,22 +270,3 @@ def _marks(index: TimelineIndex, scale: TimeScale) -> tuple[ActionMark, ...]:
         lane = int(lanes[row])
         seen.setdefault((lane, round(x / _MIN_MARK_PX)), ActionMark(x, lane, int(events[row])))
     return tuple(seen.values())
-
-
-def _forks(
-    context: branches_and_bookmarks.TimelineContext, scale: TimeScale
-) -> tuple[ForkMark, ...]:
-    """Return the points where two branches begin to differ. Merge points that are too close together."""
-    places: list[
-        tuple[branches_and_bookmarks.BranchBeginning | branches_and_bookmarks.Other, bool]
-    ] = [(beginning, True) for beginning in context.beginnings]
-    places += [(other, False) for other in context.others if other.leaves]
-    found = [
-        ForkMark(scale.x(fork.time_us), fork.title, own, fork.branch.label.color)
-        for fork, own in places
-    ]
-    seen: dict[int, ForkMark] = {}
-    for fork in found:
-        if 0 <= fork.x <= scale.width:
-            seen.setdefault(round(fork.x / _MIN_MARK_PX), fork)
-    return tuple(sorted(seen.values(), key=lambda fork: fork.x))

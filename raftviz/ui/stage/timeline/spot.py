@@ -1,25 +1,10 @@
 """Describes what is at a position of the timeline, for its clicks and its context menu."""
 
 from collections.abc import Sequence
-from enum import Enum
 
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.selection import PickedEvent, PickedMessage, Subject
-from raftviz.core.sim.history import Branch
 from raftviz.system.immutable import value
-from raftviz.system.platforms.keyboard import native_keys
-
-HINT = native_keys(
-    "Drag to move through time. Scroll to zoom. Double-click to show the whole branch.\n"
-    "Press F8 for the legend."
-)
-
-
-class Control(Enum):
-    """A part of the timeline that starts a command. The value is its tooltip."""
-
-    ALL_BRANCHES = "Show all branches"
-    """The text beside the other branches, such as “+3 more”."""
 
 
 @value
@@ -32,7 +17,6 @@ class Spot:
 
     time_us: int
     event: int | None = None
-    branch: Branch | None = None
     marked: Sequence[Bookmark] = ()
     words: str = ""
     flight: int | None = None

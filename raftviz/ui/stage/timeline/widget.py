@@ -15,22 +15,17 @@ from raftviz.core.session.branch_index import SLICE, Indexes
 from raftviz.core.session.selection import Picked, PickedMessage, server_of
 from raftviz.core.sim.history import History, Moment
 from raftviz.core.sim.units import NEVER
+from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.accessibility import Thing
 from raftviz.ui.base.qt.hover import show_clickable
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.base.widgets.time_chart import TimeChart
-from raftviz.ui.stage.timeline.branches_and_bookmarks import (
-    FlagSign,
-    SideTrack,
-    TimelineContext,
-    context_key,
-    context_of,
-)
+from raftviz.ui.stage.timeline.bookmark_flags import FlagSign
 from raftviz.ui.stage.timeline.chart_cache import PaintedChart
 from raftviz.ui.stage.timeline.numpy_import import NumpyImport
-from raftviz.ui.stage.timeline.spot import HINT, Control, Spot
+from raftviz.ui.stage.timeline.spot import Spot
 
 if TYPE_CHECKING:
     from raftviz.ui.stage.timeline.index import TimelineIndex
@@ -40,6 +35,11 @@ if TYPE_CHECKING:
 # Importing numpy takes as long as importing the rest of raftviz. The first frame shows no events,
 # so it does not need numpy. Import the modules that need numpy only after this frame.
 # ruff: noqa: PLC0415
+
+HINT = native_keys(
+    "Drag to move through time. Scroll to zoom. Double-click to show the whole branch.\n"
+    "Press F8 for the legend."
+)
 
 _FIRST_US_PER_PX = 420.0
 """The initial zoom in µs per pixel. It shows one election and the first heartbeats."""
@@ -66,14 +66,8 @@ class TimelineView(TimeChart):
 
     The argument is the number of the event.
     """
-    branch_picked = Signal(object)
-    """Emitted when the user clicks another branch. The argument is this ``Branch``."""
     bookmark_picked = Signal(object)
     """Emitted when the user clicks a bookmark. The argument is this ``Bookmark``."""
-    all_branches_wanted = Signal()
-    """Emitted when the user clicks the text beside the other branches, such as “branches” or “+3
-    more”.
-    """
     looked = Signal(object)
     """Emitted when the user zooms or scrolls. The argument is the new visible time range."""
 
@@ -99,10 +93,10 @@ class TimelineView(TimeChart):
         self._numpy.finished.connect(self._show_first)
         self._violations: tuple[Violation, ...] = ()
         self._marked: Sequence[Bookmark] = ()
-        self._context = TimelineContext()
-        self.shows_branches = True
-        """Whether the timeline shows the other branches, the bookmarks and where its branch begins."""
-        self._company_of: tuple[object, ...] = ()
+        self._flagged: tuple[Bookmark, ...] = ()
+        """The bookmarks that have a flag."""
+        self._flagged_for: tuple[object, ...] = ()
+        self.shows_bookmarks = True
         self._lit: tuple[int, ...] = ()
         self._selected: Picked | None = None
         self._marks: PaintMarks | None = None
@@ -141,16 +135,13 @@ class TimelineView(TimeChart):
         head = max(end_us, moment.time_us if at_end else 0, self.head_us if same else 0)
         self._window.begins_us = moment.branch.begins_us
         self._window.show(moment.time_us, head, self._grain())
-        # The name of another branch often says how the run ends.
-        has_context = self.shows_branches and not moment.secrecy.shows_only_facts
-        key = context_key(moment.history, moment.branch, self._marked) if has_context else ()
-        if key != self._company_of:  # Other branches or bookmarks have changed.
-            self._company_of = key
-            self._context = (
-                context_of(moment.history, moment.branch, self._marked)
-                if key
-                else TimelineContext()
-            )
+        # The name of a bookmark often says how the run ends.
+        marked = (
+            self._marked if self.shows_bookmarks and not moment.secrecy.shows_only_facts else ()
+        )
+        if (key := (moment.branch, tuple(marked))) != self._flagged_for:
+            self._flagged_for = key
+            self._flagged = tuple(mark for mark in marked if mark.is_on(moment.branch))
         sheet = self._sheet
         if (
             sheet is None
@@ -158,7 +149,7 @@ class TimelineView(TimeChart):
             or sheet.index is not self._index
             or sheet.scale is not self.scale
             or (sheet.known_count, sheet.shows_terms) != _secrets(moment)
-            or not sheet.still_shows(head, len(sheet.index), self._context)
+            or not sheet.still_shows(head, len(sheet.index), self._flagged)
         ):
             self._forget()
         self.viewport().update()
@@ -274,14 +265,16 @@ class TimelineView(TimeChart):
             return None
         if self._sheet is None or self._sheet.ratio != ratio:
             from raftviz.ui.stage.timeline.renderer import TimelineRenderer
+            from raftviz.ui.stage.timeline.shown_messages import Shown
 
             index, height = self._index, self.viewport().height()
             look = (self.scale, self._style, height, ratio, self._chart, self._kept)
-            marks = (self._violations, self._context, self._marks)
+            marks = (self._violations, self._flagged, self._marks)
             self._sheet = TimelineRenderer(
                 index, self.head_us, *look, *marks, *_secrets(self._moment)
             )
-            self.setToolTip(self._sheet.hint)
+            is_complete = self._sheet.picture.shown is Shown.ALL
+            self.setToolTip(HINT if is_complete else f"Zoom in to see all messages.\n{HINT}")
         return self._sheet
 
     # Handle Qt events
@@ -326,8 +319,7 @@ class TimelineView(TimeChart):
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
         """If the user double-clicks an empty area, zoom out to show the whole branch."""
         found = self._found(event.position())
-        taken = isinstance(found, FlagSign | SideTrack)
-        if event.button() == Qt.MouseButton.LeftButton and not taken:
+        if event.button() == Qt.MouseButton.LeftButton and not isinstance(found, FlagSign):
             self.fit_all()
 
     @guarded
@@ -337,7 +329,7 @@ class TimelineView(TimeChart):
         self.viewport().update()
 
     def accessible_things(self) -> list[Thing]:
-        """Return the visible actions, bookmarks and other branches for screen readers."""
+        """Return the visible actions and bookmarks for screen readers."""
         sheet = self._shown()
         if sheet is None or self._moment is None:
             return []
@@ -391,9 +383,7 @@ class TimelineView(TimeChart):
 
     def _click(self, at: QPointF) -> None:
         sheet, found = self._shown(), self._found(at)
-        if found is Control.ALL_BRANCHES:
-            self.all_branches_wanted.emit()
-        elif sheet is not None and found is not None:
+        if sheet is not None and found is not None:
             self._pick(sheet, found)
 
     def _pick(self, sheet: "TimelineRenderer", found: "Found") -> None:
@@ -409,8 +399,6 @@ class TimelineView(TimeChart):
         spot = sheet.spot(found, 0)
         if spot.flight is not None:
             self.message_picked.emit(spot.flight)
-        elif spot.branch is not None:
-            self.branch_picked.emit(spot.branch)
         elif spot.marked:
             self.bookmark_picked.emit(spot.marked[0])
         elif spot.event is not None:

@@ -149,8 +149,6 @@ fate:held | Held | Two bars and a dotted line: the message does not arrive until
 split | Partition | Gray areas: the network is partitioned. The largest group of servers has the
     weakest tint.
 act | Action | You or a scenario performed an action, such as a crash.
-fork:own | Beginning of this branch | Events after this line belong to this branch only.
-fork:other | Another branch begins | Both branches share the events before this line.
 """
 """The titles of groups, and the rows of the legend: ids of symbols, name and meaning."""
 

@@ -23,7 +23,6 @@ from raftviz.ui.stage.timeline.scene import (
     ActionMark,
     Arrows,
     Band,
-    ForkMark,
     Split,
     TimelinePicture,
     timeline_picture,
@@ -116,7 +115,5 @@ SAMPLES: dict[str, Sample] = {
         bands=_FOLLOWERS,
         splits=(Split(24.0, WIDTH - 24.0, ((1,), (2,)), 0, 0),),
     ),
-    "fork:own": _band(forks=(ForkMark(WIDTH / 2, "what if", own=True, color=1),)),
-    "fork:other": _band(forks=(ForkMark(WIDTH / 2, "what if", own=False, color=1),)),
 }
 """The picture of each symbol, by its id in the legend."""

@@ -25,7 +25,6 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.timeline import marker_painter
-from raftviz.ui.stage.timeline.branches_and_bookmarks import TimelineContext
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
@@ -129,9 +128,7 @@ def _timeline(
     height = min(62 + max(84, 17 * index.servers), 260) + 15 * bool(bookmarks)
     scale = TimeScale(start_us, max(1.0, end_us - start_us) / wide, wide)
     lanes = style.lanes(index.servers, height, flags=bool(bookmarks))
-    picture = picture_of(
-        index, scale, lanes, end_us, style, TimelineContext(marked=tuple(bookmarks))
-    )
+    picture = picture_of(index, scale, lanes, end_us, style, bookmarks)
     picture = _for_page(picture, index, stretch, asked)
     violations = [
         (
@@ -159,7 +156,7 @@ def _timeline(
 
     def paint_words(painter: QPainter, style: Style) -> None:
         painter.translate(left, 0)
-        marker_painter.paint_labels(painter, picture, style)
+        marker_painter.paint_flags(painter, picture, style)
         marker_painter.paint_words(painter, words, style)
 
     def paint_cursor(painter: QPainter, style: Style) -> None:

@@ -1,4 +1,4 @@
-"""Creating branches from the timeline, and showing branches and bookmarks on it."""
+"""Creating branches from the timeline, and showing bookmarks on it."""
 
 from itertools import pairwise
 
@@ -107,7 +107,7 @@ def crash_spot(person: Person) -> QPoint:
 
 def at_axis(person: Person, time_us: int) -> QPoint:
     """Return a position on the timeline at which no event happened."""
-    return QPoint(place(person, time_us).x(), round(sheet(person).picture.lanes.foot) + 8)
+    return QPoint(place(person, time_us).x(), round(sheet(person).picture.lanes.bottom) + 8)
 
 
 def test_dragging_sideways_moves_the_cursor(person: Person) -> None:
@@ -208,11 +208,6 @@ class TestOtherPanels:
         controller = person.window.controller
         controller.edit(lambda: add_bookmark(person.session, "here", "look at S3"))
         controller.seek(ms(200))
-        person.press("N")
-        (fork,) = person.window.timeline.accessible_things()
-        assert "“main”" in fork.name
-        assert "200.00 ms" in fork.name
-        fork.press()
         things = person.window.timeline.accessible_things()
         bookmark = next(thing for thing in things if "“here”" in thing.name)
         assert "450.00 ms" in bookmark.name
@@ -222,24 +217,11 @@ class TestOtherPanels:
 
 
 class TestDisplay:
-    def test_another_branch_is_a_track_and_a_click_shows_it(self, person: Person) -> None:
-        person.window.controller.seek(ms(200))
-        person.press("N")
-        (track,) = sheet(person).picture.tracks.tracks
-        assert track.branch.name == "main"
-        label = track.label
-        spot = QPoint(round(sheet(person).style.gutter + label.x + 4), round(track.y))
-        assert "“main”" in person.window.timeline.words_at(QPointF(spot))
-        assert open_context_menu(person, spot).branch is person.session.history.root
-        QTest.mouseClick(person.window.timeline.viewport(), LEFT, pos=spot)
-        assert person.session.branch is person.session.history.root
-        assert person.session.time_us == ms(200)
-
     def test_a_bookmark_is_a_flag_and_a_click_goes_to_it(self, person: Person) -> None:
         controller = person.window.controller
         controller.edit(lambda: add_bookmark(person.session, "here", "look at S3"))
         controller.seek(ms(200))
-        (flag,) = sheet(person).picture.flags.flags
+        (flag,) = sheet(person).picture.flags
         spot = QPoint(
             round(sheet(person).style.gutter + flag.x + 4),
             round(sheet(person).picture.lanes.top - 8),
@@ -249,35 +231,14 @@ class TestDisplay:
         QTest.mouseClick(person.window.timeline.viewport(), LEFT, pos=spot)
         assert person.session.time_us == ms(450)
 
-    def test_a_new_branch_name_is_shown_immediately(self, person: Person) -> None:
-        person.window.controller.seek(ms(200))
+    def test_a_branch_has_flags_only_for_the_bookmarks_before_its_fork(
+        self, person: Person
+    ) -> None:
+        controller = person.window.controller
+        controller.edit(lambda: add_bookmark(person.session, "later", ""))
+        controller.seek(ms(100))
+        controller.edit(lambda: add_bookmark(person.session, "shared", ""))
+        assert [flag.text for flag in sheet(person).picture.flags] == ["shared", "later"]
+        controller.seek(ms(200))
         person.press("N")
-        root = person.session.history.root
-        person.window.branches.edit_label(root, name="the plan")
-        assert [track.branch.name for track in sheet(person).picture.tracks.tracks] == ["the plan"]
-
-    def test_an_undone_action_is_not_shown(self, person: Person) -> None:
-        person.press("End")
-        person.press("3")
-        person.press("K")
-        person.press("Ctrl+Z")
-        shown = sheet(person).picture
-        assert shown.tracks.tracks == ()
-        assert shown.forks == ()
-        assert shown.flags.begins == ()
-
-    @pytest.mark.slow
-    def test_branches_that_do_not_fit_are_counted(self, person: Person) -> None:
-        for time in range(200, 440, 20):
-            person.session.switch_to_branch(person.session.history.root)
-            person.window.controller.seek(ms(time))
-            person.window.controller.open_branch()
-        shown = sheet(person)
-        assert shown.picture.tracks.more > 0
-        spot = QPoint(round(shown.style.gutter) - 12, round(shown.picture.lanes.track_rows[-1]))
-        before = person.session.cursor
-        assert person.window.timeline.words_at(QPointF(spot))
-        QTest.mouseClick(person.window.timeline.viewport(), LEFT, pos=spot)
-        QApplication.processEvents()
-        assert history(person).list.hasFocus()
-        assert person.session.cursor == before
+        assert [flag.text for flag in sheet(person).picture.flags] == ["shared"]

@@ -16,11 +16,11 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.stage.timeline import hit_test
-from raftviz.ui.stage.timeline.branches_and_bookmarks import TimelineContext
+from raftviz.ui.stage.timeline.bookmark_flags import flag_boxes
 from raftviz.ui.stage.timeline.labels import Saying, placed_words
 from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
 from raftviz.ui.stage.timeline.server_names import server_names
-from tests.ui.stage.timeline.test_branches_and_bookmarks import SIZES, mark
+from tests.ui.stage.timeline.test_flags_and_labels import SIZES, mark
 from tests.ui.worlds import leader, timeline_index, world
 
 HEIGHT = 100
@@ -51,8 +51,8 @@ def shown(seen: World, style: Style, us_per_px: int = 1_400, height: int = HEIGH
     index = timeline_index(seen.history, seen.branch)
     marked: tuple[Bookmark, ...] = (mark(seen.branch, 480, "before the crash"),)
     lanes = style.lanes(index.servers, height, flags=True)
-    scale, context = TimeScale(0, us_per_px, 1_000), TimelineContext(marked=marked)
-    picture = picture_of(index, scale, lanes, seen.time_us, style, context)
+    scale = TimeScale(0, us_per_px, 1_000)
+    picture = picture_of(index, scale, lanes, seen.time_us, style, marked)
     return picture, *placed_labels(index, picture, style, [(ms(1_040), (1, 2), "Log Matching")])
 
 
@@ -67,7 +67,7 @@ def test_labels_cover_neither_each_other_nor_bookmarks(
         boxes = [label.box for label in (*pills, *words)]
         assert boxes
         assert all(box.y >= 0 and box.y + box.h <= picture.lanes.bottom + 1e-6 for box in boxes)
-        pairs = combinations([*boxes, *picture.flags.boxes(picture.lanes)], 2)
+        pairs = combinations([*boxes, *flag_boxes(picture.flags, picture.lanes)], 2)
         assert not [pair for pair in pairs if pair[0].touches(pair[1])]
 
 
@@ -89,12 +89,6 @@ def test_every_server_has_its_name(style: Style, servers: int) -> None:
     names = server_names(style.lanes(servers, HEIGHT, flags=True), style, STANDARD_NAMING)
     assert [name.is_shown for name in names] == [True] * servers
     assert not any(name.box.intersects(other.box) for name, other in combinations(names, 2))
-
-
-def test_another_branch_has_a_row(style: Style) -> None:
-    lanes = style.lanes(5, HEIGHT, flags=True, others=3)
-    assert lanes.rows == 1
-    assert lanes.foot + style.axis <= HEIGHT
 
 
 def test_the_mouse_finds_the_nearest_of_nine_lines(style: Style) -> None:

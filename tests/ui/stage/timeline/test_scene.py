@@ -404,17 +404,6 @@ def test_a_message_without_an_arrow_cannot_be_clicked() -> None:
     assert {hit(index, picture, world.time_us, at) for at in pointers} == {None}
 
 
-def test_a_branch_marks_its_beginning_and_its_parent_marks_the_fork() -> None:
-    world = played(ms(500))
-    other = World.at(world.history, world.branch, count=10, time_us=ms(300))
-    perform(other, acts.Crash(1))
-    own = picture_of(other, index_for(other)).forks
-    left = picture_of(world, index_for(world)).forks
-
-    assert [(fork.own, fork.name) for fork in own] == [(True, other.branch.name)]
-    assert [fork.own for fork in left] == [False]
-
-
 # Items at the mouse position
 
 

@@ -23,8 +23,7 @@ from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.stage.timeline.chart_cache import PaintedChart
 from raftviz.ui.stage.timeline.scene import arrows, legs_in
-from raftviz.ui.stage.timeline.spot import HINT
-from raftviz.ui.stage.timeline.widget import TimelineView
+from raftviz.ui.stage.timeline.widget import HINT, TimelineView
 from tests.ui.worlds import timeline_index
 
 LEFT, MIDDLE = Qt.MouseButton.LeftButton, Qt.MouseButton.MiddleButton
@@ -516,7 +515,8 @@ def test_the_cursor_moves_during_playback_if_no_messages_are_shown(
     world.run_until(ms(20_000))
     view.show_moment(now(world))
     view.fit_all()
-    assert view._shown().hint != HINT
+    view._shown()
+    assert view.toolTip() == f"Zoom in to see all messages.\n{HINT}"
     view.show_moment(at(world, ms(10_000)))
     before = cursor_x(view)
     view.show_moment(at(world, ms(10_040)))

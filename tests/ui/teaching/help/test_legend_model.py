@@ -31,7 +31,7 @@ PLAIN = {
     ClusterPicture: {"plan", "servers", "clients", "tokens", "capsules", "opacity"},
     TimelinePicture: {
         *("scale", "lanes", "head_x", "shown", "ticks", "arrows", "bands", "known_count"),
-        *("tracks", "flags", "end_note", "begin_x", "begins_later", "times"),  # shown as text
+        *("flags", "end_note", "begin_x", "begins_later", "times"),  # shown as text
     },
 }
 
@@ -76,7 +76,6 @@ SHOWN = {
     TimelinePicture: {
         "marks": {"act"},
         "splits": {"split"},
-        "forks": {"fork:own", "fork:other"},
     },
 }
 
