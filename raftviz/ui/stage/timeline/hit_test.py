@@ -1,7 +1,5 @@
 """Finds and describes what is at the mouse position in the timeline, such as a message."""
 
-from textwrap import shorten
-
 import numpy as np
 
 from raftviz.core.explain.action_text import event_words
@@ -15,10 +13,7 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.raft.sentences import Phrase, Text, capitalized, joined, say
 from raftviz.system.immutable import value
 from raftviz.ui.base.theme.event_codes import DOWN, ROLE_WORDS, MessageFate, RoleCode, StatusCode
-from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.stage.timeline.index import TimelineIndex
-from raftviz.ui.stage.timeline.labels import LabelSizes, Pill
 from raftviz.ui.stage.timeline.scene import (
     ActionMark,
     Arrows,
@@ -257,48 +252,3 @@ def band_words(index: TimelineIndex, band: Band) -> Text:
         return title
     reasons = (because.phrase for because in index.branch[band.event].because)
     return joined("\n", [title, *reasons])
-
-
-_MAX_CHARACTERS = 32
-
-
-@value
-class EarlierAction:
-    """The last action before the visible time range, and its label at the left edge of the timeline."""
-
-    event: int
-    time_us: int
-    words: str
-    pill: Pill
-    when: str
-
-    @property
-    def tip(self) -> Text:
-        """The tooltip of the label."""
-        return say(
-            "{words}{when}\nClick to go to the time just before this action",
-            words=self.words,
-            when=self.when,
-        )
-
-
-def earlier_action(
-    index: TimelineIndex, scale: TimeScale, lanes: Lanes, sizes: LabelSizes
-) -> EarlierAction | None:
-    """Return the last action before the visible time range, or None.
-
-    Actions at the start of the simulation are ignored, because there is no time before them.
-    """
-    times = index.marks.column("time")
-    row = int(np.searchsorted(times, scale.start_us)) - 1
-    if row < 0 or times[row] <= 0:
-        return None
-    event, time_us = index.marks.value(row, "event"), index.marks.value(row, "time")
-    words = str(
-        mark_words(index, ActionMark(scale.x(time_us), index.marks.value(row, "lane"), event))
-    )
-    text = f"◀ {shorten(words, _MAX_CHARACTERS, placeholder=' …')}"
-    high = min(sizes.height, lanes.strip)
-    box = Box(2, lanes.y(0) - high / 2, sizes.measure(text) + 10 * sizes.unit, high)
-    when = index.history.times.when("at", time_us)
-    return EarlierAction(event, time_us, words, Pill(0, text, 0, plain=True, box=box), when)

@@ -37,10 +37,8 @@ from raftviz.ui.stage.timeline.server_names import server_names
 from raftviz.ui.stage.timeline.shown_messages import Shown, shown_at
 from raftviz.ui.stage.timeline.spot import Spot
 
-Found = hit_test.Hit | bookmark_flags.FlagSign | hit_test.EarlierAction
-"""An item that the user can click: a message, an action, a change of a server's state, a bookmark's
-flag, or the label of an earlier action.
-"""
+Found = hit_test.Hit | bookmark_flags.FlagSign
+"""An item that the user can click: a message, an action, a change of a server's state, or a flag."""
 
 PaintMarks = Callable[[QPainter, TimeScale, Lanes, Style], None]
 """A function that paints additional symbols, such as the differences between two branches."""
@@ -85,7 +83,6 @@ def placed_labels(
     picture: TimelinePicture,
     style: Style,
     violations: Sequence[labels.Violation],
-    earlier: hit_test.EarlierAction | None = None,
     *,
     terms: bool = True,
 ) -> tuple[tuple[labels.Pill, ...], tuple[labels.Word, ...]]:
@@ -94,11 +91,8 @@ def placed_labels(
     acted = frozenset(mark.event for mark in picture.marks)
     small = _label_sizes(style.small, style)
     pills = labels.pills(picture.bands, acted, lanes, scale.width, small, terms=terms)
-    if earlier is not None:
-        pills += (earlier.pill,)
     # If a server has the label “crashed”, the action needs no second label.
     told = _crashes_in(index, picture) & {pill.event for pill in pills}
-    told |= {earlier.event} if earlier else set()
     marks = [mark for mark in picture.marks if mark.event not in told]
     said = [labels.Saying.of_violation(violation, scale) for violation in violations]
     said += [
@@ -137,7 +131,6 @@ class TimelineRenderer:
     shows_terms: bool = True
     read: int = attrs.field(init=False)
     picture: TimelinePicture = attrs.field(init=False)
-    earlier: hit_test.EarlierAction | None = attrs.field(init=False)
     pills: tuple[labels.Pill, ...] = attrs.field(init=False)
     words: tuple[labels.Word, ...] = attrs.field(init=False)
 
@@ -145,12 +138,8 @@ class TimelineRenderer:
         self.read = len(self.index)
         self._violations = labels.merged_violations(self._violations, self.scale.us_per_px)
         self.picture = picture = self._painted_chart()
-        sizes = _label_sizes(self.style.small, self.style)
-        earlier = hit_test.earlier_action(self.index, self.scale, picture.lanes, sizes)
-        flags = bookmark_flags.flag_boxes(picture.flags, picture.lanes)
-        self.earlier = None if earlier and any(map(earlier.pill.box.touches, flags)) else earlier
         self.pills, self.words = placed_labels(
-            self.index, picture, self.style, self._violations, self.earlier, terms=self.shows_terms
+            self.index, picture, self.style, self._violations, terms=self.shows_terms
         )
 
     def _painted_chart(self) -> TimelinePicture:
@@ -224,7 +213,7 @@ class TimelineRenderer:
         marks = (mark for mark in self.picture.marks if mark.x <= x)
         known = attrs.evolve(self.picture, bands=tuple(bands), marks=tuple(marks))
         pills, words = placed_labels(
-            self.index, known, self.style, self._violations, self.earlier, terms=self.shows_terms
+            self.index, known, self.style, self._violations, terms=self.shows_terms
         )
         return (
             [pill for pill in pills if pill.box.x + pill.box.w <= x],
@@ -303,8 +292,6 @@ class TimelineRenderer:
         flag = bookmark_flags.flag_at(picture.flags, picture.lanes, pointer.x, y)
         if flag is not None:
             return flag
-        if self.earlier is not None and self.earlier.pill.box.contains(pointer.x, y):
-            return self.earlier
         if y < picture.lanes.bottom:
             return hit_test.hit(self.index, picture, self.head_us, pointer)
         return None
@@ -331,9 +318,7 @@ class TimelineRenderer:
 
         Each result has a key, a description, a rectangle and the item.
         """
-        lanes, earlier = self.picture.lanes, self.earlier
-        if earlier is not None:
-            yield "earlier action", earlier.tip, earlier.pill.box, earlier
+        lanes = self.picture.lanes
         for mark in self.picture.marks:
             if self._is_hidden(mark, moment):
                 continue
@@ -371,8 +356,6 @@ class TimelineRenderer:
                 words = hit_test.split_words(self.index, split)
             case int(row):
                 words = hit_test.leg_words(self.index, row, self.head_us)
-            case hit_test.EarlierAction(tip=words):
-                pass
             case _:
                 words = ""
         return words

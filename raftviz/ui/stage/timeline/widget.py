@@ -387,15 +387,6 @@ class TimelineView(TimeChart):
             self._pick(sheet, found)
 
     def _pick(self, sheet: "TimelineRenderer", found: "Found") -> None:
-        if found is sheet.earlier and sheet.earlier is not None:
-            self._window.bring(sheet.earlier.time_us)
-            self._window_changed()
-            # Several events can have the time of the action. Keep those that happened before it.
-            if sheet.earlier.event:
-                self.event_picked.emit(sheet.earlier.event - 1)
-            else:
-                self.seek_wanted.emit(sheet.earlier.time_us - 1)
-            return
         spot = sheet.spot(found, 0)
         if spot.flight is not None:
             self.message_picked.emit(spot.flight)
