@@ -24,7 +24,6 @@ from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.base.widgets.time_chart import TimeChart
 from raftviz.ui.stage.timeline.bookmark_flags import FlagSign
 from raftviz.ui.stage.timeline.chart_cache import PaintedChart
-from raftviz.ui.stage.timeline.numpy_import import NumpyImport
 from raftviz.ui.stage.timeline.spot import Spot
 
 if TYPE_CHECKING:
@@ -87,10 +86,8 @@ class TimelineView(TimeChart):
         self._moment: Moment | None = None
         self._ready = False
         self._first: Moment | None = None
-        """What the timeline shows first, as soon as the modules for painting have been imported."""
-        self._numpy = NumpyImport(self)
-        self._first_painted.connect(self._get_ready, Qt.ConnectionType.QueuedConnection)
-        self._numpy.finished.connect(self._show_first)
+        """The moment without events that the timeline shows as soon as it becomes visible."""
+        self._first_painted.connect(self._show_first, Qt.ConnectionType.QueuedConnection)
         self._violations: tuple[Violation, ...] = ()
         self._marked: Sequence[Bookmark] = ()
         self._flagged: tuple[Bookmark, ...] = ()
@@ -160,13 +157,8 @@ class TimelineView(TimeChart):
             self.show_moment(self._moment)
 
     @guarded
-    def _get_ready(self) -> None:
-        """After the first frame of the window, import NumPy, and then paint the timeline."""
-        if self._first is not None:
-            self._numpy.begin()
-
-    @guarded
     def _show_first(self) -> None:
+        """Paint the empty timeline, because the user has opened it before the first event."""
         if self._first is not None:
             self._ready = True
             self.show_moment(self._first)
