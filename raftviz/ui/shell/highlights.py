@@ -16,4 +16,4 @@ class Highlights:
         """Highlight the objects and events that *History* mentions."""
         self._stage.set_highlighted(things, by="window")
         self._timeline.set_lit(events)
-        self._compare.light(things, events)
+        self._compare.light(things)

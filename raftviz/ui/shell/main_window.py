@@ -20,7 +20,6 @@ if TYPE_CHECKING:
     from raftviz.ui.base.session.controller import SessionController
     from raftviz.ui.stage.logs.widget import LogsView
     from raftviz.ui.stage.ring.widget import ClusterCanvas
-    from raftviz.ui.stage.timeline.widget import TimelineView
 
 # The window shows the home page before it is built. So it imports its parts inside its methods.
 # ruff: noqa: PLC0415
@@ -72,8 +71,7 @@ class MainWindow(WindowParts):
             CompareController(
                 context,
                 self.places.comparison,
-                self.timeline,
-                lambda pane: connect(pane.canvas, pane.timeline, pane.logs),
+                lambda pane: connect(pane.canvas, pane.logs),
             )
         )
         register(Highlights(self.stage, self.timeline, self.compare))
@@ -251,6 +249,7 @@ class MainWindow(WindowParts):
             self.context.show_in_panel("story", PickedEvent(count - 1) if count else None)
 
     def _connect(self) -> None:
+        from raftviz.core.session.selection import PickedMessage
         from raftviz.ui.shell.saved_file_buttons import SavedFileButtons
         from raftviz.ui.shell.selection_opener import SelectionOpener
 
@@ -259,28 +258,25 @@ class MainWindow(WindowParts):
         controller.session_changed.connect(self.statusBar().clearMessage)
         controller.file_saved.connect(SavedFileButtons(self.statusBar()).show_file)
         self._selection_opener = SelectionOpener(self)
-        self._connect_views(self.canvas, self.timeline, self.logs)
-        self.caption.asked.connect(self._ask_of_last)
-        self.caption.steps_wanted.connect(lambda: self.context.open_panel("story").follow_rules())
-        self.caption.word_wanted.connect(lambda word: self.context.show_in_panel("glossary", word))
-
-    def _connect_views(
-        self, canvas: "ClusterCanvas", timeline: "TimelineView", logs: "LogsView"
-    ) -> None:
-        """Connect the signals of the widgets that show one branch.
-
-        A comparison has a second set of these widgets.
-        """
-        from raftviz.core.session.selection import PickedMessage
-
-        controller = self.controller
-        self.cluster.connect_canvas(canvas)
-        canvas.context_wanted.connect(self._show_context_menu)
-        canvas.command_wanted.connect(self._commands.run)
+        self._connect_views(self.canvas, self.logs)
+        timeline = self.timeline
         timeline.seek_wanted.connect(controller.seek)
         timeline.message_picked.connect(lambda flight: controller.select(PickedMessage(flight)))
         timeline.event_picked.connect(controller.seek_event)
         self.branches.connect_timeline(timeline)
+        self.caption.asked.connect(self._ask_of_last)
+        self.caption.steps_wanted.connect(lambda: self.context.open_panel("story").follow_rules())
+        self.caption.word_wanted.connect(lambda word: self.context.show_in_panel("glossary", word))
+
+    def _connect_views(self, canvas: "ClusterCanvas", logs: "LogsView") -> None:
+        """Connect the signals of the widgets that show one branch.
+
+        A comparison has a second set of these widgets.
+        """
+        controller = self.controller
+        self.cluster.connect_canvas(canvas)
+        canvas.context_wanted.connect(self._show_context_menu)
+        canvas.command_wanted.connect(self._commands.run)
         logs.picked.connect(controller.select)
         for part in (canvas, logs):
             part.picked.connect(self._selection_opener.show)

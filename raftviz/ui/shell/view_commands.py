@@ -84,11 +84,6 @@ def _logs(context: AppContext) -> LogsView:
     return view.panes[beside.focus].logs if view and beside else context.get(Stage).logs
 
 
-def _fit_timeline(context: AppContext) -> None:
-    compare = context.get(CompareController)
-    (compare if compare.showing else context.get(TimelineView)).fit_all()
-
-
 def _show_about(context: AppContext) -> None:
     dialog, text = ScrollingDialog("About raftviz", context.window, width=480), text_label()
     set_html(text, _ABOUT.format(version=version(), notice="</p><p>".join(library_notice())))
@@ -238,7 +233,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "fit", "Show the whole timeline", "View", ("F",),
         "Zoom out until the timeline shows the whole branch.",
-        _fit_timeline, formerly=("Whole timeline",),
+        lambda c: c.get(TimelineView).fit_all(), formerly=("Whole timeline",),
     ),
     WindowCommand(
         "leave-mode", "Leave the current mode", "View", ("Esc",),

@@ -51,8 +51,7 @@ class ViewUpdater(QObject):
             self._compare.toggle()  # A comparison shows more than the deciding server knows.
         if self._compare.showing:
             self._compare.show_moment()
-        else:
-            self._show_branch(session)
+        self._show_branch(session)
         self._cover_panels(session)
         window.play_bar.show_session(session)
         window.caption.show_silence(session.moment)
@@ -80,14 +79,14 @@ class ViewUpdater(QObject):
         else:
             moment = session.moment
             window.stage.show_moment(moment)
-            window.timeline.show_moment(moment)
             window.caption.show_time(moment)
+        window.timeline.show_moment(session.moment)
         window.play_bar.show_time(session)
         for panel in window.panels.values():
             panel.show_time(session)
 
     def _show_branch(self, session: Session) -> None:
-        """Update the stage and the timeline."""
+        """Update the stage and the timeline. In a comparison, the timeline shows the selected side."""
         window, moment, violations = self._window, session.moment, session.violations
         # Update the violations only if they have changed, because the list can be long.
         secrecy = moment.secrecy
@@ -101,8 +100,9 @@ class ViewUpdater(QObject):
                 ]
             )
         window.timeline.set_bookmarks(session.known_bookmarks)
-        window.stage.show_moment(moment)
         window.timeline.show_moment(moment)
+        if not self._compare.showing:
+            window.stage.show_moment(moment)
 
     def _show_reason(self) -> None:
         point = self._controller.point

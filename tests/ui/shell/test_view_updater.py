@@ -170,9 +170,9 @@ def test_a_comparison_moves_both_cursors_between_two_events_and_leaves_the_logs(
     person.window.controller.play()
     QApplication.processEvents()  # The page gets its size.
     calls = [updates(monkeypatch, pane.logs, "_fit") for pane in panes]
-    before = [pane.timeline.grab().toImage() for pane in panes]
+    before = [pane.canvas.grab().toImage() for pane in panes]
     play_frame(person, ms(20))
 
     assert session.time_us == start_us + ms(20)
-    assert all(pane.timeline.grab().toImage() != b for pane, b in zip(panes, before, strict=True))
+    assert all(pane.canvas.grab().toImage() != b for pane, b in zip(panes, before, strict=True))
     assert calls == [[], []]

@@ -16,7 +16,6 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.theme.theme import LIGHT, Theme
-from raftviz.ui.stage.timeline.widget import TimelineView
 from raftviz.ui.stage.widget import Stage
 
 if TYPE_CHECKING:
@@ -41,7 +40,6 @@ class CompareController(QObject):
         self,
         context: AppContext,
         pages: QStackedWidget,
-        timeline: TimelineView,
         connect_views: "Callable[[Pane], None]",
     ) -> None:
         """Create the controller. ``connect_views`` connects a branch's widgets to the window."""
@@ -50,7 +48,6 @@ class CompareController(QObject):
         self._window = context.window
         self._controller = context.session
         self._pages = pages
-        self._timeline = timeline
         self._connect_views = connect_views
         self._comparing = context.session.comparing
         self._theme = LIGHT
@@ -120,7 +117,6 @@ class CompareController(QObject):
         self._show_playback()
         view.show_sides(beside)
         if was_closed:
-            view.fit_all()
             view.take_focus()
 
     def prepared_view(self) -> "CompareView":
@@ -136,7 +132,6 @@ class CompareController(QObject):
             self.opened.emit()
             mode = Mode("Close comparison", lambda: self.showing, self.toggle)
             self._context.modes.enter(mode, has_hint=True)
-            view.begin_like(self._timeline)
             self._pages.setCurrentWidget(view)
         return view
 
@@ -249,24 +244,17 @@ class CompareController(QObject):
         if beside is not None and self.view is not None:
             self.view.show_selection(beside, self._controller.selected)
 
-    def light(self, things: frozenset[Picked], events: tuple[int, ...]) -> None:
-        """Highlight these objects and events in the selected branch."""
+    def light(self, things: frozenset[Picked]) -> None:
+        """Highlight these objects in the selected branch."""
         beside = self._comparing.beside
         if beside is not None and self.view is not None:
             for kind, pane in self.view.panes.items():
-                here = kind is beside.focus
-                pane.stage.set_highlighted(things if here else frozenset())
-                pane.timeline.set_lit(events if here else ())
+                pane.stage.set_highlighted(things if kind is beside.focus else frozenset())
 
     def _read_on(self) -> None:
         beside = self._comparing.beside
         if beside is not None and self.view is not None and self._is_open:
             self.view.show_differences(beside)
-
-    def fit_all(self) -> None:
-        """Show the full length of both timelines."""
-        if self.view is not None:
-            self.view.fit_all()
 
     def set_text_scale(self, scale: float) -> None:
         """Set the text size of both stages."""

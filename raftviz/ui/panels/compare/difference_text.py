@@ -56,8 +56,11 @@ def divergence_text(comparison: Comparison, sides: Sides) -> Text:
         )
     if not len(comparison):
         return ""
-    label = divergence_label(comparison, sides)
     when, kind = ms_text(comparison.time_us(0)), comparison[0].kind
+    event = as_phrase(_sentence(comparison, 0, sides)).clause
+    if kind is not Side.BOTH:
+        event = event.replaced(ACTION_LABEL, "")
+    label = say("{where}: {event}", where=_where(comparison, 0, sides), event=event)
     text = say("The branches diverge at {when} ms. {label}.", when=when, label=capitalized(label))
     action = "" if kind is Side.BOTH else _first_action(comparison, kind.other)
     only = (
@@ -83,16 +86,6 @@ def _actions(comparison: Comparison, kind: Side) -> dict[tuple[int, Action], tup
         for record in reversed(list(branch.acts(comparison.shared, len(branch))))
         if isinstance(record.event, Acted)
     }
-
-
-def divergence_label(comparison: Comparison, sides: Sides) -> Text:
-    """Return the text that the timeline shows at the first difference."""
-    if comparison.settings_differ or not len(comparison):
-        return ""
-    event = as_phrase(_sentence(comparison, 0, sides)).clause
-    if comparison[0].kind is not Side.BOTH:
-        event = event.replaced(ACTION_LABEL, "")
-    return say("{where}: {event}", where=_where(comparison, 0, sides), event=event)
 
 
 def _where(comparison: Comparison, index: int, sides: Sides) -> str:

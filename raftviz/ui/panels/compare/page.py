@@ -11,20 +11,17 @@ from PySide6.QtWidgets import (
     QHeaderView,
     QSplitter,
     QStackedWidget,
-    QTabBar,
     QToolButton,
     QTreeWidget,
     QTreeWidgetItem,
     QWidget,
 )
 
-from raftviz.core.compare.event_differences import Side
 from raftviz.core.compare.leaderless_time import LeaderlessTime, differ_visibly, leaderless_text
 from raftviz.core.compare.root_cause import cause_of_field
 from raftviz.core.explain.branch_titles import action_words, branch_title
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.properties.properties import Violation
-from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
 from raftviz.core.session.selection import Picked
@@ -32,7 +29,6 @@ from raftviz.core.sim.events import Acted
 from raftviz.raft.sentences import joined
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.base.widgets.buttons import action_button, push_button
 from raftviz.ui.base.widgets.card import GAP
 from raftviz.ui.base.widgets.labels import text_label
@@ -48,14 +44,12 @@ from raftviz.ui.panels.compare.difference_summary import (
     violation_text,
 )
 from raftviz.ui.panels.compare.difference_text import (
-    divergence_label,
     divergence_text,
     first_cause,
     shown_step,
     steps,
 )
 from raftviz.ui.panels.compare.pane import Pane
-from raftviz.ui.stage.timeline.widget import TimelineView
 
 _DIAGRAMS, _DETAILS = 7, 3
 """The relative heights of the diagrams and the details."""
@@ -86,15 +80,13 @@ class CompareView(QWidget):
         self.back = push_button(
             "◂ All differences", self.show_list, tip="Show all differences again"
         )
-        self.tabs = QTabBar()
-        self._details = QStackedWidget()
+        self._list = QStackedWidget()
         self._buttons: dict[str, QToolButton] = {}
         self.differences.why_wanted.connect(self.explain)
         self.chain.step_wanted.connect(self.step_wanted)
         self._lay_out(actions)
         for kind, pane in self.panes.items():
             pane.focus_wanted.connect(lambda kind=kind: self.focus_wanted.emit(kind))
-            pane.timeline.looked.connect(lambda scale, kind=kind: self._zoom(kind, scale))
             other = self.panes[kind.other].logs
             pane.logs.scrolled.connect(other.horizontalScrollBar().setValue)
             pane.logs.verticalScrollBar().valueChanged.connect(other.verticalScrollBar().setValue)
@@ -104,12 +96,10 @@ class CompareView(QWidget):
         column.addWidget(self._summary_band(actions))
         parts = QSplitter(Qt.Orientation.Vertical)
         parts.setChildrenCollapsible(False)
-        for at, (part, share) in enumerate(
-            (
-                (_side_by_side(*self.panes.values()), _DIAGRAMS),
-                (self._details_below(actions), _DETAILS),
-            )
-        ):
+        sides = QWidget()
+        row_layout(sides, *((pane, 1) for pane in self.panes.values()), margins=0, spacing=GAP)
+        shares = (sides, _DIAGRAMS), (self._details_below(actions), _DETAILS)
+        for at, (part, share) in enumerate(shares):
             parts.addWidget(part)
             parts.setStretchFactor(at, share)
         parts.setSizes([1000 * _DIAGRAMS, 1000 * _DETAILS])
@@ -146,9 +136,8 @@ class CompareView(QWidget):
 
     def _details_below(self, actions: Mapping[str, QAction]) -> QWidget:
         below = self._below = QWidget()
-        column = column_layout(below, margins=0, spacing=0)
+        column = column_layout(below, margins=0, spacing=4)
         row = row_layout(spacing=6)
-        row.addWidget(self.tabs)
         row.addWidget(self.back)
         row.addStretch(1)
         for command in ("last-difference", "next-difference", "compare-futures", "share"):
@@ -156,27 +145,14 @@ class CompareView(QWidget):
         column.addLayout(row)
         card = QFrame()
         card.setProperty("card", "true")
-        column_layout(card, margins=6).addWidget(self._details)
+        column_layout(card, margins=6).addWidget(self._list)
         column.addWidget(card, 1)
         self.back.setProperty("small", "true")
         self.back.hide()
-        self._list = QStackedWidget()
         self._list.addWidget(self.differences)
         self._list.addWidget(self.chain)
-        panes = self.panes.values()
-        for title, page in (
-            ("Differences", self._list),
-            (panel_title("timeline"), _side_by_side(*(pane.timeline for pane in panes))),
-        ):
-            self.tabs.addTab(title)
-            self._details.addWidget(page)
-        self.tabs.currentChanged.connect(self._details.setCurrentIndex)
-        for stack in (self._details, self._list):
-            stack.currentChanged.connect(self._show_back)
+        self._list.currentChanged.connect(lambda page: self.back.setVisible(page > 0))
         return below
-
-    def _show_back(self) -> None:
-        self.back.setVisible(self.chain.isVisibleTo(self))
 
     def _button(self, action: QAction) -> QToolButton:
         button = action_button(action)
@@ -223,7 +199,7 @@ class CompareView(QWidget):
     def show_time(self, beside: LinkedCursors) -> None:
         """Update both sides between two events, when only the time has changed."""
         for kind, pane in self.panes.items():
-            pane.show_time(beside.cursor(kind).moment)
+            pane.stage.show_moment(beside.cursor(kind).moment)
 
     def show_selection(self, beside: LinkedCursors, picked: Picked | None) -> None:
         """Mark the selected server, message or log entry on both sides."""
@@ -266,10 +242,9 @@ class CompareView(QWidget):
         servers = frozenset(
             part for rows in groups.values() for row in rows for part in row.parts if part > 0
         )
-        label = shown_text(divergence_label(comparison, sides), left)
         for kind, pane in self.panes.items():
             other = beside.cursor(kind if is_asking else kind.other).moment
-            pane.show_differences(servers, other, comparison, label)
+            pane.show_differences(servers, other)
         if self._chosen is not None and self._explained != _version(beside):
             self.explain(self._chosen)
         self.chain.mark(passed - 1)
@@ -341,31 +316,12 @@ class CompareView(QWidget):
         elif chosen >= len(comparison):
             self.show_list()
             return
-        is_new = chosen != self._chosen
         self._chosen, self._explained = chosen, _version(beside)
         moment = beside.session.moment
         causes = () if index is None else steps(comparison, sides, index)
         self.chain.show_steps(head, (shown_step(step, moment) for step in causes))
         self.chain.mark(beside.passed_differences - 1)
         self._list.setCurrentWidget(self.chain)
-        if is_new:
-            self.tabs.setCurrentIndex(0)
-
-    # Zooming
-
-    def _zoom(self, kind: Side, scale: TimeScale) -> None:
-        self.panes[kind.other].timeline.look_like(scale)
-
-    def fit_all(self) -> None:
-        """Zoom both timelines so that the longer branch is completely visible."""
-        timelines = [pane.timeline for pane in self.panes.values()]
-        longest = max(timelines, key=lambda timeline: timeline.head_us)
-        longest.fit_all()
-
-    def begin_like(self, timeline: TimelineView) -> None:
-        """Use the data that another timeline has already read, so that the page opens faster."""
-        for pane in self.panes.values():
-            pane.timeline.read_with(timeline.known)
 
     def set_theme(self, theme: Theme) -> None:
         """Paint in the colors of ``theme``."""
@@ -398,14 +354,6 @@ def _violation_to_explain(cursor: HistoryCursor) -> Violation | None:
     if not cursor.is_recording or cursor.moment.secrecy.shows_only_facts:
         return None
     return next(iter(cursor.checker.violations_at(cursor.branch, cursor.moment.known_count)), None)
-
-
-def _side_by_side(*widgets: QWidget) -> QWidget:
-    page = QWidget()
-    row = row_layout(page, margins=0, spacing=GAP)
-    for widget in widgets:
-        row.addWidget(widget, 1)
-    return page
 
 
 def _version(beside: LinkedCursors) -> tuple[object, ...]:

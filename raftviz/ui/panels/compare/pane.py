@@ -1,11 +1,11 @@
-"""One of the two compared branches: its name, its stage and its timeline."""
+"""One of the two compared branches: its name and its stage."""
 
 import attrs
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QFocusEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel
 
-from raftviz.core.compare.event_differences import Comparison, Side
+from raftviz.core.compare.event_differences import Side
 from raftviz.core.explain.subject import subject_of
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
@@ -17,17 +17,15 @@ from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.labels import ElidedLabel
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
-from raftviz.ui.panels.compare.event_marks import DifferenceMarks, EventMarks
-from raftviz.ui.stage.timeline.widget import TimelineView
 from raftviz.ui.stage.widget import Stage
 
 _BY_KEY = (Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason)
 
 
 class Pane(QFrame):
-    """One of the two compared branches: its name, its stage and its timeline.
+    """One of the two compared branches: its name and its stage.
 
-    After a click on the stage or the timeline, the user's actions change this branch.
+    After a click on the stage, the user's actions change this branch.
     """
 
     focus_wanted = Signal()
@@ -38,20 +36,16 @@ class Pane(QFrame):
         self.kind = kind
         self._theme = LIGHT
         self._color = -1
-        self._marks: DifferenceMarks | None = None
         self.setProperty("card", "true")
         self.setAccessibleName("Left side" if kind is Side.LEFT else "Right side")
         self.stage = Stage()
         self.canvas, self.logs = self.stage.canvas, self.stage.logs
-        self.timeline = TimelineView()
         self.note = ElidedLabel()
-        self._event_marks = EventMarks(self.timeline)
         column = column_layout(self, margins=(10, 8, 10, 8), spacing=4)
         column.addLayout(self._header())
         column.addWidget(self.note)
         column.addWidget(self.stage, 1)
-        charts = (self.logs, self.timeline)
-        for view in (self.canvas, *charts, *(chart.viewport() for chart in charts)):
+        for view in (self.canvas, self.logs, self.logs.viewport()):
             view.installEventFilter(self)
 
     def _header(self) -> QHBoxLayout:
@@ -74,23 +68,12 @@ class Pane(QFrame):
     def show_moment(self, cursor: HistoryCursor) -> None:
         """Show the state of the branch at the position of its cursor."""
         moment, violations = cursor.moment, cursor.violations
-        secrecy, is_read = moment.secrecy, cursor.milestones.is_near(cursor.branch, cursor.count)
+        is_read = cursor.milestones.is_near(cursor.branch, cursor.count)
         self.stage.set_violations(violations)
         subject = subject_of(cursor.told_moment if is_read else moment, violations)
         # The sentence above both sides is about their differences, so nothing else has an outline.
         self.stage.set_subject(attrs.evolve(subject, actors=(), entries=(), copies=()))
-        self.timeline.set_violations(
-            [
-                (v.time_us, sorted(v.servers), secrecy.property_name(v.property.title))
-                for v in violations
-            ]
-        )
-        self.show_time(moment)
-
-    def show_time(self, moment: Moment) -> None:
-        """Update the stage and the timeline when only the time has changed."""
         self.stage.show_moment(moment)
-        self.timeline.show_moment(moment)
 
     def show_name(self, name: str, color: int) -> None:
         """Show the name and the color of the branch."""
@@ -110,23 +93,12 @@ class Pane(QFrame):
         self.note.setToolTip(note)
         self.note.setVisible(has_line)
 
-    def show_differences(
-        self, servers: frozenset[int], other: Moment, comparison: Comparison, divergence: str
-    ) -> None:
-        """Outline the servers, entries and events that differ from the other branch.
-
-        ``divergence`` describes the first event that differs. The timeline shows this text only if
-        the event is missing in this branch. Otherwise, the timeline marks the event.
-        """
+    def show_differences(self, servers: frozenset[int], other: Moment) -> None:
+        """Outline the servers and the entries that differ from the other branch."""
         self.canvas.set_highlighted(frozenset(map(PickedServer, servers)), "differences")
         self.logs.compare_with(
             {server: shown_log(host) for server, host in hosts_at(other).items()}
         )
-        marks = self._marks
-        if marks is None or not marks.is_of(comparison):
-            marks = self._marks = DifferenceMarks(comparison, self.kind)
-        marks.extend()
-        self._event_marks.set_marks(marks, "" if marks.has_divergence else divergence)
 
     def show_selection(self, picked: Picked | None, *, message: bool) -> None:
         """Mark the selected server, message or log entry.
@@ -136,7 +108,6 @@ class Pane(QFrame):
         if isinstance(picked, PickedMessage) and not message:
             picked = None
         self.stage.set_selected(picked)
-        self.timeline.set_selected(picked)
 
     def show_focus(self, *, has: bool, can_change: bool) -> None:
         """Show whether this side has the focus.
@@ -150,8 +121,7 @@ class Pane(QFrame):
     def set_theme(self, theme: Theme) -> None:
         """Paint in the colors of ``theme``."""
         self._theme, self._color = theme, -1
-        for view in (self.stage, self.timeline):
-            view.set_theme(theme)
+        self.stage.set_theme(theme)
 
     # Focus
 

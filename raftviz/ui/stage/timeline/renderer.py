@@ -1,6 +1,6 @@
 """Paints the timeline of a branch. Parts that do not change are painted only once."""
 
-from collections.abc import Callable, Hashable, Iterator, Sequence
+from collections.abc import Hashable, Iterator, Sequence
 from math import inf
 
 import attrs
@@ -39,9 +39,6 @@ from raftviz.ui.stage.timeline.spot import Spot
 
 Found = hit_test.Hit | bookmark_flags.FlagSign
 """An item that the user can click: a message, an action, a change of a server's state, or a flag."""
-
-PaintMarks = Callable[[QPainter, TimeScale, Lanes, Style], None]
-"""A function that paints additional symbols, such as the differences between two branches."""
 
 
 def picture_of(
@@ -126,7 +123,6 @@ class TimelineRenderer:
     _kept: PixmapCache
     _violations: Sequence[labels.Violation]
     marked: Sequence[Bookmark]
-    _marks: PaintMarks | None = None
     known_count: int = NEVER
     shows_terms: bool = True
     read: int = attrs.field(init=False)
@@ -179,9 +175,6 @@ class TimelineRenderer:
         if rows := {*subjects, *([hovered] if isinstance(hovered, int) else [])}:
             place = (self.scale, picture.lanes, self.head_us, self.known_count)
             paint_subject(painter, picture, arrows(self.index, np.array([*rows]), *place), style)
-        # Paint the labels after the marks, so that no mark covers a label.
-        if self._marks is not None:
-            self._marks(painter, picture.scale, picture.lanes, style)
         pills, words = list(self.pills), list(self.words)
         if moment.known_us < self.head_us:
             x = self.scale.x(moment.known_us)

@@ -29,7 +29,7 @@ from raftviz.ui.stage.timeline.spot import Spot
 if TYPE_CHECKING:
     from raftviz.ui.stage.timeline.index import TimelineIndex
     from raftviz.ui.stage.timeline.labels import Violation
-    from raftviz.ui.stage.timeline.renderer import Found, PaintMarks, TimelineRenderer
+    from raftviz.ui.stage.timeline.renderer import Found, TimelineRenderer
 
 # Importing numpy takes as long as importing the rest of raftviz. The first frame shows no events,
 # so it does not need numpy. Import the modules that need numpy only after this frame.
@@ -67,8 +67,6 @@ class TimelineView(TimeChart):
     """
     bookmark_picked = Signal(object)
     """Emitted when the user clicks a bookmark. The argument is this ``Bookmark``."""
-    looked = Signal(object)
-    """Emitted when the user zooms or scrolls. The argument is the new visible time range."""
 
     _first_painted = Signal()
 
@@ -96,7 +94,6 @@ class TimelineView(TimeChart):
         self.shows_bookmarks = True
         self._lit: tuple[int, ...] = ()
         self._selected: Picked | None = None
-        self._marks: PaintMarks | None = None
         self._sheet: TimelineRenderer | None = None
         self._hovered: Found | None = None
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
@@ -178,11 +175,6 @@ class TimelineView(TimeChart):
             self._violations = tuple(violations)
             self._forget()
 
-    def set_marks(self, marks: "PaintMarks") -> None:
-        """Set a function that paints additional symbols on the timeline in each frame."""
-        self._marks = marks
-        self._forget()
-
     def set_bookmarks(self, marked: Sequence[Bookmark]) -> None:
         """Set the bookmarks to show."""
         self._marked = marked
@@ -213,21 +205,15 @@ class TimelineView(TimeChart):
         return self._window.head_us
 
     def look_like(self, scale: TimeScale) -> None:
-        """Show the same time range as another timeline."""
+        """Show this time range."""
         if scale != self.scale:
             self._window.look(scale)
             self._forget()
 
-    @property
-    def known(self) -> "tuple[History | None, Indexes[TimelineIndex] | None]":
-        """The data that another timeline can reuse: a history, and the events of its branches."""
-        return self._history, self._indexes
-
-    def read_with(self, known: "tuple[History | None, Indexes[TimelineIndex] | None]") -> None:
-        """Reuse the data of another timeline, so that each branch is read only once."""
-        if known[0] is not None and known[1] is not self._indexes:
-            self._history, self._indexes = known
-            self._moment = self._index = None
+    def read_with(self, history: History, indexes: "Indexes[TimelineIndex]") -> None:
+        """Use the events of a history that have been read already."""
+        self._history, self._indexes = history, indexes
+        self._moment = self._index = None
 
     def _grain(self) -> int:
         """Return the smallest distance by which the timeline can scroll without becoming blurred.
@@ -238,9 +224,8 @@ class TimelineView(TimeChart):
         return next((grain for grain in (1, 2, 4) if (grain * ratio).is_integer()), 1)
 
     def _window_changed(self) -> None:
-        """Paint the new time range, and emit a signal, so that a linked timeline can show it."""
+        """Paint the new time range."""
         self._forget()
-        self.looked.emit(self.scale)
 
     def _forget(self) -> None:
         self._sheet = None
@@ -261,7 +246,7 @@ class TimelineView(TimeChart):
 
             index, height = self._index, self.viewport().height()
             look = (self.scale, self._style, height, ratio, self._chart, self._kept)
-            marks = (self._violations, self._flagged, self._marks)
+            marks = (self._violations, self._flagged)
             self._sheet = TimelineRenderer(
                 index, self.head_us, *look, *marks, *_secrets(self._moment)
             )

@@ -130,7 +130,7 @@ class LiveController(QObject):
         is_playing, visible = session.playback.playing, timeline.scale
         is_deleted = session.count < tail.first
         session.use_shorter_history(tail)
-        timeline.read_with((tail.history, self._read_for_timeline(tail.history)))
+        timeline.read_with(tail.history, self._read_for_timeline(tail.history))
         self._controller.open(session)
         timeline.look_like(visible)
         if not isinstance(selected, PickedMessage):  # the ids of messages have changed

@@ -4,8 +4,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QPoint, QPointF, Qt
-from PySide6.QtGui import QWheelEvent
+from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QTreeWidgetItem
 from pytestqt.qtbot import QtBot
@@ -383,36 +382,19 @@ class TestMouse:
         person.press("\\")
         assert [tag.isVisible() for (tag,) in tags] == [False, True]
 
-    def test_scrolling_one_timeline_scrolls_both(self, person: Person) -> None:
-        _, new = two_futures(person)
-        person.window.compare.compare_with(new)
-        timeline = pane(person, Side.RIGHT).timeline
-        view_of(person).fit_all()
-        gutter = timeline._style.gutter
-        for share in (0.4, 0.2):  # The branch ends near the middle of the timeline.
-            x = round(gutter + share * timeline.scale.width)
-            QTest.mousePress(timeline.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(x, 8))
-            QTest.mouseRelease(timeline.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(x, 8))
-            wanted = timeline.scale.time_us(x - gutter)
-            assert time_us(person) == pytest.approx(wanted, abs=2 * timeline.scale.us_per_px)
-        assert beside(person).focus is Side.RIGHT
-
     @pytest.mark.slow
-    def test_the_wheel_zooms_both_timelines(self, person: Person) -> None:
+    def test_the_timeline_shows_the_selected_side_and_moves_both(self, person: Person) -> None:
         _, new = two_futures(person)
         person.window.compare.compare_with(new)
-        view, other = (pane(person, kind).timeline for kind in BOTH_SIDES)
-        before = view.scale
-        middle = QPointF(view.width() / 2, view.height() / 2)
-        event = QWheelEvent(
-            middle, view.mapToGlobal(middle), QPoint(), QPoint(0, 240), Qt.MouseButton.NoButton,
-            Qt.KeyboardModifier.NoModifier, Qt.ScrollPhase.NoScrollPhase, False,
-        )  # fmt: skip
-        QApplication.sendEvent(view.viewport(), event)
-        assert view.scale.us_per_px < before.us_per_px
-        assert other.scale == view.scale
+        person.press("Ctrl+6")
+        person.press("\\")
         person.press("F")
-        assert other.scale == view.scale
+        timeline = person.window.timeline
+        assert timeline.isVisible()
+        assert timeline._shown().index.branch is new
+        x = round(timeline._style.gutter + timeline.scale.x(ms(100)))
+        QTest.mouseClick(timeline.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(x, 8))
+        assert time_us(person) == pytest.approx(ms(100), abs=2 * timeline.scale.us_per_px)
 
     @pytest.mark.slow
     def test_the_context_menu_of_the_tree_offers_a_comparison(self, person: Person) -> None:
@@ -502,12 +484,9 @@ class TestDisplay:
         _, new = two_futures(person)
         person.window.resize(1024, 720)
         person.window.compare.compare_with(new)
-        tabs = view_of(person).tabs
-        for at in range(tabs.count()):
-            QTest.mouseClick(tabs, Qt.MouseButton.LeftButton, pos=tabs.tabRect(at).center())
-            for _ in range(5):
-                QApplication.processEvents()
-            assert not list(misfits(person.window))
+        for _ in range(5):
+            QApplication.processEvents()
+        assert not list(misfits(person.window))
         assert person.window.size().toTuple() == (1024, 720)
 
 
@@ -645,7 +624,7 @@ def test_a_branch_name_is_only_shortened_while_there_is_no_room_for_it(person: P
 
 
 @pytest.mark.slow
-def test_the_causes_of_a_difference_get_the_whole_room_below_the_tabs(person: Person) -> None:
+def test_the_causes_of_a_difference_get_the_whole_room_of_the_list(person: Person) -> None:
     _, new = two_futures(person)
     person.window.compare.compare_with(new)
     view = view_of(person)
@@ -654,5 +633,5 @@ def test_the_causes_of_a_difference_get_the_whole_room_below_the_tabs(person: Pe
     person.press("I")
     assert view.back.isVisible()
     assert view.chain.parentWidget() is view.differences.parentWidget()
-    view.tabs.setCurrentIndex(1)
+    view.back.click()
     assert not view.back.isVisible()

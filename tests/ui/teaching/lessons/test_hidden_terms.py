@@ -16,7 +16,6 @@ from raftviz.core.sim.units import ms
 from raftviz.raft.sentences import say
 from raftviz.tools.futures.question import FollowedEntry
 from raftviz.ui.panels.compare.difference_summary import difference_groups
-from raftviz.ui.panels.compare.pane import Pane
 from raftviz.ui.stage.ring.request_text import target_note
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from raftviz.ui.tools.futures.groups import SectionKind, sections_of
@@ -67,7 +66,7 @@ def test_a_panel_names_no_term(shared_window, session, panel):
         if panel == "why":
             labels += [view.list.item(at).text() for at in range(view.list.count())]
         assert labels
-        assert not terms_in(*labels)
+        assert not terms_in(view.divergence.text())
 
 
 @pytest.mark.slow
@@ -140,13 +139,12 @@ def test_the_list_of_differences_names_no_term(compared):
 
 
 @pytest.mark.slow
-def test_the_label_of_the_first_difference_names_no_term(compared, monkeypatch):
-    labels = []
-    monkeypatch.setattr(Pane, "show_differences", lambda *parts: labels.append(parts[-1]))
+def test_the_sentence_about_the_first_difference_names_no_term(compared, monkeypatch):
     monkeypatch.setattr(
-        "raftviz.ui.panels.compare.page.divergence_label",
+        "raftviz.ui.panels.compare.page.divergence_text",
         lambda *_: say("S2 received a vote[ (<term> 2)]"),
     )
-    compared.compare.view.show_differences(compared.controller.comparing.beside)
-    assert labels
+    view = compared.compare.view
+    view.show_differences(compared.controller.comparing.beside)
+    assert "S2 received a vote" in view.divergence.text()
     assert not terms_in(*labels)
