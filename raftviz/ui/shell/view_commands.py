@@ -269,11 +269,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: _logs(c).setFocus(),
     ),
     WindowCommand.for_panel("timeline", "View", ("Ctrl+6",), "Show the events of each server over time."),
-    WindowCommand(
-        "go-to-entry", "Go to entry…", "View", ("F7",),
-        "Show a log entry in the picture. You enter the index of the entry.",
-        lambda c: _logs(c).ask_entry(), formerly=("Go to an entry",),
-    ),
     WindowCommand.for_panel(
         "state-machines", "View", ("F3",),
         "Show the state machine of each server, and how the state machines differ.",

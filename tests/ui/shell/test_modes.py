@@ -1,9 +1,6 @@
 """Tests that Esc leaves one mode at a time, the latest first."""
 
 import pytest
-from PySide6.QtCore import Qt
-from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication
 
 from tests.ui.user import Person
 
@@ -73,16 +70,6 @@ def test_a_hint_says_how_to_leave_a_mode(person: Person) -> None:
     person.press("F11")
     assert person.window.caption.hint.isVisible()
     assert person.window.mode_hint.text() == "Esc: leave the presenter mode"
-
-
-def test_esc_in_a_field_closes_the_field_and_no_mode(person: Person) -> None:
-    person.press("Ctrl+L")
-    person.press("F7")
-    field = QApplication.focusWidget()
-    assert field is person.window.logs.going.field
-    QTest.keyClick(field, Qt.Key.Key_Escape)
-    assert not field.isVisible()
-    assert person.window.context.modes.innermost is not None
 
 
 def test_the_hint_disappears_with_its_mode(person: Person) -> None:

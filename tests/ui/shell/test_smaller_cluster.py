@@ -12,7 +12,7 @@ from tests.ui.user import Person
 pytestmark = pytest.mark.slow
 
 POPUPS = (
-    "type-request", "request-to", "load", "partition", "act", "go-to", "until", "go-to-entry", "bookmark",
+    "type-request", "request-to", "load", "partition", "act", "go-to", "until", "bookmark",
     "describe-branch", "cluster-size", "server-variants", "futures", "compare", "analyze", "palette", "share",
     "export-dialog", "new", "spotlight", "legend", "present",
 )  # fmt: skip

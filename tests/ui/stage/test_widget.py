@@ -69,11 +69,11 @@ def test_the_shortcut_and_the_id_of_the_logs_focus_them(person: Person) -> None:
 
 
 @pytest.mark.slow
-def test_in_a_comparison_the_visible_logs_ask_for_an_entry(person: Person) -> None:
-    for key in ("N", "=", "F7"):
+def test_in_a_comparison_the_visible_logs_get_the_focus(person: Person) -> None:
+    for key in ("N", "=", "Ctrl+5"):
         person.press(key)
     panes = person.window.compare.view.panes.values()
-    assert [pane.logs.going.field.isVisible() for pane in panes].count(True) == 1
+    assert [pane.logs is person.window.focusWidget() for pane in panes].count(True) == 1
 
 
 @pytest.mark.slow

@@ -48,18 +48,11 @@ def user_marks(
     grid: LogGrid,
     highlighted: Collection[Picked],
     selected: Picked | None = None,
-    framed: int = 0,
 ) -> Iterator[Piece]:
-    """Yield the outlines of what a lesson or a panel highlights, and of the selection.
-
-    The user has gone to the index ``framed``.
-    """
+    """Yield the outlines of what a lesson or a panel highlights, and of the selection."""
     for picked in (*highlighted, selected):
         if box := box_of(picked, table, grid):
             yield Piece(SELECTION if picked == selected else SUBJECT, box.grown(OUTLINE, OUTLINE))
-    if (column := grid.shape.column_of(framed)) and not column.is_fold:
-        top = grid.places.top - grid.places.line
-        yield Piece(SELECTION, Box(column.x - 1, top, column.w + 2, grid.places.bottom - top))
 
 
 def answer_marks(

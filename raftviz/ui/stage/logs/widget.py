@@ -30,7 +30,6 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.painted_area import PaintedArea, set_scroll_range
 from raftviz.ui.stage.logs import layout
-from raftviz.ui.stage.logs.goto_entry import GoToEntry
 from raftviz.ui.stage.logs.marks import answer_marks, differing, user_marks
 from raftviz.ui.stage.logs.model import LogRow, LogsTable, logs_table
 from raftviz.ui.stage.logs.moves.edit_offers import EditOffers
@@ -95,11 +94,7 @@ class LogsView(PaintedArea):
         self._button.setCursor(Qt.CursorShape.PointingHandCursor)
         self._button.clicked.connect(self.follow_head)
         self._button.hide()
-        self._marked = self._turned = 0
-        self.going = GoToEntry(self.viewport())
-        self.going.wanted.connect(self.go_to)
-        self.going.left.connect(self._place_button)
-        self.going.left.connect(self.setFocus)
+        self._turned = 0
         self._apply_theme()
 
     # Update the displayed data
@@ -108,7 +103,7 @@ class LogsView(PaintedArea):
         """Show the logs of a frame. If only the time has changed, this is fast."""
         before, self._frame = self._frame, frame
         if before is None or frame.state.moment.history is not before.state.moment.history:
-            self._follows, self._marked = True, 0
+            self._follows = True
         if before is None or before.state is not frame.state or before.subject is not frame.subject:
             self._read(frame)
 
@@ -227,20 +222,8 @@ class LogsView(PaintedArea):
 
     def follow_head(self) -> None:
         """Scroll to the newest entries. Continue to do this when new entries appear."""
-        self._follows, self._marked = True, 0
+        self._follows = True
         self._fit()
-
-    def ask_entry(self) -> None:
-        """Show the input field in which the user enters the index of an entry."""
-        self.going.ask()
-        self._place_button()
-
-    def go_to(self, index: int) -> None:
-        """Scroll to the entries with this index, and put a frame around them."""
-        self._marked = index
-        if self.horizontalScrollBar().maximum():
-            self._scroll_to(index)
-        self._repaint()
 
     def compare_with(self, others: Mapping[int, Log]) -> None:
         """Outline the entries that differ from these logs of another branch. Both get the same columns."""
@@ -251,16 +234,13 @@ class LogsView(PaintedArea):
 
     def _apply_theme(self) -> None:
         theme, self._renderer = self._style.theme, LogsRenderer(self._style)
-        for widget in (self._button, self.going.field):
-            widget.setFont(self._style.small)
+        self._button.setFont(self._style.small)
         sheet = (
             f"QToolButton {{ color: {theme.accent}; background: {theme.accent_soft};"
             f" border: 1px solid {theme.accent}; border-radius: 4px; padding: 1px 6px; }}"
             f" QToolButton:hover, QToolButton:focus {{ border-width: 2px; padding: 0px 5px; }}"
-            f" QLineEdit {{ border: 2px solid {theme.accent}; border-radius: 4px; padding: 0 4px; }}"
         )
         self._button.setStyleSheet(sheet)
-        self.going.setStyleSheet(sheet)
         self._place_button()
 
     # Scrolling
@@ -313,7 +293,6 @@ class LogsView(PaintedArea):
             scroll = skipped + across.value(), down.value()
             grid = layout.grid_for(table, room, self._reach, scroll)
         self._moves_itself = False
-        self.going.set_last(table.last_index)
         self._grid, self.moves.offers = grid, None
         secrecy = state.moment.secrecy if state and not self._only_answers else None
         is_free = secrecy and (secrecy.offers_skip or not secrecy.hides_moves)
@@ -332,15 +311,10 @@ class LogsView(PaintedArea):
             self._fit()
 
     def _place_button(self) -> None:
-        """Place the field for an index and the button “Newest” above the names, if they are needed."""
-        left, bottom = 4, round(self._grid.places.top) if self._grid else 0
+        """Place the button “Newest” above the names, if it is needed."""
         self._button.setVisible(not self._follows)
-        for widget in (self.going, self._button):
-            if widget.isHidden():
-                continue
-            wide, high = widget.sizeHint().width(), widget.sizeHint().height()
-            widget.setGeometry(QRect(left, bottom - high, wide, high))
-            left += wide + 4
+        size, bottom = self._button.sizeHint(), round(self._grid.places.top) if self._grid else 0
+        self._button.setGeometry(QRect(4, bottom - size.height(), size.width(), size.height()))
 
     # Handle Qt events
 
@@ -357,7 +331,7 @@ class LogsView(PaintedArea):
         solved = self._shown_solution
         return [
             *with_buttons(logs_pieces(table, grid), self.moves.pieces()),
-            *user_marks(table, grid, highlighted, self._picked, self._marked),
+            *user_marks(table, grid, highlighted, self._picked),
             *(fate_pieces(solved, grid, (self._selected, self._entry)) if solved else ()),
             *answer_marks(table, grid, self.answers.marks, self.answers.pointed),
         ]

@@ -11,7 +11,6 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.base.widgets.number_input import NumberInput, SpinBox
 from raftviz.ui.panels.cluster_settings.new_cluster_dialog import NewCluster
-from raftviz.ui.stage.logs.goto_entry import GoToEntry
 from tests.ui.user import open_window
 
 
@@ -50,8 +49,8 @@ def test_typing_replaces_the_number_after_a_click(qtbot: QtBot) -> None:
 def test_number_fields_refuse_characters_that_they_cannot_read(
     qtbot: QtBot, typed: str, kept: str
 ) -> None:
-    box, field, going = SpinBox(0, 5_000, 0), NumberInput(5_000), GoToEntry()
-    for widget, line in ((box, box.lineEdit()), (field, field), (going, going.field)):
+    box, field = SpinBox(0, 5_000, 0), NumberInput(5_000)
+    for widget, line in ((box, box.lineEdit()), (field, field)):
         qtbot.addWidget(widget)
         line.clear()
         QTest.keyClicks(line, typed)

@@ -99,7 +99,6 @@ def test_the_newest_entry_is_visible_if_its_index_is_very_high(view: LogsView) -
 
     assert "x=1" in view.words_at(QPointF(spot(view, 0, last)))
     for index in (1, last):
-        view.go_to(index)
         view.set_selected(PickedEntry(1, index, 1))
     assert in_view(view, last)
 
@@ -237,51 +236,19 @@ def test_only_the_visible_entries_of_a_long_log_are_read(qtbot: QtBot) -> None:
     assert in_view(view, 10_001)
 
 
-def test_going_to_an_entry_centers_it_and_stops_following(view: LogsView, world: World) -> None:
-    view.go_to(20)
+def test_selecting_a_folded_entry_centers_it_and_stops_following(
+    view: LogsView, world: World
+) -> None:
     world.run_until(ms(3_000))
+    view.show_frame(now(world))
+    assert not in_view(view, 20)
+    view.set_selected(PickedEntry(1, 20, world.hosts[1].server.log[20].term))
+    world.run_until(ms(3_500))
     view.show_frame(now(world))
 
     assert not view._follows
     assert in_view(view, 20)
     assert spot(view, 0, 20).x() == pytest.approx(view.viewport().width() / 2, abs=150)
-
-
-def test_a_typed_index_comes_into_view(view: LogsView) -> None:
-    view.ask_entry()
-    QTest.keyClicks(view.going.field, "7")
-    QTest.keyClick(view.going.field, Qt.Key.Key_Return)
-
-    assert in_view(view, 7)
-    assert not view._follows
-    assert not view.going.isVisible()
-
-
-def test_an_index_that_is_too_high_shows_the_last_entry(view: LogsView, world: World) -> None:
-    view.ask_entry()
-    QTest.keyClicks(view.going.field, "99999999999999999999")
-    QTest.keyClick(view.going.field, Qt.Key.Key_Return)
-
-    assert in_view(view, max(h.server.log.last_index for h in world.hosts.values()))
-
-
-@pytest.mark.parametrize("typed", ["", "abc", "²"])
-def test_invalid_input_changes_nothing(view: LogsView, typed: str) -> None:
-    before = view.horizontalScrollBar().value()
-    view.ask_entry()
-    view.going.field.setText(typed)
-    QTest.keyClick(view.going.field, Qt.Key.Key_Return)
-
-    assert view.horizontalScrollBar().value() == before
-    assert view._follows
-
-
-def test_escape_closes_the_field_for_an_index(view: LogsView) -> None:
-    view.ask_entry()
-    QTest.keyClick(view.going.field, Qt.Key.Key_Escape)
-
-    assert not view.going.isVisible()
-    assert view._follows
 
 
 def test_heartbeats_do_not_arrange_the_logs(view: LogsView, monkeypatch) -> None:
@@ -299,10 +266,3 @@ def test_heartbeats_do_not_arrange_the_logs(view: LogsView, monkeypatch) -> None
         view.grab()
 
     assert not calls
-
-
-def test_the_field_for_an_index_is_above_the_rows(view: LogsView) -> None:
-    view.resize(300, 270)
-    view.ask_entry()
-
-    assert 0 <= view.going.y() < view.going.geometry().bottom() < view.grid.head(0).y

@@ -66,7 +66,7 @@ def test_a_panel_names_no_term(shared_window, session, panel):
         if panel == "why":
             labels += [view.list.item(at).text() for at in range(view.list.count())]
         assert labels
-        assert not terms_in(view.divergence.text())
+        assert not terms_in(*labels)
 
 
 @pytest.mark.slow
@@ -147,4 +147,4 @@ def test_the_sentence_about_the_first_difference_names_no_term(compared, monkeyp
     view = compared.compare.view
     view.show_differences(compared.controller.comparing.beside)
     assert "S2 received a vote" in view.divergence.text()
-    assert not terms_in(*labels)
+    assert not terms_in(view.divergence.text())
