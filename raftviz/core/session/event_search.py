@@ -12,12 +12,10 @@ from typing import TYPE_CHECKING
 from raftviz.core.scenario.typed_text import TypedTextError, duration_us, keyword, whole_number
 from raftviz.core.session import selection
 from raftviz.core.session.history_cursor import MAX_EVENTS_A_TICK
-from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.notability import is_notable
 from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor
-from raftviz.core.session.steps import is_step
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Record
@@ -119,14 +117,7 @@ def _is_of_flight(record: Record, flight_id: int) -> bool:
     return record.ended == flight_id or any(f.id == flight_id for f in record.flights)
 
 
-def _changes_stage(session: Session, _: Picked | None) -> Wanted:
-    return lambda number, _: is_step(moment_after(session.moment, number + 1))
-
-
 EVENT_FILTERS: tuple[EventFilter, ...] = (
-    EventFilter("visible", "visible change", _changes_stage),
-    EventFilter("event", "event", _of_record(lambda _: True)),
-    EventFilter("notable", "notable event", _of_record(is_notable)),
     EventFilter("role", "change of role", _of_record(changes_role)),
     EventFilter("commit", "commit", _of_record(commits)),
     EventFilter("apply", "applied entry", _of_record(applies)),
@@ -138,7 +129,7 @@ EVENT_FILTERS: tuple[EventFilter, ...] = (
     EventFilter("act", "action", _of_record(lambda record: isinstance(record.event, Acted))),
     EventFilter("selected", "event of the selected object", _concerns),
 )
-"""All kinds of events, in the order of the menu. The step buttons begin with the first one."""
+"""The kinds of events that have commands for the next and the previous event."""
 
 BY_ID = {kind.id: kind for kind in EVENT_FILTERS}
 

@@ -64,16 +64,14 @@ COMMANDS: tuple[WindowCommand, ...] = (
         formerly=("Previous event worth looking at",),
     ),
     WindowCommand(
-        "step-by", "Next event of the chosen kind", "Time", ("Ctrl+Right",),
-        "Go to the next visible change, such as the arrival of a message. To choose another kind of event, "
-        "click the time in the play bar, then “Step by”.",
-        lambda c: c.get(Navigation).to_kind(), formerly=("Next of the chosen kind",),
+        "step-by", "Next visible change", "Time", ("Ctrl+Right",),
+        "Go to the next event that changes the picture, such as the arrival of a message.",
+        lambda c: c.session.step_message(), formerly=("Next event of the chosen kind",),
     ),
     WindowCommand(
-        "step-back-by", "Previous event of the chosen kind", "Time", ("Ctrl+Left",),
-        "Go back to the previous visible change. To choose another kind of event, click the time in "
-        "the play bar, then “Step by”.",
-        lambda c: c.get(Navigation).to_kind(back=True), formerly=("Previous of the chosen kind",),
+        "step-back-by", "Previous visible change", "Time", ("Ctrl+Left",),
+        "Go back to the previous event that changed the picture.",
+        lambda c: c.session.step_message(back=True), formerly=("Previous event of the chosen kind",),
     ),
     *_of_each_kind("Next", "Go to the next", "Alt", back=False),
     *_of_each_kind("Previous", "Go back to the previous", "Alt+Shift", back=True),

@@ -18,35 +18,23 @@ STOPPED = "You stopped the search. The displayed time has not changed."
 
 
 class Navigation(QObject):
-    """Goes to an event, to a time, or to the time when a condition becomes true.
-
-    ``kind`` is the kind of event that the user chose in the menu *Step by*.
-    """
+    """Goes to an event, to a time, or to the time when a condition becomes true."""
 
     def __init__(self, context: AppContext) -> None:
         super().__init__(context.window)
-        self.kind = find.EVENT_FILTERS[0]
         self.last_condition = ""
         self._context = context
         self._controller = context.session
 
     # Start a search
 
-    def to_kind(self, kind: find.EventFilter | None = None, *, back: bool = False) -> None:
-        """Go to the next or previous event of a kind, such as the next commit.
-
-        If ``kind`` is None, use the kind that the user chose in the menu *Step by*.
-        """
-        chosen, session = kind or self.kind, self._controller.session
-        # These steps are short, and they follow both branches of a comparison.
-        steps = {"visible": self._controller.step_message, "event": self._controller.step}
-        if chosen.id in steps:
-            steps[chosen.id](back=back)
-            return
-        wanted = chosen.wanted(session, self._controller.selected)
+    def to_kind(self, kind: find.EventFilter, *, back: bool = False) -> None:
+        """Go to the next or previous event of a kind, such as the next commit."""
+        session = self._controller.session
+        wanted = kind.wanted(session, self._controller.selected)
         self._begin(
             find.EventSearch(session, wanted, back=back),
-            lambda search: _nothing_found(search, chosen.title),
+            lambda search: _nothing_found(search, kind.title),
         )
 
     def to_important(self, *, back: bool = False) -> None:

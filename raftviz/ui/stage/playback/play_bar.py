@@ -1,9 +1,8 @@
 """The play bar below the stage: step, play, the slider, the time, the speed and the drawer's button."""
 
-from PySide6.QtCore import QEvent, QSize, Qt
+from PySide6.QtCore import QEvent, QSize
 from PySide6.QtWidgets import QFrame, QSizePolicy, QToolButton, QWidget
 
-from raftviz.core.session.event_search import EVENT_FILTERS, EventFilter
 from raftviz.core.session.session import Session
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -13,13 +12,15 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import action_button, tool_button
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.stage.playback import state_buttons
-from raftviz.ui.stage.playback.navigation import Navigation
 from raftviz.ui.stage.playback.time_slider import TimeSlider
 
 _PLAYBACK = {"step-back": "step-back-by", "play": "play", "step": "step-by"}
 """The icons of the playback buttons, and the id of the command that each button runs."""
 
-_TIME_MENU = ("last-act", "next-act", "go-to", "until", "home", "end")
+_TIME_MENU = (
+    "last-act", "next-act", "next-role", "next-commit", "next-violation",
+    "go-to", "until", "home", "end",
+)  # fmt: skip
 """The commands in the menu of the time button."""
 
 _SIDE, _SPACING, _LEAST_SLIDER_WIDTH = 10, 4, 140
@@ -43,9 +44,7 @@ class PlayBar(QFrame):
         play.setProperty("primary", "true")
         play.setFixedSize(_PLAY_SIZE)
         self.slider = TimeSlider(context.session)
-        self.time = state_buttons.TimeButton(
-            (actions[id_] for id_ in _TIME_MENU), self._choose_kind
-        )
+        self.time = state_buttons.TimeButton(actions[id_] for id_ in _TIME_MENU)
         self.present = state_buttons.PresentButton()
         self.present.clicked.connect(actions["end"].trigger)
         self.speed = state_buttons.SpeedButton(context.session.set_speed)
@@ -142,13 +141,3 @@ class PlayBar(QFrame):
             button for button in self.tools.values() if button.isVisible() and button.isEnabled()
         )
         return next(usable, None)
-
-    def _choose_kind(self, kind: EventFilter) -> None:
-        """Let the step buttons go to events of this kind. Name the kind on a button, unless it is the default."""
-        self._context.get(Navigation).kind = kind
-        step, is_usual = self.buttons["step"], kind is EVENT_FILTERS[0]
-        step.defaultAction().setIconText("" if is_usual else kind.title)
-        styles = Qt.ToolButtonStyle
-        step.setToolButtonStyle(
-            styles.ToolButtonIconOnly if is_usual else styles.ToolButtonTextBesideIcon
-        )

@@ -9,7 +9,6 @@ from PySide6.QtCore import QEvent, QSize, Qt
 from PySide6.QtGui import QAction, QActionGroup, QShowEvent
 from PySide6.QtWidgets import QMenu, QToolButton
 
-from raftviz.core.session.event_search import EVENT_FILTERS, EventFilter
 from raftviz.core.session.history_cursor import SimultaneousEvents
 from raftviz.core.session.playback import SPEEDS, Playback, speed_text
 from raftviz.core.session.session import LiveState, Session
@@ -88,25 +87,15 @@ class SpeedButton(SteadyButton):
 class TimeButton(SteadyButton):
     """Shows the simulated time, or the move on the whiteboard. Its menu has commands that go to other times.
 
-    ``commands`` are the entries at the top of the menu. ``choose`` is called when the user has chosen a
-    kind of event in the menu *Step by*. The button is always wide enough for the longest time so far. If
-    it became narrower, Qt would have to lay out the window again.
+    ``commands`` are the entries of the menu. The button is always wide enough for the longest time so
+    far. If it became narrower, Qt would have to lay out the window again.
     """
 
-    def __init__(
-        self, commands: Iterable[QAction], choose: Callable[[EventFilter], object]
-    ) -> None:
+    def __init__(self, commands: Iterable[QAction]) -> None:
         super().__init__(_LEAST_DIGITS, "time")
         self.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
         menu = QMenu(self)
         menu.addActions(list(commands))
-        group = QActionGroup(self)
-        self.kinds = {kind.id: group.addAction(kind.title) for kind in EVENT_FILTERS}
-        """The entries of the menu *Step by*, by the id of the kind of event."""
-        for kind, action in zip(EVENT_FILTERS, group.actions(), strict=True):
-            action.setCheckable(True)
-            action.triggered.connect(partial(choose, kind))
-        menu.addMenu("Step by").addActions(group.actions())
         self.setMenu(menu)
         self._fit()
 

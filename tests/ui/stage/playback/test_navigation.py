@@ -83,27 +83,9 @@ class TestShortcutsForKindsOfEvents:
         assert person.session.count == 0
 
 
-class TestStepBy:
-    def test_the_time_menu_sets_the_kind_of_event_that_a_step_goes_to(self, person: Person) -> None:
-        person.window.play_bar.time.kinds["role"].trigger()
-        person.click_button("step")
-        assert changes_role(person.session.moment.last)
-        first = person.session.count
-        person.press("Ctrl+Right")
-        assert changes_role(person.session.moment.last)
-        person.press("Ctrl+Left")
-        assert person.session.count == first
-        person.press("Right")
-        # Without modifiers, the arrow keys go to the next or previous event.
-        assert person.session.count == first + 1
-
-    def test_the_time_menu_and_the_step_button_show_the_current_kind(self, person: Person) -> None:
-        person.window.play_bar.time.kinds["commit"].trigger()
-        assert person.window.play_bar.time.kinds["commit"].isChecked()
-        assert person.window.play_bar.buttons["step"].text() == "commit"
-
+class TestSteps:
     @pytest.mark.slow
-    def test_a_step_goes_to_the_next_event_by_default(self, qtbot: QtBot) -> None:
+    def test_a_step_goes_to_the_next_visible_change(self, qtbot: QtBot) -> None:
         with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
             person.press("Ctrl+Right")
             person.press("Ctrl+Right")
