@@ -52,7 +52,7 @@ _SUBSTITUTES = {
         "Shift+F4": "Meta+Ctrl+A", "Shift+F5": "Meta+Ctrl+E", "Shift+F6": "Meta+Ctrl+Shift+P",
         "Shift+F7": "Meta+Ctrl+W", "Shift+F8": "Meta+Ctrl+U", "Shift+F9": "Meta+Ctrl+K",
         "Shift+F11": "Meta+Ctrl+S", "Shift+F12": "Meta+Ctrl+Shift+U",
-        "Home": "Ctrl+Shift+Left", "End": "Ctrl+Shift+Right", "Alt+Home": "Alt+Shift+Left",
+        "Home": "Ctrl+Shift+Left", "End": "Ctrl+Shift+Right",
         "PgDown": "Shift+Down", "PgUp": "Shift+Up",
         "Ctrl+PgDown": "Ctrl+Alt+Right", "Ctrl+PgUp": "Ctrl+Alt+Left",
         "Insert": "S", "Ctrl+Delete": "Ctrl+Backspace",

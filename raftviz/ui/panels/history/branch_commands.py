@@ -40,24 +40,16 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: c.get(BranchController).look_further(-1), _has_several,
     ),
     WindowCommand(
-        "list-branches", "Choose a branch", "Branch", ("Alt+B",),
+        "list-branches", "Choose a branch", "Branch", ("Alt+B", "Shift+B"),
         "Go to the next fork in History. Press Enter there to switch to its branch.",
         lambda c: c.open_panel("story").focus_fork(), _has_several,
+        formerly=("Show all branches", "Tree of branches", "Branch tree"),
     ),
     WindowCommand(
-        "show-branches", "Show all branches", "Branch", ("Shift+B",),
-        "Show History, which lists each other branch where it differs from this one.",
-        lambda c: c.open_panel("story").focus_fork(), formerly=("Tree of branches", "Branch tree"),
-    ),
-    WindowCommand(
-        "rename-branch", "Rename the branch…", "Branch", ("Alt+Shift+B", "Ctrl+F2"),
-        "Enter a new name for the current branch.",
-        lambda c: c.get(BranchController).describe(),
-    ),
-    WindowCommand(
-        "describe-branch", "Edit the branch…", "Branch", ("Shift+F2",),
+        "describe-branch", "Edit the branch…", "Branch", ("Shift+F2", "Alt+Shift+B", "Ctrl+F2"),
         "Change the name, note and color of the current branch.",
-        lambda c: c.get(BranchController).describe(), formerly=("Name, note and colour",),
+        lambda c: c.get(BranchController).describe(),
+        formerly=("Rename the branch", "Name, note and colour"),
     ),
     WindowCommand(
         "delete-branch", "Delete the branch…", "Branch", ("Ctrl+Delete", "Ctrl+Backspace"),

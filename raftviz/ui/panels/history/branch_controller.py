@@ -5,9 +5,7 @@ All changes go through the session controller, so that the user can undo them.
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
-from typing import Any
 
-import attrs
 from PySide6.QtCore import QObject, QPoint, Qt
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QDialog, QDialogButtonBox, QLineEdit, QMenu, QPlainTextEdit, QWidget
@@ -99,15 +97,6 @@ class BranchController(QObject):
     def compare_with(self, branch: Branch) -> None:
         """Compare the current branch with another branch."""
         self._controller.comparing.start(branch)
-
-    def edit_label(self, branch: Branch, **changes: Any) -> bool:
-        """Change the name, note or color of a branch.
-
-        If the name is not allowed, show a message and return False.
-        """
-        session, label = self._session, attrs.evolve(branch.label, **changes)
-        title = self._title(branch)
-        return self._controller.edit(lambda: edits.edit_branch_label(session, branch, label, title))
 
     def describe(self, branch: Branch | None = None) -> None:
         """Open the dialog for a branch's name, note and color."""
@@ -230,16 +219,6 @@ class BranchController(QObject):
         yield self._action("describe", "Rename, or add a note…", lambda: self.describe(branch))
         several = len(self._session.history.visible) > 1
         yield self._action("delete", "Delete…", lambda: self.delete(branch), can=several)
-        yield self._colors(branch).menuAction()
-
-    def _colors(self, branch: Branch) -> QMenu:
-        menu = QMenu("Color", self._window)
-        for place in range(len(BRANCH_COLORS)):
-            action = menu.addAction(branch_icon(self._theme, place), shape_words(place))
-            action.setCheckable(True)
-            action.setChecked(place == branch.label.color % len(BRANCH_COLORS))
-            action.triggered.connect(partial(self.edit_label, branch, color=place))
-        return menu
 
     def bookmark_actions(self, bookmarks: Sequence[Bookmark]) -> Iterator[QAction]:
         """Yield the menu entries for bookmarks.

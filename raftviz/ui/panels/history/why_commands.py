@@ -117,13 +117,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: c.open_panel("story").explanation.turn(1), _can_go(1), formerly=("Forward on the walk",),
     ),
     WindowCommand(
-        "why-now", "Back to the selection", "Why", ("Alt+Home",),
-        "In History, go back to the explanation of the selected object, for example a server. If "
-        "nothing is selected, go to the explanation of the last event.",
-        _ask, _can_go(-1),
-        formerly=("End the walk", "Explain the current event"),
-    ),
-    WindowCommand(
         "why-go", "Go to this event", "Why", ("Ctrl+Return",),
         "Go to the time of the event that History explains.", lambda c: c.open_panel("story").explanation.go_there(),
         formerly=("Go there in time",),

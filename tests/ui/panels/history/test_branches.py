@@ -226,11 +226,6 @@ class TestEditingABranch:
         QTest.keyClick(form, Qt.Key.Key_Escape)
         assert names(person) == ["main", "crash S2"]
 
-    def test_a_color_is_chosen_from_the_context_menu(self, person: Person) -> None:
-        branch = fork(person, 300)
-        person.window.branches._colors(branch).actions()[4].trigger()
-        assert branch.label.color == 4
-
 
 def test_the_panel_names_the_displayed_branch(person: Person) -> None:
     assert not history(person).branch_name.isVisible()

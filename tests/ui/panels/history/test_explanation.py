@@ -184,7 +184,7 @@ class TestHistory:
         assert view(person).walk.subject == PickedEvent(number)
         person.press("Alt+Right")
         assert view(person).walk.subject == up
-        person.press("Alt+Home")
+        person.press("Q")
         assert subject(person) == PickedEvent(number)
 
     @pytest.mark.slow
@@ -486,7 +486,6 @@ class TestWaysToOpen:
         person.press("Home")
         assert not person.window.command_actions["contradiction"].isEnabled()
         person.press("End")
-        person.press("Alt+Home")
         person.press("Shift+Q")
         assert subject(person) == PickedViolation(0)
         click_row(person, rows(person)[0])
