@@ -16,8 +16,6 @@ from raftviz.core.sim.units import NEVER
 from raftviz.raft.sentences import Text, joined
 from raftviz.ui.base.theme.chart_style import Style, colored, pen
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.theme.primitive_painter import box_of, paint_primitives
-from raftviz.ui.base.theme.selection_frame import selection_frame
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.stage.timeline import bookmark_flags, hit_test, labels, marker_painter
@@ -255,12 +253,12 @@ class TimelineRenderer:
         painter.restore()
 
     def paint_selected(self, painter: QPainter, server: int) -> None:
-        """Paint a frame around the name of the selected server."""
+        """Paint a blue outline around the name of the selected server."""
         names = server_names(self.picture.lanes, self.style, self.index.history.naming)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=True)
+        colored(painter, pen(self.style.theme.accent, 2.0 * self.style.theme.stroke))
         for name in names[server - 1 : server]:
-            frame = box_of(name.box).grown(3, 0)
-            paint_primitives(painter, selection_frame(frame, self.style.theme))
+            painter.drawRoundedRect(name.box.adjusted(-6, -3, 6, 3), 6, 6)
 
     def hit(self, x: float, y: float, moment: Moment) -> Found | None:
         """Return the item at a position in the widget, or None. ``moment`` is the displayed one."""
