@@ -39,8 +39,6 @@ class TimeChart(PaintedArea):
         self._scrubbed = QPointF()
         self._edge = QTimer(self, interval=_EDGE_MS)
         self._edge.timeout.connect(self._scroll_on)
-        self._panned: QPointF | None = None
-        """The last mouse position while the middle button is pressed, or None."""
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
 
     def _is_free(self, at: QPointF) -> bool:
@@ -81,37 +79,24 @@ class TimeChart(PaintedArea):
 
     @guarded
     def mousePressEvent(self, event: QMouseEvent) -> None:
-        """If the mouse is not over an object, move the time cursor to the mouse position.
-
-        If the middle button is pressed, begin to scroll the chart with the mouse.
-        """
-        if event.button() == Qt.MouseButton.MiddleButton:
-            self._panned = event.position()
-            self.viewport().setCursor(Qt.CursorShape.ClosedHandCursor)
-        elif event.button() == Qt.MouseButton.LeftButton:
+        """If the mouse is not over an object, move the time cursor to the mouse position."""
+        if event.button() == Qt.MouseButton.LeftButton:
             self._pressed = event.position()
             if self._is_free(event.position()):
                 self._scrub_to(event.position())
 
     @guarded
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
-        """Scroll the chart, drag the time cursor, or change the mouse pointer over objects."""
+        """Drag the time cursor, or change the mouse pointer over objects."""
         at = event.position()
-        if self._panned is not None:
-            moved, self._panned = self._panned.x() - at.x(), at
-            self._window.pan(moved)
-            self._window_changed()
-        elif self._pressed is None:
+        if self._pressed is None:
             self._point_at(at)
         elif self._window.is_dragged or abs(at.x() - self._pressed.x()) > DRAG_PX:
             self._scrub_to(at)
 
     @guarded
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        if self._panned is not None and event.button() == Qt.MouseButton.MiddleButton:
-            self._panned = None
-            self.viewport().unsetCursor()
-        elif self._pressed is not None and event.button() == Qt.MouseButton.LeftButton:
+        if self._pressed is not None and event.button() == Qt.MouseButton.LeftButton:
             clicked = not self._window.is_dragged
             self._release()
             if clicked:

@@ -26,7 +26,7 @@ from raftviz.ui.stage.timeline.scene import arrows, legs_in
 from raftviz.ui.stage.timeline.widget import HINT, TimelineView
 from tests.ui.worlds import timeline_index
 
-LEFT, MIDDLE = Qt.MouseButton.LeftButton, Qt.MouseButton.MiddleButton
+LEFT = Qt.MouseButton.LeftButton
 
 
 @pytest.fixture
@@ -274,15 +274,6 @@ def test_shift_and_the_wheel_scroll(view: TimelineView) -> None:
 
     assert view.scale.start_us > before.start_us
     assert view.scale.us_per_px == before.us_per_px
-
-
-def test_the_middle_button_scrolls(view: TimelineView) -> None:
-    before = view.scale
-    QTest.mousePress(view.viewport(), MIDDLE, pos=QPoint(500, 100))
-    move(view, QPoint(400, 100), MIDDLE)
-    QTest.mouseRelease(view.viewport(), MIDDLE, pos=QPoint(400, 100))
-
-    assert view.scale.start_us == pytest.approx(before.start_us + 100 * before.us_per_px)
 
 
 def test_a_double_click_shows_the_whole_branch(view: TimelineView) -> None:
