@@ -75,7 +75,7 @@ class MainWindow(WindowParts):
             )
         )
         register(Highlights(self.stage, self.timeline, self.compare))
-        self.stepping = register(Navigation(context))
+        register(Navigation(context))
         self.cluster = register(ClusterController(context))
         self.requests = register(RequestController(context, self.canvas))
         self.cluster_settings = register(

@@ -23,11 +23,6 @@ if TYPE_CHECKING:
 # The window shows the home page before it has widgets. So it imports them inside its methods.
 # ruff: noqa: PLC0415
 
-_ICONS = {
-    "open-branch": "branch",
-    "bookmark": "bookmark",
-}
-"""The icons of some menu entries, by command id."""
 
 _SMALLEST = (640, 480)
 """The minimum width and height of the window in pixels."""
@@ -143,7 +138,6 @@ class WindowParts(QtWidgets.QMainWindow):
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme to the whole window."""
-        from raftviz.ui.base.theme.icons import icon
         from raftviz.ui.panels.compare.controller import CompareController
         from raftviz.ui.panels.history.branch_controller import BranchController
         from raftviz.ui.teaching.home.controller import HomeController
@@ -155,8 +149,6 @@ class WindowParts(QtWidgets.QMainWindow):
             view.set_theme(theme)
         for panel in self.panels.values():
             panel.set_theme(theme)
-        for command, name in _ICONS.items():
-            context.actions[command].setIcon(icon(name, theme.text))
         self.play_bar.set_theme(theme, playing=context.session.session.playback.playing)
 
     def scale_words(self, scale: float) -> None:

@@ -22,8 +22,6 @@ _FILLED = {
 }
 _STROKED = {
     "restart": "S 5 5 14 14 50 A 5 5 14 14 50 290 M 16.5 3.5 L 16.5 7.5 L 12.5 7.5",
-    "branch": "M 5 7 L 19 7 M 8 7 C 12 7 9 17 14 17 L 19 17",
-    "bookmark": "M 7 20 L 7 5 L 18 8.5 L 7 12",
 }
 """The path of each icon. ``_path`` defines the letters."""
 
