@@ -51,7 +51,6 @@ class MainWindow(WindowParts):
         from raftviz.ui.panels.compare.controller import CompareController
         from raftviz.ui.panels.history.branch_controller import BranchController
         from raftviz.ui.shell.command_actions import CommandActions, create_actions
-        from raftviz.ui.shell.highlights import Highlights
         from raftviz.ui.shell.mode_hint import ModeHint
         from raftviz.ui.shell.view_updater import ViewUpdater
         from raftviz.ui.stage.playback.navigation import Navigation
@@ -74,7 +73,6 @@ class MainWindow(WindowParts):
                 lambda pane: connect(pane.canvas, pane.logs),
             )
         )
-        register(Highlights(self.stage, self.timeline, self.compare))
         register(Navigation(context))
         self.cluster = register(ClusterController(context))
         self.requests = register(RequestController(context, self.canvas))

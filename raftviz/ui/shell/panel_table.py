@@ -12,7 +12,8 @@ from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.arrangement import Place
 from raftviz.ui.base.widgets.panel import View
-from raftviz.ui.shell.highlights import Highlights
+from raftviz.ui.panels.compare.controller import CompareController
+from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.tools.log_files.controller import LogController
 
@@ -48,7 +49,8 @@ def _history(context: AppContext) -> View:
     from raftviz.ui.panels.history.panel import HistoryView
 
     view = HistoryView(context)
-    view.highlighted.connect(context.get(Highlights).show_explained)
+    view.highlighted.connect(partial(context.get(Stage).set_highlighted, by="window"))
+    view.highlighted.connect(context.get(CompareController).light)
     view.explanation.likelihood_wanted.connect(
         lambda win: context.open_panel("futures").ask_how_likely(win)
     )

@@ -10,7 +10,6 @@ from PySide6.QtGui import QAction, QContextMenuEvent
 from raftviz.core.explain.branch_titles import branch_title
 from raftviz.core.explain.hidden_ideas import shown_story
 from raftviz.core.explain.outcomes import explained_count
-from raftviz.core.explain.pages.page import MAX_LINKS_SHOWN
 from raftviz.core.explain.story import MOST_LINES, Story, StoryLine
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.bookmarks import Bookmark
@@ -41,8 +40,8 @@ READING = "Reading the events…"
 class HistoryView(View):
     """Lists the events of the displayed branch that the user has seen, and all its moves and forks."""
 
-    highlighted = Signal(object, object)
-    """Emitted with the items and the events that the open explanation is about."""
+    highlighted = Signal(object)
+    """Emitted with the items that the open explanation is about."""
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
@@ -241,11 +240,8 @@ class HistoryView(View):
         self._context.update_actions()
 
     def _highlight(self) -> None:
-        page = self.explanation.page
-        if self._is_seen and page is not None:
-            self.highlighted.emit(page.highlighted, page.events[: MAX_LINKS_SHOWN * 2])
-        else:
-            self.highlighted.emit(frozenset(), ())
+        page = self.explanation.page if self._is_seen else None
+        self.highlighted.emit(frozenset() if page is None else page.highlighted)
 
     def _follow_playback(self) -> None:
         """Close what is open, because a long list would slow playback down."""

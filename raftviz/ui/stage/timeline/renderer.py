@@ -5,7 +5,7 @@ from math import inf
 
 import attrs
 import numpy as np
-from PySide6.QtCore import QPointF, QRectF
+from PySide6.QtCore import QRectF
 from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter
 
 from raftviz.core.session.bookmarks import Bookmark, bookmarks_text
@@ -154,23 +154,18 @@ class TimelineRenderer:
         return picture
 
     def paint(
-        self,
-        painter: QPainter,
-        moment: Moment,
-        hovered: Found | None,
-        subjects: Sequence[int] = (),
+        self, painter: QPainter, moment: Moment, hovered: Found | None, message: int | None
     ) -> None:
         """Paint the whole timeline.
 
-        ``hovered`` is the item under the mouse pointer. ``subjects`` are the rows of the messages that
-        have a halo.
+        ``hovered`` is the item under the mouse pointer. ``message`` is the id of the selected message.
         """
         style, picture, cursor_us = self.style, self.picture, moment.time_us
         painter.save()
         self._enter_chart(painter)
         painter.drawPixmap(0, 0, self._chart.pixmap)
         marker_painter.paint_end_note(painter, picture, self.words, style)
-        if rows := {*subjects, *([hovered] if isinstance(hovered, int) else [])}:
+        if rows := {*self._rows_of(message), *([hovered] if isinstance(hovered, int) else [])}:
             place = (self.scale, picture.lanes, self.head_us, self.known_count)
             paint_subject(painter, picture, arrows(self.index, np.array([*rows]), *place), style)
         pills, words = list(self.pills), list(self.words)
@@ -225,32 +220,12 @@ class TimelineRenderer:
             return int(self.scale.x(head_us)) == int(self.scale.x(self.head_us))
         return head_us == self.head_us and read == self.read
 
-    def rows_of(self, message: int | None, events: Sequence[int]) -> list[int]:
-        """Return the visible legs of the message with this id, and of those that these events received or lost."""
-        if message is None and not events:
+    def _rows_of(self, message: int | None) -> list[int]:
+        """Return the visible legs of the message with this id."""
+        if message is None:
             return []
         rows = legs_in(self.index, self.scale.start_us, self.scale.end_us, self.head_us)
-        ids, ended = (self.index.legs.column(field)[rows] for field in ("id", "ended"))
-        return [int(row) for row in rows[(ids == message) | np.isin(ended, events)]]
-
-    def paint_lit(self, painter: QPainter, events: Sequence[int]) -> None:
-        """Paint circles around the event that *History* explains, and around its causes.
-
-        ``events`` contains the numbers of these events. The explained event is first.
-        """
-        style, picture = self.style, self.picture
-        painter.save()
-        self._enter_chart(painter)
-        for at, number in enumerate(events):
-            if number >= len(self.index):
-                continue
-            record = self.index.branch[number]
-            x, y = picture.scale.x(record.time_us), picture.lanes.y(max(0, record.part))
-            radius = (7.0 if at == 0 else 4.5) * style.unit
-            fill = style.theme.accent if at == 0 else style.theme.surface
-            circle = colored(painter, pen(style.theme.accent, 2.2 * style.unit), fill)
-            circle.drawEllipse(QPointF(x, y), radius, radius)
-        painter.restore()
+        return [int(row) for row in rows[self.index.legs.column("id")[rows] == message]]
 
     def paint_selected(self, painter: QPainter, server: int) -> None:
         """Paint a blue outline around the name of the selected server."""

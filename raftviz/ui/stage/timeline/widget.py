@@ -92,7 +92,6 @@ class TimelineView(TimeChart):
         """The bookmarks that have a flag."""
         self._flagged_for: tuple[object, ...] = ()
         self.shows_bookmarks = True
-        self._lit: tuple[int, ...] = ()
         self._selected: Picked | None = None
         self._sheet: TimelineRenderer | None = None
         self._hovered: Found | None = None
@@ -179,15 +178,6 @@ class TimelineView(TimeChart):
         """Set the bookmarks to show."""
         self._marked = marked
 
-    def set_lit(self, events: Sequence[int]) -> None:
-        """Paint circles around the events with these numbers.
-
-        The first event is the one that *History* explains. The other events are its causes.
-        """
-        if tuple(events) != self._lit:
-            self._lit = tuple(events)
-            self.viewport().update()
-
     def set_selected(self, selected: Picked | None) -> None:
         """Mark the name of the selected server, or show the selected message."""
         if selected != self._selected:
@@ -266,8 +256,7 @@ class TimelineView(TimeChart):
             self._first_painted.emit()
             return
         message = self._selected.flight_id if isinstance(self._selected, PickedMessage) else None
-        sheet.paint(painter, self._moment, self._hovered, sheet.rows_of(message, self._lit))
-        sheet.paint_lit(painter, self._lit)
+        sheet.paint(painter, self._moment, self._hovered, message)
         if server := server_of(self._selected):
             sheet.paint_selected(painter, server)
 

@@ -514,12 +514,10 @@ class TestDisplay:
             if isinstance(picked, PickedServer)
         }
         assert person.leader().id in lit
-        assert person.window.timeline._lit[0] == person.session.count - 1
         person.press("Esc")
         picture = person.window.canvas.picture
         assert picture is not None
         assert not picture.marks.highlighted
-        assert not person.window.timeline._lit
 
     def test_before_the_first_event_there_is_nothing_to_explain(self, person: Person) -> None:
         person.press("Home")
