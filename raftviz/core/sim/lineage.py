@@ -42,15 +42,10 @@ def lineage_of(branch: Branch) -> Lineage:
 
 @value
 class Divergence:
-    """The point where two branches diverge: after ``count`` common events, at ``time_us``.
-
-    If ``leaves`` is True, the second branch forks from the first one at this point. Otherwise the
-    first branch forks from the second one.
-    """
+    """The point where two branches diverge: after ``count`` common events, at ``time_us``."""
 
     count: int
     time_us: int
-    leaves: bool
 
 
 def divergence(line: Lineage, other: Lineage) -> Divergence | None:
@@ -63,5 +58,5 @@ def divergence(line: Lineage, other: Lineage) -> Divergence | None:
             return None
         mine, its = (ours.count, ours.end_us), (theirs.count, theirs.end_us)
         count, time_us = min(mine, its)
-        return Divergence(count, time_us, its <= mine)
+        return Divergence(count, time_us)
     return None

@@ -3,6 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
+from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_tree import BranchTree, branch_tree_of
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.lineage import divergence, lineage_of
@@ -171,8 +172,7 @@ def test_two_branches_diverge_where_the_earlier_branch_begins() -> None:
 
     assert there is not None
     assert back is not None
-    assert (there.time_us, there.leaves) == (ms(300), True)
-    assert (back.time_us, back.leaves) == (ms(300), False)
+    assert there.time_us == back.time_us == ms(300)
     assert divergence(lineage_of(late), lineage_of(late)) is None
 
 
@@ -208,3 +208,13 @@ def test_the_branch_tree_is_consistent_after_random_edits(
             assert track.branch.shared_with(elder.branch) == track.count
             between = family.tracks[track.parent + 1 : at]
             assert all(branch_track.time_us >= track.time_us for branch_track in between)
+
+
+def test_a_bookmark_later_than_a_fork_between_two_events_is_not_on_the_branch() -> None:
+    history = played()
+    count = history.root.count_at(ms(300))
+    start, end = history.root.time_at(count), history.root[count].time_us
+    other = history.open_branch(history.root, count, (start + end) // 2, "other")
+
+    assert Bookmark(history.root, count, start, "before").is_on(other)
+    assert not Bookmark(history.root, count, end, "after").is_on(other)

@@ -62,7 +62,7 @@ class ExplanationPage:
     """The explanation of an event or a violation, with its causes and effects.
 
     For an event, ``title`` is its result, and ``about`` has its number, its time and what happened.
-    The cluster diagram highlights the items in ``highlighted``. The timeline highlights ``events``.
+    The cluster diagram highlights the items in ``highlighted``.
     """
 
     subject: PickedEvent | PickedViolation
@@ -73,13 +73,6 @@ class ExplanationPage:
     effects: tuple[PageLink, ...]
     event: int
     highlighted: frozenset[Picked]
-
-    @property
-    def events(self) -> tuple[int, ...]:
-        """The event of this page, followed by its causes and effects."""
-        targets = [step.target for step in (*self.causes, *self.effects)]
-        beside = [target.number for target in targets if isinstance(target, PickedEvent)]
-        return tuple(dict.fromkeys([self.event, *beside]))
 
 
 def part_picked(part: Address) -> Picked:

@@ -20,6 +20,11 @@ from raftviz.raft.sentences import say
 from tests.as_text import as_text
 
 
+def linked_events(page: ExplanationPage) -> set[int | None]:
+    targets = [link.target for link in (*page.causes, *page.effects)]
+    return {page.event, *(target.number for target in targets if isinstance(target, PickedEvent))}
+
+
 @pytest.fixture(scope="module", params=["leader-crashes", "lost-entry"])
 def pages(request: pytest.FixtureRequest) -> list[ExplanationPage]:
     session = Session.of_scenario(read_scenario(request.param))
@@ -52,7 +57,7 @@ def test_no_sentence_is_repeated(pages: list[ExplanationPage]) -> None:
 def test_the_page_still_leads_to_all_events_and_rules(pages: list[ExplanationPage]) -> None:
     for page in pages:
         short = as_text(without_repetitions(page))
-        assert set(short.events) == set(page.events)
+        assert linked_events(short) == linked_events(page)
         assert {reason.rule for reason in short.reasons} - {""} == {
             reason.rule for reason in page.reasons
         } - {""}
