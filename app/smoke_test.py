@@ -213,6 +213,16 @@ def _check_export(app: UnpackedApp) -> None:
     _expect(app.picture("a.gif") != app.picture("b.gif"), "the pictures have no letters")
 
 
+def _check_slides(app: UnpackedApp) -> None:
+    """The app shows a page of a PDF file as a slide."""
+    app.run("lessons", "handout", "why-agree", "Folien für heute.pdf")
+    plan = "---\ntitle: Slides\n---\n\n- 2 min: ![First page](Folien für heute.pdf#page=1)\n"
+    (app.work / "slides.plan.md").write_text(plan, encoding="utf-8")
+    app.run("lessons", "handout", "slides.plan.md", "slides.html")
+    handout = (app.work / "slides.html").read_bytes()
+    _expect(b'<img src="data:image/' in handout, "the handout lacks the page of the PDF file")
+
+
 _CHECKS: tuple[Callable[[UnpackedApp], None], ...] = (
     _check_contents,
     _check_search_paths,
@@ -224,4 +234,5 @@ _CHECKS: tuple[Callable[[UnpackedApp], None], ...] = (
     _check_futures,
     _check_cluster,
     _check_export,
+    _check_slides,
 )

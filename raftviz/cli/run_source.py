@@ -33,6 +33,7 @@ from raftviz.teaching.lessons.parsing.pictures import picture_files
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import begin_steps
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun, shared_step
+from raftviz.teaching.lessons.slides import slide_pictures
 from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
 from raftviz.teaching.lessons.slides.example_tests import with_example_test
 from raftviz.teaching.lessons.slides.moments import picture_of
@@ -120,6 +121,7 @@ class RunSource:
                 slide.lesson.partition("#") for slide in self._plan().slides if not slide.directives
             }
             folder = found[0].parent
+            found += slide_pictures.picture_files(self._plan().slides, folder)
             sources = (lesson_named(name, folder, step=step) for name, _, step in links if name)
             lessons = [source for source in sources if isinstance(source, Path)]
         for path in lessons:
@@ -192,7 +194,7 @@ class RunSource:
         with _as_unreadable(Path(self.file)):
             return read_assignment(read_plan_bytes(Path(self.file)))
 
-    def prepared_plan(self) -> tuple[ClassPlan, list[PreparedSlide | None]]:
+    def prepared_plan(self) -> tuple[ClassPlan, list[slide_pictures.ExportedSlide]]:
         """Return a class plan, and the run of each slide."""
         plan = self._plan()
         with _as_unreadable(Path(self.file)):
@@ -218,7 +220,7 @@ class RunSource:
             with _as_unreadable(Path(self.file)):
                 slide = plan.slides[at]
                 pages += result_of(stop_pages(slide.title, self._prepared(slide)))
-        if not any(page.sides for page in pages):
+        if not any(page.sides or page.image for page in pages):
             raise UnreadableError(f"{self.name}: only a slide with a cluster has stops to export")
         return plan.title, pages
 
@@ -237,7 +239,11 @@ class RunSource:
             plan = read_plan(read_plan_bytes(Path(self.file)))
             return attrs.evolve(plan, slides=tuple(map(with_example_test, plan.slides)))
 
-    def _prepared(self, slide: Slide) -> PreparedSlide | None:
+    def _prepared(self, slide: Slide) -> slide_pictures.ExportedSlide:
+        if slide.picture:
+            return slide_pictures.SlidePicture.find(
+                slide.picture, Path(self.file).parent
+            ).exported()
         if prepared := result_of(preparing(slide, Path(self.file).parent, ())):
             if prepared.unknown_stops:  # An export must not omit a sentence unnoticed.
                 raise prepared.unknown_stops[0]
@@ -253,7 +259,7 @@ class RunSource:
                 f"{len(slides)} with --step"
             )
         prepared = self._prepared(slides[chosen[0]])
-        if prepared is None:
+        if not isinstance(prepared, PreparedSlide):
             raise UnreadableError(f"slide {chosen[0] + 1} of {self.name} shows no cluster")
         stops = 1
         while prepared.has_stop(stops):

@@ -42,6 +42,8 @@ _PAGE = re.compile(r"<!doctype html|<html|<!-- saved from", re.IGNORECASE)
 ASSIGNMENT_ELEMENT = r"""(?i:<script\b[^<>]{0,200}\bid=["']?raftviz-assignment\b[^<>]{0,200}>)"""
 """The start of the element in which a page of homework contains its assignment. It begins the page's body."""
 
+_DECKS = (".pdf", ".png", ".jpg", ".jpeg", ".svg", ".gif", ".webp", ".heic", ".ppt", ".pptx", ".odp", ".key")  # fmt: skip
+
 
 class DocumentKind(Enum):
     """What a file is: its content in words, its usual ending, and the command that uses the file."""
@@ -90,6 +92,11 @@ def is_assignment_page(name: InputName | Path) -> bool:
 
 def _contains_assignment(text: str) -> bool:
     return bool(_PAGE.match(text) and re.search(ASSIGNMENT_ELEMENT, text))
+
+
+def is_deck(name: InputName) -> bool:
+    """Return whether a file is a presentation or a picture, even in a format that no slide can show."""
+    return str(name).lower().endswith(_DECKS) and not is_own_document(_head_of(name))
 
 
 def several_files_fault(names: Sequence[InputName]) -> str:

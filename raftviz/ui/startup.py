@@ -9,7 +9,13 @@ from PySide6.QtCore import QDeadlineTimer, QEventLoop, QThread, QTimer
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.sim.units import ms
-from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file, several_files_fault
+from raftviz.files.document_kind import (
+    LESSONS,
+    DocumentKind,
+    is_deck,
+    kind_of_file,
+    several_files_fault,
+)
 from raftviz.files.scenario_files import UnreadableError, is_bundled, path_of, with_pipes_copied
 from raftviz.system.input_copy import InputName
 from raftviz.system.plurals import counted
@@ -118,14 +124,15 @@ def _show_document(scenario: str | None, others: Sequence[str], *, in_window: bo
     if scenario is None:
         return show_session(open_document(None)[0], play=True)
     files = with_pipes_copied([scenario, *others])
-    if others and (fault := several_files_fault(files)):
+    are_slides = all(map(is_deck, files)) and has_screen()
+    if others and not are_slides and (fault := several_files_fault(files)):
         raise UnreadableError(fault)
     name, is_file = os.fspath(files[0]), isinstance(files[0], str)
     kind = DocumentKind.LOG if others else kind_of_file(files[0])
     if kind is DocumentKind.LOG and not has_screen():
         return _print_report(files)
     has_dialog = kind in (DocumentKind.HOMEWORK, DocumentKind.EXAM) and has_screen()
-    if kind is DocumentKind.LOG or has_dialog or (in_window and is_file):
+    if kind is DocumentKind.LOG or has_dialog or are_slides or (in_window and is_file):
         return show_session(Session.of_settings(FIRST_CLUSTER), play=False, files=files)
     if kind in LESSONS:
         return show_lesson(name)

@@ -271,6 +271,14 @@ LIMITS = {
             "teaching.lessons.slides.class_plan.MAX_SLIDES",
             "",
         ),
+        "maximum size of the PDF file or picture of a slide": (
+            "teaching.lessons.slides.slide_pictures.MAX_BYTES",
+            "MB",
+        ),
+        "maximum number of pixels in the picture of a slide": (
+            "teaching.lessons.slides.slide_pictures.MAX_PIXELS",
+            "million",
+        ),
         "maximum points for one item of an assignment": (
             "teaching.lessons.slides.class_plan.MAX_POINTS",
             "",

@@ -150,6 +150,7 @@ class MainWindow(WindowParts):
         self.opener.settings_wanted.connect(self.cluster_settings.ask_for_cluster)
         self.opener.lesson_wanted.connect(self.lessons.resume)
         self.opener.exam_wanted.connect(lambda name: show_exam(self.context, name))
+        self.opener.decks_wanted.connect(self._add_decks)
         self.opener.logs_wanted.connect(self.cluster_logs.open)
         self.opener.position_wanted.connect(lambda text: open_position(self.context, text))
         self.opener.rules_wanted.connect(self._open_rules)
@@ -172,6 +173,7 @@ class MainWindow(WindowParts):
         self.compare.closed.connect(self.canvas.setFocus)
 
     def _show_stops(self) -> None:
+        from raftviz.ui.shell.presenter.picture_cover import PictureCover
         from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
         from raftviz.ui.shell.presenter.slide_layout import SlideLayout
         from raftviz.ui.shell.stop_view import StopView
@@ -179,6 +181,13 @@ class MainWindow(WindowParts):
         SlideLayout(self, self.presenter.title_card)
         StopView(self)
         ProjectedBar(self)
+        PictureCover(self.context, self.places, is_projected=False)
+        PictureCover(self.context, self.presenter.title_card, is_projected=True)
+
+    def _add_decks(self, names: list[str]) -> None:
+        from raftviz.ui.teaching.classes.deck_import import add_decks
+
+        add_decks(self.context, names)
 
     def _open_rules(self, file: str) -> None:
         """Open a Python file with the user's rules. If necessary, first ask whether its code can run."""

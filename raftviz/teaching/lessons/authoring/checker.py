@@ -28,6 +28,8 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
 from raftviz.teaching.lessons.slides.class_plan import lesson_directive, read_plan
 from raftviz.teaching.lessons.slides.moments import reading_moment
+from raftviz.teaching.lessons.slides.prepared_slide import SlideError
+from raftviz.teaching.lessons.slides.slide_pictures import SlidePicture
 
 MOST_WORDS = 90
 """The maximum number of words in a step, so that students read the whole text."""
@@ -141,8 +143,12 @@ def check_plan(data: bytes, lessons: set[str], folder: Path | None = None) -> li
         try:
             for _ in reading_moment(part.directives, folder) if is_moment else ():
                 pass
+            if part.picture:
+                SlidePicture.find(part.picture, folder).rendered((64, 64))
         except ScriptError as error:
             faults.append(LessonFault(error.line, error.message))
+        except SlideError as error:
+            faults.append(LessonFault(part.line, str(error)))
     return sorted(faults, key=lambda fault: fault.line)
 
 

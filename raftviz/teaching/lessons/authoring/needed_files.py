@@ -3,7 +3,9 @@
 import contextlib
 import filecmp
 import os
+import re
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import count
 from pathlib import Path
 
 import attrs
@@ -15,8 +17,9 @@ from raftviz.teaching.lessons import catalog
 from raftviz.teaching.lessons.parsing.markdown import is_safe_picture, references
 from raftviz.teaching.lessons.parsing.outline import name_of
 from raftviz.teaching.lessons.parsing.pictures import file_in
-from raftviz.teaching.lessons.slides.class_plan import ClassPlan
+from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide
 from raftviz.teaching.lessons.slides.moments import own_scenario
+from raftviz.teaching.lessons.slides.slide_pictures import ENDINGS, picture_files
 from raftviz.teaching.lessons.source import LessonNotFoundError, read_bytes
 
 
@@ -47,8 +50,37 @@ def copies_for_plan(plan: ClassPlan, folders: Sequence[Path], target: Path) -> l
     links = [link for slide in plan.slides for link in slide.links]
     return _lacking(
         *(FileCopy(path, target / path.name) for path in scenarios if path),
+        *(copies_for_pictures(plan.slides, folders[0], target) if folders else ()),
         *_linked_lessons(links, folders, target),
     )
+
+
+def copies_for_pictures(slides: Iterable[Slide], folder: Path, target: Path) -> list[FileCopy]:
+    """Return the copies with which ``target`` gets the PDF files and pictures of a plan in ``folder``."""
+    paths = picture_files(slides, folder)
+    return [FileCopy(path, target / path.relative_to(folder)) for path in paths]
+
+
+def place_in(folder: Path, source: Path) -> str:
+    """Return the name under which a plan in ``folder`` finds a PDF file or a picture. Raises OSError.
+
+    If necessary, copy the file into the folder. The copy never replaces another file.
+    """
+    inside, real = folder.resolve(), source.resolve()
+    name = real.relative_to(inside).as_posix() if real.is_relative_to(inside) else ""
+    if is_safe_picture(name, ENDINGS):
+        return name
+    stem = re.sub(r'[\0-\x1f\x7f\ud800-\udfff:\\*?"<>|]', "-", source.stem)
+    names = (f"{stem}{f'-{number}' * (number > 1)}{source.suffix}" for number in count(1))
+    copies = (FileCopy(source, folder / name) for name in names)
+    copy = next(
+        copy
+        for copy in copies
+        if not copy.replaces or (_is_done(copy) and not copy.target.is_symlink())
+    )
+    if not copy.replaces:
+        copy.write()
+    return copy.target.name
 
 
 def copies_for_text(text: str, folder: Path, target: Path) -> list[FileCopy]:

@@ -128,12 +128,12 @@ def is_lesson_link(href: str) -> bool:
     return is_safe_link(href) or is_web_link(href)
 
 
-def is_safe_picture(source: str) -> bool:
+def is_safe_picture(source: str, endings: tuple[str, ...] = PICTURES) -> bool:
     """Return whether a picture's path leads to a file in the lesson's folder or its subfolders."""
     if not re.fullmatch(r"""[^\0-\x1f\x7f:\\*?"<>|]+""", source) or source.startswith("/"):
         return False
     path = Path(source)
-    return ".." not in path.parts and path.suffix.lower() in PICTURES
+    return ".." not in path.parts and path.suffix.lower() in endings
 
 
 def references(text: str) -> Iterator[tuple[str, str, int]]:

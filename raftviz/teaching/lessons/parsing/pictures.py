@@ -67,7 +67,7 @@ def with_pictures(lesson: Lesson) -> Lesson:
             elif source not in found and embedded is not None:
                 data = embedded.get(source)
                 _check_total(0, len(data or b""))
-                found[source] = None if data is None else _checked(data)
+                found[source] = None if data is None else checked_picture(data)
             if picture := found[source]:
                 pixels, size = pixels + picture.pixels, size + len(picture.data)
                 _check_total(pixels, size)
@@ -147,7 +147,7 @@ def _read(folder: Path, source: str) -> _Picture | None:
     except OSError as error:
         raise PictureError(f"the file cannot be read ({error.strerror or error})") from error
     _check_total(0, len(data))
-    return _checked(data)
+    return checked_picture(data)
 
 
 def file_in(folder: Path, source: str) -> Path:
@@ -162,7 +162,7 @@ def file_in(folder: Path, source: str) -> Path:
     return path
 
 
-def _checked(data: bytes) -> _Picture:
+def checked_picture(data: bytes) -> _Picture:
     """Check the data of a picture, and return the picture.
 
     The data determines the file format, not the file name. Qt does the same.

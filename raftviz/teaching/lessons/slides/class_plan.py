@@ -1,7 +1,8 @@
 """Read and write a class plan: a list of slides with minutes, titles and notes.
 
-These are a step of a lesson, and a moment of a scenario:
+These are a page of a PDF file, a step of a lesson, and a moment of a scenario:
 
+    - 2 min: ![Elections](deck.pdf#page=3)
     - 5 min: [Two votes each](lesson:split-votes#two-and-two) Vote, then argue.
     - 2 min: **The leader crashes**
 
@@ -47,6 +48,9 @@ _LIST_MARK = re.compile(r"\s*+(?:[-–—•*+]|\(?\w{1,3}[.)])\s")
 _AMOUNT = re.compile(r"\d\s*+(?:min|points?|pts?)\b", re.IGNORECASE)
 _LESSON = re.compile(r"\[([^\[\]]*)\]\(lesson:([^()\s]+)\)")
 _ACTIVITY = re.compile(r"\[([^\[\]]*)\]\(((?:exercise|test):[^()\s]*)\)")
+_PICTURE = re.compile(
+    r"""!\[([^\[\]]*)\]\( ?<?([^<>]{1,600}?\.[a-zA-Z]{3,4}(?:#[^#.()<>"]*?)?)>?(?: "[^"]*")? ?\)"""
+)
 _ID = re.compile(r"[^\s/\\.:#]{0,80}")
 _BOLD = re.compile(r"\*\*(.+?)\*\*")
 _DIRECTIVE = re.compile(r"(\s*)```\{([\w-]+)\}\s*(.*)")
@@ -80,6 +84,8 @@ class Slide:
     """Whether the slide begins with a bullet at the margin. Earlier releases read other slides as notes."""
     pool: Directive | None = None
     """The drawn tests of a personal test. ``final_test/pool.py`` reads it."""
+    picture: str = ""
+    """The link to a picture or a page, such as ``deck.pdf#page=3``. ``slide_pictures.py`` reads it."""
 
     @property
     def lesson_name(self) -> str:
@@ -90,7 +96,7 @@ class Slide:
     def content(self) -> tuple[str, ...]:
         """A value that is equal for slides that differ only in their minutes, titles and notes."""
         return (
-            self.lesson,
+            self.lesson or self.picture,
             *(f"{directive.name} {directive.whole_text}" for directive in self._all_directives),
         )
 
@@ -112,8 +118,9 @@ class Slide:
         if self.source:
             return self.source
         title = " ".join(self.title.split())
-        if target := f"lesson:{self.lesson}" if self.lesson else self.activity:
+        if target := f"lesson:{self.lesson}" if self.lesson else self.activity or self.picture:
             title = f"[{title.replace('[', '(').replace(']', ')')}]({target})"
+            title = f"!{title}" if self.picture else title
         else:
             title = f"**{title.replace('*', '∗').replace('](', '] (')}**"
         blocks = [
@@ -260,22 +267,23 @@ def editable_bytes(path: Path) -> bytes:
 
 
 def _slide(lines: Sequence[str], line: int) -> Slide:
-    """Read a slide. Its title is a link to a lesson, or bold text, or else the whole first line."""
+    """Read a slide. Its title is a link to a lesson, a picture, bold text, or else the whole first line."""
     match = _SLIDE.fullmatch(lines[0].rstrip())
     assert match is not None
     whole = match["rest"]
     first = whole[:_LONGEST_LINE]
     activity = _ACTIVITY.match(first)
     link = None if activity else _LESSON.search(first)
-    found = activity or link or _BOLD.match(first)
+    blocks = [*_blocks(enumerate(lines[1:], line + 1))]
+    written = [block for block in blocks if isinstance(block, Directive)]
+    picture = None if link or written else _PICTURE.match(first)
+    found = activity or link or picture or _BOLD.match(first)
     title, rest = first, whole[_LONGEST_LINE:]
     if found:
         title = found[1]
         rest = whole if found.start() else whole[found.end() :].lstrip(",.:; ")
-    blocks = [*_blocks(enumerate(lines[1:], line + 1))]
     notes = dict(block for block in blocks if isinstance(block, tuple))
     note = "\n".join((rest, *map(str.strip, notes.values()))).strip()
-    written = [block for block in blocks if isinstance(block, Directive)]
     special = (STOPS, POOL) if activity else (STOPS,)
     directives = tuple(directive for directive in written if directive.name not in special)
     stops = next((directive for directive in written if directive.name == STOPS), None)
@@ -286,6 +294,8 @@ def _slide(lines: Sequence[str], line: int) -> Slide:
     slide = Slide(minutes, title, note, lesson, directives, line, source, points, target, stops)
     mistakes = *_stray_lines({line: lines[0], **notes}, line), *_unused_directives(slide, written)
     has_bullet = list_item(lines[0])[:2].rstrip() == "-"
+    if picture:
+        slide = attrs.evolve(slide, title=title.strip() or picture[2], picture=picture[2])
     return attrs.evolve(slide, mistakes=mistakes, has_bullet=has_bullet, pool=pool)
 
 
@@ -325,6 +335,8 @@ def _unused_directives(slide: Slide, directives: Iterable[Directive]) -> Iterato
             yield directive.error(
                 f"a part whose title is a link ignores this {kind}; begin another part"
             )
+        elif _PICTURE.match(slide.title):
+            yield directive.error(f"a part with a {kind} shows no picture; begin another part")
         seen[kind] = directive.line
 
 

@@ -9,6 +9,9 @@ from pathlib import Path
 
 import attrs
 
+from raftviz.core.session.session import Session
+from raftviz.core.session.stretch import Stretch
+from raftviz.core.sim.settings import Settings
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons import model
@@ -17,10 +20,10 @@ from raftviz.teaching.lessons.sharing.shared_run import SharedRun
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.lesson_stops import preparing_lesson
 from raftviz.teaching.lessons.slides.moment_stops import prepare_moment
-from raftviz.teaching.lessons.slides.moments import (
-    reading_moment,
-)
+from raftviz.teaching.lessons.slides.moments import reading_moment
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError
+from raftviz.teaching.lessons.slides.retold_step import as_markdown
+from raftviz.teaching.lessons.slides.slide_pictures import ExportedPicture, ExportedSlide
 from raftviz.teaching.lessons.source import LessonNotFoundError
 
 
@@ -31,11 +34,14 @@ class SharedSlides:
         self.runs: list[SharedRun] = []
         self._first_texts: list[str] = []
 
-    def add(self, slide: Slide, prepared: PreparedSlide | None) -> None:
+    def add(self, slide: Slide, prepared: ExportedSlide) -> None:
         """Add the next slide. Raises ScriptError."""
         runs = self.runs
         if prepared is not None:
-            runs += prepared.shared_runs(slide.title)
+            if isinstance(prepared, ExportedPicture):
+                runs.append(_picture_run(slide.title, prepared))
+            else:
+                runs += prepared.shared_runs(slide.title)
             runs[0] = attrs.evolve(runs[0], passages=(*self._first_texts, *runs[0].passages))
             self._first_texts = []
         elif runs:  # A slide with only a text follows the questions of the previous run.
@@ -44,10 +50,20 @@ class SharedSlides:
             self._first_texts.append(slide.title)
 
 
+def _picture_run(title: str, picture: ExportedPicture) -> SharedRun:
+    """Return a slide of a page that shows only a picture. Its run has no events."""
+    session = Session.of_settings(Settings())
+    stretch, text = (
+        Stretch(session, session.cursor, session.cursor),
+        f"![{as_markdown(title)}](picture)",
+    )
+    return SharedRun(title, (stretch,), (text,), {"picture": picture.url}, has_cluster=False)
+
+
 def preparing(
     slide: Slide, folder: Path | None, lesson_folders: Iterable[Path]
 ) -> Generator[None, None, PreparedSlide | None]:
-    """Prepare a slide in small steps. If it has only a title, return None. Raises SlideError.
+    """Prepare a slide in small steps. If it has only a title or a picture, return None. Raises SlideError.
 
     ``folder`` contains the class plan.
     """

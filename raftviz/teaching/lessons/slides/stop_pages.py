@@ -32,6 +32,7 @@ from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_pa
 from raftviz.teaching.lessons.slides import page_topics
 from raftviz.teaching.lessons.slides.page_topics import PageTopic
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, Stop
+from raftviz.teaching.lessons.slides.slide_pictures import ExportedPicture, ExportedSlide
 
 
 @attrs.frozen
@@ -55,6 +56,8 @@ class StopPage:
     paragraph_topics: PageTopic = PageTopic.NONE
     question_topics: PageTopic = PageTopic.NONE
     because_topics: PageTopic = PageTopic.NONE
+    image: ExportedPicture | None = None
+    """The teacher's own picture, which fills the page."""
 
     @property
     def topics(self) -> PageTopic:
@@ -87,10 +90,10 @@ def longest_log(slide: PreparedSlide) -> int:
     )
 
 
-def stop_pages(title: str, slide: PreparedSlide | None) -> Generator[None, None, list[StopPage]]:
+def stop_pages(title: str, slide: ExportedSlide) -> Generator[None, None, list[StopPage]]:
     """Return the pages of a slide. This moves the slide's session. Raises SlideError."""
-    if slide is None:
-        return [StopPage(title)]
+    if not isinstance(slide, PreparedSlide):
+        return [StopPage(title, image=slide)]
     pages: list[StopPage] = []
     last: list[StopPage] = []
     before = None

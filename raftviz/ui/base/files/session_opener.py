@@ -16,6 +16,7 @@ from raftviz.files import scenario_files as files
 from raftviz.files.document_kind import (
     LESSONS,
     DocumentKind,
+    is_deck,
     is_pasted_log,
     kind_of_file,
     several_files_fault,
@@ -73,6 +74,9 @@ class SessionOpener(QObject):
 
     homework_wanted = Signal(object)
     """Emitted when the user opens homework or a roster, with the names of the files or folders."""
+
+    decks_wanted = Signal(object)
+    """Emitted when the user opens PDF files or pictures, with their names."""
 
     exam_wanted = Signal(str)
     """Emitted when the user opens an exam, with the name of its file."""
@@ -138,9 +142,11 @@ class SessionOpener(QObject):
         self._context.open_dialog(dialog)
 
     def open_paths(self, paths: Sequence[InputName]) -> None:
-        """Open a file, several logs of one cluster, or the homework or the roster of students."""
+        """Open a file, slides, several logs of one cluster, or the homework or the roster of students."""
         if contains_homework(paths) or any(map(_is_roster, paths)):
             self.homework_wanted.emit(paths)
+        elif paths and all(map(is_deck, paths)):
+            self.decks_wanted.emit(paths)
         elif len(paths) == 1 and isinstance(paths[0], str):
             self.open_path(paths[0])
         elif fault := several_files_fault(paths):

@@ -25,6 +25,7 @@ from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.corrections import Correction, correction_of
 from raftviz.teaching.homework.own_question import WrittenQuestion, question_lesson, question_of
 from raftviz.teaching.homework.packing import drawing_pools, packed
+from raftviz.teaching.lessons.authoring.needed_files import copies_for_pictures
 from raftviz.teaching.lessons.final_test.links import is_test_link, read_link
 from raftviz.teaching.lessons.slides.class_plan import (
     ENDING,
@@ -367,6 +368,9 @@ class AssignmentDialog(Dialog):
 
     def _write_plan(self, path: Path, assignment: Assignment) -> None:
         try:
+            for copy in copies_for_pictures(self.slides, (self.path or path).parent, path.parent):
+                if not copy.replaces:
+                    copy.write()
             write_atomically(path, assignment.data)
         except OSError as error:
             self._report(error)

@@ -19,6 +19,7 @@ from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout
 from raftviz.ui.base.widgets.markdown import rich_text
 from raftviz.ui.base.widgets.plain_text import set_html
 from raftviz.ui.teaching.classes.console_stage import ACTIONS, ConsoleStage
+from raftviz.ui.teaching.classes.picture_view import PictureView
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.cards import StepCard, linked_label
 from raftviz.ui.teaching.lessons.controller import LessonController
@@ -99,7 +100,10 @@ class Console(QWidget):
             margins=0,
             spacing=16,
         )
-        right = column_layout(None, (self.cluster, 1), self.sentence, pictures, spacing=12)
+        self.page = PictureView()
+        right = column_layout(
+            None, (self.cluster, 1), (self.page, 1), self.sentence, pictures, spacing=12
+        )
         buttons = [
             push_button(text, actions[command].trigger, tip=actions[command].toolTip())
             for text, command in (
@@ -151,6 +155,7 @@ class Console(QWidget):
         preview = show.cache.previews.get(later[0].content) if later else None
         self._preview.setPixmap(self._fitted(preview) if preview else QPixmap())
         self.cluster.setVisible(self._has_cluster)
+        self.page.show_picture(show.picture, show.slide.title)
         self._show_poll()
         self._show_answer()
         self._copying.start()
@@ -173,7 +178,7 @@ class Console(QWidget):
         text = self._lessons.audience.slide_text
         sentence = str(self._context.session.caption) or (text.sentence if text else "")
         self.sentence.setText(sentence)
-        self.sentence.setVisible(bool(sentence))
+        self.sentence.setVisible(bool(sentence) and not self._show.is_only_title)
 
     def _fitted(self, picture: QPixmap) -> QPixmap:
         ratio = self.devicePixelRatioF()

@@ -7,7 +7,8 @@ from raftviz.files.scenario_files import file_name_for
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.example_tests import with_example_test
-from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError
+from raftviz.teaching.lessons.slides.prepared_slide import SlideError
+from raftviz.teaching.lessons.slides.slide_pictures import ExportedSlide, SlidePicture
 from raftviz.teaching.lessons.slides.slides import SharedSlides
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence
@@ -22,7 +23,7 @@ _KINDS = ("PDF (*.pdf)", "Only the logs, as PDF (*.pdf)")
 def _with_slides(
     context: AppContext,
     plans: ClassPlans,
-    take: Callable[[Slide, PreparedSlide | None], Generator[None, None, None] | None],
+    take: Callable[[Slide, ExportedSlide], Generator[None, None, None] | None],
     done: Callable[[str], object],
     row: int | None = None,
 ) -> None:
@@ -42,7 +43,10 @@ def _with_slides(
                 shown = with_example_test(slide)
                 if prepared := (yield from show.cache.fresh(shown)):
                     prepared.session.spoilers.level = context.session.level
-                yield from take(shown, prepared) or ()
+                picture = (
+                    slide.picture and SlidePicture.find(slide.picture, plans.folder).exported()
+                )
+                yield from take(shown, picture or prepared) or ()
             except (SlideError, ScriptError) as error:
                 raise SlideError(
                     f"nothing was saved, because of slide {number}: {error}"
@@ -64,7 +68,7 @@ def ask_for_handout(context: AppContext, plans: ClassPlans) -> None:
 
     parts: list[HandoutPart] = []
 
-    def take(slide: Slide, prepared: PreparedSlide | None) -> None:
+    def take(slide: Slide, prepared: ExportedSlide) -> None:
         parts.append(HandoutPart.of_slide(slide, prepared))
 
     def done(title: str) -> None:
@@ -82,7 +86,7 @@ def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None
 
     pages: list[StopPage] = []
 
-    def take(slide: Slide, prepared: PreparedSlide | None) -> Generator[None, None, None]:
+    def take(slide: Slide, prepared: ExportedSlide) -> Generator[None, None, None]:
         pages.extend((yield from stop_pages(slide.title, prepared)))
 
     def done(title: str) -> None:
@@ -92,8 +96,10 @@ def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None
             export = StopsExport(chosen, path, chosen_theme(context), title)
             run_export(context, "PDF file", export, lambda: context.session.show_saved_file(path))
 
-        if any(page.sides for page in pages):
-            name = f"{file_name_for(title)}.pdf"
+        has_images = any(page.image for page in pages)
+        if has_images or any(page.sides for page in pages):
+            # The plan can have the name of the teacher's own PDF file.
+            name = f"{file_name_for(title)}{'-with-raftviz' * has_images}.pdf"
             dialog = context.ask_for_new_file("Export PDF pages", ";;".join(_KINDS), name, save)
         else:
             context.session.show_status("Only a slide with a cluster has stops to export.")

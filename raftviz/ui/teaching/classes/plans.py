@@ -49,12 +49,24 @@ class ClassPlans(QObject):
         self.spare_folder: Path | None = None
         """The folder in which a plan is saved if the teacher's folder cannot be written."""
         self.is_presenting = False
+        self.selected = 0
+        """The index of the selected slide in the list. With -1, new slides come first."""
         self.history = SlideHistory(context.session, self._restore)
         self.changed.connect(lambda: context.update_actions())  # noqa: PLW0108 - set later
         self._data = b""
         """The contents of the file when it was last read or written."""
         self._watcher = FileWatcher(self)
         self._watcher.changed.connect(self._reread)
+
+    @property
+    def folder(self) -> Path | None:
+        """The folder that contains the plan's file."""
+        return self.path and self.path.parent
+
+    def own_folder(self) -> Path:
+        """Return the folder in which the next change is saved. Raises OSError."""
+        own = self._own_path()
+        return own[0].parent if own else self._context.preferences.folder_for_own_files()
 
     @property
     def lesson_folders(self) -> list[Path]:
@@ -103,10 +115,7 @@ class ClassPlans(QObject):
         self.plan = plan
         if self.show is None:
             self.show = SlideShow(
-                self._context,
-                lambda: self.path and self.path.parent,
-                lambda: self.is_presenting,
-                self,
+                self._context, lambda: self.folder, lambda: self.is_presenting, self
             )
             self.show.changed.connect(self.changed)
             self.show.slide_shown.connect(self.slide_shown)
@@ -142,10 +151,10 @@ class ClassPlans(QObject):
         if self.show is not None:
             self.show.open(0)
 
-    def add(self, slide: "Slide") -> None:
-        """Insert a slide after the current one. If no plan is open, begin a new plan."""
-        slides, at = (self.show.slides, self.show.number + 1) if self.show else ((), 0)
-        self.change((*slides[:at], slide, *slides[at:]), max(0, at - self.is_presenting))
+    def add(self, *added: "Slide", title: str = "") -> None:
+        """Insert slides after the selected one. If no plan is open, begin a new plan."""
+        slides, at = (self.show.slides, self.selected + 1) if self.show else ((), 0)
+        self.change((*slides[:at], *added, *slides[at:]), max(0, at - self.is_presenting), title)
 
     def change(self, slides: Sequence["Slide"], number: int, title: str = "") -> None:
         """Replace the slides or the title, and save the plan. ``number`` is the new current slide."""

@@ -11,6 +11,7 @@ from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError
+from raftviz.teaching.lessons.slides.slide_pictures import SlidePicture
 from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.teaching.lessons.slides.stop_pages import StopPage
 from raftviz.ui.base.session.app_context import AppContext
@@ -18,6 +19,7 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.panels.compare.controller import CompareController
+from raftviz.ui.teaching.classes.picture_view import picture_pixmap
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.share.animation import AnimationPicture
 from raftviz.ui.teaching.share.stop_painter import page_picture
@@ -42,6 +44,7 @@ class SlideCache(QObject):
         self._lessons = context.get(LessonController)
         self._slides: Sequence[Slide] = ()
         self.previews: dict[Content, QPixmap] = {}
+        self.pictures: dict[Content, SlidePicture] = {}
         self.faults: dict[Content, str] = {}
         """For each slide that cannot be shown, a sentence that says why."""
         self._prepared: dict[Content, PreparedSlide | None] = {}
@@ -81,6 +84,9 @@ class SlideCache(QObject):
 
     def preparing(self, slide: Slide) -> Generator[None, None, None]:
         """Prepare a slide in small steps, unless it is ready. Note an error in ``faults``."""
+        if slide.picture:
+            self._prepare_picture(slide)
+            return
         key = slide.content
         known = self._prepared.get(key)
         if key in self._prepared and key not in self.faults and not (known and known.is_outdated):
@@ -95,6 +101,21 @@ class SlideCache(QObject):
         self.faults.pop(key, None)
         if prepared is not None and prepared.run is not None:
             prepared.run.progress.polls = self._polls.setdefault(key, {})
+
+    def _prepare_picture(self, slide: Slide) -> None:
+        """Find the file of a slide's picture. If the file has changed, draw the preview again."""
+        key = slide.content
+        known = self.pictures.pop(key, None)
+        try:
+            picture = SlidePicture.find(slide.picture, self._folder())
+            if picture != known:
+                self.previews[key] = picture_pixmap(picture, PREVIEW)
+        except SlideError as error:
+            self.previews.pop(key, None)
+            self.faults[key] = as_sentence(str(error))
+        else:
+            self.pictures[key] = picture
+            self.faults.pop(key, None)
 
     def _preparing_all(self) -> Generator[None, None, None]:
         for slide in self._slides:

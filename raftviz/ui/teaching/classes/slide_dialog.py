@@ -235,7 +235,7 @@ class SlideDialog(_FormDialog):
 
 def _is_plain(slide: Slide) -> bool:
     """Return whether a slide has only a text, and perhaps a question."""
-    is_linked = slide.lesson or slide.activity
+    is_linked = slide.lesson or slide.activity or slide.picture
     return not is_linked and all(directive.name == "predict" for directive in slide.directives)
 
 

@@ -32,7 +32,8 @@ class _Change(NamedTuple):
             [slide.text for slide in version.slides] for version in (self.before, self.after)
         )
         if len(before) != len(after):
-            return "Add slide" if len(after) > len(before) else "Remove slide"
+            verb = "Add" if len(after) > len(before) else "Remove"
+            return f"{verb} slide{'s' * (abs(len(after) - len(before)) > 1)}"
         if before == after:
             return "Rename class"
         return "Move slide" if sorted(before) == sorted(after) else "Edit slide"

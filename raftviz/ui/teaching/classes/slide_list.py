@@ -2,16 +2,18 @@
 
 from functools import partial
 
-from PySide6.QtCore import QModelIndex, QSize, Qt, QTimer
-from PySide6.QtGui import QIcon, QPixmap
+from PySide6.QtCore import QModelIndex, QSize, Qt, QTimer, Signal
+from PySide6.QtGui import QDragEnterEvent, QDragMoveEvent, QDropEvent, QIcon, QPixmap
 from PySide6.QtWidgets import QListWidget, QListWidgetItem, QMenu, QPushButton, QToolBar, QWidget
 
 from raftviz.files.scenario_files import file_name_for
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
 from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.slides.class_plan import ENDING, Slide
+from raftviz.teaching.lessons.slides.class_plan import ENDING, Slide, read_plan
 from raftviz.teaching.lessons.slides.slides import lesson_slide
+from raftviz.ui.base.files.session_opener import SessionOpener, dropped_files
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import LIGHT
@@ -19,6 +21,7 @@ from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import literal
+from raftviz.ui.teaching.classes.deck_import import ask_for_decks
 from raftviz.ui.teaching.classes.exports import ask_for_class_page, ask_for_handout, ask_for_stops
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.slide_cache import PREVIEW
@@ -30,6 +33,39 @@ from raftviz.ui.teaching.lessons.controller import LessonController
 
 _WIDTH = 226
 _THUMBNAIL = QSize(80, 50)
+
+
+class _DropList(QListWidget):
+    """A list whose items can be dragged. Files that are dragged over it select the item above them."""
+
+    files_dropped = Signal(list)
+
+    def _accepts_files(self, event: QDropEvent) -> bool:
+        if not dropped_files(event.mimeData()):
+            return False
+        middles = (self.visualItemRect(self.item(row)).center().y() for row in range(self.count()))
+        self.setCurrentRow(sum(middle < event.position().y() for middle in middles) - 1)
+        event.setDropAction(Qt.DropAction.CopyAction)
+        event.accept()
+        return True
+
+    @guarded
+    def dragEnterEvent(self, event: QDragEnterEvent) -> None:
+        if not self._accepts_files(event):
+            super().dragEnterEvent(event)
+
+    @guarded
+    def dragMoveEvent(self, event: QDragMoveEvent) -> None:
+        if not self._accepts_files(event):
+            super().dragMoveEvent(event)
+
+    @guarded
+    def dropEvent(self, event: QDropEvent) -> None:
+        if self._accepts_files(event):
+            files = dropped_files(event.mimeData())
+            QTimer.singleShot(0, self, lambda: self.files_dropped.emit(files))
+        else:
+            super().dropEvent(event)
 
 
 class SlideList(QToolBar):
@@ -45,7 +81,11 @@ class SlideList(QToolBar):
         self._context, self._plans, self._show = context, plans, show
         self._listed: tuple[object, ...] = ()
         self._title, self.time = text_label(bold=True), text_label(tone="muted")
-        self.list = slides = QListWidget()
+        self._blank = QPixmap(PREVIEW)
+        self._blank.fill(Qt.GlobalColor.white)
+        self.list = slides = _DropList()
+        slides.setVerticalScrollMode(QListWidget.ScrollMode.ScrollPerPixel)
+        slides.setAutoScrollMargin(_THUMBNAIL.height())
         slides.setWordWrap(True)
         slides.setIconSize(_THUMBNAIL)
         slides.setSpacing(2)
@@ -55,6 +95,8 @@ class SlideList(QToolBar):
         slides.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         slides.itemClicked.connect(lambda item: show.open(slides.row(item)))
         slides.itemActivated.connect(lambda item: self._edit(slides.row(item)))
+        slides.currentRowChanged.connect(lambda row: setattr(plans, "selected", row))
+        slides.files_dropped.connect(context.get(SessionOpener).open_paths)
         slides.model().rowsMoved.connect(self._dropped)
         self.more = self._more_menu()
         slides.customContextMenuRequested.connect(
@@ -62,7 +104,8 @@ class SlideList(QToolBar):
         )
         self.adding = QMenu(self)
         self.adding.aboutToShow.connect(self._fill_adding)
-        add, more = QPushButton("Add"), QPushButton("More")
+        self.add_deck = push_button("Add PDF or pictures…", lambda: ask_for_decks(context))
+        add, more = QPushButton("Add slide"), QPushButton("More")
         add.setMenu(self.adding)
         more.setMenu(self.more)
         present = push_button(
@@ -70,14 +113,14 @@ class SlideList(QToolBar):
         )
         present.setProperty("primary", "true")
         about = text_label(
-            native_keys("Page Down")
-            + " shows the next stop. Drag a slide to move it. Double-click it to edit it.",
+            "New slides follow the selected one. Drag a slide to move it. Double-click it to edit it.",
             tone="muted",
         )
         page = QWidget()
         page.setFixedWidth(_WIDTH)
         buttons = row_layout(None, add, more, margins=0)
-        column_layout(page, self._title, self.time, (slides, 1), about, buttons, present, margins=6)
+        foot = about, self.add_deck, buttons, present
+        column_layout(page, self._title, self.time, (slides, 1), *foot, margins=6)
         self.addWidget(page)
         context.window.addToolBar(Qt.ToolBarArea.LeftToolBarArea, self)
         plans.changed.connect(self.refresh)
@@ -103,26 +146,32 @@ class SlideList(QToolBar):
         minutes = counted(sum(slide.minutes for slide in show.slides), "minute")
         self._title.setText(plan.title)
         self.time.setText(show.progress_text if show.has_begun else f"{minutes} in all")
-        listed = (*show.slides, show.number, len(show.cache.previews), *show.cache.faults)
-        if listed == self._listed:
-            return
-        self._listed, scrolled = listed, self.list.verticalScrollBar().value()
-        self.list.clear()
-        blank = QPixmap(PREVIEW)
-        blank.fill(Qt.GlobalColor.white)
-        for number, slide in enumerate(show.slides, 1):
-            fault, preview = (
-                show.cache.faults.get(slide.content),
-                show.cache.previews.get(slide.content, blank),
-            )
-            about = "⚠ cannot be shown" if fault else f"{slide.minutes} min"
+        # The items stay, because the teacher can be dragging one while the previews arrive.
+        while self.list.count() > len(show.slides):
+            self.list.takeItem(self.list.count() - 1)
+        self.list.addItems([""] * (len(show.slides) - self.list.count()))
+        for row, slide in enumerate(show.slides):
+            self._describe(self.list.item(row), row + 1, slide)
+        if self._listed != (listed := (show.slides, show.number, self._plans.is_presenting)):
+            self._listed = listed
+            self.list.setCurrentRow(show.number)
+            self._plans.selected = show.number
+
+    def _describe(self, item: QListWidgetItem, number: int, slide: Slide) -> None:
+        cache = self._show.cache
+        fault, preview = (
+            cache.faults.get(slide.content),
+            cache.previews.get(slide.content, self._blank),
+        )
+        about = "⚠ cannot be shown" if fault else f"{slide.minutes} min"
+        item.setText(f"{number} · {about}\n{slide.title[:70]}")
+        item.setToolTip(fault or slide.title)
+        if item.data(Qt.ItemDataRole.UserRole) != preview.cacheKey():
+            item.setData(Qt.ItemDataRole.UserRole, preview.cacheKey())
             small = preview.scaled(_THUMBNAIL * 2, mode=Qt.TransformationMode.SmoothTransformation)
             icon = QIcon(small)
             icon.addPixmap(small, QIcon.Mode.Selected)
-            item = QListWidgetItem(icon, f"{number} · {about}\n{slide.title[:70]}", self.list)
-            item.setToolTip(fault or slide.title)
-        self.list.verticalScrollBar().setValue(scrolled)
-        self.list.setCurrentRow(show.number)
+            item.setIcon(icon)
 
     def _fill_adding(self) -> None:
         menu, context = self.adding, self._context
@@ -133,6 +182,12 @@ class SlideList(QToolBar):
         menu.addAction("Text only…", self._add_text)
         menu.addAction("Question…", partial(self._add_text, asks=True))
         menu.addAction("Start a cluster for new moments…", context.actions["new"].trigger)
+        menu.addSeparator()
+        for path in plans_in(shipped_folder()):
+            plan = read_plan(path.read_bytes())
+            slides = menu.addMenu(literal(plan.title)) if plan.slides[1:] else menu
+            for slide in plan.slides:
+                slides.addAction(literal(slide.title[:70]), partial(self._plans.add, slide))
         parts: dict[str, QMenu] = {}
         menu.addSeparator()
         for lesson in context.get(LessonController).known_lessons():

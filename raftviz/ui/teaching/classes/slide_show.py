@@ -12,6 +12,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.files.session_file import SessionFile
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError, Stop
+from raftviz.teaching.lessons.slides.slide_pictures import SlidePicture
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence
@@ -129,6 +130,11 @@ class SlideShow(QObject):
     def is_only_title(self) -> bool:
         """Whether the current slide is open, but has no cluster."""
         return self.shown is None and self._opened == self.slide.content
+
+    @property
+    def picture(self) -> SlidePicture | None:
+        """The picture of the current slide, if this slide is open."""
+        return self.cache.pictures.get(self.slide.content) if self.is_only_title else None
 
     @property
     def is_visible(self) -> bool:

@@ -59,7 +59,9 @@ def classes_sheet(context: AppContext, wanted: HomeRequests) -> HomeSheet:
     sheet, plans = HomeSheet(CLASSES, "Give a class", about, wanted, up), context.get(ClassPlans)
     about = "Write the first slide, and then add lessons and moments of a cluster."
     new = Tile("new-plan", "New class plan…", about, partial(_begin_plan, context))
-    sheet.add_section("", [new.arrange()])
+    about = "Each page of your PDF file becomes a slide. Then put live slides between them."
+    deck = Tile("own-slides", "Use your own slides…", about, partial(_begin_with_deck, context))
+    sheet.add_section("", [deck.arrange(), new.arrange()])
     ready = [
         Tile(name, *texts, partial(plans.open, str(shipped_folder() / f"{name}.plan.md"))).arrange()
         for name, texts in PLANS.items()
@@ -103,6 +105,12 @@ def _open(context: AppContext, wanted: HomeRequests, path: Path) -> None:
         context.open_dialog(editor)
     else:
         wanted.file.emit(str(path))
+
+
+def _begin_with_deck(context: AppContext) -> None:
+    from raftviz.ui.teaching.classes.deck_import import ask_for_decks  # noqa: PLC0415 - rarely needed
+
+    ask_for_decks(context, begins_plan=True)
 
 
 def _begin_plan(context: AppContext) -> None:

@@ -112,7 +112,7 @@ class PageExport:
 
     def working(self) -> Generator[None, None, None]:
         """Write the file. Raises OSError or ShareError. If the export does not finish, no file changes."""
-        slides, first = [], self._runs[0]
+        slides, first = [], next((run for run in self._runs if run.has_cluster), self._runs[0])
         for run in self._runs:
             self._kinds.append({*_OF_TIMELINE} if PagePart.TIMELINE in run.parts else set())
             slides += [(yield from self._slide(run, _bookmarks(run)))]

@@ -8,10 +8,11 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import attrs
-from PySide6.QtCore import QPointF, QRectF, QSize
-from PySide6.QtGui import QColor, QFont, QPainter, QPixmap
+from PySide6.QtCore import QPointF, QRectF, QSize, QSizeF, Qt
+from PySide6.QtGui import QColor, QFont, QImage, QPainter, QPixmap
 
 from raftviz.system.atomic_write import write_atomically
+from raftviz.teaching.lessons.slides.slide_pictures import ExportedPicture
 from raftviz.teaching.lessons.slides.stop_pages import StopPage
 from raftviz.ui.base.qt.pdf_pages import PdfPages
 from raftviz.ui.base.theme.chart_style import Style
@@ -49,7 +50,9 @@ def _paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) ->
         TextColumn([TextPart(page.title, "title")], theme),
         TextColumn(_parts(page), theme),
     )
-    if not page.sides and not texts.parts:
+    if page.image:
+        _paint_image(painter, whole, page.image)
+    elif not page.sides and not texts.parts:
         title.paint(painter, area.adjusted(80, 0, -80, 0), 52)
     else:
         title.paint(painter, QRectF(area.x(), area.y(), area.width(), _TITLE), 38)
@@ -64,6 +67,14 @@ def _paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) ->
         else:
             _stage_and_texts(painter, body, page, texts)
     painter.restore()
+
+
+def _paint_image(painter: QPainter, area: QRectF, image: ExportedPicture) -> None:
+    fitted = QRectF(area)
+    fitted.setSize(QSizeF(*image.size).scaled(area.size(), Qt.AspectRatioMode.KeepAspectRatio))
+    fitted.moveCenter(area.center())
+    painter.setRenderHint(QPainter.RenderHint.LosslessImageRendering, image.kind == "png")
+    painter.drawImage(fitted, QImage.fromData(image.data))
 
 
 def _parts(page: StopPage) -> list[TextPart]:

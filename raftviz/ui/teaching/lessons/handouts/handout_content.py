@@ -32,7 +32,7 @@ from raftviz.teaching.lessons.sharing.key_moment import key_moments, start_momen
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
 from raftviz.teaching.lessons.slides.class_plan import Slide
-from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide
+from raftviz.teaching.lessons.slides.slide_pictures import ExportedPicture, ExportedSlide
 from raftviz.ui.teaching.lessons.handouts.handout_blocks import (
     CODE_LINES,
     LINE,
@@ -45,7 +45,7 @@ from raftviz.ui.teaching.lessons.handouts.handout_blocks import (
     solution_html,
     text_html,
 )
-from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html
+from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html, slide_picture_html
 
 _PAPER_LINES = 4
 """The number of empty lines below a part that is only a title."""
@@ -64,19 +64,21 @@ _NO_CLUSTER = 0, 0
 class HandoutPart:
     """A part of a handout.
 
-    ``content`` is a lesson with the indexes of its steps, or a run. If it is None, the title is a
+    ``content`` is a lesson with the indexes of its steps, a run, or a picture. If it is None, the title is a
     question with lines for an answer. ``note`` is Markdown that only the solutions contain.
     """
 
     title: str
-    content: tuple[model.Lesson, range] | SharedRun | None
+    content: tuple[model.Lesson, range] | SharedRun | ExportedPicture | None
     note: str = ""
     level: Details = USUAL_DETAILS
     """The level of detail to which a lesson adds its own details."""
 
     @classmethod
-    def of_slide(cls, slide: Slide, prepared: PreparedSlide | None) -> "HandoutPart":
+    def of_slide(cls, slide: Slide, prepared: ExportedSlide) -> "HandoutPart":
         """Return the part for a slide of a class plan. Raises ScriptError."""
+        if isinstance(prepared, ExportedPicture):
+            return cls(slide.title, prepared, slide.note)
         if prepared is not None and prepared.moment is not None:
             return cls(slide.title, prepared.shared_runs(slide.title)[0], slide.note)
         if prepared is not None and prepared.run is not None:
@@ -164,7 +166,11 @@ class _Composer:
             self.sheets.add(question + empty_lines(_PAPER_LINES))
             self.solutions.add(question + text_html(part.note))
             return
-        if isinstance(part.content, SharedRun):
+        if isinstance(part.content, ExportedPicture):
+            self.sheets.heading = ""  # The page has its own title.
+            self._add_to_sheets(slide_picture_html(part.content, part.title))
+            yield
+        elif isinstance(part.content, SharedRun):
             yield from self._add_run(part.content)
         else:
             yield from self._add_lesson(*part.content, part.level)

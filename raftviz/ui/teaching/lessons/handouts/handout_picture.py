@@ -3,13 +3,14 @@
 from base64 import b64encode
 from html import escape
 
-from PySide6.QtCore import QSize
+from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QImage, QPainter
 
 from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.explain.subject import argument_subject
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.viewpoint import as_seen
+from raftviz.teaching.lessons.slides.slide_pictures import ExportedPicture
 from raftviz.ui.base.qt.image_file import png_bytes
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import LIGHT
@@ -38,6 +39,13 @@ def picture_html(moment: Moment, screen_ratio: float = 0) -> str:
     source = f"data:image/png;base64,{b64encode(png_bytes(image)).decode()}"
     size = f'width="{PAGE_WIDTH}" height="{round(PAGE_WIDTH * image.height() / image.width())}"'
     return f'<img src="{source}" {size} alt="{escape(summary(moment))}">'
+
+
+def slide_picture_html(picture: ExportedPicture, title: str) -> str:
+    """Return an HTML image of a teacher's own slide. Two of them fit on a page."""
+    size = QSize(*picture.size).scaled(PAGE_WIDTH, 420, Qt.AspectRatioMode.KeepAspectRatio)
+    lengths = f'width="{size.width()}" height="{size.height()}"'
+    return f'<p align="center"><img src="{picture.url}" {lengths} alt="{escape(title)}"></p>'
 
 
 def _image(moment: Moment, ratio: float) -> QImage:

@@ -1,0 +1,64 @@
+"""Adds a slide for each page of a teacher's PDF files, and for each picture."""
+
+from collections.abc import Generator, Sequence
+from pathlib import Path
+
+from PySide6.QtWidgets import QFileDialog
+
+from raftviz.teaching.lessons.authoring.needed_files import place_in
+from raftviz.teaching.lessons.slides.class_plan import MAX_SLIDES, Slide
+from raftviz.teaching.lessons.slides.prepared_slide import SlideError
+from raftviz.teaching.lessons.slides.slide_pictures import ENDINGS, page_titles, picture_link
+from raftviz.ui.base.files.controller import DocumentController
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.teaching.classes.plans import ClassPlans
+
+
+def ask_for_decks(context: AppContext, *, begins_plan: bool = False) -> None:
+    """Ask for PDF files or pictures, and add them to the open class plan, or to a new one."""
+    kinds = f"PDF files and pictures ({' '.join(f'*{ending}' for ending in ENDINGS)})"
+    folder = context.get(DocumentController).folder
+    dialog = QFileDialog(context.window, "Add a PDF file or pictures", folder, kinds)
+    dialog.setFileMode(QFileDialog.FileMode.ExistingFiles)
+    if begins_plan:
+        dialog.filesSelected.connect(context.get(ClassPlans).close)
+    dialog.filesSelected.connect(lambda names: add_decks(context, names))
+    context.open_dialog(dialog)
+
+
+def add_decks(context: AppContext, names: Sequence[str]) -> None:
+    """Add the pages of these files after the selected slide, or begin a plan. After an error, add nothing."""
+    plans, slides = context.get(ClassPlans), list[Slide]()
+    titles: dict[Path, list[str]] = {Path(name).absolute(): [] for name in names}
+
+    def reading() -> Generator[None, None, None]:
+        count = len(plans.plan.slides) if plans.plan else 0
+        for path, found in titles.items():
+            for title in page_titles(path):
+                found.append(title)
+                yield
+        if (count := count + sum(map(len, titles.values()))) > MAX_SLIDES:
+            raise SlideError(f"the plan would have {count} slides, but at most {MAX_SLIDES} fit")
+        for path, found in titles.items():
+            try:
+                name = place_in(plans.own_folder(), path)
+            except OSError as error:
+                raise SlideError(
+                    f"“{path.name}” cannot be copied into the folder of the plan "
+                    f"({error.strerror or error}); save the plan in another folder"
+                ) from error
+            for page, title in enumerate(found, 1):
+                slides.append(Slide(2, title, picture=picture_link(name, page)))
+
+    def add() -> None:
+        plans.add(*slides, title="" if plans.plan else Path(names[0]).stem[:60])
+        if plans.show is not None:
+            plans.show.open(plans.show.number)
+
+    context.run_task(
+        "Reading the pages …",
+        reading(),
+        done=add,
+        failed=lambda error: context.session.show_open_failure(f"No slide was added: {error}."),
+        failures=(SlideError,),
+    )
