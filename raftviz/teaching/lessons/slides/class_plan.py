@@ -22,7 +22,7 @@ from pathlib import Path
 import attrs
 
 from raftviz.core.scenario.typed_text import list_item
-from raftviz.files.document_kind import is_assignment_page
+from raftviz.files.document_kind import DocumentKind, is_assignment_page, kind_of_file
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plain_text import plain
 from raftviz.system.text_file import decode_text
@@ -253,6 +253,8 @@ def read_plan_bytes(path: Path) -> bytes:
         from raftviz.files.page_file import assignment_in  # noqa: PLC0415 - slow to import
 
         return assignment_in(path, MAX_SIZE)
+    if path.is_file() and kind_of_file(path) is DocumentKind.PAGE:
+        raise OSError(f"this page contains no assignment; choose the file that ends in {ENDING}")
     with path.open("rb") as file:
         return file.read(MAX_SIZE + 1)
 

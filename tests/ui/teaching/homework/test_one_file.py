@@ -176,6 +176,11 @@ def test_the_commands_take_the_page_as_the_assignment(tmp_path) -> None:
     assert raftviz("lessons", "handout", str(page), str(tmp_path / "out.html")).exit_code == 0
 
 
+def test_a_page_without_an_assignment_names_the_right_file(tmp_path) -> None:
+    (page := tmp_path / "old.html").write_text("<!DOCTYPE html><p>Homework", "ascii")
+    assert "ends in .plan.md" in raftviz("lessons", "grades", str(page), str(tmp_path)).stderr
+
+
 def test_grading_never_writes_a_plan_over_the_page(tmp_path) -> None:
     before = (page := write_page(tmp_path)).read_bytes()
     result = raftviz("lessons", "grades", str(page), str(tmp_path), "--original", str(page))
