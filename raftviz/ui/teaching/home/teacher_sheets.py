@@ -6,7 +6,7 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QFrame
 
-from raftviz.files.document_kind import DocumentKind, kind_of_file
+from raftviz.files.document_kind import DocumentKind, is_assignment_page, kind_of_file
 from raftviz.files.scenario_files import path_exists
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
@@ -96,10 +96,11 @@ def _plan_in(path: Path) -> ClassPlan:
 
 
 def _open(context: AppContext, wanted: HomeRequests, path: Path) -> None:
-    """Open a file. An assignment opens for editing, unless it is the user's own homework."""
+    """Open a file. An assignment opens for editing, unless it is a page or the user's own homework."""
     from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog  # noqa: PLC0415 - rarely needed
 
-    if _plan_in(path).has_points and str(path) != context.preferences.homework:
+    is_homework = is_assignment_page(path) or str(path) == context.preferences.homework
+    if not is_homework and _plan_in(path).has_points:
         editor = AssignmentDialog(context)
         editor.load(path)
         context.open_dialog(editor)

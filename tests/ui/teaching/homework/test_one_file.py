@@ -84,6 +84,12 @@ def test_the_page_opens_again_from_the_recent_files(person, tmp_path) -> None:
     assert person.window.homework.assignment.id == assignment(PLAN).id
 
 
+def test_a_recent_page_opens_as_homework_also_on_the_teachers_sheet(person, tmp_path) -> None:
+    person.window.preferences.add_recent(str(write_page(tmp_path)))
+    person.home("teach")["recent"].click()
+    assert person.window.homework.assignment == assignment(PLAN)
+
+
 SAVED: dict[str, Callable[[str], bytes]] = {
     "unchanged": str.encode,
     "UTF-16": lambda html: html.encode("utf-16"),
