@@ -297,6 +297,14 @@ def test_an_interpreter_needs_the_lowest_version_of_each_dependency(tmp_path, lo
     assert system_facts.has_everything(tmp_path, Goal.COMMAND) == suffices
 
 
+def test_the_name_of_a_dependency_can_end_in_a_digit(tmp_path: Path) -> None:
+    (tmp_path / "pyproject.toml").write_text(
+        "[project]\nname = 'pytest'\ndependencies = ['pypdfium2>=5']\n"
+    )
+
+    assert system_facts.has_everything(tmp_path, Goal.COMMAND)
+
+
 # --- the stamp --------------------------------------------------------------------------------------
 
 

@@ -129,7 +129,7 @@ def _distributions(requirements: Sequence[str]) -> Iterator[tuple[str, str, str]
         if ";" not in requirement:
             name, _, pinned = requirement.partition("==")
             lowest = requirement.partition(">=")[2].partition(",")[0]
-            yield name.partition("[")[0].rstrip("<>=!~.,0123456789 "), pinned, lowest
+            yield "".join(takewhile(lambda letter: letter not in "[<>!~ ", name)), pinned, lowest
 
 
 def _release(version: str) -> list[int]:
