@@ -14,8 +14,6 @@ from raftviz.system.text_rules import as_spreadsheet_text, without_control_chara
 from raftviz.teaching.homework.gradebook import Gradebook, GradeRow
 from raftviz.teaching.homework.roster import RosterStudent, TableForm
 
-__all__ = ["TableForm", "as_csv", "empty_total_reason", "import_hint", "left_out", "student_count"]
-
 Cell = str | float | None
 
 _FOR_MOODLE = TableForm.MOODLE, TableForm.MOODLE_FEEDBACK

@@ -7,8 +7,9 @@ import attrs
 import pytest
 
 from raftviz.files.output_file import OutputFile, OutputKind
-from raftviz.teaching.homework.grade_table import TableForm, as_csv, import_hint, left_out
+from raftviz.teaching.homework.grade_table import as_csv, import_hint, left_out
 from raftviz.teaching.homework.gradebook import Gradebook, GradeColumn, GradeRow, PointChange
+from raftviz.teaching.homework.roster import TableForm
 
 WHOLE_CLASS = TableForm.SPREADSHEET, TableForm.MOODLE, TableForm.CANVAS
 

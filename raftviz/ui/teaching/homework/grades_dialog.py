@@ -10,14 +10,9 @@ from PySide6.QtWidgets import QMenu, QPushButton, QStackedLayout, QTabWidget, QW
 from raftviz.files.scenario_files import file_name_for
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.plurals import counted
-from raftviz.teaching.homework.grade_table import (
-    TableForm,
-    as_csv,
-    empty_total_reason,
-    import_hint,
-    left_out,
-)
+from raftviz.teaching.homework.grade_table import as_csv, empty_total_reason, import_hint, left_out
 from raftviz.teaching.homework.gradebook import FileChoice, Gradebook
+from raftviz.teaching.homework.roster import TableForm
 from raftviz.ui.base.files.controller import nothing
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext

@@ -14,7 +14,7 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.homework.grade_table import TableForm
+from raftviz.teaching.homework.roster import TableForm
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.ui.base.widgets import chunked_task
 from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
