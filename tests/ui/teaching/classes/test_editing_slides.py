@@ -103,7 +103,8 @@ class TestOwnQuestions:
         hidden = ["- [ ] B `believes: commit_any_term`", "id: mine", "until: any_leader"]
         lines = ["- 1 min, 2 points: **Q**", "```{predict} Why?", "- [x] A", *hidden, "```"]
         (tmp_path / "class.plan.md").write_text(PLAN + "\n  ".join(lines), encoding="utf-8")
-        show = begin(person)
+        person.window.class_plans.open(str(tmp_path / "class.plan.md"))
+        show = person.window.class_plans.show
         edit_slide(person.window.context, person.window.class_plans, 2)
         dialog_of(person).question.form.answers[0].setText("Changed")
         dialog_of(person).submit()
