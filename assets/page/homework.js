@@ -68,20 +68,43 @@
     );
   }
 
+  /** Return how many questions of an item are `open` and `wrong`, and the student's `points`. */
+  function stateOf(item, student) {
+    const questions = questionsOf(lessonOf(item, student).steps);
+    const answered = questions.filter(({ key }) => student.answers[key] !== undefined);
+    const right = answered.filter((question) => question.right.includes(student.answers[question.key])).length;
+    return { open: questions.length - answered.length, wrong: answered.length - right, points: item.earned[right] };
+  }
+
   function itemButton(item, student) {
-    const { steps, isTest } = lessonOf(item, student);
-    const [all, open] = [questionsOf(steps).length, openIn(steps, student)];
+    const { steps } = lessonOf(item, student);
+    const { open, wrong, points } = stateOf(item, student);
     const firstOpen = steps.findIndex((step) => openIn([step], student));
     // The steps between the last answer and the next question prepare this question.
     const afterAnswers = steps.slice(0, firstOpen).findLastIndex((step) => questionsOf([step]).length) + 1;
-    const step = isTest ? firstOpen : afterAnswers;
-    const state = element("span.muted", `${all - open} of ${counted(all, item.noun)} answered \u00b7 up to ${counted(item.points, "point")}`);
-    return button("button.item", () => go({ id: student.id, item: item.id, step: open ? step : 0 }), element("b", item.title), state);
+    const step = item.isTest ? firstOpen : afterAnswers;
+    const begin = () => go({ id: student.id, item: item.id, step: open ? step : 0, canPutOff: item.isTest && open > 0 });
+    return button(
+      "button.item",
+      begin,
+      element("b", item.listTitle),
+      element(open ? "span" : "span.muted", open ? `${counted(open, item.noun)} left` : "\u2713 finished"),
+      element("b", `${points} of ${item.points}`),
+      wrong && element("span.muted.reason", `Only first answers count, and ${wrong} ${wrong === 1 ? "was" : "were"} wrong.`),
+    );
+  }
+
+  function summary(student) {
+    const states = data.items.map((item) => stateOf(item, student));
+    const total = (parts) => +parts.reduce((sum, { points }) => sum + points, 0).toFixed(2);
+    const left = states.filter(({ open }) => open).length;
+    const rest = left ? `Not finished: ${counted(left, "item")}.` : "You have finished all items.";
+    return element("p.summary", `You have ${total(states)} of ${counted(total(data.items), "point")}. ${rest}`);
   }
 
   function showList(student) {
     const open = openIn(data.items.flatMap((item) => lessonOf(item, student).steps), student);
-    const status = element("p.status", "Hand in saves a file, which you upload to your course. Your teacher's raftviz computes the points.");
+    const status = element("p.status", "Hand in saves a file, which you upload to your course.");
     status.setAttribute("role", "status");
     const handIn = () => {
       const { name, id, answers } = store.student(student.id) ?? student;
@@ -92,7 +115,9 @@
     };
     showCard(
       element("h2", element("bdi", student.name), ` (${student.id})`),
+      summary(student),
       ...data.items.map((item) => itemButton(item, student)),
+      element("p.muted.rules", data.rules),
       status,
       element(
         "div.buttons",
@@ -104,14 +129,16 @@
   }
 
   function showStep(item, student) {
-    const { steps, isTest } = lessonOf(item, student);
+    const { steps } = lessonOf(item, student);
     const at = Math.min(place.step, steps.length - 1);
-    const isLast = at === steps.length - 1;
-    const next = () => go(isLast ? { id: student.id } : { ...place, step: at + 1 });
-    // In a lesson, later steps show the answers of earlier ones.
-    const links = { next, nextText: isLast ? "Finish" : "Next", skip: isTest ? next : null, back: at ? () => go({ ...place, step: at - 1 }) : null };
+    // In a test, the questions that were put off follow the last one.
+    const others = [...steps.keys()].filter((other) => other !== at && (place.canPutOff ? openIn([steps[other]], student) : other > at));
+    const following = others.find((other) => other > at) ?? others[0];
+    const isLast = following === undefined;
+    const next = () => go(isLast ? { id: student.id } : { ...place, step: following });
+    const back = at ? () => go({ ...place, step: at - 1 }) : null;
     if (steps.length > 1) $("title").append(element("span.muted", ` \u00b7 ${at + 1} of ${steps.length}`));
-    view = new StepView(steps[at], steps[at].title, student, store, links);
+    view = new StepView(steps[at], student, store, { next, nextText: isLast ? "Back to homework" : "Next", later: place.canPutOff ? next : null, back });
   }
 
   function showWords() {

@@ -25,7 +25,7 @@ class HomeworkStage {
   show(picture, below, buttonOf) {
     this.stop();
     const [width, height] = picture.size;
-    const frame = element("div.picture", pictureCanvas(picture));
+    const frame = Object.assign(element("div.picture", pictureCanvas(picture)), { tabIndex: -1 });
     const targets = buttonOf ? picture.targets : [];
     for (const { value, x, y, wide, high, isTile } of targets) {
       const target = frame.appendChild(buttonOf(value));
@@ -55,9 +55,10 @@ class HomeworkStage {
     (buttons.find(({ name }) => name === focused.name) ?? buttons.at(-1))?.focus({ preventScroll: true });
   }
 
-  /** Show the picture `at` of a playback. If the playback has a `sequel`, this function shows what follows it. */
+  /** Show the picture `at` of a playback. If the playback has a `sequel`, this function shows what follows it.
+   * `onControl` receives the text and the function of the button that plays or pauses. */
   showPlayback(playback, at, isPlaying = false) {
-    const { pictures, title, sequel, onEnd } = playback;
+    const { pictures, title, sequel, onEnd, onControl } = playback;
     if (at === pictures.length) return sequel();
     const isEnd = at === pictures.length - 1 && !sequel;
     const plays = isPlaying && !isEnd;
@@ -72,6 +73,7 @@ class HomeworkStage {
     this.show(pictures[at], controls);
     if (plays) this.timer = setTimeout(() => this.showPlayback(playback, at + 1, true), PICTURE_MS + WORD_MS * pictures[at].caption.split(" ").length);
     if (isEnd) onEnd?.();
+    else onControl?.(plays ? "Pause" : "Play", () => this.showPlayback(playback, at, !plays));
   }
 
   /** Show two endings side by side. */

@@ -93,3 +93,8 @@ def alphabetical(text: str) -> tuple[str, str]:
 def _base_letter(letter: str) -> str:
     found = _LATIN_LETTER.fullmatch(unicodedata.name(letter, ""))
     return found[1].lower() if found else letter
+
+
+def page_id(student_id: str) -> str:
+    """Return a student id without spaces and case, as a web page does. JavaScript has no ``casefold``."""
+    return normal_id(student_id).replace(" ", "").lower().upper()

@@ -18,6 +18,11 @@ const box = found.getBoundingClientRect();
 return [box.x + box.width / 2, box.y + box.height / 2].map(Math.round)
 """
 
+_GO_ON = """
+const needed = ['.lead', '[name=later]:enabled', '#go'];
+needed.map(selector => document.querySelector(selector)).find(Boolean).click()
+"""
+
 
 class Tablet(Browser):
     """A browser with the size of a tablet, which saves files in ``downloads``."""
@@ -51,15 +56,15 @@ class Tablet(Browser):
         self.tap(".primary")
 
     def go_on(self, selector: str = ".question, .item") -> None:
-        """Tap the main button until an element appears."""
+        """Go on, picture by picture, until an element appears."""
         while not self.texts(selector):
-            self.tap("#go")
+            self.run(_GO_ON)
 
     def answer(self, *values: float) -> None:
-        """Mark these choices, on the picture if it has them, and answer."""
+        """Mark these choices, and confirm the answer."""
         for value in values:
             self.tap(f"main button[value='{value:.0f}']")
-        self.tap("#go")
+        self.tap(".confirm")
 
     def hand_in(self) -> bytes:
         """Return the file that the browser saves."""

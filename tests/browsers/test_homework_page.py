@@ -10,6 +10,7 @@ from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.page_form import page_variants
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import read_submission
+from raftviz.teaching.lessons.pointing import targets_of
 from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
 from raftviz.ui.teaching.share.stage_pictures import FINGER_PX
 from tests.browsers.browser import BROWSERS
@@ -121,7 +122,9 @@ def test_taps_on_servers_messages_and_entries_give_points(tablet, assignment):
     for asked in next(page_variants(assignment.items[0])).questions:
         question, correct = asked.answer.question, asked.answer.value
         assert tablet.run(_SMALLEST_BUTTON) >= FINGER_PX
-        tablet.answer(*(key for key in question.choices(5) if question.is_part_of(key, correct)))
+        tablet.answer(
+            *(key for key in targets_of(question, 5) if question.is_part_of(key, correct))
+        )
         tablet.go_on()
     assert points(tablet, assignment) == 3
 
@@ -138,7 +141,8 @@ def test_rounds_are_graded_as_the_page_has_judged_them(tablet, assignment):
     right = 0
     for _ in range(5):
         tablet.go_on(".question")
-        tablet.tap(".stage button")
+        tablet.tap(".target, .question .choices button")
+        tablet.answer()
         tablet.go_on(".verdict")
         right += len(tablet.texts(".verdict .good"))
     tablet.tap("#home")
@@ -149,8 +153,9 @@ def test_a_wrong_decision_plays_up_to_both_endings(tablet):
     tablet.run("const wait = setTimeout; window.setTimeout = run => wait(run)")
     tablet.tap(".item", "Election")
     tablet.go_on()
-    tablet.tap(".stage button", "Yes")
-    tablet.tap("#go")
+    tablet.tap(".question button", "Yes")
+    tablet.answer()
+    tablet.click(".lead", "Watch what this causes")
     tablet.wait_until(lambda: len(tablet.texts(".endings canvas")) == 2)
     assert "two leaders" in tablet.text(".endings .broken")
 
@@ -171,10 +176,18 @@ def test_the_keyboard_stays_in_a_playback_at_its_first_picture(tablet):
 
 
 def test_a_question_that_follows_a_task_gets_the_focus(tablet):
+    tablet.run("const wait = setTimeout; window.setTimeout = run => wait(run)")
     tablet.tap(".item", "Crash")
-    while not tablet.texts(".question"):
-        tablet.find("#go").send_keys(Keys.ENTER)
+    tablet.find("#go").send_keys(Keys.ENTER)
+    tablet.wait_until(lambda: tablet.texts(".question"))
     assert tablet.texts(".question:focus-within")
+
+
+def test_a_question_on_the_picture_has_no_list_and_takes_the_keyboard(tablet):
+    tablet.tap(".item", "Own")
+    assert not tablet.texts(".choices")
+    tablet.find(".target[aria-label=S2]").send_keys(Keys.SPACE)
+    assert tablet.text(".confirm") == "Answer: S2"
 
 
 def test_after_a_reload_the_first_answer_stays(tablet):

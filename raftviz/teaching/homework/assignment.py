@@ -14,7 +14,7 @@ import attrs
 
 from raftviz.compat.archived_lessons import first_edition
 from raftviz.system.input_errors import ScriptError, did_you_mean
-from raftviz.system.text_rules import normal_id
+from raftviz.system.text_rules import page_id
 from raftviz.teaching.homework.item_versions import AssignmentVersion, read_version
 from raftviz.teaching.homework.own_question import question_lesson, read_question
 from raftviz.teaching.lessons import weekly_bug
@@ -55,6 +55,8 @@ FORMER_VERSION = "# former version: "
 
 RUNS_CODE = "runs the student's code"
 """Why a web page cannot offer an exercise."""
+
+PAGE_RULES = "Only questions give points. Your first answer counts. “Play” does a task for you."
 
 PAGE_VARIANTS = 6
 """How many variants of a personal test a web page contains. Handed-in files depend on this number."""
@@ -118,6 +120,12 @@ class AssignmentItem:
             return selection_of(self.test_number("")).title
         return "Write Raft" if self.kind is ItemKind.EXERCISE else self.kind.capitalize()
 
+    @property
+    def list_title(self) -> str:
+        """The title with the kind of the item, such as “Lesson: Split votes”."""
+        kind = self.kind_title
+        return self.title if self.title.startswith(kind) else f"{kind}: {self.title}"
+
     def test_number(self, student_id: str) -> int:
         """Return the number of this student's test. Case and spaces in the id do not matter."""
         if self.pool is None:
@@ -139,9 +147,7 @@ class AssignmentItem:
 
     def variant(self, student_id: str) -> int:
         """Return the index of this student's test in ``page_numbers``, as ``assets/page/hand_in.js`` does."""
-        # JavaScript has no ``casefold``.
-        student = normal_id(student_id).replace(" ", "").lower().upper()
-        digest = sha256(f"{self.assignment_id}\0{self.id}\0{student}".encode()).digest()
+        digest = sha256(f"{self.assignment_id}\0{self.id}\0{page_id(student_id)}".encode()).digest()
         return int.from_bytes(digest[:4]) % len(self.page_numbers)
 
     @property

@@ -2,7 +2,10 @@
 
 The run of a lesson does not depend on a student's answers. So the page gets the moves of the lesson's solution
 without their answers, and ``assets/page/hand_in.js`` inserts those of the student. Grading replays these moves
-like all others. A page cannot offer tasks, so in this form they give no points in the window either.
+like all others.
+
+Such an assignment has the same rules on the page and in the window. Tasks give no points, and *Play* does them.
+Each question is asked once, and its result follows at once. Only the questions of a test can be put off.
 """
 
 from collections.abc import Iterable, Iterator

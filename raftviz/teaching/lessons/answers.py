@@ -11,10 +11,14 @@ from itertools import chain
 from raftviz.raft.addresses import name
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
+from raftviz.system.text_rules import page_id
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.step_progress import Answer
+
+PAGE_ORDERS = 12
+"""How many orders of the answers to a question a web page contains."""
 
 
 def answer_words(question: Question, value: float) -> str:
@@ -31,6 +35,11 @@ def answer_words(question: Question, value: float) -> str:
         )
         return ", ".join(names)
     return name(int(value)) if question.kind == "point" else f"{value:g}"
+
+
+def order_name(student_id: str) -> str:
+    """Return the name for ``Question.order`` in homework with a page, as ``assets/page/homework_step.js`` does."""
+    return str(sum(page_id(student_id).encode()) % PAGE_ORDERS)
 
 
 def correct_words(answer: Answer | None) -> str | None:

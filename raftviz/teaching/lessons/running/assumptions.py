@@ -159,13 +159,18 @@ class AssumptionGuard:
         """The number of events before the first step."""
         self._checked: tuple[object, ...] = ()
 
+    @property
+    def has_student_acted(self) -> bool:
+        """Whether the student has performed an action on the way to the displayed position."""
+        return self._has_acted(self._first)
+
     def check_start(self, lesson: Lesson, number: int, step: StepProgress) -> None:
         """At the start of a step, check whether actions in earlier steps have changed its tasks."""
         if number == 0:
             self._first = step.start.count
         text = " ".join(f"{task.sentence} {task.condition.text}" for task in step.step.tasks)
         # Students search for a hidden bug in their own way.
-        is_free = step.is_done or bool(lesson.candidates) or not self._has_acted(self._first)
+        is_free = step.is_done or bool(lesson.candidates) or not self.has_student_acted
         if not is_free and (assumed := self._assumed_at((number, None))):
             own = StepCircumstances.at(self._session, self._session.cursor, step)
             can_differ = own.actions - assumed.actions or own.state.network.is_whiteboard
@@ -184,7 +189,7 @@ class AssumptionGuard:
         checked = (step.student_start, number, step.block_index, session.branch, latest)
         if checked != self._checked:
             self._checked, step.question_departure = checked, None
-            if self._has_acted(self._first):
+            if self.has_student_acted:
                 # Playback without an action does not change the question.
                 cursor = step.position if latest is None else session.cursor
                 own = StepCircumstances.at(session, cursor, step)
@@ -200,7 +205,7 @@ class AssumptionGuard:
         """When a question is answered, check whether its explanation fits the student's run."""
         answer.was_warned = step.question_departure is not None
         session, step.question_departure = self._session, None
-        if not answer.by_lesson or self._has_acted(self._first):
+        if not answer.by_lesson or self.has_student_acted:
             own = StepCircumstances.at(session, session.cursor, step, answer.correct.value)
             answer.departure = self._departure(number, step, own, is_answered=True)
 

@@ -61,8 +61,8 @@ class LessonRun:
         self.session = session = session or Session.of_settings(lesson.settings, lesson.title)
         self.progress = progress = RunProgress()
         self.blocks = blocks = BlockRunner(session, progress)
-        self._guard = AssumptionGuard(session, blocks.lesson_events, solved)
-        self.questions = questions = QuestionRunner(session, progress, blocks, self._guard)
+        self.guard = AssumptionGuard(session, blocks.lesson_events, solved)
+        self.questions = questions = QuestionRunner(session, progress, blocks, self.guard)
         self.observer = StepObserver(session, progress, blocks, questions, lesson.rules)
         self._solver = StepSolver(session, progress, blocks, questions, self.observer)
         self.reveals = RevealPlayer(session, self.observer)
@@ -232,7 +232,7 @@ class LessonRun:
         # The first actions of a step belong to the lesson. Only later events can finish a task.
         self.current.student_start = self.session.cursor
         self.current.log = MoveLog(moves, self.session.cursor)
-        self._guard.check_start(self.lesson, number, self.current)
+        self.guard.check_start(self.lesson, number, self.current)
         self.observer.skip_events()
         self.session.come_to_rest()
 
@@ -321,12 +321,16 @@ class LessonRun:
                 self.blocks.return_to_lesson(f"step {at + 2}")
         return moves
 
-    def _start_of_attempt(self) -> tuple[Cursor, tuple[LessonMove, ...]]:
+    def _start_of_attempt(self, *, is_exact: bool = False) -> tuple[Cursor, tuple[LessonMove, ...]]:
         """Return the position at which the current step begins again, and the moves that lead to it.
 
         If earlier steps have left a cluster that contradicts the text, run their solutions first.
+        With ``is_exact``, do this after any action of the student.
         """
-        if not self.current.has_inherited_departure or number_of_test(self.lesson.name):
+        differs = is_exact and self.number > 0 and self.guard.has_student_acted
+        if not (differs or self.current.has_inherited_departure) or number_of_test(
+            self.lesson.name
+        ):
             return self.current.start, self.current.first_moves
         number, steps = self.number, dict(self.steps)
         try:
@@ -356,8 +360,28 @@ class LessonRun:
         session, playing = self.session, self.solving(self.current.step)
         states = [(session.cursor, self.current.copy())]
         states.extend((session.cursor, self.current.copy()) for _ in playing)
-        session.restore_cursor(states[0][0])
-        self._demonstration = Demonstration(session, states)
+        self._demonstrate(states)
+
+    def show_tasks(self) -> None:
+        """Like ``show_solution``, but only for the open tasks. Earlier answers stay, and no question is answered."""
+        first, last = self.current.first_open_block, self.current.last_open_block
+        given = {at: answer for at, answer in self.current.answers.items() if answer.is_scored}
+        start, moves = self._start_of_attempt(is_exact=True)
+        self.blocks.open_branch(start, f"step {self.number + 1}, solution")
+        self.begin(self.number, moves)
+        states = []
+        for _ in chain([None], self._solver.solving(self.current.step, 0, given)):
+            step = self.current
+            is_asking = step.question is not None and step.block_index not in given
+            if is_asking or step.first_open_block >= first:
+                states.append((self.session.cursor, step.copy()))
+            if is_asking or step.first_open_block > last:
+                break
+        self._demonstrate(states or [(self.session.cursor, self.current.copy())])
+
+    def _demonstrate(self, states: list[tuple[Cursor, StepProgress]]) -> None:
+        self.session.restore_cursor(states[0][0])
+        self._demonstration = Demonstration(self.session, states)
         self._follow(self._demonstration)
 
     @property
@@ -392,7 +416,7 @@ class LessonRun:
         After each statement and each answer, continue the simulation for ``delay_us``.
         """
         self.current.is_solved_by_lesson = True
-        return self._solver.solving(step, delay_us)
+        return self._solver.solving(step, delay_us, {})
 
 
 def solved_situations(lesson: model.Lesson) -> Iterator[tuple[Place, StepCircumstances]]:

@@ -24,7 +24,7 @@ from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.open_questions import secrecy_of
 from raftviz.teaching.lessons.running.run_progress import LessonState
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.running.step_progress import Answer, StepProgress
+from raftviz.teaching.lessons.running.step_progress import Answer
 
 
 @attrs.frozen
@@ -83,7 +83,7 @@ def walk_step(run: LessonRun) -> Iterator[StepPart]:
     for _ in run.solving(run.current.step):
         positions.append(_position(run))
         waiting, progress = positions[0].state.current, positions[-1].state.current
-        last = _last_block(waiting)
+        last = waiting.last_open_block
         if progress.first_open_block > last:
             blocks = tuple(map(progress.block_at, range(first, last + 1)))
             yield _solved_part(run.session, blocks, tuple(positions))
@@ -122,17 +122,6 @@ def solving_lesson(
 def _position(run: LessonRun) -> WalkPosition:
     session = run.session
     return WalkPosition(session.cursor, run.state, session.moment, run.blocks.view_directive)
-
-
-def _last_block(waiting: StepProgress) -> int:
-    """Return the index of the block that ends a part. A text between two tasks can tell the first result."""
-    last = waiting.first_open_block
-    for at, block in enumerate(waiting.step.blocks[last:], last):
-        if isinstance(block, Prose):
-            break
-        if at in waiting.current_tasks:
-            last = at
-    return last
 
 
 def _solved_part(

@@ -1,6 +1,6 @@
 """Do the tasks of a step and answer its questions, as its solution describes."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from raftviz.core.scenario.syntax_tree import NumberedStatement, RunUntilTime
 from raftviz.core.session.session import Session
@@ -10,6 +10,7 @@ from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.question_runner import QuestionRunner
 from raftviz.teaching.lessons.running.run_progress import RunProgress
 from raftviz.teaching.lessons.running.step_observer import StepObserver
+from raftviz.teaching.lessons.running.step_progress import Answer
 
 
 class StepSolver:
@@ -26,12 +27,15 @@ class StepSolver:
         self._session, self._progress, self._blocks = session, progress, blocks
         self._questions, self._observer = questions, observer
 
-    def solving(self, step: model.LessonStep, delay_us: int) -> Iterator[None]:
+    def solving(
+        self, step: model.LessonStep, delay_us: int, given: Mapping[int, Answer]
+    ) -> Iterator[None]:
         """Perform the solution of a step, and answer its questions correctly. Yield after each change.
 
         After each statement and each answer, continue the simulation for ``delay_us``.
+        ``given`` has answers to repeat instead of the correct ones, by the indexes of their blocks.
         """
-        yield from self._answering(delay_us)
+        yield from self._answering(delay_us, given)
         for solution in step.all(Solution):
             for placed in solution.statements:
                 self._blocks.perform((placed,), solving=True)
@@ -39,9 +43,9 @@ class StepSolver:
                 yield
                 self._observer.observe()
                 yield
-                yield from self._answering(delay_us)
+                yield from self._answering(delay_us, given)
 
-    def _answering(self, delay_us: int) -> Iterator[None]:
+    def _answering(self, delay_us: int, given: Mapping[int, Answer]) -> Iterator[None]:
         """Answer the current questions correctly, and continue the simulation until the answers are visible.
 
         Measurements count as finished, because they do not change the cluster.
@@ -59,8 +63,11 @@ class StepSolver:
                 self._observer.accept_measurements(step.open_measurements)
                 yield
                 continue
-            correct = self._questions.correct_answer(question)
-            self._questions.answer(-1.0 if correct.value is None else correct.value, by_lesson=True)
+            if own := given.get(step.block_index):
+                self._questions.answer(own.value)
+            else:
+                correct = self._questions.correct_answer(question).value
+                self._questions.answer(-1.0 if correct is None else correct, by_lesson=True)
             yield
             waiting = self._progress.current.hidden_answer
             if waiting is not None:

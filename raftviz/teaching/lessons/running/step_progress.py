@@ -11,6 +11,7 @@ from raftviz.teaching.lessons.blocks import (
     LessonAction,
     MeasurementTask,
     PlayedAction,
+    Prose,
     Task,
     ViewDirective,
 )
@@ -310,6 +311,17 @@ class StepProgress:
     def first_open_block(self) -> int:
         """The index of the first unfinished block. ``block_index`` instead waits for all current tasks."""
         return min(self.current_tasks.keys() - self.done_tasks.keys(), default=self.block_index)
+
+    @property
+    def last_open_block(self) -> int:
+        """The index of the last block that waits now. A text between two tasks can tell the first result."""
+        last = self.first_open_block
+        for at, block in enumerate(self.step.blocks[last:], last):
+            if isinstance(block, Prose):
+                break
+            if at in self.current_tasks:
+                last = at
+        return last
 
     @property
     def open_measurements(self) -> dict[int, MeasurementTask]:

@@ -21,7 +21,7 @@ from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import column_layout
 
-_INSTRUCTIONS = {
+INSTRUCTIONS = {
     DELETE: "Click the first one in your log, or leave the log as it is.",
     COMMIT: "Click that entry in your row, or leave the row as it is.",
 }
@@ -76,7 +76,7 @@ class DecisionCard(QWidget):
     def _form(self, controller: SessionController, mark: Mark) -> AnswerForm:
         decision = self.decision
         if decision.name in BY_INDEX:
-            answers, instruction = entry_answers(decision), _INSTRUCTIONS[decision.name]
+            answers, instruction = entry_answers(decision), INSTRUCTIONS[decision.name]
             return PictureForm(controller, answers, instruction, mark, self._answer)
         controller.ask_on_picture(None)  # The marks of an earlier question are about other rows.
         texts = {float(at): str(words.answer_text(decision, at)) for at in decision.answers}

@@ -57,7 +57,7 @@ class HomeworkController(QObject):
         self._path_at_start = self._preferences.homework
         self._lessons.changed.connect(self._follow_student)
         self._lessons.homework_steps = lambda: self._counted_steps(self._own_lesson)
-        self._lessons.tasks_give_points = self._tasks_give_points
+        self._lessons.steps.follows_page = lambda: self._lessons.is_homework and self._is_page
         self._lessons.is_open_homework = lambda lesson: bool(self._steps_at_stake(lesson))
         self._lessons.steps.confirm_loss = self._confirm_loss
         self._lessons.steps.steps_at_stake = lambda: self._steps_at_stake(self._own_lesson)
@@ -257,8 +257,11 @@ class HomeworkController(QObject):
             text = text_of(store, item)
             steps = item.steps_of(lesson := text.parse())
             is_question = item.kind is ItemKind.QUESTION
+            has_recap = not (is_question or item.step or item.is_page)
+            is_page_test = item.is_page and item.kind is ItemKind.TEST
+            can_put_off = is_page_test and bool(self._steps_at_stake(lesson))
             lessons.opened_item = OpenedItem(
-                text, item.title, caption, steps, is_question, not (is_question or item.step)
+                text, item.title, caption, steps, is_question, has_recap, can_put_off
             )
             first = next_step(store, lesson, steps)
             # A place after this step would skip work that can still give points.
@@ -287,8 +290,9 @@ class HomeworkController(QObject):
 
         return counted_steps(assignment, lesson, self._lessons.progress.store.student_id())
 
-    def _tasks_give_points(self) -> bool:
-        return self.assignment is None or not self.assignment.is_page
+    @property
+    def _is_page(self) -> bool:
+        return self.assignment is not None and self.assignment.is_page
 
     def _steps_at_stake(self, lesson: "Lesson | None") -> set[int]:
         from raftviz.ui.teaching.lessons.homework_step import open_steps
@@ -297,7 +301,7 @@ class HomeworkController(QObject):
         if lesson is None or not counted_steps:
             return set()
         store = self._lessons.progress.store
-        return counted_steps & open_steps(store, lesson, with_tasks=self._tasks_give_points())
+        return counted_steps & open_steps(store, lesson, with_tasks=not self._is_page)
 
     def unsolved_lessons(self) -> "list[Lesson]":
         """Return the lessons that can still give points. This generates no test."""
@@ -318,6 +322,11 @@ class HomeworkController(QObject):
         """Call ``go_on``. If one of these steps can still give points, ask first."""
         if steps.isdisjoint(self._steps_at_stake(self._own_lesson)):
             go_on()
+            return
+        if self._is_page and loss != "vote":
+            self._context.session.show_status(
+                "This would reveal an open question. Answer it first."
+            )
             return
         self._context.session.pause()
         question, which, button = _LOSSES[loss]

@@ -6,7 +6,7 @@ from functools import partial
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QPushButton
 
-from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
+from raftviz.teaching.homework.assignment import PAGE_RULES, Assignment, AssignmentItem
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import WrappingButton, push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
@@ -17,10 +17,6 @@ from raftviz.ui.teaching.lessons.controller import LessonController
 _RULES = (
     "Click an item to work on it. Your first answer to each question counts. "
     "If you click “Show me” or skip a step, its open questions and tasks give no points."
-)
-_RULES_WITH_PAGE = (
-    "Click an item to work on it. Only questions give points, and your first answer counts. "
-    "If you click “Show me” or skip a step, its open questions give no points."
 )
 
 
@@ -45,10 +41,8 @@ class ItemList(ScrollingDialog):
         grid.setVerticalSpacing(6)
         for state in states:
             item, row = state.item, grid.rowCount() if self.buttons else 0
-            kind = item.kind_title
             points, left = f"{state.score.points:g} of {item.points}", state.left or "✓ finished"
-            title = item.title if item.title.startswith(kind) else f"{kind}: {item.title}"
-            button = self.buttons[item.id] = WrappingButton(title)
+            button = self.buttons[item.id] = WrappingButton(item.list_title)
             button.setProperty("choice", "true")
             button.setAccessibleName(f"{button.text()}, {left}, points: {points}")
             button.clicked.connect(self._closing(partial(open_item, item)))
@@ -75,7 +69,7 @@ class ItemList(ScrollingDialog):
             text_label(assignment.title, scale=1.3, bold=True),
             self.summary,
             grid,
-            text_label(_RULES_WITH_PAGE if assignment.is_page else _RULES, tone="muted"),
+            text_label(PAGE_RULES if assignment.is_page else _RULES, tone="muted"),
             *([text_label(store.problem, tone="broken")] if store.problem else []),
             None,
             foot=(None, push_button("Close", self.reject), self.hand_in),

@@ -9,12 +9,14 @@ from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy, QWidget
 
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.blocks import Bugfix, PlayedAction, Task, WritingTask
 from raftviz.teaching.lessons.model import ChallengeRules
+from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.challenge import ActionCount, action_names
 from raftviz.teaching.lessons.running.outlook import DeadEnd
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.running.step_progress import Departure
+from raftviz.teaching.lessons.running.step_progress import Answer, Departure
 from raftviz.teaching.write_raft.exercises import ERROR, NOT_WRITTEN, SURVIVED, exercise_of
 from raftviz.teaching.write_raft.starting_code import signature_of
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -32,6 +34,7 @@ from raftviz.ui.base.widgets.layouts import (
 from raftviz.ui.base.widgets.markdown import rich_sentences
 from raftviz.ui.base.widgets.plain_text import set_html, with_full_stop
 from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.homework_step import first_tries, question_note
 
 MARK = "mark"
 """The name of the labels that show whether a task is done."""
@@ -120,6 +123,16 @@ class QuestionCard(StepCard):
         """The widgets that show the student's answer and the correct answer."""
         self.verdict: QLabel | None = None
         """Says what the student must do, or whether the answer is correct."""
+
+    def add_note(self, lessons: LessonController, question: Question, answer: Answer | None) -> str:
+        """In homework, say what counts, if this is not the answer on the screen. Return this text."""
+        if lessons.run is None or not lessons.is_homework:
+            return ""
+        shown = answer_words(question, answer.value) if answer and answer.is_own else ""
+        tries = first_tries(lessons.progress.store, lessons.run.lesson)
+        if note := question_note(tries.get(question.id), shown):
+            self.add(text_label(note, tone="accent"))
+        return note
 
     def remove_box(self) -> None:
         """Let the card stand in the text, as a task does."""

@@ -69,8 +69,6 @@ class LessonController(QObject):
         self.last_series: LessonSeries | None = None
         self.homework_steps: Callable[[], set[int]] = set
         """Returns the indexes of the open lesson's steps that give points, however the lesson was opened."""
-        self.tasks_give_points: Callable[[], bool] = lambda: True
-        """Returns False if the open homework is also a web page."""
         self.is_open_homework: Callable[[Lesson], bool] = lambda _: False
         """Returns whether a lesson, which need not be open, can still give points."""
         for signal in (
@@ -137,9 +135,13 @@ class LessonController(QObject):
 
     @property
     def ends_homework(self) -> bool:
-        """Whether the current step is the last one of an item of the homework."""
+        """Whether no other step of an item of the homework follows the current step."""
         run, item = self.run, self.homework_item
-        return run is not None and item is not None and run.number == item.steps[-1]
+        if run is None or item is None:
+            return False
+        if item.can_put_off:
+            return self.steps.steps_at_stake() <= {run.number}
+        return run.number == item.steps[-1]
 
     def challenge_rules(self) -> "ChallengeRules | None":
         """Return the rules of the open challenge, or None."""

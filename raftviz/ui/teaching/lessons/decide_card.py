@@ -17,7 +17,6 @@ from raftviz.ui.teaching.decisions.consequence_view import WATCH, ConsequenceVie
 from raftviz.ui.teaching.decisions.missing_rule import change_of
 from raftviz.ui.teaching.lessons.cards import QuestionCard, explanation_label
 from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.homework_step import answer_note
 from raftviz.ui.teaching.lessons.mistake_cards import rule_widgets
 
 
@@ -46,7 +45,7 @@ def decide_card(
         return NextMessageCard(lessons)
     if lessons.audience.polling or run.is_demonstrating:
         return None
-    return DecideCard(question, run, lessons, controller)
+    return DecideCard(question, lessons, controller)
 
 
 class NextMessageCard(QuestionCard):
@@ -64,11 +63,7 @@ class DecideCard(QuestionCard):
     """Asks for the decision."""
 
     def __init__(
-        self,
-        question: DecisionQuestion,
-        run: LessonRun,
-        lessons: LessonController,
-        controller: SessionController,
+        self, question: DecisionQuestion, lessons: LessonController, controller: SessionController
     ) -> None:
         assert question.decision is not None
         self.form = DecisionCard(
@@ -80,10 +75,7 @@ class DecideCard(QuestionCard):
         )
         super().__init__("", self.form)
         self.remove_box()
-        if lessons.is_homework and (
-            note := answer_note(lessons.progress.store, run, question, None)
-        ):
-            self.add(text_label(note, tone="accent"))
+        self.add_note(lessons, question, None)
         lessons.active.closed.connect(self.form.withdraw)
 
 
@@ -105,10 +97,7 @@ class DecidedCard(QuestionCard):
         verdict = VerdictCard(decision, int(answer.value))
         self.verdict = verdict.title
         self.add(verdict)
-        if lessons.is_homework and (
-            note := answer_note(lessons.progress.store, run, question, answer)
-        ):
-            self.add(text_label(note, tone="accent"))
+        self.add_note(lessons, question, answer)
         if review := lessons.side_trips.review_of(answer):
             rule = rule_widgets(change_of(decision, int(answer.value)), run, lessons)
             text = "Continue with Raft's answer"

@@ -11,7 +11,6 @@ if TYPE_CHECKING:
     from raftviz.teaching.lessons.progress.evidence_store import FirstTry
     from raftviz.teaching.lessons.questions import Question
     from raftviz.teaching.lessons.running.runner import LessonRun
-    from raftviz.teaching.lessons.running.step_progress import Answer
     from raftviz.teaching.lessons.source import LessonText
 
 _SEEN = "You have seen the correct answer, so this question gives no points."
@@ -30,7 +29,10 @@ class OpenedItem:
     """The indexes of the steps that give points."""
     is_question: bool
     """Whether the item is a single question of the teacher."""
-    is_whole_lesson: bool
+    has_recap: bool
+    """Whether the item ends with a summary of its lesson."""
+    can_put_off: bool
+    """Whether the item is an unfinished test whose questions the student can answer in any order."""
 
 
 def first_tries(store: ProgressStore, lesson: "Lesson") -> "dict[str, FirstTry]":
@@ -38,6 +40,15 @@ def first_tries(store: ProgressStore, lesson: "Lesson") -> "dict[str, FirstTry]"
     from raftviz.teaching.lessons.editions import work_keys  # noqa: PLC0415 - slow to import
 
     return store.evidence.stored(work_keys(lesson))
+
+
+def first_value(store: ProgressStore, lesson: "Lesson", question: "Question") -> float | None:
+    """Return the student's first answer to a question, or None. It is the last answer of its attempt."""
+    from raftviz.teaching.lessons.editions import work_keys  # noqa: PLC0415 - slow to import
+
+    attempts = (own for own in store.evidence.attempts(work_keys(lesson)) if question.id in own.ids)
+    moves = (move for attempt in attempts for move in reversed(attempt.moves))
+    return next((move.value for move in moves if move.kind == "answer"), None)
 
 
 def open_steps(store: ProgressStore, lesson: "Lesson", *, with_tasks: bool = True) -> set[int]:
@@ -49,16 +60,6 @@ def open_steps(store: ProgressStore, lesson: "Lesson", *, with_tasks: bool = Tru
         for id_ in step_ids(step)
         if id_ not in finished and (with_tasks or not is_task_id(id_))
     }
-
-
-def answer_note(
-    store: ProgressStore, run: "LessonRun", question: "Question", answer: "Answer | None"
-) -> str:
-    """In homework, say which earlier answer to a question counts."""
-    from raftviz.teaching.lessons.answers import answer_words  # noqa: PLC0415 - slow to import
-
-    shown = answer_words(question, answer.value) if answer and answer.is_own else ""
-    return question_note(first_tries(store, run.lesson).get(question.id), shown)
 
 
 def question_note(first: "FirstTry | None", shown: str) -> str:

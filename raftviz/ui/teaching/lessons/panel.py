@@ -127,6 +127,7 @@ class LessonPanel(View):
             *(*self._links, self.all_lessons, self.hide_tools, self._segments, self.start_again),
             *(self._page, *(tab_stops(page) if page else ()), self.leave),
             *(buttons.on, buttons.back, buttons.hint, buttons.show_me, buttons.restart),
+            buttons.later,
         )
         for first, second in pairwise(
             widget for widget in order if widget.window() is self.window()
@@ -181,21 +182,30 @@ class LessonPanel(View):
                     self._page.geometry().toRectF().adjusted(-8.5, -2.5, 2.5, 3.5), 6, 6
                 )
 
+    def _play(self, run: LessonRun) -> None:
+        """Play or pause. If the student has not begun tasks that give no points, let the lesson do them."""
+        steps, tasks = self.lessons.steps, self.lessons.tasks
+        if tasks.is_playing:
+            self._pause()
+        elif run.awaits_play:
+            steps.play_action()
+        elif steps.can_play_tasks and not (run.guard.has_student_acted and tasks.can_play):
+            steps.show_me()
+        else:
+            tasks.play()
+
     def _go_on(self) -> None:
         """Play, pause, or go to the next step. After the last step, go to the next lesson or to the homework."""
         run = self.lessons.run
-        if self._plays and self.lessons.tasks.is_playing:
-            self._pause()
-            return
-        if self._plays and run and run.awaits_play:
-            self.lessons.steps.play_action()
-            return
-        if self._plays:
-            self.lessons.tasks.play()
+        if run and self._plays:
+            self._play(run)
             return
         self.lessons.steps.skip_exercises()
         if self.lessons.ends_homework:
             self._actions["homework"].trigger()
+            return
+        if (item := self.lessons.homework_item) and item.can_put_off:
+            self.lessons.steps.go_to_open_question()
             return
         if run is None or not run.is_finished:
             self.lessons.steps.next()
@@ -212,11 +222,16 @@ class LessonPanel(View):
     @property
     def _plays(self) -> bool:
         """Whether the main button controls the playback. Finished homework keeps its way back."""
-        run = self.lessons.run
-        if run is None or not self.lessons.tasks.can_play:
+        lessons = self.lessons
+        return (lessons.tasks.can_play or lessons.steps.can_play_tasks) and not self._is_finished
+
+    @property
+    def _is_finished(self) -> bool:
+        """Whether the student can leave the last step of an item at once, because its points are final."""
+        lessons, run = self.lessons, self.lessons.run
+        if run is None or not lessons.ends_homework or lessons.steps.follows_page():
             return False
-        store = self.lessons.progress.store
-        return not self.lessons.ends_homework or run.number in open_steps(store, run.lesson)
+        return run.number not in open_steps(lessons.progress.store, run.lesson)
 
     @property
     def _play_text(self) -> str:
@@ -371,10 +386,20 @@ class LessonPanel(View):
         title = following.title if following else ""
         series = self.lessons.series.button_text if self.lessons.series else ""
         has_hint = any(hint.level > run.current.hints for hint in self.lessons.tasks.hints)
+        item, is_page = self.lessons.homework_item, self.lessons.steps.follows_page()
         self.buttons.show_step(
-            run, title, has_hint=has_hint, ends_homework=ends, play=play, series=series
+            run,
+            title,
+            has_hint=has_hint,
+            ends_homework=ends,
+            play=play,
+            series=series,
+            follows_page=is_page,
+            can_put_off=bool(item and item.can_put_off),
         )
+        if item and is_page:
+            self.buttons.back.setEnabled(run.number > item.steps[0])
         is_main = not self.lessons.side_trips.is_away  # A side trip has its own main button.
         set_style_property(self.buttons.on, "primary", "true" if is_main else "false")
-        if ends and run.number not in open_steps(self.lessons.progress.store, run.lesson):
+        if self._is_finished:
             self.buttons.on.setEnabled(True)

@@ -38,12 +38,11 @@ def point_answers(question: Question, run: LessonRun, asked: Cursor) -> PictureA
     )
 
 
-def are_all_drawn(objects: Iterable[Picked], question: Question, run: LessonRun) -> bool:
+def are_all_drawn(objects: Iterable[Picked], question: Question, moment: Moment) -> bool:
     """Return whether the stage shows these objects. The open question or its step can hide other servers."""
-    at = run.current.position
-    seen = question.viewpoint_at(Moment(run.session.history, at.branch, at.count, int(at.time_us)))
+    seen = question.viewpoint_at(moment)
     if seen is None:
-        return "other_servers" not in run.secrecy.withheld or {*map(server_of, objects)} == {1}
+        return "other_servers" not in moment.secrecy.withheld or {*map(server_of, objects)} == {1}
     return all(
         isinstance(picked, PickedServer)
         or server_of(picked) == seen.server

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from weakref import ref
 
 from raftviz.teaching.lessons.parsing.outline import LessonIds
+from raftviz.teaching.lessons.progress.evidence import Forfeit, is_task_id, step_ids
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.files.session_opener import SessionOpener
@@ -143,6 +144,13 @@ class ProgressRecorder:
             self._controller.show_status(
                 "raftviz has solved the skipped steps, so they no longer count in your score."
             )
+
+    def save_shown_tasks(self, run: "LessonRun") -> None:
+        """Store that the open tasks earn nothing in other homework, because the lesson does them now."""
+        from raftviz.teaching.lessons.editions import work_keys
+
+        tasks = filter(is_task_id, step_ids(run.current.step))
+        self.store.evidence.forfeit(work_keys(run.lesson), tasks, Forfeit.SHOW_ME)
 
     def save_code(self, rules: Collection[str], text: str) -> None:
         """Store the student's Python file for each rule in it that has passed all tests."""

@@ -3,8 +3,9 @@
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton
 
+from raftviz.core.sim.history import Moment
 from raftviz.system.platforms.keyboard import native_keys
-from raftviz.teaching.lessons.answers import answer_words
+from raftviz.teaching.lessons.answers import answer_words, order_name
 from raftviz.teaching.lessons.editions import OWN_LESSON
 from raftviz.teaching.lessons.pointing import lettered_choices, targets_of
 from raftviz.teaching.lessons.questions import Question
@@ -30,7 +31,6 @@ from raftviz.ui.teaching.lessons.cards import (
     restart_button,
 )
 from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.homework_step import answer_note
 from raftviz.ui.teaching.lessons.page_zoom import keep_small
 from raftviz.ui.teaching.lessons.point_answers import (
     PointResult,
@@ -64,6 +64,8 @@ def _title(question: Question, lessons: LessonController) -> str:
 
 def _name_for_order(run: LessonRun, lessons: LessonController) -> str:
     """Return the name that determines the order of the answers."""
+    if lessons.steps.follows_page():
+        return order_name(lessons.progress.store.student_id())
     stand_in = lessons.stand_in_name if run.lesson.name.startswith(OWN_LESSON) else ""
     return lessons.progress.store.student or stand_in
 
@@ -100,8 +102,7 @@ class PredictCard(QuestionCard):
         open_departure = step.question_departure if self._is_open else None
         self.departure = open_departure if answer is None else answer.departure
         self._is_open &= not lessons.steps.needs_restart
-        self.note = self._add_note(run)
-        """What counts in the homework, if this is not the answer on the screen."""
+        self.note = self.add_note(lessons, question, answer)
         self.choices: list[OptionButton] = []
         self.form: AnswerForm | None = None
         self.poll: PollForm | None = None
@@ -174,15 +175,6 @@ class PredictCard(QuestionCard):
         self.add((button, 0, Qt.AlignmentFlag.AlignLeft))
         return button
 
-    def _add_note(self, run: LessonRun) -> str:
-        """In homework, say which earlier answer counts. Return this text."""
-        lessons, note = self._lessons, ""
-        if lessons.is_homework:
-            note = answer_note(lessons.progress.store, run, self._question, self._answer)
-        if note:
-            self.add(text_label(note, tone="accent"))
-        return note
-
     def hide_other_choices(self) -> None:
         """To save space, show only the student's answer and the correct answer."""
         for button in self.choices:
@@ -216,7 +208,9 @@ class PredictCard(QuestionCard):
         """Return the form for marks on the stage, or a list if the stage hides one of the objects."""
         question, steps = self._question, self._lessons.steps
         answers = point_answers(question, run, run.current.position)
-        if not are_all_drawn(answers.values, question, run):
+        at = run.current.position
+        moment = Moment(run.session.history, at.branch, at.count, int(at.time_us), run.secrecy)
+        if not are_all_drawn(answers.values, question, moment):
             names = {value: self._answers[value] for value in answers.values.values()}
             words = answers.words if answers.several else None
             return ListForm(names, steps.mark, steps.answer, sum_words=words)

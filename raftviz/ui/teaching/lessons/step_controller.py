@@ -1,15 +1,17 @@
 """Performs the student's commands in the open lesson: answer, go to another step, ask for help."""
 
 from collections.abc import Callable
+from functools import partial
 from typing import TYPE_CHECKING, Literal
 
-from PySide6.QtCore import QObject, Signal
+from PySide6.QtCore import QObject, Qt, Signal
 
 from raftviz.system.input_errors import ScriptError
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.answer_forms import Mark
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
+from raftviz.ui.teaching.lessons.homework_step import first_value
 from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.session_follower import ACTION_S
 from raftviz.ui.teaching.lessons.side_trips import SideTrips
@@ -56,9 +58,12 @@ class StepController(QObject):
         """Receives a command after which the steps with these indexes give no points. Homework asks first."""
         self.steps_at_stake: Callable[[], set[int]] = set
         """Returns the indexes of the steps in which the student can still earn points of the homework."""
+        self.follows_page: Callable[[], bool] = lambda: False
+        """Returns whether the step is homework with a web page. ``page_form.py`` has the rules of such homework."""
         self.plays_vote: Callable[[], bool] = lambda: False
         """Lets a slide play the wrong answer of a class before the right one. Returns whether it does."""
         self._marked: tuple[Cursor | None, int, Mark] = None, 0, Mark()
+        active.changed.connect(self._repeat_first_answer, Qt.ConnectionType.QueuedConnection)
 
     @property
     def _run(self) -> "LessonRun | None":
@@ -98,9 +103,8 @@ class StepController(QObject):
             return
         self._side_trips.close()
         run.reveals.leave()
-        answer = run.questions.answer(
-            value, poll, may_retry=not (run.is_slide or run.lesson.is_test)
-        )
+        has_one_try = run.is_slide or run.lesson.is_test or self.follows_page()
+        answer = run.questions.answer(value, poll, may_retry=not has_one_try)
         if answer is None:
             self._active.update()
             self._controller.refresh()
@@ -120,6 +124,16 @@ class StepController(QObject):
             self._controller.play()
         elif is_replayed and not is_mistake:
             self.watch_again(answer)
+
+    def _repeat_first_answer(self) -> None:
+        """In homework with a page, show the result of an answered question instead of asking it again."""
+        run = self._run
+        if run is None or (question := run.current.question) is None or not self.follows_page():
+            return
+        is_busy = run.is_demonstrating or run.reveals.plays_action or run.current.question_departure
+        value = None if is_busy else first_value(self._progress.store, run.lesson, question)
+        if value is not None:
+            self._answer(value, None)
 
     def watch_again(self, answer: "Answer") -> None:
         """Play from a question to the event that decides its answer. The progress does not change."""
@@ -155,6 +169,12 @@ class StepController(QObject):
             self._controller.suggest_speed(None)
             self._controller.show_status("")
             self._moved(self._run)
+
+    def go_to_open_question(self) -> None:
+        """Go to the next unanswered question of a test. Those that were put off follow the last one."""
+        if run := self._run:
+            others = sorted(self.steps_at_stake() - {run.number})
+            self.go(next((at for at in others if at > run.number), others[0]))
 
     def go(self, number: int) -> None:
         """Go to the step with this number. The first step has the number 0. Skipped steps earn nothing."""
@@ -196,12 +216,24 @@ class StepController(QObject):
         if self._run is not None and (tasks := self._run.current.open_measurements):
             self._measure(self._run, tasks[min(tasks)])
             return
-        if self._run is not None:
-            self.confirm_loss("solution", {self._run.number}, self._show_solution)
+        if self._run is not None and self.can_play_tasks:
+            self._progress.save_shown_tasks(self._run)
+            self._show(lambda run: run.show_tasks())
+        elif self._run is not None:
+            solve = partial(self._show, lambda run: run.show_solution())
+            self.confirm_loss("solution", {self._run.number}, solve)
 
-    def _show_solution(self) -> None:
-        self._try(lambda run: run.show_solution())
-        if self._run is not None and not self._run.current.is_done:
+    @property
+    def can_play_tasks(self) -> bool:
+        """Whether tasks are open that give no points, so that the lesson can do them for the student."""
+        run = self._run
+        if run is None or run.is_demonstrating or run.reveals.plays_action:
+            return False
+        return bool(run.current.current_tasks) and self.follows_page()
+
+    def _show(self, solve: "Callable[[LessonRun], None]") -> None:
+        self._try(solve)
+        if (run := self._run) and not run.current.is_done and run.is_demonstrating:
             self._controller.play()
             self._controller.hold(ACTION_S)
 

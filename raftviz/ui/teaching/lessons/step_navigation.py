@@ -47,11 +47,13 @@ class StepButtons(QWidget):
         self.hint = link("Hint", "lesson-hint")
         self.show_me = link("Show me", "lesson-show")
         self.restart = link("Restart step", "lesson-reset")
+        self.later = link_button("Answer later", go_on)
         self.on = push_button("Next", go_on)
         self.on.setProperty("primary", "true")
         self._on_text = "Next"
         self._help = QWidget()
-        row_layout(self._help, self.hint, self.show_me, self.restart, margins=0, spacing=2)
+        links = self.hint, self.show_me, self.restart, self.later
+        row_layout(self._help, *links, margins=0, spacing=2)
         self._grid = QGridLayout(self)
         self._grid.setContentsMargins(0, 4, 8, 0)
         self._grid.setSpacing(_SPACING)
@@ -70,28 +72,33 @@ class StepButtons(QWidget):
         ends_homework: bool = False,
         play: str = "",
         series: str = "",
+        follows_page: bool = False,
+        can_put_off: bool = False,
     ) -> None:
         """Show the buttons that the current step needs, such as “Hint” if the step has hints.
 
         If the step only needs time, the main button controls the playback, and ``play`` is its text.
         In a series of lessons, a question has only the main button, and ``series`` is its text.
+        In homework with a page, only tasks have help, because the page has none for questions.
         """
         step = run.current
         self.back.setEnabled(run.number > 0)
         self.back.setHidden(bool(series))
         self.on.setEnabled(step.is_done or bool(play))
         has_moves = run.session.is_on_whiteboard and bool(step.step.tasks) and not series
-        self.hint.setVisible(bool(step.step.hints) or has_moves)
+        has_help = bool(step.current_tasks) or not follows_page
+        self.hint.setVisible(has_help and (bool(step.step.hints) or has_moves))
         self.hint.setEnabled(has_hint)
         works = bool(step.step.tasks or (step.step.predictions and not series))
-        self.show_me.setVisible(works and not run.lesson.is_test)
-        self.restart.setVisible(works)
+        self.show_me.setVisible(works and not (run.lesson.is_test or follows_page))
+        self.restart.setVisible(works and has_help)
+        self.later.setVisible(can_put_off and step.question is not None)
         self._on_text = "Next"
         if play or series:
             self._on_text = play or series
         elif ends_homework:
             self._on_text = "Back to homework"
-        elif run.is_finished:
+        elif run.is_finished and not can_put_off:
             self._on_text = f"Next lesson: {next_lesson}" if next_lesson else ALL_LESSONS
         self._arrange()
         # Take the new height at once. Otherwise, “Next” jumps until Qt has updated the panel.

@@ -90,6 +90,8 @@ class StepWidgets:
                 card.add_task(block, done=at in step.done_tasks)
                 card.add_stopwatch(partial(stopwatch_text, step, at, run.session))
                 omits_prose |= at not in step.done_tasks
+            elif omits_prose and isinstance(block, Question) and self._lessons.steps.follows_page():
+                break  # The page also asks a question only after its tasks.
             elif not (omits_prose and isinstance(block, Prose)):
                 widgets += self._cards(block, at, run)
             if (answer := step.answers.get(at)) and self._lessons.side_trips.is_about(answer):
@@ -123,7 +125,7 @@ class StepWidgets:
         is_said = any(isinstance(widget, PredictCard) and widget.departure for widget in widgets)
         if step.start_departure is not None and not is_said:
             widgets.insert(0, cards.DepartureCard(step.start_departure, self._lessons))
-        tasks_count = self._lessons.is_homework and self._lessons.tasks_give_points()
+        tasks_count = self._lessons.is_homework and not self._lessons.steps.follows_page()
         if tasks_count and (note := tasks_note(self._lessons.progress.store, run)):
             widgets.insert(0, text_label(note, tone="accent"))
         if self._lessons.side_trips.is_away:
@@ -181,7 +183,7 @@ class StepWidgets:
                 return [cards.MetCard(run, best, self._lessons)]
             return [cards.RulesCard(run.lesson.rules)]
         item = self._lessons.homework_item
-        is_lesson = item.is_whole_lesson if item else self._lessons.source is not None
+        is_lesson = item.has_recap if item else self._lessons.source is not None
         has_recap = run.is_finished and is_lesson and not self._lessons.series
         return [self._recap(run)] if has_recap else []
 

@@ -1,6 +1,6 @@
 """Writes an assignment as one HTML file, in which students answer by touch and hand in.
 
-The page has no simulator and computes no points. It shows prepared pictures, and stores first answers.
+The page has no simulator. It shows prepared pictures, and stores first answers.
 It also contains the assignment for the window. If the assignment needs the window, the page only says so.
 """
 
@@ -13,7 +13,8 @@ import attrs
 from raftviz.core.reference.glossary import GLOSSARY, plain_meaning
 from raftviz.files import page_file
 from raftviz.system.atomic_write import write_atomically
-from raftviz.teaching.homework.assignment import Assignment
+from raftviz.teaching.homework.assignment import PAGE_RULES, Assignment, AssignmentItem, ItemKind
+from raftviz.teaching.homework.gradebook import ItemScore
 from raftviz.teaching.homework.page_form import PageItem, PageLesson, hand_in_data, page_variants
 from raftviz.teaching.lessons.blocks import Task
 from raftviz.teaching.lessons.highlights import highlighted_objects
@@ -73,7 +74,10 @@ class HomeworkPageExport:
                 {
                     "id": item.id,
                     "title": item.title,
+                    "listTitle": item.list_title,
                     "points": item.points,
+                    "earned": _earned(item, len(lessons[0].questions)),
+                    "isTest": item.kind is ItemKind.TEST,
                     "noun": item.question_noun,
                     "variants": variants,
                 }
@@ -83,6 +87,7 @@ class HomeworkPageExport:
             "id": assignment.id,
             "title": assignment.title,
             "items": items,
+            "rules": PAGE_RULES,
             "handIn": hand_in_data(assignment, prepared),
             "glossary": [(entry.word, plain_meaning(entry)) for entry in glossary],
             **self._pictures.data,
@@ -100,7 +105,7 @@ class HomeworkPageExport:
                 panels = PagePanels(self._pictures.charts, run.session, ids)
             parts.append(self._part(run, part, panels))
             if answer := part.answer:
-                question = yield from self._questions.preparing(run, answer)
+                question = yield from self._questions.preparing(run, part, answer)
                 parts[-1]["question"] = {**question, "key": keys[answer.question.id]}
             if part.is_last:
                 parts[0]["texts"][:0] = [text_tree(text, {}) for text in omission_texts(step, ())]
@@ -108,21 +113,21 @@ class HomeworkPageExport:
                 parts, panels = [], None
                 self.progress += share / len(variant.steps)
             yield
-        return {"steps": steps, "isTest": variant.lesson.is_test}
+        return {"steps": steps}
 
     def _part(self, run: LessonRun, part: StepPart, panels: PagePanels) -> dict[str, Any]:
         texts = [text_tree(text, run.lesson.pictures) for text in _texts(part) if text]
         if not run.lesson.has_cluster:
             return {"texts": texts, "playback": []}
         answer = part.answer
-        tapped = tapped_answers(run.session, answer) if answer else {}
+        tapped = tapped_answers(run, part, answer) if answer else {}
         first, *later = part_pictures(run, part)
         view = (part.end if part.is_last else part.start).view_directive
         names = (*view.highlight, *view.select) if view else ()
         highlighted = frozenset(highlighted_objects(names, first.moment))
         rest = self._pictures.stage(first, tapped, panels, highlighted)
         if answer and answer.decision:
-            rest["caption"] = f"{DECISION_CAPTION} {answer.question.question}"
+            rest["caption"] = DECISION_CAPTION
         playback = [self._pictures.stage(picture, panels=panels) for picture in later]
         return {"texts": texts, "rest": rest, "playback": playback}
 
@@ -138,10 +143,15 @@ def _for_window(assignment: Assignment) -> dict[str, object]:
     return {"version": page_file.VERSION, "text": attrs.evolve(plan, slides=slides).text}
 
 
+def _earned(item: AssignmentItem, questions: int) -> list[float]:
+    """Return the points for each number of correct answers, because a browser rounds differently."""
+    return [ItemScore(item.id, item.points, questions, at).points for at in range(questions + 1)]
+
+
 def _texts(part: StepPart) -> Iterator[str]:
     """Yield the texts in Markdown, without instructions that need the window."""
     for block in part.blocks:
         if isinstance(block, Task):
-            yield f"> *The page plays this task for you:* {on_paper(block) or block.sentence}"
+            yield f"> *Task:* {on_paper(block) or block.sentence}"
         else:
             yield block_text(block)

@@ -1,43 +1,46 @@
 """Prepares a question for the page of an assignment: its answers, and what each wrong answer causes."""
 
-from collections.abc import Generator
+from collections.abc import Generator, Mapping
 
 from raftviz.core.explain import decision_text
-from raftviz.core.reference.rulebook import RULES
 from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session
-from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.decisions.decision import BY_INDEX, OpenDecision
+from raftviz.raft.addresses import name
 from raftviz.system.generators import result_of
-from raftviz.teaching.lessons.answers import belief_text
+from raftviz.teaching.lessons.answers import PAGE_ORDERS, belief_text, correct_words
 from raftviz.teaching.lessons.hidden_variants import hidden_variants
-from raftviz.teaching.lessons.pointing import targets_of
+from raftviz.teaching.lessons.pointing import EntryTarget, targets_of
 from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.solution_walk import StepPart
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.lessons.sharing.part_pictures import resting_picture
+from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.tools.consequences.consequence import find_consequence
-from raftviz.ui.teaching.decisions.cards import entry_answers
+from raftviz.ui.teaching.decisions.cards import INSTRUCTIONS, entry_answers
 from raftviz.ui.teaching.decisions.played_consequence import (
     PlayedConsequence,
     of_belief,
     of_decision,
 )
-from raftviz.ui.teaching.share.entry_commands import entry_commands
+from raftviz.ui.teaching.lessons.point_answers import (
+    are_all_drawn,
+    point_answers,
+    point_instruction,
+)
 from raftviz.ui.teaching.share.page_html import text_tree
 from raftviz.ui.teaching.share.stage_pictures import StagePictures
 
 Preparing = Generator[None, None, dict[str, object]]
 
 
-def tapped_answers(session: Session, answer: Answer) -> dict[Picked, float]:
+def tapped_answers(run: LessonRun, part: StepPart, answer: Answer) -> Mapping[Picked, float]:
     """Return the objects on the stage with which students answer a question, and their values."""
-    question, asked = answer.question, answer.asked_at
     if decision := answer.decision:
-        return {**entry_answers(decision).values} if decision.name in BY_INDEX else {}
-    scene = StateCursor(session.history, asked.branch, asked.count)
-    targets = targets_of(question, len(scene.hosts))
-    return {picked: value for value, target in targets.items() if (picked := target.picked(scene))}
+        return entry_answers(decision).values if decision.name in BY_INDEX else {}
+    values = point_answers(answer.question, run, answer.asked_at).values
+    return values if are_all_drawn(values, answer.question, part.start.moment) else {}
 
 
 class HomeworkQuestions:
@@ -46,13 +49,13 @@ class HomeworkQuestions:
     def __init__(self, pictures: StagePictures) -> None:
         self._pictures = pictures
 
-    def preparing(self, run: LessonRun, answer: Answer) -> Preparing:
-        """Return the question to which ``answer`` is the correct answer."""
+    def preparing(self, run: LessonRun, part: StepPart, answer: Answer) -> Preparing:
+        """Return the question with which a part ends. ``answer`` is its correct answer."""
         question = answer.question
         if decision := answer.decision:
             details = yield from self._decision(run.session, answer, decision)
         else:
-            details = self._prediction(run, answer)
+            details = {**self._prediction(run, answer), "hasStop": part.is_decided_by_event}
         return {
             "text": question.question,
             "kind": question.kind,
@@ -63,13 +66,14 @@ class HomeworkQuestions:
     def _prediction(self, run: LessonRun, answer: Answer) -> dict[str, object]:
         question, correct = answer.question, answer.correct.value
         servers, choices = run.lesson.settings.servers, []
-        targets, asked = targets_of(question, servers), answer.asked_at
-        scene = StateCursor(run.session.history, asked.branch, asked.count)
-        commands = entry_commands(targets.values(), scene)
+        targets = targets_of(question, servers)
+        offered = point_answers(question, run, answer.asked_at).values.values()
         for value, text in question.choices(servers).items():
+            if targets and value not in offered:
+                continue
             choice: dict[str, object] = {"value": value, "text": text}
-            if value in targets and (command := commands.get(targets[value])):
-                choice["text"] = f"{text}: {command}"
+            if isinstance(target := targets.get(value), EntryTarget):
+                choice |= {"log": name(target.server), "index": target.index}
             if question.kind == "choose" and value != correct:
                 choice["why"] = text_tree(question.why_wrong(value), run.lesson.pictures)
                 variant = question.belief(value)
@@ -79,7 +83,10 @@ class HomeworkQuestions:
         return {
             "choices": choices,
             "right": [] if correct is None else [correct],
-            "isShuffled": question.is_shuffled and not targets,
+            "rightWords": correct_words(answer),
+            "orders": not targets and [question.order(str(at)) for at in range(PAGE_ORDERS)],
+            "instruction": point_instruction(question, servers) if targets else "",
+            "unmarked": 0 if question.kind in ("several", "number") else None,
             "isCode": question.about_bug == "code",
         }
 
@@ -89,13 +96,15 @@ class HomeworkQuestions:
         return {"text": f"Suppose that {belief_text(variant)}.", **played}
 
     def _decision(self, session: Session, answer: Answer, decision: OpenDecision) -> Preparing:
-        question, choices, rule = answer.question, [], RULES[decision.case.rule]
+        question, choices = answer.question, []
         assert isinstance(question, DecisionQuestion)
+        entries = entry_answers(decision) if decision.name in BY_INDEX else None
         for value in decision.answers:
             choice: dict[str, object] = {
                 "value": value,
                 "text": str(decision_text.answer_text(decision, value)),
                 "verdict": str(decision_text.verdict_title(decision, value)),
+                "words": entries and entries.words(value),
             }
             if not decision.is_right(value):
                 choice["consequence"] = yield from self._consequence(
@@ -104,12 +113,14 @@ class HomeworkQuestions:
             choices.append(choice)
         return {
             "choices": choices,
-            "right": [*filter(decision.is_right, decision.answers)],
-            "you": f"You are {session.history.naming.name(decision.server.id)}.",
-            "premises": " ".join(map(str, decision_text.premises(decision))),
-            "facts": " ".join(question.facts),
-            "reach": entry_answers(decision).reach if decision.name in BY_INDEX else "one",
-            "rule": "" if question.own_because else f"The rule ({rule.section}): {rule.text}",
+            "right": [decision.right, *decision.equal],
+            "tempting": other_answer(decision),
+            "you": f"You are {session.history.naming.name(decision.server.id)}",
+            "premises": " ".join(map(str, decision_text.unseen_facts(decision, question.servers))),
+            "facts": " ".join(question.facts[1:]),
+            "instruction": INSTRUCTIONS.get(decision.name),
+            "unmarked": entries and entries.unmarked,
+            "reach": entries and entries.reach,
         }
 
     def _consequence(

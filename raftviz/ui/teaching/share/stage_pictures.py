@@ -36,6 +36,12 @@ _WIDTH, _HEIGHT = 720, 420
 
 _HEADINGS_PX, _ROW_PX = 120, 52
 _RING_HEIGHT, _WIDEST = 260, 2400
+_ONLY_RING = StageLayout(Box(0, 0, _WIDTH, 520), Box(_WIDTH, 0, 0, 0))
+"""While all logs are empty, the ring has the whole stage, as in the window."""
+
+_SHORT_LOGS_SHARE = 0.53
+"""The part of the width that logs with one entry need."""
+
 _ENDING_WIDTH = 360
 _TEXT_PX = 13
 
@@ -78,6 +84,8 @@ class StagePictures:
         marks: dict[Picked, AnswerMark] = dict.fromkeys(entries, "candidate")
         pieces = [*logs_pieces(table, grid), *answer_marks(table, grid, marks)]
         pieces += user_marks(table, grid, highlighted)
+        if not (table.used_index or picture.moment.secrecy.viewpoint):
+            areas, pieces = _ONLY_RING, []
         spots = [self._spot(piece, areas.logs) for piece in pieces]
         boxes: dict[Picked, Box] = {
             picked: box.moved(areas.logs.x, areas.logs.y)
@@ -132,7 +140,7 @@ def _layout(
     reach = max((entry.index for entry in entries), default=0)
     needed = {*range(table.extent.compacted + 1, table.last_index + 1)} if is_asked else set()
     tried = []
-    for areas in _layouts(len(table.rows)):
+    for areas in _layouts(table):
         grid = grid_for(table, LogsRoom(areas.logs.w, areas.logs.h, _TEXT_PX), reach)
         tried.append((areas, grid))
         columns = (grid.shape.column_of(entry.index) for entry in entries)
@@ -142,9 +150,10 @@ def _layout(
     return tried[-1]
 
 
-def _layouts(rows: int) -> Iterator[StageLayout]:
+def _layouts(table: LogsTable) -> Iterator[StageLayout]:
     """Yield the usual layout, and then layouts with more and more room for the logs."""
-    ring, height = Box(0, 0, _WIDTH, _RING_HEIGHT), _HEADINGS_PX + _ROW_PX * rows
-    yield stage_layout((_WIDTH, max(_HEIGHT, height)))
+    ring, height = Box(0, 0, _WIDTH, _RING_HEIGHT), _HEADINGS_PX + _ROW_PX * len(table.rows)
+    share = _SHORT_LOGS_SHARE if table.used_index <= 1 else None
+    yield stage_layout((_WIDTH, max(_HEIGHT, height)), logs_share=share)
     for width in range(_WIDTH, _WIDEST, FINGER_PX):
         yield StageLayout(ring, Box(0, ring.h, width, height))

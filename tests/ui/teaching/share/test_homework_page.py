@@ -101,21 +101,11 @@ def test_a_finger_fits_on_each_entry_of_a_long_log(tmp_path):
     assert [right["x"] - left["x"] >= FINGER_PX for left, right in pairwise(targets)] == [True] * 19
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("command", "labels"),
-    [
-        ("x=1", ["S1 entry 4: no-op", "S1 entry 5: x=1"]),
-        ("town=Rome", ["S1 entry 4", "S1 entry 5"]),
-    ],
-)
-def test_all_offered_entries_name_their_commands_or_none_does(tmp_path, command, labels):
-    step = (
-        f"# Entries\n```{{do}}\ntimeout S1\nrun 100ms\nrequest {command} to S1\nrun 100ms\n```\n"
-        "```{point} Click the no-op.\nentries: S1 4-5\nwhere: it.index == 4\nchoose: one\n```\n"
-    )
-    question = parts_of(tmp_path, lesson=point_lessons.HEAD + step)[0]["question"]
-    assert [choice["text"] for choice in question["choices"]] == labels
+def test_without_entries_the_servers_are_in_the_middle_of_the_picture(tmp_path):
+    step = "# Term\n```{predict} Which server leads?\nanswer: leader\nuntil: any_leader\n```\n"
+    picture = parts_of(tmp_path, lesson=f"---\ntitle: Empty\nservers: 5\n---\n{step}")[0]["rest"]
+    places = [target["x"] / picture["size"][0] for target in picture["targets"]]
+    assert (min(places) + max(places)) / 2 == pytest.approx(0.5, abs=0.05)
 
 
 def test_the_key_is_no_plain_text(tmp_path):

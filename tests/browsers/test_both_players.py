@@ -1,0 +1,213 @@
+"""A student gives the same answers in the window and on the page, and gets the same screens and points."""
+
+import re
+from collections.abc import Iterator
+from itertools import cycle
+from pathlib import Path
+from typing import NamedTuple
+
+import pytest
+from PySide6.QtCore import QEvent
+from PySide6.QtGui import QTextDocumentFragment
+from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QWidget
+
+from raftviz.teaching.homework.assignment import Assignment
+from raftviz.teaching.homework.scoring import score
+from raftviz.teaching.homework.submission import read_submission
+from raftviz.ui.base.widgets.answer_forms import AnswerForm, ListForm, NumberForm
+from raftviz.ui.base.widgets.buttons import WrappingButton
+from raftviz.ui.teaching.decisions.cards import VerdictCard
+from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
+from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
+from raftviz.ui.teaching.homework.item_list import ItemList
+from raftviz.ui.teaching.lessons.decide_card import NextMessageCard
+from raftviz.ui.teaching.lessons.question_card import PredictCard
+from tests.browsers.browser import BROWSERS
+from tests.browsers.homework_tablet import Tablet
+from tests.browsers.test_homework_page import NUMBER
+from tests.ui.teaching.homework.page_student import buttons_of, press, run_of
+from tests.ui.teaching.homework.test_homework import identify, open_item, save_in, shown
+from tests.ui.teaching.homework.test_whole_assignment import wait_for_list, window_of
+from tests.ui.teaching.share.test_homework_page import OWN_LESSON, write_homework
+from tests.ui.user import Person
+
+ITEMS = f"""{OWN_LESSON}- 4 points: [Split votes](lesson:split-votes)
+- 5 points: [Test](test:questions?questions=3)
+- 1 point: [Number](lesson:number)
+"""
+NAME, STUDENT_ID = "Zoë", "ab 41"
+
+
+class Screen(NamedTuple):
+    """What a student sees when nothing plays. ``buttons`` has the enabled buttons that lead on."""
+
+    step: str
+    verdicts: list[str]
+    question: str
+    choices: list[str]
+    buttons: list[str]
+
+
+class Move(NamedTuple):
+    """The ``marks`` that the student makes on a screen, and the button that the student then presses."""
+
+    screen: Screen
+    marks: list[float]
+    button: str
+
+
+_PAGE_SCREEN = """
+const texts = (selector) => [...document.querySelectorAll(selector)].filter(e => !e.hidden).map(e => e.textContent);
+const later = () => document.querySelector('[name=later]:enabled');
+if (texts('#go')[0] === 'Pause') while (later()) later().click();
+return [
+  texts('.story h2').join(), texts('.judged'), texts('.asked').join(), texts('.question .choices button'),
+  texts('.confirm:enabled, .lead, .later, #go:enabled'),
+]
+"""
+
+_PRESS = "[...document.querySelectorAll('.lesson button')].findLast(e => e.textContent === arguments[0]).click()"
+
+
+def widgets(person: Person, *kinds: type) -> list:
+    QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
+    found = person.window.panels["lessons"].view.findChildren(QWidget)
+    return [widget for widget in found if isinstance(widget, kinds)]
+
+
+def leading_buttons(person: Person) -> dict[str, QPushButton]:
+    buttons = [form.confirm for form in widgets(person, AnswerForm)]
+    buttons += [view.main for view in widgets(person, ConsequenceView)]
+    buttons += [card.button for card in widgets(person, NextMessageCard)]
+    buttons += buttons_of(person).later, buttons_of(person).on
+    usable = (button for button in buttons if button.isEnabled() and not button.isHidden())
+    return {button.accessibleName() or button.text(): button for button in usable}
+
+
+def verdict_of(card: PredictCard | VerdictCard) -> str:
+    """Return the sentence that says whether the answer is correct."""
+    if isinstance(card, VerdictCard):
+        return card.title.text()
+    text = QTextDocumentFragment.fromHtml(card.verdict.text()).toPlainText()
+    return re.search(r"Correct(?: answer: .*?)?\.(?=\s|$)", text)[0]
+
+
+def window_screen(person: Person) -> Screen:
+    cards = widgets(person, PredictCard, VerdictCard)
+    judged = (card for card in cards if isinstance(card, VerdictCard) or card.is_finished)
+    step, forms = run_of(person).current, widgets(person, AnswerForm)
+    lists = (form for form in forms if isinstance(form, ListForm))
+    return Screen(
+        step.step.title,
+        [*map(verdict_of, judged)],
+        step.question.question if forms else "",
+        [button.text() for form in lists for button in form.buttons.values()],
+        [*leading_buttons(person)],
+    )
+
+
+def mark_answer(person: Person, *, is_right: bool) -> list[float]:
+    """Mark the correct answer or another one, and return the values of the marks."""
+    run, (form,) = run_of(person), widgets(person, AnswerForm)
+    question = run.current.question
+    correct = run.questions.correct_answer(question).value
+    others = question.choices(run.lesson.settings.servers) or [correct + 1]
+    value = correct if is_right else next(other for other in others if other != correct)
+    if value == form.value:
+        return []
+    form.mark(value)
+    if isinstance(form, NumberForm):
+        return [value]
+    return [other for other in others if question.is_part_of(other, value)]
+
+
+def window_moves(qtbot, person: Person, turns: Iterator[str]) -> Iterator[Move]:
+    """Do the open item. ``turns`` says for each question whether the answer is right, wrong or put off."""
+    while not any(dialog.isVisible() for dialog in person.window.findChildren(ItemList)):
+        qtbot.waitUntil(
+            lambda: all(view.main.isEnabled() for view in widgets(person, ConsequenceView)),
+            timeout=60_000,
+        )
+        screen, marks = window_screen(person), []
+        turn = next(turns) if screen.question else ""
+        if turn == "later" and "Answer later" in screen.buttons:
+            text = "Answer later"
+        else:
+            marks = mark_answer(person, is_right=turn != "wrong") if turn else []
+            text = next(iter(leading_buttons(person)))
+        yield Move(screen, marks, text)
+        if text == "Watch what this causes":
+            leading_buttons(person)[text].click()
+        else:
+            press(person, leading_buttons(person)[text])
+        if text == "Back to homework":
+            wait_for_list(qtbot, person)
+
+
+def window_list(person: Person) -> list[str]:
+    dialog = shown(person, ItemList)
+    rows = [
+        widget.text()
+        for widget in dialog.findChildren(QWidget)
+        if isinstance(widget, QLabel | WrappingButton) and widget.text()
+    ]
+    return sorted(text.removeprefix(f"{NAME} {STUDENT_ID}: ") for text in rows if text != "Week 3")
+
+
+@pytest.fixture(scope="module")
+def assignment(qapp, tmp_path_factory: pytest.TempPathFactory) -> tuple[Assignment, Path]:
+    page = tmp_path_factory.mktemp("players") / "week.html"
+    page.with_name("number.md").write_text(NUMBER, encoding="utf-8")
+    return write_homework(page, ITEMS), page
+
+
+@pytest.fixture(params=BROWSERS)
+def tablet(request: pytest.FixtureRequest, tmp_path_factory) -> Iterator[Tablet]:
+    tablet = Tablet(request.param, tmp_path_factory.mktemp("downloads"))
+    yield tablet
+    tablet.close()
+
+
+def repeat(tablet: Tablet, move: Move) -> None:
+    assert Screen(*tablet.run(_PAGE_SCREEN)) == move.screen
+    for value in move.marks:
+        if tablet.texts(".question input"):
+            tablet.find(".question input").send_keys(f"{value:.0f}")
+        else:
+            tablet.tap(f"main button[value='{value:.0f}']")
+    tablet.run(_PRESS, move.button)
+
+
+def test_the_same_answers_give_the_same_screens_and_points(qtbot, tablet, assignment, tmp_path):
+    homework, page = assignment
+    (tmp_path / "week.plan.md").write_bytes(homework.data)
+    tablet.open_unused(page)
+    tablet.run("window.setTimeout = () => {}")
+    tablet.sign_in(NAME, STUDENT_ID)
+    turns, pressed = cycle(["right", "wrong", "later"]), set()
+    with window_of(qtbot, tmp_path, "") as person:
+        shown(person, ItemList).reject()
+        person.window.lessons.progress.store.identify(NAME, STUDENT_ID)
+        person.window.homework.show_list()
+        wait_for_list(qtbot, person)
+        for number, item in enumerate(homework.items):
+            before = run_of(person)
+            open_item(person, number)
+            qtbot.waitUntil(lambda before=before: run_of(person) is not before, timeout=60_000)
+            tablet.tap(".item", item.title)
+            for move in window_moves(qtbot, person, turns):
+                repeat(tablet, move)
+                pressed.add(move.button)
+            assert sorted(tablet.texts(".summary, .item > *, .rules")) == window_list(person)
+        points = tuple(state.score.points for state in shown(person, ItemList).states)
+        shown(person, ItemList).hand_in.click()
+        qtbot.waitUntil(
+            lambda: any(map(QWidget.isVisible, person.window.findChildren(IdentityDialog))),
+            timeout=60_000,
+        )
+        identify(person, NAME, STUDENT_ID)
+        from_window = save_in(person, tmp_path).read_bytes()
+    assert pressed >= {"Play", "Answer later", "Continue with Raft's answer"}
+    assert 0 < sum(points) < homework.points
+    for file in (from_window, tablet.hand_in()):
+        assert tuple(item.points for item in score(homework, read_submission(file)).items) == points
