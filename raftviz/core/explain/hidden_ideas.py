@@ -58,7 +58,7 @@ def _without_hidden_ideas(told: Headline, moment: Moment) -> Headline:
         account = told.violation.account
         account = account if secrecy.shows_terms else _whole_without_terms(account)
         account = NOTHING_SAID if _has_hidden_subject(account, moment) else account
-        if account and secrecy.precedes_raft:
+        if account and (secrecy.precedes_raft or secrecy.is_slide):
             return attrs.evolve(told, phrase=account)
         account, culprit = (
             account or as_phrase(told.violation.cause),

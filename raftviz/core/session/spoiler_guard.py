@@ -41,6 +41,8 @@ class SpoilerGuard:
             secrecy = attrs.evolve(secrecy, withheld=secrecy.withheld | hidden)
         if self.decided_count:
             secrecy = attrs.evolve(secrecy, decided_count=self.decided_count)
+        if self.is_slide:
+            secrecy = attrs.evolve(secrecy, is_slide=True)
         if self.viewpoint:
             return secrecy.seen_from(self.viewpoint)
         if self.is_slide and not secrecy.hides_later_events:

@@ -64,6 +64,8 @@ class Secrecy:
     """Whether the rows have no buttons: a lesson waits, or the stage shows what a decision causes."""
     offers_skip: bool = False
     """Whether the button “Skip” stays although the moves are hidden, because a lesson plays its own."""
+    is_slide: bool = False
+    """Whether a class watches. Only the teacher names properties, and a row has at most one short note."""
 
     @property
     def only_facts(self) -> "Secrecy":
@@ -77,7 +79,7 @@ class Secrecy:
 
     def property_name(self, title: str) -> str:
         """Return what to call the property of Raft with this title, at the start of a sentence."""
-        return "A guarantee" if self.hides_terms else title
+        return "A guarantee" if self.hides_terms or self.is_slide else title
 
     @property
     def precedes_raft(self) -> bool:

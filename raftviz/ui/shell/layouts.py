@@ -159,11 +159,13 @@ class Layouts(QObject):
 
     def _situation(self) -> Situation:
         run, slide = self._lessons.run, self._lessons.audience.slide_text
+        is_slide = self.presenter.showing and self._plans.show is not None
         if self._is_comparing:
-            return Situation(WindowMode.COMPARISON, run is not None and not self.presenter.showing)
+            has_text = run is not None and not self.presenter.showing
+            return Situation(WindowMode.COMPARISON, has_text, is_slide=is_slide)
         if self.presenter.showing:
             has_text = slide.has_column if slide else run is not None
-            return Situation(WindowMode.PRESENTER, has_text, self._named)
+            return Situation(WindowMode.PRESENTER, has_text, self._named, is_slide=is_slide)
         if run is not None and self.is_focused:
             from raftviz.ui.shell.lesson_view import sizes
 

@@ -92,6 +92,10 @@ class Places(QWidget):
             self.cards[place] = card
         self.cards[Place.RULES].remove_frame()
 
+    def add_footer(self, footer: QWidget) -> None:
+        """Show a widget below all cards."""
+        self._layout.addWidget(footer)
+
     def card_of(self, panel: str) -> Card:
         """Return the card that contains the panel with this id."""
         return self.cards[self._arrangement.places[panel]]

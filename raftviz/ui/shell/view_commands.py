@@ -145,7 +145,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "present", "Presenter mode", "View", ("F11",),
         "Show only the picture and the open lesson, in full screen and with large text. Press Esc "
-        "to leave the presenter mode.",
+        "twice to leave the presenter mode.",
         lambda c: c.get(PresenterMode).toggle(), formerly=("Show to a hall",),
     ),
     WindowCommand(

@@ -17,7 +17,6 @@ def compare(person: Person) -> None:
 def test_the_view_menu_says_what_esc_does(person: Person) -> None:
     action = person.window.command_actions["leave-mode"]
     for key, leaving in (
-        ("F11", "Leave the presenter mode"),
         (".", "Show the window again"),
         ("Ctrl+L", "Turn off the spotlight"),
         ("F9", "Hide the speaker notes"),
@@ -43,6 +42,7 @@ def test_esc_leaves_the_mode_that_began_last(person: Person) -> None:
     compare(person)
     person.press("F11")
     person.press("Esc")
+    person.press("Esc")
     assert not person.window.presenter.showing
     assert person.window.compare.showing
     person.press("Esc")
@@ -61,19 +61,20 @@ def test_esc_selects_nothing_when_there_is_no_mode_to_leave(person: Person) -> N
     person.press("2")
     person.press("F11")
     person.press("Esc")
+    person.press("Esc")
     assert person.selected_server() == 2
     person.press("Esc")
     assert person.selected_server() is None
 
 
 def test_a_hint_says_how_to_leave_a_mode(person: Person) -> None:
-    person.press("F11")
+    person.press("Ctrl+L")
     assert person.window.caption.hint.isVisible()
-    assert person.window.mode_hint.text() == "Esc: leave the presenter mode"
+    assert person.window.mode_hint.text() == "Esc: turn off the spotlight"
 
 
 def test_the_hint_disappears_with_its_mode(person: Person) -> None:
-    for key in ("F11", "Esc"):
-        person.press("F11")
+    for key in ("Ctrl+L", "Esc"):
+        person.press("Ctrl+L")
         person.press(key)
         assert not person.window.caption.hint.isVisible(), key

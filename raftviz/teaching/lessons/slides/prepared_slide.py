@@ -1,7 +1,9 @@
 """The run of a slide, and the stops between which a teacher moves."""
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
+from itertools import takewhile
 
 import attrs
 
@@ -29,6 +31,8 @@ from raftviz.teaching.lessons.source import LessonNotFoundError, LessonText
 
 _FIGURE_SPEED = Fraction(1, 5)
 """A figure shows no messages, so the class need not wait for them."""
+
+_LIST_ITEM = re.compile(r"\d+\. ")
 
 
 class SlideError(ValueError):
@@ -103,6 +107,18 @@ class PreparedSlide:
             ),
             None,
         )
+
+    @property
+    def has_list(self) -> bool:
+        """Whether a sentence begins with a number, such as “1.”."""
+        return any(_LIST_ITEM.match(stop.sentence) for stop in self.stops)
+
+    def sentences_at(self, stop: Stop) -> str:
+        """Return the sentence of a stop. A numbered sentence follows the earlier ones, so that a list grows."""
+        if not _LIST_ITEM.match(stop.sentence):
+            return stop.sentence
+        stops = *takewhile(lambda other: other is not stop, self.stops), stop
+        return "\n\n".join(item.sentence for item in stops if _LIST_ITEM.match(item.sentence))
 
     @property
     def has_cluster(self) -> bool:

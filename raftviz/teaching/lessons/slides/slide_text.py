@@ -56,33 +56,37 @@ class SlideText:
 
 
 def slide_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
-    """Return the text at the slide's current stop. Between two stops, ``stop`` is None."""
-    text = _text(slide, stop)
-    question = _question(slide, text)
+    """Return the text of the stop at which the slide rests, or to which it plays. Elsewhere, ``stop`` is None."""
+    step = slide.run.current if slide.run else None
+    if stop and stop.state:
+        step = stop.state.steps[stop.state.number]
+    text = _text(slide, stop, step)
+    question = step.block_at(text.question) if step and text.question is not None else None
+    assert isinstance(question, Question | None)
     has_code = question is not None and question.about_bug == "code"
-    text = attrs.evolve(text, is_wide=has_code or _is_wide(slide, text), hides_picture=has_code)
+    is_wide = has_code or _is_wide(slide, text, question)
+    text = attrs.evolve(text, is_wide=is_wide, hides_picture=has_code)
     # Many rows are high and narrow. They keep their place while the texts beside them change.
     has_many_rows = slide.session.is_on_whiteboard and slide.session.history.settings.servers > 3
     is_narrow = slide.picture == "figure" or has_many_rows
-    if is_narrow and any(other.sentence for other in slide.stops):
+    if slide.has_list or (is_narrow and any(other.sentence for other in slide.stops)):
         text = attrs.evolve(text, keeps_column=True)
     if text.caption and (text.keeps_column or len(text.caption) > _LONGEST_CAPTION):
         return attrs.evolve(text, caption="", sentence=text.caption)
     return text
 
 
-def _text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
-    sentence = stop.sentence if stop else ""
-    if slide.run is None:
+def _text(slide: PreparedSlide, stop: Stop | None, step: StepProgress | None) -> SlideText:
+    sentence = slide.sentences_at(stop) if stop else ""
+    if step is None:
         return SlideText(caption=sentence)
-    step = slide.run.current
     if step.hidden_answer is not None or (stop is None and step.question is not None):
         return SlideText(caption=sentence, question=step.block_index)
     return _text_of_step(slide, stop, step) if stop else SlideText()
 
 
 def _text_of_step(slide: PreparedSlide, stop: Stop, step: StepProgress) -> SlideText:
-    sentence, before = stop.sentence, _step_before(slide, stop)
+    sentence, before = slide.sentences_at(stop), _step_before(slide, stop)
     blocks = () if sentence else tuple(_new_blocks(step, before))
     if step.question is not None:
         return SlideText("", sentence, blocks, step.block_index, explains=not (sentence or blocks))
@@ -97,25 +101,16 @@ def _text_of_step(slide: PreparedSlide, stop: Stop, step: StepProgress) -> Slide
     return SlideText(sentence=sentence, blocks=blocks)
 
 
-def _question(slide: PreparedSlide, text: SlideText) -> Question | None:
-    if slide.run is None or text.question is None:
-        return None
-    question = slide.run.current.block_at(text.question)
-    assert isinstance(question, Question)
-    return question
-
-
 def _is_code(block: Block) -> bool:
     if isinstance(block, Prose):
         return any(token.type in ("fence", "code_block") for token in markdown().parse(block.text))
     return isinstance(block, Bugfix)
 
 
-def _is_wide(slide: PreparedSlide, text: SlideText) -> bool:
+def _is_wide(slide: PreparedSlide, text: SlideText, question: Question | None) -> bool:
     if any(map(_is_code, text.blocks)):
         return True
     prose = [text.sentence, *(block.text for block in text.blocks if isinstance(block, Prose))]
-    question = _question(slide, text)
     if slide.run is None or question is None:
         return sum(map(len, prose)) > 2 * _LONGEST_IN_COLUMN
     choices = question.choices(slide.run.lesson.settings.servers).values()

@@ -136,7 +136,9 @@ def pages_by_stop(
             answered = (at + 1 for at, answer in step.answers.items() if answer.is_revealed)
             told[run.number] = max((step.block_index, *answered))
         if stop.sentence:
-            own[:1] = [_with_sentence(own[0] if own else page, stop.sentence, slide, sides)]
+            own[:1] = [
+                _with_sentence(own[0] if own else page, slide.sentences_at(stop), slide, sides)
+            ]
         if slide.text:
             own = [*map(_with_fitting_picture, own)]
         if len(sides) == 1 and not (own or (slide.text and stop.is_main)):
@@ -153,7 +155,7 @@ def _with_sentence(
     if page.answer and slide.text:
         topics = page.because_topics | page_topics.of_prose(sentence)
         return attrs.evolve(page, because=sentence, because_topics=topics)
-    return attrs.evolve(page.with_prose(sentence), sides=_unmarked(sides))
+    return attrs.evolve(page.with_prose(*sentence.split("\n\n")), sides=_unmarked(sides))
 
 
 def _with_fitting_picture(page: StopPage) -> StopPage:

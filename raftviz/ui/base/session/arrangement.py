@@ -54,6 +54,8 @@ class Situation:
     """The ids of the panels that the current step or slide asks for."""
     keeps_stage_size: bool = False
     """Whether a named panel of the drawer appears below the text, so that the stage keeps its size."""
+    is_slide: bool = False
+    """Whether a class watches a slide. Only its author can cover its picture with a page."""
 
 
 class Arrangement(QObject):
@@ -158,6 +160,8 @@ class Arrangement(QObject):
         """Show a panel. If it covers another panel, that one returns when this one closes."""
         place = self.places[panel]
         if panel in self.shown and not self.is_closable(panel):
+            return
+        if place in COVERING_PAGES and self.situation.is_slide:
             return
         replaced = [place]
         if place is Place.DRAWER:

@@ -12,6 +12,7 @@ from raftviz.ui.base.qt.screens import distinct_screens, fill, place
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.theme.theme import PROJECTOR, Theme
 from raftviz.ui.base.widgets.overlay import Overlay
+from raftviz.ui.shell.presenter.end_prompt import EndPrompt
 from raftviz.ui.shell.presenter.overlays import BlankScreen, SpeakerNotes, Spotlight, TitleCard
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
@@ -49,6 +50,8 @@ class PresenterMode(QObject):
         self.spotlight = Spotlight(window)
         self.note = SpeakerNotes(window, lambda: self.showing)
         self.title_card = TitleCard(window)
+        self.end_prompt = EndPrompt(window, lambda: self.showing)
+        window.installEventFilter(self.end_prompt)
         self.console: Console | None = None
         """The window on the teacher's screen, while a class plan is shown on two screens."""
         self._projector = ""
@@ -133,9 +136,14 @@ class PresenterMode(QObject):
         if plans.show is not None:
             plans.show.begin_class()
         plans.slide_shown.emit()
-        window.context.modes.enter(
-            Mode("Leave the presenter mode", lambda: self.showing, self.toggle)
-        )
+        mode = Mode("Leave the presenter mode", lambda: self.showing, self._end_if_confirmed)
+        window.context.modes.enter(mode, has_hint=True)
+
+    def _end_if_confirmed(self) -> None:
+        if self.end_prompt.label.isVisible():
+            self._end()
+        else:
+            self.end_prompt.show_on(self.console or self._window)
 
     def arrange(self) -> None:
         """Show the title of the slide, and let the class answer the questions."""
@@ -184,6 +192,7 @@ class PresenterMode(QObject):
         fill(window, projector)
         self._set_console(Console(window.context, self._plans, self._own_theme))
         assert self.console is not None
+        self.console.installEventFilter(self.end_prompt)
         fill(self.console, next(screen for screen in screens if screen is not projector))
         self.console.refresh()
 
@@ -198,6 +207,7 @@ class PresenterMode(QObject):
         self._lessons.audience.set_votes_elsewhere(elsewhere=console is not None)
 
     def _close_console(self) -> None:
+        self.end_prompt.hide()
         if self.console is not None:
             self.console.remove()
             self._set_console(None)

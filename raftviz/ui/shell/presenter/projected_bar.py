@@ -1,4 +1,4 @@
-"""Puts the buttons for unplanned questions below the stage, the comparison or the code of a slide."""
+"""Puts the buttons for unplanned questions below a slide, in the size of its text."""
 
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label
@@ -28,9 +28,11 @@ class ProjectedBar(WhatIfBar):
         """Replaces the status bar, which a presentation hides."""
         self._column.insertWidget(0, self.status)
         self._clear_status()
-        self._place()
-        context.session.comparing.changed.connect(self._place)
-        self._audience.slide_text_changed.connect(self._place)
+        window.places.add_footer(self)
+        self._follow_text()
+        self._watch_sides()
+        context.session.comparing.changed.connect(self._watch_sides)
+        self._audience.slide_text_changed.connect(self._follow_text)
         show.detours.refused.connect(self._show_status)
         show.slide_shown.connect(self._clear_status)
         for signal in (self._plans.changed, self._audience.changed, show.detours.changed):
@@ -38,13 +40,9 @@ class ProjectedBar(WhatIfBar):
         context.session.said.connect(self._say)
         show.ended.connect(self.deleteLater)
 
-    @property
-    def _is_below_code(self) -> bool:
-        text = self._audience.slide_text
-        return text is not None and text.hides_picture
-
     def _invite(self) -> None:
-        if self._is_below_code:  # The teacher needs the picture to choose an action.
+        text = self._audience.slide_text
+        if text and text.hides_picture:  # The teacher needs the picture to choose an action.
             self._detours.begin()
         super()._invite()
 
@@ -52,15 +50,16 @@ class ProjectedBar(WhatIfBar):
         super()._show_choices(row)
         self._show_if_needed()
 
-    def _place(self) -> None:
-        view = self._compare.view if self._compare.showing else None
-        places = self._window.places
-        card = places.card_of("lessons") if self._is_below_code else places.stage_card
-        layout = (view or card).layout()
-        assert layout is not None
-        if layout.indexOf(self) < 0:
-            layout.addWidget(self)
+    def _follow_text(self) -> None:
+        sheet = (
+            f"QPushButton, QLabel {{ font-size: {self._window.headline.font().pointSizeF()}pt; }}"
+        )
+        if sheet != self.styleSheet():
+            self.setStyleSheet(sheet)
         self._show_if_needed()
+
+    def _watch_sides(self) -> None:
+        view = self._compare.view if self._compare.showing else None
         if view is not None and not self._has_sides:
             self._has_sides = True
             for pane in view.panes.values():

@@ -1,6 +1,5 @@
 """Arranges a slide for a hall: its title, a large picture, and one text below or beside the picture."""
 
-import attrs
 from PySide6.QtCore import QEvent, QObject
 
 from raftviz.teaching.lessons.slides.slide_text import SlideText, slide_text
@@ -67,18 +66,16 @@ class SlideLayout(QObject):
         show, session, window = self._plans.show, self._controller.session, self._window
         slide = show.shown if show and show.is_visible else None
         is_aside = slide is not None and slide.session is not session
-        is_resting = not (is_aside or session.playback.playing)
-        stop = slide.current_stop if slide and is_resting else None
+        stop = show.stop if show and slide else None
         self._show_mark(show.mark_text if show and self._plans.is_presenting else "")
         if show is None or slide is None or not self._plans.is_presenting:
             text = SlideText(caption=stop.sentence if stop else "")
             self._leave_hall()
         else:
             text = slide_text(slide, stop)
-            if is_aside and text.hides_picture:  # Code and picture do not fit side by side.
+            # The sentences about another run need the width below the picture. Only a question stays.
+            if show.vote.is_active or (is_aside and (text.hides_picture or text.question is None)):
                 text = SlideText()
-            if show.vote.is_active:
-                text = SlideText(keeps_column=text.keeps_column and show.vote.endings is None)
             self._set_zoom(max(1.0, min(window.width() / _WIDTH, window.height() / _HEIGHT)))
             if stop is not None:  # Only the later entries of a moment are known.
                 window.stage.set_empty_logs(shown=bool(slide.moment and longest_log(slide)))
@@ -86,12 +83,6 @@ class SlideLayout(QObject):
             title = "  ·  ".join(filter(None, (show.slide.title, step_title)))
             window.headline.setText(show.vote.headline or title)
             has_band = (is_aside or not text.is_beside) and show.vote.endings is None
-            if is_aside and text.keeps_column and (session.is_on_whiteboard or show.vote.is_active):
-                # The picture keeps its size and its place while the teacher or the class plays on it.
-                result = str(self._controller.caption)
-                if not (result or session.playback.playing):
-                    result = str(self._controller.point.phrase)
-                text, has_band = attrs.evolve(text, sentence=result), False
             self._arrange(text, has_band=has_band)
             if not session.playback.playing:  # If a poll vanishes, Qt moves the focus as Tab does.
                 window.stage.logs.note_input(by_keys=False)

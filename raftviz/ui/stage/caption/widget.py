@@ -148,7 +148,7 @@ class Caption(QFrame):
         self.is_silent = False
         """Whether the caption shows only hints. Screen readers can still ask for its sentence."""
         self.is_on_slide = False
-        """Whether numbers stay in the line of their words, because the large text wraps often."""
+        """Whether numbers stay in the line of their words, and a long text loses only whole sentences."""
         self.setObjectName("caption")
         self.setAccessibleName("Why")
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
@@ -288,13 +288,15 @@ class Caption(QFrame):
     def _arrange(self) -> None:
         """Show the sentence and the steps. If there is no room for both, show only the sentence."""
         text = "" if self.is_silent else f"{self._event_text} {self._silence}".rstrip()
-        if self.is_on_slide:
-            text = unbroken(text)
         font = changed_font(self._sentence.usual_font(), _STEPS_SCALE)
         area = self.contentsRect().adjusted(_SIDE, _TOP, -_SIDE, -_TOP)
         self._links.invalidate()
         width = area.width() - _GAP - self._links.sizeHint().width()
         room = area.height() - QFontMetrics(font, self).height()
+        if self.is_on_slide:
+            text = unbroken(text)
+            while ". " in text and self._sentence.height_in(text, width, area.height()) is None:
+                text = f"{text.rpartition('. ')[0]}."
         has_steps = self._decision is not None and self._shows_steps and self.hint.isHidden()
         if not self.hint.isHidden():
             box, wraps = QRect(0, 0, width, room), Qt.TextFlag.TextWordWrap

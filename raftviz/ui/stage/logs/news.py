@@ -48,6 +48,8 @@ def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Li
     naming, secrecy = state.moment.naming, state.moment.secrecy
     candidate = naming.name(election.candidate)
     for voter, answer in election.answers.items():
+        if answer.is_granted and secrecy.is_slide:  # The head of the row shows this vote.
+            continue
         verdict = "✓ votes for" if answer.is_granted else "✗ refuses"
         # Voters compare logs to keep committed entries, which a lesson may not have introduced yet.
         is_early = answer.is_granted and "commits" in secrecy.withheld
@@ -83,8 +85,8 @@ def _copies(
                 yield tally.leader, (f"entry {index}", OLD_TERM)
             continue
         copies = [*tally.copies(index)]
-        # Until the leader has saved its own copy, there is nothing to count.
-        if any(known for known, _ in copies):
+        # Until the leader has saved its own copy, there is nothing to count. A class counts the tiles.
+        if any(known for known, _ in copies) and not state.moment.secrecy.is_slide:
             ages = (" old", " new") if copies[1:] else (" confirmed",)
             counts = (
                 f"{known}{age}" if is_changed else f"{known}{age}, needs {needed}"

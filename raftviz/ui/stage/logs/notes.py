@@ -44,6 +44,9 @@ def note_of(state: StageState, host: Host, news: Lines) -> RowNote | None:
     if mistake := mistake_values(state.moment, host.id).get("note"):
         harm += (for_display(str(mistake)[:_LONGEST_MISTAKE]),)
     lines = *harm, *news, *_state_lines(state, host)
+    if state.moment.secrecy.is_slide:
+        # Red values already show their harm.
+        lines = () if harm and state.harm.values else harm or news or lines
     return RowNote(lines, len(harm)) if lines else None
 
 

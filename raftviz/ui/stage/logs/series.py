@@ -63,13 +63,9 @@ class LogsSeries:
                 pieces.append(piece)
         return pieces
 
-    def scale_in(self, area: QRectF) -> float:
-        """Return the factor with which the pictures fill an area."""
-        return min(area.width() / self._bounds.width(), area.height() / self._bounds.height())
-
     def paint(self, painter: QPainter, area: QRectF, at: int) -> None:
         """Paint the picture with the index ``at`` in the middle of an area, as large as possible."""
-        scale = self.scale_in(area)
+        scale = min(area.width() / self._bounds.width(), area.height() / self._bounds.height())
         painter.save()
         painter.translate(area.center())
         painter.scale(scale, scale)

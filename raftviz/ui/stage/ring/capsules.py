@@ -91,6 +91,8 @@ def message_look(
     plain = ((text,), halves(text)) if len(text) > _LONGEST_UNSPLIT else ((text,),)
     # On another island, the words would seem to have crossed the partition.
     barred = tuple([area.box for area in plan.islands if area is not own]) if is_cut else ()
+    if min(link) < 0 < max(link) and (crown := plan.crown_room(max(link))):
+        barred += (crown,)
     short, full = (
         _first_fitting(
             plan, lane, (capsule_face(token, lines, plan.font) for lines in choices), barred

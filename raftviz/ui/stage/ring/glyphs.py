@@ -134,11 +134,18 @@ def island(sign: symbol_data.IslandSign, theme: Theme, typeface: Typeface) -> Dr
     if caption.h:
         step, most = line_height(sign.font), box.w - 4
         y = box.h / 2 - caption.h + step * (1.0 if can_commit is None else 0.5)
-        text = sign.island.size_words
+
+        def fitting(*texts: str, bold: bool = False) -> str:
+            found = (text for text in texts if typeface.width(text, sign.font, bold=bold) <= most)
+            return next(found, "")
+
+        words = sign.island.size_words
+        text = fitting(words, words.removesuffix(" servers"), bold=True) or words
         yield typeface.around(text, (0, y), sign.font, theme.text, bold=True, most=most)
         if can_commit is not None:
-            text, ink = ("can commit", theme.good) if can_commit else ("cannot commit", theme.muted)
-            yield typeface.around(text, (0, y + step), sign.font, ink, most=most)
+            verdicts = ("can commit", "commits") if can_commit else ("cannot commit", "no commit")
+            ink = theme.good if can_commit else theme.muted
+            yield typeface.around(fitting(*verdicts), (0, y + step), sign.font, ink)
 
 
 def rules_mark(mark: symbol_data.RulesMark, theme: Theme, typeface: Typeface) -> Drawing:

@@ -127,7 +127,10 @@ def _arc(plan: RingLayout, source: Address, target: Address, bend: float) -> Lan
     def end(address: Address) -> tuple[float, float]:
         x, y = plan.anchor(address)
         ux, uy = LineSegment(x, y, cx, cy).direction
-        away = min(plan.reach if address > 0 else 0.0, 0.9 * hypot(cx - x, cy - y))
+        reach = plan.reach if address > 0 else 0.0
+        if min(source, target) < 0 < address and uy < -0.8 and (crown := plan.crown_room(address)):
+            reach = y - crown.y + plan.token
+        away = min(reach, 0.9 * hypot(cx - x, cy - y))
         return x + ux * away, y + uy * away
 
     return Lane(*end(source), cx, cy, *end(target))

@@ -101,6 +101,12 @@ class RingLayout:
         x, y = self.clients[address].at(0.5, 1)
         return x, y + self.token
 
+    def crown_room(self, server: int) -> Box | None:
+        """Return where the crown of a small server would be. The messages of clients pass there."""
+        (x, y), radius = self.center(server), self.radius
+        is_small = radius < 2.4 * self.font
+        return Box.around(x, y - 1.2 * radius, 0.4 * radius, 0.3 * radius) if is_small else None
+
     def island_of(self, address: Address) -> IslandArea | None:
         """Return the island of a server, or None for a client or without a partition."""
         return next((area for area in self.islands if address in area.servers), None)

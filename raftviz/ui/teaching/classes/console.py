@@ -31,7 +31,7 @@ _COMMANDS = (
 )  # fmt: skip
 """The commands whose shortcuts also work on the teacher's screen."""
 
-AT_END = "Esc: end the presentation."
+AT_END = "Esc twice: end the presentation."
 
 _COPY_MS = 150
 """The delay until the picture on the projector is copied, so that the class sees a change first."""

@@ -16,11 +16,8 @@ _WIDTH, _MARGIN = 620, 14
 
 _TITLE_HEIGHT, _TITLE_PX, _TEXT_PX = 48, 30, 24
 
-_TEXT_SHARE = 0.35
-"""The largest part of the height that the sentences take below the pictures."""
-
-_BESIDE_WIDTH, _BESIDE_PX = 200, 28
-"""The width and the text size of a sentence beside a narrow picture."""
+_MOST_LINES = 3
+"""A sentence that needs more lines below its picture becomes smaller."""
 
 
 class HallEndings(Overlay):
@@ -41,7 +38,11 @@ class HallEndings(Overlay):
         body = QRectF(0, _TITLE_HEIGHT, width, height - _TITLE_HEIGHT - _MARGIN / 2)
         style = Style.of(theme, self._stage.logs.font())
         pair = LogsSeries([ending.table for ending in endings], body.size(), style)
-        picture, sentence, size = _divide(body, pair, texts)
+        most = _MOST_LINES * TextColumn([TextPart("A line")], theme).height(width, _TEXT_PX)
+        needed = min(most, max(text.height(width, _TEXT_PX) for text in texts))
+        picture = body.adjusted(0, 0, 0, -needed - _MARGIN / 2)
+        sentence = body.adjusted(0, body.height() - needed - 1, 0, 0)
+        size = min(text.size_in(sentence, _TEXT_PX) for text in texts)
         with QPainter(self) as painter:
             painter.fillRect(self.rect(), QColor(theme.surface))
             painter.fillRect(self.width() // 2, 0, 2, self.height(), QColor(theme.edge))
@@ -53,18 +54,3 @@ class HallEndings(Overlay):
                 pair.paint(painter, picture, side)
                 texts[side].paint(painter, sentence, size)
                 painter.translate(_WIDTH, 0)
-
-
-def _divide(body: QRectF, pair: LogsSeries, texts: list[TextColumn]) -> tuple[QRectF, QRectF, int]:
-    """Return the areas of a picture and its sentence, and a text size that fits both sentences.
-
-    The sentence stands beside the picture if this makes the picture larger.
-    """
-    needed = max(text.height(body.width(), _TEXT_PX) for text in texts)
-    needed = min(needed, _TEXT_SHARE * body.height())
-    picture = body.adjusted(0, 0, 0, -needed - _MARGIN / 2)
-    sentence = body.adjusted(0, body.height() - needed - 1, 0, 0)
-    narrow = body.adjusted(0, 0, -_BESIDE_WIDTH - _MARGIN, 0)
-    if pair.scale_in(narrow) > pair.scale_in(picture):
-        picture, sentence = narrow, body.adjusted(body.width() - _BESIDE_WIDTH, 0, 0, 0)
-    return picture, sentence, min(text.size_in(sentence, _BESIDE_PX) for text in texts)

@@ -143,6 +143,15 @@ class SlideShow(QObject):
         return is_open and self._opened == self.slide.content
 
     @property
+    def stop(self) -> Stop | None:
+        """The stop whose text the class reads: the one to which the run plays, or at which it rests."""
+        if (shown := self.shown) is None or shown.session is not self._session.session:
+            return None
+        if shown.session.playback.playing:
+            return None if self._target is None else shown.stops[self._target]
+        return shown.current_stop
+
+    @property
     def panels(self) -> tuple[str, ...]:
         """The panels of the slide's moment that have room now."""
         # The panels were chosen for the recording, and the rows of its whiteboard need their room.
@@ -306,6 +315,8 @@ class SlideShow(QObject):
     @property
     def forward_text(self) -> str:
         """What ``forward`` does now, such as “show the next slide”."""
+        if self._is_playing_freely:
+            return "stop the playback"
         if self.detours.current:
             return "return to the slide"
         return self.vote.forward_text if self.vote.is_active else self._next_stop_text
@@ -332,8 +343,17 @@ class SlideShow(QObject):
     def _is_edited(self) -> bool:
         return self.cache.get(self.slide.content) is not self.shown
 
+    @property
+    def _is_playing_freely(self) -> bool:
+        """Whether the teacher has started a playback that leads to no stop."""
+        has_goal = self._target is not None or self.vote.is_active
+        return self._session.session.playback.playing and bool(self.detours.current or not has_goal)
+
     def forward(self) -> None:
-        """Play to the next stop. After the last stop, show the next slide."""
+        """Finish what is playing, or else play to the next stop. After the last stop, show the next slide."""
+        if self._is_playing_freely:
+            self.detours.rest()
+            return
         if self.detours.leave():
             return
         self._focus_own_side()
@@ -412,8 +432,8 @@ class SlideShow(QObject):
         shown.restore(Stop(Cursor(stop.cursor.branch, start.count, start.time_us), stop.approach))
         self._lessons.follower.is_paused = True
         self._refresh(shown)
-        self._session.play()
         self._target = index
+        self._session.play()
 
     def _follow(self) -> None:
         """Pause when the run has reached the next stop."""

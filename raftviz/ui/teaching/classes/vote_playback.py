@@ -114,6 +114,7 @@ class VotePlayback(QObject):
         self._tell(VoteStory(of_decision(home, start, vote.decision, found, details=details)))
 
     def _tell(self, story: VoteStory) -> None:
+        story.session.spoilers.is_slide = True
         story.go_after(0)
         self._controller.show_aside(story.session)
         self.story = story

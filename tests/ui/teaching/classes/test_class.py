@@ -268,7 +268,7 @@ class TestShowing:
         person.window.controller.dispatch(Crash(running.id))
         person.window.controller.play()
         person.wait(2)
-        press(person, "present", "present-next")
+        press(person, "present", "present-next", "present-next")  # The first one pauses.
         after = person.state.hosts, person.session.time_us, len(person.session.history.visible)
         assert after == before
 

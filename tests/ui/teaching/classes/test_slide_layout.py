@@ -67,14 +67,15 @@ def test_a_question_has_no_second_text_and_no_buttons_of_a_lesson(person: Person
 
 
 @pytest.mark.usefixtures("shipped")
-def test_the_text_stays_beside_the_whiteboard_after_a_wrong_vote(person: Person, tmp_path: Path):
+def test_the_text_is_below_the_whiteboard_after_a_wrong_vote(person: Person, tmp_path: Path):
     stops = "  ```{stops}\n  at-most-one-leader question: MINE\n  ```\n"
     slide = f"[A vote](lesson:a-leader-falls#at-most-one-leader)\n\n{stops}"
     show = ask(person, tmp_path, slide, presents=True)
     decide(person, right=35, wrong=80)
     press(person, "present-next")
     finish_search(show)
-    assert person.window.lessons.audience.slide_text.sentence == str(show.vote.story.caption(0))
+    assert show.vote.story.caption(0) in projected(person)
+    assert not person.window.lessons.audience.slide_text.has_column
 
 
 def test_the_whiteboard_and_the_title_grow_with_the_screen(person: Person, tmp_path: Path):

@@ -241,10 +241,12 @@ class TestOnOneScreen:
         click(person, "what-if")
         assert "lacks the log" in projected(person)
 
-    def test_without_a_question_the_clock_shows_the_effects(self, person: Person) -> None:
+    def test_after_an_action_the_clock_waits_for_the_teacher(self, person: Person) -> None:
         add_crash(person)
         press(person, "present")
         person.window.controller.dispatch(Crash(person.window.controller.selected_server))
+        assert not person.session.playback.playing
+        click(person, "clock")
         assert person.session.playback.playing
 
 

@@ -20,7 +20,6 @@ from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.what_if.detours import BACK, Detours, Topic
 from raftviz.ui.teaching.classes.what_if.menus import ServerClicks, what_if_menu
 
-_INVITATION = "What if…? Choose a server"
 _QUESTIONS: dict[Topic, str] = {"winners": "Who can win?", "safety": "What is safe?"}
 
 
@@ -33,7 +32,7 @@ class WhatIfBar(QWidget):
         keep = context.actions["add-slide"].trigger
         turn = context.get(CompareController).turn
         rows: tuple[tuple[str, str, Callable[[], object], str], ...] = (
-            ("what-if", _INVITATION, self._invite, "Try an action. The slide does not change."),
+            ("what-if", "What if…", self._invite, "Try an action. The slide does not change."),
             ("side", "Other branch", turn, "Choose the branch that your actions change."),
             ("heal", "Heal network", partial(detours.perform, Heal()), "Repair all cut links."),
             *(
@@ -122,7 +121,6 @@ class WhatIfBar(QWidget):
         is_on_slide = session is self._controller.own_session
         is_possible, network = not detours.obstacle, session.moment.network
         is_compared = self._controller.comparing.beside is not None
-        buttons["what-if"].setText(_INVITATION if is_on_slide or is_compared else "What if…")
         buttons["side"].setVisible(is_compared)
         buttons["heal"].setVisible(is_possible and bool(network.cuts or network.groups))
         for topic in _QUESTIONS:

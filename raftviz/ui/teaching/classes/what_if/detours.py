@@ -65,7 +65,7 @@ class Detours(QObject):
         self._solved: object = None
         self._solver = BackgroundSteps(self, context.session.clock, self._fail, (NoPositionError,))
         self._controller.acting.connect(self._before_action)
-        self._controller.acted.connect(self._show_effects)
+        self._controller.acted.connect(self._end_selection)
         self._controller.state_changed.connect(self._follow)
         self._controller.playback_changed.connect(self._follow)
 
@@ -133,7 +133,7 @@ class Detours(QObject):
 
     def offer_actions(self, server: int = 0) -> None:
         """Show the position for which the teacher will choose an action. If there is none, say why."""
-        self._rest()
+        self.rest()
         if obstacle := self.obstacle:
             self.refused.emit(obstacle)
             return
@@ -141,9 +141,9 @@ class Detours(QObject):
             self.begin()
         self.choice_wanted.emit(server)
 
-    def _rest(self) -> None:
-        """Stop the detour while the teacher chooses an action. A move on the whiteboard ends first."""
-        if (detour := self.current) and detour.playback.playing:
+    def rest(self) -> None:
+        """Pause the playback. A move on the whiteboard ends first."""
+        if self._controller.session.playback.playing:
             self._controller.finish_move()
         self._controller.pause()
 
@@ -151,20 +151,16 @@ class Detours(QObject):
         if self.is_presented():
             self.begin()
 
-    def _show_effects(self) -> None:
-        """End the selection. Start the clock, unless this could answer an open question."""
-        if (detour := self.current) is None:
-            return
-        self._controller.select(None)
-        if not (detour.is_on_whiteboard or detour.moment.secrecy.shows_only_facts):
-            self._controller.play()
+    def _end_selection(self) -> None:
+        if self.current:
+            self._controller.select(None)
 
     # Who can win, and what is safe
 
     def toggle_answer(self, topic: Topic) -> None:
         """Show or hide an answer. It follows each action until the detour ends."""
         self.begin()
-        self._rest()
+        self.rest()
         self.revealed ^= {topic}
         self._follow()
 

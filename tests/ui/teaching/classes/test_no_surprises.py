@@ -1,0 +1,202 @@
+"""Nothing surprises a teacher who stands in front of a class."""
+
+import pytest
+from PySide6.QtCore import QEvent, QRect, Qt
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication
+
+from raftviz.core.properties.properties import BY_NAME
+from raftviz.core.sim.actions.types import Crash
+from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
+from raftviz.ui.shell.stop_view import StopView
+from raftviz.ui.stage.caption.widget import _Sentence
+from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.teaching.share import figure_painter
+from tests.ui.stage.resting.picture_check import SeenPicture
+from tests.ui.teaching.classes.test_class import one_screen, person, press, projected
+from tests.ui.teaching.classes.test_slide_layout import resize
+from tests.ui.teaching.classes.test_what_if import click, offered, present
+from tests.ui.teaching.classes.test_wrong_votes import decide, finish_search
+from tests.ui.user import Person
+
+pytestmark = pytest.mark.slow
+
+__all__ = ["one_screen", "person"]
+
+CLASS = "class-of-45-minutes"
+
+
+class TestKeys:
+    @pytest.fixture(autouse=True)
+    def presenting(self, person: Person, one_screen: None) -> None:
+        present(person, "figure-8", 0)
+        assert person.window.isActiveWindow()
+
+    def test_the_first_esc_says_how_to_end_and_the_second_one_ends(self, person: Person) -> None:
+        person.press("Esc")
+        assert "Press Esc again" in projected(person)
+        person.press("Esc")
+        assert not person.window.presenter.showing
+        assert "Press Esc again" not in projected(person)
+
+    def test_a_remote_that_sends_esc_and_f5_changes_nothing(self, person: Person) -> None:
+        shown = person.window.context.arrangement.shown
+        for key in ("Esc", "F5", "Esc", "Shift+F5", "Esc"):
+            person.press(key)
+            assert person.window.presenter.showing
+            assert person.window.context.arrangement.shown == shown
+
+    def test_the_prompt_is_in_front_of_a_slide_with_only_a_title(self, person: Person) -> None:
+        window, label = person.window, person.window.presenter.end_prompt.label
+        window.presenter.title_card.show_title("The end", "")
+        person.press("Esc")
+        QApplication.processEvents()
+        assert window.childAt(label.geometry().center()) is label
+
+    def test_a_much_later_esc_asks_again(self, person: Person) -> None:
+        person.press("Esc")
+        person.window.presenter.end_prompt.timer.timeout.emit()
+        person.press("Esc")
+        assert person.window.presenter.showing
+
+    def test_a_held_esc_reaches_no_command(self, person: Person) -> None:
+        kind, modifiers = QEvent.Type.ShortcutOverride, Qt.KeyboardModifier.NoModifier
+        event = QKeyEvent(kind, Qt.Key.Key_Escape, modifiers, "", True)
+        event.ignore()
+        QApplication.sendEvent(person.window.canvas, event)
+        assert event.isAccepted()
+
+    @pytest.mark.parametrize("key", ["F1", "F2"])
+    def test_no_page_replaces_a_slide(self, person: Person, key: str) -> None:
+        person.press(key)
+        assert person.window.stage.isVisible()
+
+
+def test_with_two_screens_only_the_teacher_is_asked_to_end(person: Person) -> None:
+    present(person, "figure-8", 0)
+    presenter = person.window.presenter
+    QTest.keySequence(presenter.console, "Esc")
+    assert presenter.end_prompt.label.isVisible()
+    assert presenter.end_prompt.label.window() is presenter.console
+    QTest.keySequence(presenter.console, "Esc")
+    assert not presenter.showing
+
+
+@pytest.mark.usefixtures("one_screen")
+def test_a_figure_with_its_key_stays_in_its_area(person: Person, monkeypatch) -> None:
+    ends = []
+
+    def note_ends(_, corner, pieces, __):
+        ends.extend(corner.x() + piece.box.x + piece.box.w for piece in pieces)
+
+    present(person, "figure-8", 0)
+    monkeypatch.setattr(figure_painter, "_paint_at", note_ends)
+    view = person.window.findChild(StopView)
+    view.grab()
+    assert max(ends) <= view.width()
+
+
+@pytest.mark.usefixtures("one_screen", "shipped")
+class TestIncludedPlans:
+    @pytest.mark.parametrize("slide", [0, 2, 4])
+    def test_a_sentence_is_there_when_its_animation_begins(self, person: Person, slide) -> None:
+        show = present(person, CLASS, slide)
+        press(person, "present-next")
+        assert person.session.playback.playing
+        QApplication.processEvents()
+        assert show.shown.stops[1].sentence in projected(person)
+
+    def test_page_down_first_stops_a_playing_what_if(self, person: Person) -> None:
+        show = present(person, CLASS, 1)
+        show.detours.perform(Crash(1))
+        click(person, "clock")
+        press(person, "present-next")
+        assert show.detours.current
+        assert not person.session.playback.playing
+        press(person, "present-next")
+        assert not show.detours.current
+
+    def test_page_down_first_stops_a_playback_past_the_last_stop(self, person: Person) -> None:
+        show = present(person, CLASS, 1, -1)
+        person.window.controller.play()
+        press(person, "present-next")
+        assert (show.number, person.session.playback.playing) == (1, False)
+
+    @pytest.mark.parametrize("size", [(1024, 768), (1920, 1080)])
+    def test_the_buttons_are_as_large_as_the_text(self, person: Person, size) -> None:
+        present(person, CLASS, 4)
+        resize(person, *size)
+        click(person, "what-if")
+        QApplication.processEvents()
+        bar, text = person.window.findChild(ProjectedBar), person.window.headline.font()
+        for button in (bar.buttons["what-if"], *offered(bar)):
+            assert button.font().pointSizeF() == pytest.approx(text.pointSizeF(), abs=0.5)
+
+    def test_a_ticket_leaves_the_crown_of_its_sender_visible(self, person: Person) -> None:
+        present(person, CLASS, 5, -1)
+        resize(person, 1366, 768)
+        picture = person.window.canvas.picture
+        leader, (ticket,) = picture.server(1), picture.capsules
+        assert ticket.face.lines
+        assert not ticket.box.contains(leader.x, leader.y + leader.face.crown_y)
+
+    def test_the_summary_ends_with_all_four_rules(self, person: Person) -> None:
+        stops = present(person, CLASS, 13, -1).shown.stops
+        assert [stop.sentence in projected(person) for stop in stops] == [True] * 4
+
+    def test_a_what_if_tells_a_harm_without_the_name_of_its_property(self, person: Person) -> None:
+        present(person, CLASS, 0, -1).detours.begin()
+        assert person.window.controller.point.headline.is_violation
+        assert "violated" not in projected(person)
+        assert faults(person) == []
+
+    def test_a_text_that_is_too_long_loses_whole_sentences(self, person: Person) -> None:
+        present(person, CLASS, 1).detours.begin()
+        person.window.controller.show_caption("S1 copies an entry to S2. " * 40)
+        text = person.window.caption.findChild(_Sentence).text()
+        assert 0 < text.count("S1") == text.count("S2.") < 40
+
+    @pytest.mark.parametrize("plan", [CLASS, "figure-7", "figure-8"])
+    def test_each_stop_suits_a_hall(self, person: Person, plan: str) -> None:
+        show, found = present(person, plan, 0), []
+        resize(person, 1366, 768)
+        for number in range(len(show.slides)):
+            show.open(number, -1)
+            for index, stop in enumerate(show.shown.stops if show.shown else ()):
+                show.open(number, index)
+                found += [(number + 1, stop.name, fault) for fault in faults(person)]
+        assert found == []
+
+    @pytest.mark.parametrize("slide", [10, 12])
+    def test_each_move_after_a_wrong_vote_suits_a_hall(self, person: Person, slide: int) -> None:
+        show = present(person, CLASS, slide)
+        resize(person, 1366, 768)
+        decide(person, right=30, wrong=80)
+        press(person, "present-next")
+        finish_search(show)
+        while show.vote.endings is None:
+            assert person.window.caption.isVisible()
+            assert faults(person) == []
+            press(person, "present-next")
+
+
+def faults(person: Person) -> list[str]:
+    """Return the texts that are cut or name a property, and a caption of more than three lines."""
+    QApplication.processEvents()
+    window, stage = person.window, person.window.stage
+    grid, label = stage.logs.grid, window.caption.findChild(_Sentence)
+    seen = SeenPicture(
+        "", None, None, stage.canvas.picture, grid, logs_pieces(stage.logs.table, grid)
+    )
+    symbols = seen.in_ring + seen.in_logs * (stage.logs.x() < stage.width())
+    texts = [text for _, drawn in symbols for text, _ in drawn.texts]
+    sentence = label.text() * label.isVisible()
+    found = [text for text in (*texts, sentence) if "…" in text]
+    words = " ".join((*texts, projected(person)))
+    found += [kind.title for kind in BY_NAME.values() if kind.title in words]
+    metrics, room = label.fontMetrics(), QRect(0, 0, label.width(), 10_000)
+    high = metrics.boundingRect(room, Qt.TextFlag.TextWordWrap, window.controller.caption).height()
+    return found + ["more than three lines"] * (
+        label.isVisible() and high > 3.5 * metrics.lineSpacing()
+    )
