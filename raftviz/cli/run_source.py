@@ -241,14 +241,26 @@ class RunSource:
 
     def _prepared(self, slide: Slide) -> slide_pictures.ExportedSlide:
         if slide.picture:
-            return slide_pictures.SlidePicture.find(
-                slide.picture, Path(self.file).parent
-            ).exported()
+            return self._picture(slide)
         if prepared := result_of(preparing(slide, Path(self.file).parent, ())):
             if prepared.unknown_stops:  # An export must not omit a sentence unnoticed.
                 raise prepared.unknown_stops[0]
             prepared.session.spoilers.level = self.level
         return prepared
+
+    def _picture(self, slide: Slide) -> slide_pictures.ExportedPicture | None:
+        """Return the picture of a slide. Only a link to a page of a PDF file must be readable.
+
+        Plans of earlier releases can contain any other picture of Markdown, which they showed as text.
+        """
+        try:
+            picture = slide_pictures.SlidePicture.find(slide.picture, Path(self.file).parent)
+            return picture.exported()
+        except SlideError as error:
+            if "#page=" in slide.picture.lower():
+                raise
+            print_warning(f"{self.name}, line {slide.line}: {error}; the slide shows its title")
+            return None
 
     def _slide_session(self) -> "Session":
         slides = self._plan().slides

@@ -70,6 +70,11 @@ def normal_id(student_id: str) -> str:
     return " ".join(unicodedata.normalize("NFKC", student_id).split())
 
 
+def spelling_key(text: str) -> str:
+    """Return a text that is equal for names or ids that differ only in spaces and capital letters."""
+    return "".join(text.split()).casefold()
+
+
 def id_fault(student_id: str) -> str:
     """Return why a student id is not allowed. If the id is allowed, return an empty text."""
     return name_fault(student_id, "the student id")

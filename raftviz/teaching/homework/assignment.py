@@ -14,7 +14,7 @@ import attrs
 
 from raftviz.compat.archived_lessons import first_edition
 from raftviz.system.input_errors import ScriptError, did_you_mean
-from raftviz.system.text_rules import page_id
+from raftviz.system.text_rules import page_id, spelling_key
 from raftviz.teaching.homework.item_versions import AssignmentVersion, read_version
 from raftviz.teaching.homework.own_question import question_lesson, read_question
 from raftviz.teaching.lessons import weekly_bug
@@ -132,7 +132,7 @@ class AssignmentItem:
             return number_of_test(str(self.source))
         if self.is_page:
             return self.page_numbers[self.variant(student_id)]
-        return self._numbers_from(_normalized(student_id), 1)[0]
+        return self._numbers_from(spelling_key(student_id), 1)[0]
 
     def _numbers_from(self, student: str, count: int) -> list[int]:
         """Return consecutive numbers of the pool. The student and the assignment choose the first one."""
@@ -211,7 +211,7 @@ class AssignmentItem:
             text = LessonText.read(source, draw or 0)
         if draw is not None:
             return text
-        student = _normalized(student_id)
+        student = spelling_key(student_id)
         return text.with_draw(lambda head: draw_number(student, head) if head.candidates else 0)
 
     def lesson_for(self, student_id: str, draw: int | None = None) -> Lesson:
@@ -327,10 +327,6 @@ def _checked_item(
 
 def _digest(value: object) -> str:
     return blake2b(ascii(value).encode(), digest_size=8).hexdigest()
-
-
-def _normalized(student_id: str) -> str:
-    return "".join(student_id.split()).casefold()
 
 
 def _graded_text(slide: Slide) -> list[str]:

@@ -42,6 +42,12 @@ def test_another_student_has_answered() -> None:
     assert has_other_name(change_to_bo(answered_by("Ada")))
 
 
+def test_a_space_in_the_id_makes_no_other_name() -> None:
+    store = answered_by("Ada", "12 345")
+    store.identify("Ada", "12345")
+    assert not has_other_name(store)
+
+
 def test_a_student_who_has_not_answered_does_not_count() -> None:
     store = change_to_bo(answered_by("Ada"))
     store.student = "Ada"

@@ -58,7 +58,7 @@ def copies_for_plan(plan: ClassPlan, folders: Sequence[Path], target: Path) -> l
 def copies_for_pictures(slides: Iterable[Slide], folder: Path, target: Path) -> list[FileCopy]:
     """Return the copies with which ``target`` gets the PDF files and pictures of a plan in ``folder``."""
     paths = picture_files(slides, folder)
-    return [FileCopy(path, target / path.relative_to(folder)) for path in paths]
+    return _lacking(*(FileCopy(path, target / path.relative_to(folder)) for path in paths))
 
 
 def place_in(folder: Path, source: Path) -> str:

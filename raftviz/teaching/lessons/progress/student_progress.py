@@ -13,6 +13,7 @@ from raftviz.system.text_rules import (
     id_fault,
     name_fault,
     normal_id,
+    spelling_key,
 )
 from raftviz.teaching.lessons.final_test.numbers import number_of_test
 from raftviz.teaching.lessons.parsing.outline import LessonIds, shipped_summaries
@@ -341,7 +342,7 @@ class ProgressStore:
             if self.student_id(other).casefold() == student_id.casefold():
                 raise StudentNameError(f"the student “{other}” already has this id{advice}")
         old_id = self.student_id() or student_id
-        if (self.student.casefold(), old_id.casefold()) != (name.casefold(), student_id.casefold()):
+        if [*map(spelling_key, (self.student, old_id))] != [*map(spelling_key, (name, student_id))]:
             self.evidence.keep_under_former_name()
         owners = [self.student] if self.student else []
         if not self.student if takes_unnamed_work is None else takes_unnamed_work:

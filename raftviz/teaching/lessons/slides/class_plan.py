@@ -49,8 +49,10 @@ _AMOUNT = re.compile(r"\d\s*+(?:min|points?|pts?)\b", re.IGNORECASE)
 _LESSON = re.compile(r"\[([^\[\]]*)\]\(lesson:([^()\s]+)\)")
 _ACTIVITY = re.compile(r"\[([^\[\]]*)\]\(((?:exercise|test):[^()\s]*)\)")
 _PICTURE = re.compile(
-    r"""!\[([^\[\]]*)\]\( ?<?([^<>]{1,600}?\.[a-zA-Z]{3,4}(?:#[^#.()<>"]*?)?)>?(?: "[^"]*")? ?\)"""
+    r"""!\[([^\[\]]*)\]\( ?<?(?!https?:)([^<>]{1,600}?\.(?:pdf|png|jpe?g)(?:#[^#.()<>"]*?)?)>?(?: "[^"]*")? ?\)""",
+    re.IGNORECASE,
 )
+"""A picture that a slide can show. Other pictures, such as SVG files or those on the web, stay a text."""
 _ID = re.compile(r"[^\s/\\.:#]{0,80}")
 _BOLD = re.compile(r"\*\*(.+?)\*\*")
 _DIRECTIVE = re.compile(r"(\s*)```\{([\w-]+)\}\s*(.*)")
@@ -337,8 +339,6 @@ def _unused_directives(slide: Slide, directives: Iterable[Directive]) -> Iterato
             yield directive.error(
                 f"a part whose title is a link ignores this {kind}; begin another part"
             )
-        elif _PICTURE.match(slide.title):
-            yield directive.error(f"a part with a {kind} shows no picture; begin another part")
         seen[kind] = directive.line
 
 

@@ -25,7 +25,11 @@ from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.corrections import Correction, correction_of
 from raftviz.teaching.homework.own_question import WrittenQuestion, question_lesson, question_of
 from raftviz.teaching.homework.packing import drawing_pools, packed
-from raftviz.teaching.lessons.authoring.needed_files import copies_for_pictures
+from raftviz.teaching.lessons.authoring.needed_files import (
+    FileCopy,
+    copies_for_pictures,
+    names_text,
+)
 from raftviz.teaching.lessons.final_test.links import is_test_link, read_link
 from raftviz.teaching.lessons.slides.class_plan import (
     ENDING,
@@ -363,14 +367,19 @@ class AssignmentDialog(Dialog):
     def _write(self, path: Path, data: bytes) -> None:
         """Write the page first, because this can fail or be cancelled."""
         assignment = read_assignment(data)
-        finish = partial(self._write_plan, path, assignment)
+        copies = copies_for_pictures(self.slides, (self.path or path).parent, path.parent)
+        if taken := [copy for copy in copies if copy.replaces]:
+            self._fail(
+                f"This folder has another file named {names_text(taken)}; choose another folder"
+            )
+            return
+        finish = partial(self._write_plan, path, assignment, copies)
         save_page(self._context, assignment, page_beside(path), finish, self._report)
 
-    def _write_plan(self, path: Path, assignment: Assignment) -> None:
+    def _write_plan(self, path: Path, assignment: Assignment, copies: list[FileCopy]) -> None:
         try:
-            for copy in copies_for_pictures(self.slides, (self.path or path).parent, path.parent):
-                if not copy.replaces:
-                    copy.write()
+            for copy in copies:
+                copy.write()
             write_atomically(path, assignment.data)
         except OSError as error:
             self._report(error)

@@ -69,8 +69,17 @@ class PageChoice(QWidget):
 
 
 def page_beside(path: Path) -> Path:
-    """Return the file of the web page of the assignment in ``path``."""
-    return path.with_name(f"{path.name[: -len(ENDING)]}.html")
+    """Return the file of the web page of the assignment in ``path``.
+
+    It has the name of the assignment, unless this would replace another file, such as the exported slides.
+    """
+    name = path.name[: -len(ENDING)]
+    page = path.with_name(f"{name}.html")
+    try:
+        OutputFile(page, OutputKind.HOMEWORK_PAGE).check()
+    except OSError:
+        return path.with_name(f"{name}-homework.html")
+    return page
 
 
 def save_page(

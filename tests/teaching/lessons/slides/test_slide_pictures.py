@@ -16,6 +16,7 @@ from raftviz.teaching.lessons.slides import slide_pictures
 from raftviz.teaching.lessons.slides.class_plan import MAX_SLIDES, Slide, read_plan
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from raftviz.teaching.lessons.slides.slide_pictures import SlidePicture, page_titles, picture_link
+from tests.cli.test_run import raftviz
 from tests.teaching.lessons.slides.sample_decks import COLORS, ENCRYPTED, write_deck
 
 
@@ -75,9 +76,25 @@ class TestThePlan:
             "“a.pdf”: there is no page 4; the last page is 3",
         )
 
-    def test_the_check_reports_a_picture_that_a_moment_hides(self) -> None:
-        plan = plan_of("- 2 min: ![A](a.png)\n  ```{moment}\n  scenario: split-vote\n  ```")
-        assert "shows no picture" in read_plan(plan).slides[0].mistakes[0].message
+    @pytest.mark.parametrize(
+        "line",
+        [
+            "![A](a.svg) Why?",
+            "![A](https://example.org/a.png)",
+            "![A](a.png)\n  ```{moment}\n  scenario: split-vote\n  ```",
+        ],
+    )
+    def test_a_picture_that_cannot_be_shown_stays_a_text(self, tmp_path: Path, line: str) -> None:
+        assert slide_of(f"- 2 min: {line}").title == line.splitlines()[0]
+        assert check_plan(plan_of(f"- 2 min: {line}"), set(), tmp_path) == []
+
+    @pytest.mark.slow
+    @pytest.mark.parametrize(("link", "exit_code"), [("gone.png", 0), ("gone.pdf#page=2", 2)])
+    def test_only_a_missing_page_stops_an_export(self, tmp_path, link, exit_code) -> None:
+        (plan := tmp_path / "a.plan.md").write_bytes(plan_of(f"- 2 min: ![A]({link})"))
+        result = raftviz("lessons", "handout", str(plan), str(tmp_path / "a.html"))
+        assert result.exit_code == exit_code
+        assert "not in the folder" in result.stderr
 
     def test_an_assignment_needs_no_file_of_its_pictures(self) -> None:
         plan = plan_of("- 2 min: ![A](a.pdf)\n- 3 points: [Vote](exercise:may_vote)")

@@ -200,17 +200,25 @@ class TestExports:
         person.window.class_plans.save_as(tmp_path / "new" / "a.plan.md")
         assert (tmp_path / "new" / deck.name).read_bytes() == deck.read_bytes()
 
-    def test_an_assignment_in_another_folder_takes_the_file(
-        self, person: Person, deck: Path, tmp_path: Path
-    ) -> None:
+    @pytest.fixture
+    def dialog(self, person: Person, deck: Path, tmp_path: Path) -> AssignmentDialog:
         person.drop(deck)
         dialog = AssignmentDialog(person.window.context)
         dialog.load(person.window.class_plans.path)
         dialog.slides.append(Slide(0, "Vote", points=1, activity="exercise:may_vote"))
         dialog.page.show_for(dialog.slides)
         (tmp_path / "new").mkdir()
+        return dialog
+
+    def test_an_assignment_in_another_folder_takes_the_file(self, dialog, deck, tmp_path) -> None:
         dialog.save(tmp_path / "new" / "a.plan.md")
         assert (tmp_path / "new" / deck.name).read_bytes() == deck.read_bytes()
+
+    def test_an_assignment_takes_no_other_file_of_this_name(self, dialog, deck, tmp_path) -> None:
+        (tmp_path / "new" / deck.name).write_bytes(b"another deck")
+        dialog.save(tmp_path / "new" / "a.plan.md")
+        assert deck.name in dialog.fault.text()
+        assert [file.read_bytes() for file in (tmp_path / "new").iterdir()] == [b"another deck"]
 
     def test_an_exported_pdf_has_the_pages(
         self, person: Person, deck: Path, tmp_path: Path

@@ -86,11 +86,9 @@ def test_a_correction_renews_the_page(dialog, plan: Path, qtbot, added: str) -> 
 
 def test_the_page_replaces_no_other_file(dialog, plan: Path, qtbot) -> None:
     dialog.load(plan)
-    dialog.title.setText("Another week")
-    (other := plan.with_name("course.html")).write_text("<html>My course", "utf-8")
-    dialog.save(plan.with_name("course.plan.md"))
-    qtbot.waitUntil(dialog.fault.isVisible)
-    assert "course.html" in dialog.fault.text()
+    tick(dialog, "mine")
+    (other := plan.with_name("week.html")).write_text("<html>My course", "utf-8")
+    assert saved(dialog, plan, qtbot).data == read_plan_bytes(plan.with_name("week-homework.html"))
     assert other.read_text("utf-8") == "<html>My course"
 
 
