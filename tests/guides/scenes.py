@@ -10,15 +10,21 @@ from random import Random
 from unittest.mock import patch
 
 import attrs
-from PySide6.QtWidgets import QApplication, QDialog, QWidget
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtWidgets import QApplication, QDialog, QLabel, QWidget
 
 from raftviz.benchmarks.simulated_class import simulated_work
 from raftviz.cli import commands
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.selection import PickedServer
+from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.teaching.write_raft.starting_code import starting_file
-from raftviz.ui.screenshot import go_to
+from raftviz.ui.base.session.arrangement import Place
+from raftviz.ui.screenshot import go_to, image_of
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.teaching.homework.grading_job import GradingJob
+from tests.guides import animation
 from tests.guides.code_blocks import blocks
 from tests.guides.tables import GUIDES
 from tests.teaching.homework import graded_class
@@ -38,6 +44,13 @@ elect S1 with S2 S3 S4 S5
 request x=A to S1
 copy S1 -> S2 S3
 """
+
+ELECTION = """crash leader
+until candidates == 1 within 1s
+run 9ms
+"""
+
+NUMBER_STYLE = "background: #b5179e; color: white; border-radius: 18px; font: bold 20px"
 
 SKILLS = {"Ada Berg": 1, "Ben Okafor": 0.5, "Chen Wei": 0.8, "Dana Ruiz": 0.6, "Emil Novak": 0.9}
 
@@ -84,6 +97,39 @@ def home(window: MainWindow) -> QWidget:
     return window
 
 
+def numbered_window(window: MainWindow) -> QWidget:
+    """Show an election, with the numbers of the parts that *Getting started* explains."""
+    window.resize(*animation.SIZE)
+    window.controller.open(Session.of_scenario(parse_scenario(f"{animation.START}{ELECTION}")))
+    window.controller.end()
+    window.controller.select(PickedServer(4))
+    image_of(window)
+    cards = window.places.cards
+    places = (
+        (window.toolbar, 0.33, 0.5),
+        (window.canvas, 0.12, 0.25),
+        (window.stage.logs, 0.55, 0.36),
+        (window.caption, 0.8, 0.5),
+        (cards[Place.SELECTION], 0.55, 0.12),
+        (cards[Place.HISTORY], 0.88, 0.08),
+        (window.play_bar, 0.73, 0.5),
+    )
+    for number, (part, across, down) in enumerate(places, 1):
+        label = QLabel(str(number), window, alignment=Qt.AlignmentFlag.AlignCenter)
+        label.setStyleSheet(NUMBER_STYLE)
+        label.resize(36, 36)
+        center = QPoint(round(across * part.width()), round(down * part.height()))
+        label.move(part.mapTo(window, center) - label.rect().center())
+        label.show()
+    return window
+
+
+def lesson(window: MainWindow) -> QWidget:
+    window.lessons.open("who-may-lead")
+    window.lessons.steps.go(2)
+    return window
+
+
 def whiteboard(window: MainWindow) -> QWidget:
     Path("moves.raft").write_text(FIRST_MOVES, encoding="utf-8")
     open_run(window, "moves.raft")
@@ -104,6 +150,7 @@ def scenario(window: MainWindow) -> QWidget:
 
 
 def counterexample(window: MainWindow) -> QWidget:
+    window.resize(*animation.SIZE)
     open_run(window, "quiet-cluster")
     window.context.show_in_panel("rules", "up_to_date: lastLogIndex >= myLastIndex")
     return window
@@ -174,7 +221,7 @@ def export(window: MainWindow) -> QWidget:
 SCENES = {
     scene.__name__.replace("_", "-"): scene
     for scene in (
-        home, whiteboard, branches, scenario, counterexample, own_rule, slide, exam, grades, own_lesson, export,
+        home, numbered_window, lesson, whiteboard, branches, scenario, counterexample, own_rule, slide, exam, grades, own_lesson, export,
     )
 }  # fmt: skip
 """The scenes by the name of their picture."""

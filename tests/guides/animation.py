@@ -1,0 +1,167 @@
+"""The animation of the README: a pointer operates the real window.
+
+Each click is a mouse event for the widget below the pointer, and the window's clock advances by one frame
+for each picture. Only the pointer is painted afterwards, because a screenshot does not contain it.
+"""
+
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import numpy as np
+from PySide6.QtCore import QPoint, QPointF, Qt
+from PySide6.QtGui import QColor, QImage, QPainter, QPen, QPolygonF
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QWidget
+
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
+from raftviz.core.sim.units import ms
+from raftviz.raft.messages import RequestVoteRequest
+from raftviz.ui.screenshot import image_of
+from raftviz.ui.shell.main_window import MainWindow
+from raftviz.ui.teaching.share.gif_encoder import GifEncoder
+from tests.ui.user import ManualClock, Person, selection_buttons
+
+FRAME_MS = 70
+
+SIZE = (1280, 720)
+
+START = """raft 1
+cluster 5 seed=4 latency=10..15ms machine=seats
+until leader within 2s
+run 40ms
+request "book Ann" to leader
+run 130ms
+"""
+
+ARROW = QPolygonF(
+    [QPointF(*at) for at in ((0, 0), (0, 24), (6, 19), (10, 28), (14, 26), (10, 17), (18, 17))]
+)
+
+LEFT = Qt.MouseButton.LeftButton
+
+
+class Recorder:
+    """Moves a pointer over a window, and keeps a picture of each frame."""
+
+    def __init__(self, window: MainWindow) -> None:
+        self.window = window
+        self.person = Person(window, ManualClock())
+        window.controller.clock = self.person.clock
+        self.encoder = GifEncoder()
+        self.pointer = window.rect().center()
+        self.is_pressed = False
+
+    def frame(self, duration_ms: int = FRAME_MS) -> None:
+        self.person.wait(FRAME_MS / 1_000, frames=4)
+        image = image_of(self.window).toImage().convertToFormat(QImage.Format.Format_RGB32)
+        with QPainter(image) as painter:
+            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+            painter.translate(self.pointer)
+            if self.is_pressed:
+                painter.setPen(Qt.PenStyle.NoPen)
+                painter.setBrush(QColor(255, 200, 0, 150))
+                painter.drawEllipse(QPoint(), 20, 20)
+            painter.setPen(QPen(Qt.GlobalColor.white, 2))
+            painter.setBrush(Qt.GlobalColor.black)
+            painter.drawPolygon(ARROW)
+        pixels = np.frombuffer(image.constBits(), np.uint32) & np.uint32(0xFFFFFF)
+        self.encoder.add(pixels.reshape(image.height(), image.width()), duration_ms)
+
+    def play_until(self, condition: Callable[[], object]) -> None:
+        for _ in range(300):
+            if condition():
+                return
+            self.frame()
+        raise AssertionError("The run did not reach the next scene.")
+
+    def glide(self, end: QPoint, frames: int) -> Iterator[None]:
+        """Move the pointer, slowly at both ends. Yield before each frame."""
+        start = self.pointer
+        for number in range(1, frames + 1):
+            part = number / frames
+            self.pointer = start + (end - start) * (part * part * (3 - 2 * part))
+            yield
+            self.frame()
+
+    def move_to(self, widget: QWidget, at: QPoint | None = None) -> None:
+        for _ in self.glide(widget.mapTo(self.window, at or widget.rect().center()), 8):
+            pass
+
+    def press(self) -> QWidget:
+        widget = self.window.childAt(self.pointer)
+        self.is_pressed = True
+        QTest.mousePress(widget, LEFT, pos=widget.mapFrom(self.window, self.pointer))
+        return widget
+
+    def release(self, widget: QWidget) -> None:
+        QTest.mouseRelease(widget, LEFT, pos=widget.mapFrom(self.window, self.pointer))
+        self.is_pressed = False
+
+    def click(self) -> None:
+        widget = self.press()
+        self.frame(250)
+        self.release(widget)
+
+    def drag_to(self, end: QPoint) -> None:
+        widget = self.press()
+        for _ in self.glide(end, 22):
+            QTest.mouseMove(widget, widget.mapFrom(self.window, self.pointer))
+        self.release(widget)
+
+
+def vote_request(window: MainWindow) -> QPoint | None:
+    """Return the place of a request for a vote that is halfway to a running server."""
+    session = window.controller.session
+    state = session.moment.state
+    for sign in window.canvas.picture.capsules:
+        flight = state.flights[sign.way.flight_id]
+        is_halfway = 2 * session.time_us > flight.sent_us + flight.arrives_us
+        if (
+            isinstance(flight.message, RequestVoteRequest)
+            and state.hosts[flight.target].is_up
+            and is_halfway
+        ):
+            return QPoint(round(sign.x), round(sign.y))
+    return None
+
+
+def save_animation(window: MainWindow, file: Path) -> None:
+    """Crash the leader, drop a request for a vote, see the next leader win, and go back in time."""
+    recorder, session = Recorder(window), Session.of_scenario(parse_scenario(START))
+    window.resize(*SIZE)
+    window.controller.open(session)
+    window.controller.end()
+    play, slider = window.play_bar.buttons["play"], window.play_bar.slider
+    start_us = session.time_us
+    window.controller.play()
+
+    recorder.move_to(window.toolbar.button("crash-leader"))
+    recorder.click()
+    recorder.frame(700)
+    recorder.move_to(play)
+    recorder.play_until(lambda: vote_request(window))
+    recorder.click()
+
+    recorder.move_to(window.canvas, vote_request(window))
+    recorder.click()
+    recorder.frame(700)
+    recorder.move_to(selection_buttons(window)["drop"])
+    recorder.click()
+    recorder.frame(1_200)
+
+    recorder.move_to(play)
+    recorder.click()
+    dropped_us = session.time_us
+    recorder.play_until(lambda: session.time_us > dropped_us + ms(50))
+    recorder.click()
+    recorder.frame(1_200)
+
+    def on_slider(time_us: int) -> QPoint:
+        return QPoint(round(slider.x_of(time_us)), slider.height() // 2)
+
+    recorder.move_to(slider, on_slider(session.time_us))
+    recorder.drag_to(slider.mapTo(window, on_slider(start_us)))
+    recorder.frame(2_500)
+    assert session.time_us < dropped_us
+    file.write_bytes(b"".join(recorder.encoder.encode()))
