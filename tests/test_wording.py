@@ -27,8 +27,8 @@ REPLACEMENTS = {
 
 ALLOWED = {
     "raftviz/core/recordings": {"nobody", "anew"},  # words of the file format
-    "assets/guides/recording-reference.md": {"nobody", "anew"},
-    "assets/guides/log-file-reference.md": {"nobody"},
+    "assets/guides/sessions-and-recordings.md": {"nobody", "anew"},
+    "assets/guides/debug-your-raft.md": {"nobody"},
     "raftviz/tools/log_files/patterns/fact_values.py": {"nobody"},  # a word in logs
     "raftviz/ui/stage/ring": {"mend"},  # the id of a command
 }
@@ -41,7 +41,7 @@ WINDOW_WORDS = re.compile(
 )
 """Words that users do not read. They read “picture”, “write”, “run”, “History” and “Selection”."""
 
-FOR_CONTRIBUTORS = ("architecture.md", "common-changes.md", "testing.md", "file-formats.md")
+FOR_CONTRIBUTORS = ("architecture.md", "file-formats.md")
 """The guides that use the words of the code."""
 
 MOST_WORDS = 20

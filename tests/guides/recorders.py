@@ -64,7 +64,7 @@ fn main() {
 
 def main() -> None:
     """Run all recorders, and exit with 1 if a recording is wrong."""
-    guide = (GUIDES / "log-file-reference.md").read_text(encoding="utf-8")
+    guide = (GUIDES / "debug-your-raft.md").read_text(encoding="utf-8")
     for language, (name, program, steps) in PROGRAMS.items():
         if shutil.which(steps[0][0]) is None:
             click.echo(f"{language}: skipped, because {steps[0][0]} is not installed")

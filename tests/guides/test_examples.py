@@ -26,14 +26,7 @@ from tests.guides.code_blocks import blocks
 from tests.guides.tables import GUIDES
 from tests.teaching.homework import graded_class
 
-NOT_RUN = (
-    "architecture",
-    "building-the-app",
-    "common-changes",
-    "file-formats",
-    "performance",
-    "testing",
-)
+NOT_RUN = ("architecture", "file-formats", "performance")
 """Guides for contributors. Their examples are parts of the code, or commands that take minutes."""
 
 PAGES = [

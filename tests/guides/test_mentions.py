@@ -36,11 +36,8 @@ def test_guides_write_the_command_as_raftviz(guide: Path) -> None:
     assert re.findall(r"(?:-m\s+|bin/|uv run )raftviz(?![\w.])", guide.read_text("utf-8")) == []
 
 
-@pytest.mark.parametrize(
-    "name", ["writing-lessons", "scenario-language", "sessions-and-recordings", "debug-your-raft"]
-)
-def test_introductions_are_short(name: str) -> None:
-    assert len((GUIDES / f"{name}.md").read_text("utf-8").split()) <= 600
+def test_there_are_few_guides() -> None:
+    assert len(ALL_GUIDES) <= 18
 
 
 def test_all_guides_together_are_short() -> None:

@@ -11,9 +11,9 @@ from tests.guides.tables import GUIDES
 
 TASK_GUIDES = [
     guide
-    for reader in ("Student", "Teacher")
-    for guide in guides_by_reader()[reader]
-    if not guide.endswith("-reference")
+    for reader, guides in guides_by_reader().items()
+    for guide in guides
+    if reader != "Contributor"
 ]
 
 

@@ -18,7 +18,7 @@ from tests.core.recordings.recording_builder import read_bytes
 
 @pytest.fixture
 def guide(clone: Path) -> str:
-    return (clone / "assets" / "guides" / "recording-reference.md").read_text(encoding="utf-8")
+    return (clone / "assets" / "guides" / "sessions-and-recordings.md").read_text(encoding="utf-8")
 
 
 def code_words(text: str) -> set[str]:

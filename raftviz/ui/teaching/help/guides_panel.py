@@ -15,14 +15,12 @@ from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.teaching.help.guide_page import GuidePage
 
 _READERS = {
-    "Student": (
-        "whiteboard", "what-if", "write-raft", "counterexample-search", "scenario-language", "scenario-reference", "installing-the-app",
-    ),
-    "Teacher": ("teaching", "homework", "writing-lessons", "lesson-reference", "sharing", "building-the-app"),
-    "Implementer": ("check-your-raft", "sessions-and-recordings", "recording-reference", "python"),
-    "Operator": ("debug-your-raft", "log-file-reference", "election-timeouts", "real-clusters", "commands"),
-    "Contributor": ("architecture", "common-changes", "testing", "file-formats", "performance"),
-}  # fmt: skip
+    "Student": ("getting-started", "whiteboard", "what-if", "write-raft", "scenario-language"),
+    "Teacher": ("teaching", "homework", "writing-lessons", "sharing"),
+    "Implementer": ("check-your-raft", "sessions-and-recordings", "python"),
+    "Operator": ("debug-your-raft", "real-clusters", "commands"),
+    "Contributor": ("architecture", "file-formats", "performance"),
+}
 """The guides for each reader, in the order of the list. The README has the same groups."""
 
 _LINK = re.compile(r"((?P<guide>[\w-]+)\.md)?(#(?P<heading>[\w-]+))?")
@@ -109,19 +107,11 @@ class GuidesView(View):
             return
         self.list.setCurrentItem(self._items[link["guide"] or self.guide])
         self.page.moveCursor(QTextCursor.MoveOperation.Start)
-        heading = link["heading"]
-        if heading and not self._scroll_to(heading):
-            # A guide links to each section of its reference, so a link can name either page.
-            moved = re.search(rf"\]\(([\w-]+)\.md#{heading}\)", self._texts[self.guide])
-            if moved and moved[1] in self._items:
-                self.list.setCurrentItem(self._items[moved[1]])
-                self._scroll_to(heading)
+        if link["heading"]:
+            self._scroll_to(link["heading"])
 
-    def _scroll_to(self, heading: str) -> bool:
-        """Scroll to a heading, and return whether it exists.
-
-        ``heading`` is its name in links, such as ``exit-codes``.
-        """
+    def _scroll_to(self, heading: str) -> None:
+        """Scroll to a heading. ``heading`` is its name in links, such as ``exit-codes``."""
         block = self.page.document().begin()
         while block.isValid():
             if block.blockFormat().headingLevel() and anchor(block.text()) == heading:
@@ -129,9 +119,8 @@ class GuidesView(View):
                 # Qt then scrolls back to the heading, the heading is at the top.
                 self.page.moveCursor(QTextCursor.MoveOperation.End)
                 self.page.setTextCursor(QTextCursor(block))
-                return True
+                return
             block = block.next()
-        return False
 
 
 def anchor(heading: str) -> str:

@@ -18,21 +18,19 @@ from tests.ui.user import Person, SharedWindow, quiet_session
 GUIDES = [guide for guides in guides_by_reader().values() for guide in guides]
 
 PUBLISHED_LINKS = {
-    ("writing-lessons", "writing-lessons"): "writing-lessons writing-in-the-window writing-in-another-editor",
-    ("writing-lessons", "lesson-reference"): """front-matter steps links-and-images tasks questions if-students-do-something-else
+    "writing-lessons": """writing-lessons writing-in-the-window writing-in-another-editor
+        front-matter steps links-and-images tasks questions if-students-do-something-else
         wrong-answers wrong-answers-that-imply-a-bug actions-of-the-lesson panels-and-speed code-with-a-bug
         rules-that-students-write bugs-that-students-must-find hints-solutions-and-notes
         changing-a-lesson-that-students-have-started challenges what-the-checker-reports limits ids-of-rules""",
-    ("scenario-language", "scenario-language"): "scenario-language",
-    ("scenario-language", "scenario-reference"): """actions changing-the-members other-lines settings-of-the-cluster conditions
-        properties limits""",
-    ("debug-your-raft", "debug-your-raft"): "check-your-program read-the-report",
-    ("debug-your-raft", "log-file-reference"): """violations-of-raft servers-clusters-and-clocks wrapped-lines-and-their-times
-        limits complete-recordings""",
-    ("sessions-and-recordings", "sessions-and-recordings"): "sessions-and-recordings sessions recordings recording-your-own-cluster",
-    ("sessions-and-recordings", "recording-reference"): "header events messages state-of-a-server explanations branches limits",
-}  # fmt: skip
-"""Headings that links outside raftviz may name, by the guide in the link and the guide with the heading."""
+    "scenario-language": """scenario-language actions changing-the-members other-lines settings-of-the-cluster
+        conditions properties limits""",
+    "debug-your-raft": """check-your-program read-the-report violations-of-raft servers-clusters-and-clocks
+        wrapped-lines-and-their-times limits complete-recordings""",
+    "sessions-and-recordings": """sessions-and-recordings sessions recordings recording-your-own-cluster
+        header events messages state-of-a-server explanations branches limits""",
+}
+"""Headings that links outside raftviz may name, by guide."""
 
 
 @pytest.fixture
@@ -46,6 +44,12 @@ def view(person: Person) -> GuidesView:
     view = person.window.panels["guides"].view
     view.show_section(GUIDES[0], "")
     return view
+
+
+def test_help_begins_with_getting_started(qtbot: QtBot) -> None:
+    view = GuidesView()
+    qtbot.addWidget(view)
+    assert view.guide == "getting-started"
 
 
 def test_every_guide_is_listed() -> None:
@@ -98,10 +102,10 @@ def test_a_new_file_is_listed_and_links_lead_to_it(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("named", "guide"), PUBLISHED_LINKS)
-def test_published_links_lead_to_their_section(view: GuidesView, named: str, guide: str) -> None:
-    for heading in PUBLISHED_LINKS[named, guide].split():
-        assert click(view, f"{named}.md#{heading}") == (guide, heading)
+@pytest.mark.parametrize("guide", PUBLISHED_LINKS)
+def test_published_links_lead_to_their_section(view: GuidesView, guide: str) -> None:
+    for heading in PUBLISHED_LINKS[guide].split():
+        assert click(view, f"{guide}.md#{heading}") == (guide, heading)
 
 
 @pytest.mark.slow
@@ -117,7 +121,7 @@ def test_each_link_to_a_heading_leads_to_it(view: GuidesView, guide: str) -> Non
 
 @pytest.mark.slow
 def test_a_guide_can_link_to_its_own_headings(view: GuidesView) -> None:
-    click(view, "lesson-reference.md")
+    click(view, "writing-lessons.md")
     assert "#limits" in links_in(view)
 
 
