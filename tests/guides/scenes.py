@@ -10,6 +10,7 @@ from random import Random
 from unittest.mock import patch
 
 import attrs
+from click.testing import CliRunner
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QApplication, QDialog, QLabel, QWidget
 
@@ -18,9 +19,11 @@ from raftviz.cli import commands
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.teaching.write_raft.starting_code import starting_file
 from raftviz.ui.base.session.arrangement import Place
+from raftviz.ui.base.theme.fonts import mono_font
 from raftviz.ui.screenshot import go_to, image_of
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.teaching.homework.grading_job import GradingJob
@@ -218,10 +221,37 @@ def export(window: MainWindow) -> QWidget:
     return open_dialog(window, "export-dialog")
 
 
+def python_run(window: MainWindow) -> QWidget:
+    exec(save_example("python", "example.py").read_text("utf-8"), {})
+    open_run(window, "run.raft")
+    return window
+
+
+def real_cluster(window: MainWindow) -> QWidget:
+    before = window.controller.session
+    window.live.start(Settings(servers=3))
+    wait_until(lambda: window.controller.session is not before)
+    session = window.controller.session
+    wait_until(
+        lambda: all(host.server.commit_index for host in session.moment.state.hosts.values())
+    )
+    return window
+
+
+def terminal(window: MainWindow) -> QWidget:
+    words = ("run", "leader-crashes")
+    output = CliRunner().invoke(commands.main, words).output
+    label = QLabel(f"$ raftviz {' '.join(words)}\n{output.rstrip()}", margin=16)
+    label.setFont(mono_font(11))
+    label.adjustSize()
+    return label
+
+
 SCENES = {
     scene.__name__.replace("_", "-"): scene
     for scene in (
         home, numbered_window, lesson, whiteboard, branches, scenario, counterexample, own_rule, slide, exam, grades, own_lesson, export,
+        python_run, real_cluster, terminal,
     )
 }  # fmt: skip
 """The scenes by the name of their picture."""
