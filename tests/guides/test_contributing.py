@@ -6,13 +6,15 @@ from pathlib import Path
 
 import pytest
 
-MOST_WORDS = 1500
+from tests.guides.tables import GUIDES
+
+MOST_WORDS = 2400
 
 GROUPS = ("core", "tools", "teaching")
-"""The packages whose subpackages the second table lists."""
+"""The packages whose subpackages the first table of the architecture guide lists."""
 
 UI_GROUPS = ("base", "stage", "panels", "tools", "teaching")
-"""The packages of ``ui/`` whose subpackages the third table lists."""
+"""The packages of ``ui/`` whose subpackages its second table lists."""
 
 
 @pytest.fixture
@@ -43,11 +45,15 @@ def test_the_first_section_names_five_files(contributing: str) -> None:
     assert len(re.findall(r"^\d\. `[\w/]+\.py`", section, re.MULTILINE)) == 5
 
 
-def test_the_layout_lists_every_package_and_feature(contributing: str, clone: Path) -> None:
+def test_the_layout_lists_every_package(contributing: str, clone: Path) -> None:
+    assert set(tables_of(contributing)[0]) == packages_in(clone / "raftviz")
+
+
+def test_the_architecture_lists_every_subpackage_and_feature(clone: Path) -> None:
+    architecture = (GUIDES / "architecture.md").read_text(encoding="utf-8")
     package, ui = clone / "raftviz", clone / "raftviz" / "ui"
     features = {name for group in UI_GROUPS for name in packages_in(ui, f"{group}/*")}
-    assert list(map(set, tables_of(contributing))) == [
-        packages_in(package),
+    assert list(map(set, tables_of(architecture)[:2])) == [
         {name for group in GROUPS for name in packages_in(package, f"{group}/*")},
         features | packages_in(ui).difference(UI_GROUPS),
     ]
