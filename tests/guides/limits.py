@@ -219,8 +219,6 @@ LIMITS = {
     "Limits of futures": {
         "maximum number of runs": ("tools.futures.question.MAX_RUNS", ""),
         "longest duration of a future": ("tools.futures.question.MAX_DURATION_US", "s"),
-        "maximum number of events in one future": ("tools.futures.question.MAX_EVENTS", ""),
-        "highest seed": ("tools.futures.question.MAX_SEED", ""),
     },
     "Limits of lessons": {
         "maximum size of a lesson file": ("teaching.lessons.parsing.parser.MAX_SIZE", "bytes"),
