@@ -158,26 +158,6 @@ LIMITS = {
             "teaching.lessons.sharing.run_choices.MAX_CHOICES",
             "",
         ),
-        "maximum number of events that raftviz simulates for one choice": (
-            "teaching.lessons.sharing.run_choices._MOST_ADDED",
-            "",
-        ),
-        "maximum number of events in all choices together": (
-            "teaching.lessons.sharing.shared_run.MAX_SHARED_EVENTS",
-            "",
-        ),
-        "maximum number of different drawn shapes; each client command needs about fifteen": (
-            "ui.teaching.share.page.MAX_SYMBOLS",
-            "",
-        ),
-        "maximum number of events up to which the page also explains how servers handle background traffic": (
-            "ui.teaching.share.sentence_tracks.MOST_DECISIONS",
-            "",
-        ),
-        "maximum number of log entries from the time before the start": (
-            "ui.teaching.share.log_tracks.EARLIER_ENTRIES",
-            "",
-        ),
         "maximum size of the saved run or recording in a page": ("files.page_file.MAX_RUNS", "MiB"),
         "longest animation": ("ui.teaching.share.model.LONGEST_MS", "seconds"),
     },
@@ -188,22 +168,6 @@ LIMITS = {
             "",
         ),
         "maximum size of a zip after unpacking": ("system.archives.MAX_UNPACKED", "GB"),
-        "how many times as large a zip can become when it is unpacked": (
-            "system.packed_files.MAX_RATIO",
-            "",
-        ),
-        "maximum number of attempts for one item": (
-            "teaching.lessons.progress.evidence_json.MAX_ATTEMPTS",
-            "",
-        ),
-        "maximum number of answers and actions in the replay of one item": (
-            "teaching.lessons.progress.evidence_replay.MAX_MOVES",
-            "",
-        ),
-        "maximum number of events in the replay of one item": (
-            "teaching.lessons.progress.evidence_replay.MAX_EVENTS",
-            "",
-        ),
     },
     "Limits of checks": {
         "longest election timeout of a program, in seconds": (
@@ -305,6 +269,10 @@ NOT_FOR_USERS = {
     "teaching.lessons.slides.class_plan._LONGEST_LINE",
     "teaching.lessons.sharing.shared_run._MOST_ENTRIES",
     "teaching.lessons.progress.class_report.MOST_MISTAKES",
+    "teaching.lessons.progress.evidence_json.MAX_ATTEMPTS",
+    "teaching.lessons.progress.evidence_replay.MAX_EVENTS",
+    "teaching.lessons.progress.evidence_replay.MAX_MOVES",
+    "teaching.lessons.sharing.run_choices._MOST_ADDED",
     "teaching.lessons.final_test.numbers.MAX_NUMBER",
     "teaching.lessons.final_test.pool._LARGEST_POOL",
     "teaching.lessons.parsing.pictures._MAX_SCANS",

@@ -132,7 +132,7 @@ def terminal(clone: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> It
     for room in (1, 2):
         store = ProgressStore(Path(f"room-{room}.sqlite"), "Ann")
         store.answered("split-votes", "a-question", right=True, chosen="Yes")
-    Path("week-3.plan.md").write_text(graded_class.PLAN, encoding="utf-8")
+    Path("my-homework.plan.md").write_text(graded_class.PLAN, encoding="utf-8")
     homework = graded_class.submission()
     with zipfile.ZipFile("submissions.zip", "w") as archive:
         archive.writestr(homework.file_name, submission_bytes(homework))

@@ -58,7 +58,7 @@ class QuestionChooser(QWidget):
         )
         self.text = QLineEdit(placeholderText="Will S2 become the leader?", maxLength=300)
         self.condition = QLineEdit(placeholderText="leader == S2")
-        self.condition.setToolTip("The guide “Scenario reference” describes conditions.")
+        self.condition.setToolTip("The guide “Scenario language” describes conditions.")
         self._own = QWidget(self)
         column_layout(
             self._own,
