@@ -38,8 +38,7 @@ def body_pieces(
     """Yield the entries of a row."""
     log = body.log
     if "log" in body.unknown:
-        box = Box(shape.left + 2, 0, 7 * shape.small, shape.high)
-        yield Piece(TextLook("log unknown", shape.small, align=-1), box)
+        yield Piece(TextLook("log unknown", shape.small, align=-1), _unknown_log_box(shape))
         return
     if log.snapshot_index:
         yield _snapshot(body, shape, details)
@@ -76,6 +75,10 @@ def body_pieces(
             yield Piece(CapsuleLook((word,), "conflict", shape.small), box)
 
 
+def _unknown_log_box(shape: RowShape) -> Box:
+    return Box(shape.left + 2, 0, 7 * shape.small, shape.high)
+
+
 def commitment(index: int, known: int | None) -> Commitment:
     """Return what a server with the commit index ``known`` believes, even if a bug has misled it."""
     if known is None:
@@ -95,6 +98,10 @@ def beside_tiles(
     The gap below the tiles holds only one of these: a deleted entry, or else the note, or else the indexes.
     """
     shape, size, side = grid.shape, grid.shape.small, grid.side(0)
+    if "log" in row.body.unknown and not side.y:
+        text = _unknown_log_box(shape)
+        overlap = max(0, text.x + text.w - side.x)
+        side = side._replace(x=side.x + overlap, w=side.w - overlap)
     struck = [*_deleted(deleted, row.body, grid, details)]
     yield from struck
     if row.values and grid.values:

@@ -12,6 +12,8 @@ from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.units import ms
+from raftviz.files.trace_files import open_recording
+from raftviz.resources import asset_path
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
@@ -21,7 +23,7 @@ from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.moves.offers import MoveOffers, with_buttons
-from raftviz.ui.stage.logs.pieces import BracketLook, OutlineLook, PointerLook, TextLook
+from raftviz.ui.stage.logs.pieces import BracketLook, NoteLook, OutlineLook, PointerLook, TextLook
 from raftviz.ui.stage.logs.row_pieces import beside_tiles
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.state import stage_state
@@ -208,3 +210,12 @@ def test_a_narrow_deleted_entry_shows_its_command_instead_of_its_term():
     grid = attrs.evolve(grid, shape=shape)
     tile, *_ = beside_tiles(table.rows[1], (log[1],), False, grid, table.details)
     assert (tile.look.text, tile.look.has_term) == ("Dan", False)
+
+
+def test_a_note_does_not_cover_the_text_of_an_unknown_log():
+    session = open_recording(str(asset_path("traces") / "two-leaders.jsonl"))
+    session.seek(ms(151))  # a candidate with the note “votes unknown”
+    shown = pieces(session.moment)
+    text = next(piece for piece in shown if getattr(piece.look, "text", "") == "log unknown")
+    note = next(piece for piece in shown if isinstance(piece.look, NoteLook))
+    assert note.box.x >= text.box.x + text.box.w
