@@ -73,80 +73,23 @@ LIMITS = {
         "maximum size of all files": ("system.packed_files.MAX_BYTES", "GB"),
         "maximum size of the data from a pipe": ("system.input_copy.MAX_COPY", "GB"),
         "maximum size of all archives after unpacking": ("system.archives.MAX_UNPACKED", "GB"),
-        "how many times as large data can become when it is unpacked": (
-            "system.packed_files.MAX_RATIO",
-            "",
-        ),
-        "unpacked size up to which this ratio does not matter": (
-            "system.packed_files.ANY_RATIO",
-            "MB",
-        ),
         "maximum size of a line of a log file; longer lines are skipped": (
             "tools.log_files.reading.log_blocks.LONGEST_LINE",
             "MB",
         ),
-        "number of bytes in a line that the patterns of known programs read": (
-            "tools.log_files.reading.line_matching.LONGEST_MATCH",
-            "",
-        ),
-        "maximum size of a log file for ShiViz": (
-            "tools.log_files.reading.log_lines.LARGEST_SHIVIZ_LOG",
-            "MB",
-        ),
-        "levels of archives within archives": (
-            "tools.log_files.reading.source_search.MAX_DEPTH",
-            "",
-        ),
-        "how often one file can be compressed": (
-            "tools.log_files.reading.log_source.MAX_COMPRESSIONS",
-            "",
-        ),
         "maximum number of lines about Raft that the window shows as events": (
             "files.log_files.MAX_SHOWN",
-            "",
-        ),
-        "maximum size of a pattern file": (
-            "tools.log_files.patterns.log_pattern.LARGEST_PATTERN",
-            "characters",
-        ),
-        "maximum number of `[[line]]` blocks in a pattern file": (
-            "tools.log_files.patterns.log_pattern.MOST_LINE_PATTERNS",
-            "",
-        ),
-        "maximum length of an expression": (
-            "tools.log_files.patterns.log_pattern.LONGEST_EXPRESSION",
-            "characters",
-        ),
-        "maximum number of repetitions in an expression": (
-            "tools.log_files.patterns.log_pattern.MOST_REPETITIONS",
             "",
         ),
     },
     "Limits of recordings": {
         "maximum size of a file": ("core.recordings.schema.MAX_SIZE", "GiB"),
         "maximum size of a line": ("core.recordings.schema.MAX_LINE", "MiB"),
-        "maximum number of values in a line": ("core.recordings.schema.MAX_VALUES", ""),
         "maximum number of events": ("core.recordings.schema.MAX_EVENTS", ""),
-        "maximum number of log entries and messages together": (
-            "core.recordings.schema.MAX_PARTS",
-            "",
-        ),
-        "maximum number of messages that an event sends": (
-            "core.recordings.schema.MAX_SENT",
-            "",
-        ),
-        "maximum number of branches": ("core.recordings.schema.MAX_BRANCHES", ""),
         "maximum number of servers": ("core.sim.settings.MAX_SERVERS", ""),
         "maximum length of the name of a server or a branch": (
             "system.text_rules.LONGEST_NAME",
             "characters",
-        ),
-        "maximum length of an explanation": ("core.recordings.schema.MAX_SENTENCE", "characters"),
-        "maximum duration": ("core.recordings.schema.MAX_TIME_US", "days"),
-        "highest term": ("core.recordings.schema.MAX_TERM", ""),
-        "highest other number, such as the index of a log entry": (
-            "core.recordings.schema.MAX_NUMBER",
-            "",
         ),
     },
     "Limits of shared pages": {
@@ -174,11 +117,6 @@ LIMITS = {
             "tools.check.dialect.observation.LONGEST_TIMEOUT_S",
             "",
         ),
-        "maximum size of a line that a program prints": (
-            "tools.check.child_process.LONGEST_LINE",
-            "MiB",
-        ),
-        "maximum size of a mapping file": ("system.text_file.MAX_SIZE", "MiB"),
     },
     "Limits of futures": {
         "maximum number of runs": ("tools.futures.question.MAX_RUNS", ""),
@@ -261,6 +199,14 @@ LIMITS = {
 
 NOT_FOR_USERS = {
     "core.recordings.reasons._MOST_KEPT",
+    "core.recordings.schema.MAX_BRANCHES",
+    "core.recordings.schema.MAX_NUMBER",
+    "core.recordings.schema.MAX_PARTS",
+    "core.recordings.schema.MAX_SENT",
+    "core.recordings.schema.MAX_SENTENCE",
+    "core.recordings.schema.MAX_TERM",
+    "core.recordings.schema.MAX_TIME_US",
+    "core.recordings.schema.MAX_VALUES",
     "core.scenario.cluster_grammar._LONGEST_LOG",
     "core.scenario.tokens.MOST_CLIENTS",
     "core.scenario.toml_text._MOST_TRIALS",
@@ -285,7 +231,7 @@ NOT_FOR_USERS = {
     "teaching.lessons.slides.slide_text._LONGEST_CAPTION",
     "teaching.lessons.slides.slide_text._LONGEST_IN_COLUMN",
 }
-"""Constants that do not limit what users can write in a file."""
+"""Constants that do not limit what users write in a file, or that are too high to matter."""
 
 
 def limit_value(constant: str, unit: str) -> str:

@@ -20,17 +20,24 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.raft.cluster import Options
+from raftviz.raft.variants import variant_rules
+from raftviz.resources import asset_path
 from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.teaching.write_raft.starting_code import starting_file
+from raftviz.tools.check.check import check_program
 from raftviz.ui.base.session.arrangement import Place
 from raftviz.ui.base.theme.fonts import mono_font
 from raftviz.ui.screenshot import go_to, image_of
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.teaching.homework.grading_job import GradingJob
+from raftviz.ui.tools.check.target import CheckTarget
 from tests.guides import animation
 from tests.guides.code_blocks import blocks
 from tests.guides.tables import GUIDES
 from tests.teaching.homework import graded_class
+from tests.tools.check.simulated_program import SimulatedProgram
+from tests.tools.log_files.sample_logs import write_etcd_logs
 from tests.ui.screenshots import situations
 
 SIZE = (1024, 640)
@@ -175,6 +182,37 @@ def own_rule(window: MainWindow) -> QWidget:
     return window
 
 
+def finding(window: MainWindow) -> QWidget:
+    """Show the first finding about a program that votes without comparing the logs."""
+    window.resize(*animation.SIZE)
+    open_dialog(window, "check-implementation").reject()
+    checks, before = window.lab.checks, window.controller.session
+    report = check_program(SimulatedProgram(Options(), variant_rules("no_log_check")))
+    checks.runs.report = report
+    checks.runs.follow(CheckTarget(Path.cwd(), "python3 raft.py"))
+    checks.changed.emit()
+    checks.watch(report.findings[0])
+    wait_until(lambda: window.controller.session is not before)
+    window.controller.end()
+    return window
+
+
+def recording(window: MainWindow) -> QWidget:
+    open_run(window, str(asset_path("traces") / "two-leaders.jsonl"))
+    window.controller.end()
+    return window
+
+
+def log_report(window: MainWindow) -> QWidget:
+    window.resize(*animation.SIZE)
+    write_etcd_logs(Path.cwd())
+    open_run(window, ".")
+    window.controller.end()
+    image_of(window)
+    window.panels["what-happened"].view.list.scrollToTop()
+    return window
+
+
 def slide(window: MainWindow) -> QWidget:
     window.class_plans.open(str(shipped_folder() / "figure-8.plan.md"))
     situations.presented(window)
@@ -252,6 +290,7 @@ SCENES = {
     for scene in (
         home, numbered_window, lesson, whiteboard, branches, scenario, counterexample, own_rule, slide, exam, grades, own_lesson, export,
         python_run, real_cluster, terminal,
+        finding, recording, log_report,
     )
 }  # fmt: skip
 """The scenes by the name of their picture."""
