@@ -40,7 +40,7 @@ class Options:
       servers take no snapshots by themselves.
     - ``chunk``: The maximum number of bytes of a snapshot in one message. A leader sends a larger snapshot
       in several messages.
-    - ``machine``: The replicated state machine: “map”, “counter” or “lock”.
+    - ``machine``: The replicated state machine: “map”, “counter”, “lock” or “seats”.
     - ``pre_vote``: Before an election, a server asks the other servers whether they would vote for it. So a
       server that returns after a network failure does not disturb the leader.
     - ``check_quorum``: A leader becomes a follower if it does not receive responses from a majority. Servers

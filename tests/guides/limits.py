@@ -129,37 +129,13 @@ LIMITS = {
             "characters",
         ),
         "maximum number of steps": ("teaching.lessons.parsing.parser.MAX_STEPS", ""),
-        "maximum number of events in the search for a way to finish a task": (
-            "teaching.lessons.running.move_search.MOST_EVENTS",
-            "",
-        ),
-        "maximum number of parts of a step, such as paragraphs and questions": (
-            "teaching.lessons.parsing.parser.MAX_BLOCKS",
-            "",
-        ),
         "maximum number of words in a step": ("teaching.lessons.authoring.checker.MOST_WORDS", ""),
-        "maximum depth of nested lists; deeper items are shown as plain text": (
-            "teaching.lessons.parsing.markdown._MAX_NESTING",
-            "",
-        ),
         "maximum number of pixels in all images": (
             "teaching.lessons.parsing.pictures.MAX_PIXELS",
             "million",
         ),
         "maximum size of all images": ("teaching.lessons.parsing.pictures.MAX_BYTES", "MB"),
-        "maximum number of elements and attributes in an SVG file": (
-            "teaching.lessons.parsing.pictures._MAX_PARTS",
-            "",
-        ),
         "longest time in `within`": ("teaching.lessons.parsing.question_parser.MAX_WITHIN_US", "s"),
-        "maximum number of events that raftviz simulates to answer a question": (
-            "teaching.lessons.running.correct_answer.MAX_EVENTS",
-            "",
-        ),
-        "maximum number of events during the actions of a lesson": (
-            "core.session.session.MAX_EVENTS_OF_A_LESSON",
-            "",
-        ),
         "maximum number of lessons in a folder": ("teaching.lessons.catalog.MAX_FILES", ""),
         "maximum number of runs in `{futures}`": (
             "teaching.lessons.parsing.futures_tasks.MOST_RUNS",
@@ -211,6 +187,11 @@ NOT_FOR_USERS = {
     "core.scenario.tokens.MOST_CLIENTS",
     "core.scenario.toml_text._MOST_TRIALS",
     "teaching.lessons.parsing.markdown._MAX_LEVEL",
+    "teaching.lessons.running.move_search.MOST_EVENTS",
+    "teaching.lessons.running.correct_answer.MAX_EVENTS",
+    "teaching.lessons.parsing.markdown._MAX_NESTING",
+    "teaching.lessons.parsing.parser.MAX_BLOCKS",
+    "teaching.lessons.parsing.pictures._MAX_PARTS",
     "teaching.lessons.authoring.checker.MAX_DELAY_US",
     "teaching.lessons.slides.class_plan._LONGEST_LINE",
     "teaching.lessons.sharing.shared_run._MOST_ENTRIES",
@@ -238,4 +219,6 @@ def limit_value(constant: str, unit: str) -> str:
     """Return a limit in the code with its unit, such as ``4 MiB``."""
     module, _, name = constant.rpartition(".")
     value = getattr(importlib.import_module(f"raftviz.{module}"), name) // UNITS.get(unit, 1)
+    if value == 1 and unit in ("hours", "days"):
+        unit = unit.removesuffix("s")
     return f"{value:,} {unit}".rstrip()
