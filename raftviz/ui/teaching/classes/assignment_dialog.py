@@ -1,4 +1,4 @@
-"""The dialog in which a teacher sets homework, and saves it: a page for the students, and a plan to keep."""
+"""The dialog in which a teacher sets homework. It saves a page for the students, and a plan to keep."""
 
 import secrets
 from collections.abc import Callable, Generator
