@@ -20,7 +20,7 @@ from raftviz.teaching.homework.gradebook import (
 from raftviz.teaching.homework.graded_file import GradedFile, points_text
 from raftviz.teaching.homework.roster import RosterStudent
 from raftviz.teaching.homework.roster_matching import upload_of
-from raftviz.teaching.homework.submission_files import problem
+from raftviz.teaching.homework.submission_files import distinct_names, problem
 
 
 @attrs.define
@@ -90,15 +90,17 @@ def choose_file(student: StudentRecord, choice: FileChoice) -> list[FileProblem]
     best, *others = student.files
     if student.listed is None:
         student.id, student.name = best.student_id, best.name
+    names = distinct_names(file.file for file in student.files)
     words = (
-        f"{len(others) + 1} files belong to the student id {student.id}. This file of {best.name} counts, "
-        f"because {reason}"
+        f"{len(others) + 1} files belong to the student id {student.id}. The file {names[best.file]} "
+        f"of {best.name} counts, because {reason}"
     )
     facts = [student.fact(ProblemCause.DUPLICATE, words)]
     for file in others:
         words = (
-            f"this file of {file.name} belongs to the same student id {student.id} as {best.file}, which "
-            f"counts instead. Points: {points_text(file)} here, and {points_text(best)} there"
+            f"the file {names[file.file]} of {file.name} belongs to the same student id {student.id} as "
+            f"{names[best.file]}, which counts instead. Points: {points_text(file)} in the first, and "
+            f"{points_text(best)} in the second"
         )
         facts.append(
             attrs.evolve(problem(file.file, ProblemCause.DUPLICATE, words), student_id=student.id)

@@ -128,7 +128,7 @@ def test_a_file_is_graded_whatever_the_check_of_its_code_says(verdict, points, c
 def test_a_file_with_unchecked_code_is_not_said_to_have_fewer_points():
     unchecked = graded("Ada", student_id="x", is_checked=False)
     problems = gradebook_of(unchecked, graded("Bob", student_id="x", correct_parts=1)).problems
-    assert "2 here, and up to 6 there" in problems[0].sentence
+    assert "2 in the first, and up to 6 in the second" in problems[0].sentence
 
 
 def test_a_file_that_was_handed_in_again_counts_instead_of_one_with_a_changed_item():

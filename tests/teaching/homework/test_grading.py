@@ -4,6 +4,7 @@ import multiprocessing
 import threading
 import zipfile
 from multiprocessing.connection import wait
+from pathlib import Path
 
 import pytest
 
@@ -82,6 +83,13 @@ def test_of_two_files_of_a_student_the_better_one_counts(tmp_path, prefix):
     assert [row.total for row in book.rows] == [6]
     assert causes(book) == [(ProblemCause.DUPLICATE, False), (ProblemCause.DUPLICATE, True)]
     assert {question.asked for question in book.questions} == {1}
+
+
+def test_the_facts_about_two_files_of_a_student_name_these_files(tmp_path):
+    hand_in(tmp_path, submission("a1"))
+    hand_in(tmp_path, submission("A1", evidence=work(0)), "z")
+    problems = grade(tmp_path).problems
+    assert [f"{Path(fact.file).name} of" in fact.sentence for fact in problems] == [True, True]
 
 
 def test_a_file_that_is_named_twice_is_no_duplicate(tmp_path):

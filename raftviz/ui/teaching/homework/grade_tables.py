@@ -204,7 +204,7 @@ class FactTable(_Table):
             subject = subject or problem.cause.capitalize()
             sentence = ("" if problem.is_graded else "Not graded. ") + as_sentence(problem.sentence)
             is_other_file = problem.file not in ("", counting.get(problem.student_id, problem.file))
-            if is_other_file or problem.cause is ProblemCause.DUPLICATE:
+            if is_other_file and problem.cause is not ProblemCause.DUPLICATE:
                 sentence = f"{files[problem.file]}\n{sentence}"
             cells = textwrap.fill(subject, _SUBJECT_LETTERS), sentence
             rows.append((problem.student_id, [_Item(text, tip=problem.file) for text in cells]))
