@@ -156,7 +156,10 @@ class StepView {
       this.offerNext(at);
     };
     const staysAtEnd = waits || at === this.parts.length - 2;
-    const playback = { pictures: [part.rest, ...part.playback], title: "Picture", [staysAtEnd ? "onEnd" : "sequel"]: goOn };
+    const pictures = [part.rest, ...part.playback];
+    // The last picture stays beside the closing text, so it has a caption only if that text needs one.
+    if (staysAtEnd && !waits && !next.rest.caption) pictures.push({ ...pictures.pop(), caption: "", isHarm: false });
+    const playback = { pictures, title: "Picture", [staysAtEnd ? "onEnd" : "sequel"]: goOn };
     if (!isWatched) return this.stage.showPlayback(playback, part.playback.length + !staysAtEnd);
     if (question?.kind === "decide" && staysAtEnd) goOn();
     else {
@@ -192,17 +195,18 @@ class StepView {
     const answer = this.answerTo(part);
     if (answer === undefined) return null;
     const isDecision = part.question.kind === "decide";
-    const verdict = isDecision ? this.decisionVerdict(part, answer) : this.predictionVerdict(part, answer);
+    const verdict = isDecision ? this.decisionVerdict(part, answer, isReviewed) : this.predictionVerdict(part, answer);
     const links = isReviewed ? [] : this.resultButtons(at);
     return element("div", element("p", element("b", part.question.text)), element("div.verdict", ...verdict, element("div.buttons", ...links)));
   }
 
-  decisionVerdict(part, answer) {
+  /** The author's explanation waits for the end of a review, because it tells what the review shows. */
+  decisionVerdict(part, answer, isReviewed) {
     const { verdict, text } = this.choiceIn(part);
     const isRight = part.question.right.includes(answer);
     const same = isRight && answer !== part.question.right[0] && element("p", "Your answer has the same effect.");
     const title = element(isRight ? "p.judged.good" : "p.judged.broken", element("b", `${isRight ? "\u2713" : "\u2717"} ${verdict}`));
-    return [title, element("p", `You answered \u201c${text}\u201d.`), prose(part.question.because), same];
+    return [title, element("p", `You answered \u201c${text}\u201d.`), element("p.reason", part.question.reason), same, !isReviewed && prose(part.question.because)];
   }
 
   predictionVerdict(part, answer) {

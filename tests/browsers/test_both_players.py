@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pytest
-from PySide6.QtCore import QEvent
+from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QTextDocumentFragment
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QWidget
 
@@ -20,7 +20,7 @@ from raftviz.ui.teaching.decisions.cards import VerdictCard
 from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
-from raftviz.ui.teaching.lessons.decide_card import NextMessageCard
+from raftviz.ui.teaching.lessons.decide_card import DecidedCard, NextMessageCard
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import Tablet
@@ -46,6 +46,9 @@ class Screen(NamedTuple):
     question: str
     choices: list[str]
     buttons: list[str]
+    caption: str
+    explanations: list[str]
+    """What the verdicts of decisions say after the student's answer."""
 
 
 class Move(NamedTuple):
@@ -62,7 +65,9 @@ const later = () => document.querySelector('[name=later]:enabled');
 if (texts('#go')[0] === 'Pause') while (later()) later().click();
 return [
   texts('.story h2').join(), texts('.judged'), texts('.asked').join(), texts('.question .choices button'),
-  texts('.confirm:enabled, .lead, .later, #go:enabled'),
+  texts('.confirm:enabled, .lead, .later, #go:enabled'), texts('.caption').join(),
+  [...document.querySelectorAll('.verdict:has(.reason)')].map(verdict =>
+    [...verdict.querySelectorAll('.reason, .reason ~ :not(.buttons)')].map(e => e.textContent).join(' ').trim()),
 ]
 """
 
@@ -92,17 +97,27 @@ def verdict_of(card: PredictCard | VerdictCard) -> str:
     return re.search(r"Correct(?: answer: .*?)?\.(?=\s|$)", text)[0]
 
 
+def explanation_of(card: DecidedCard) -> str:
+    """Return Raft's reason, and the author's explanation if the card shows it."""
+    labels = card.findChildren(QLabel, options=Qt.FindChildOption.FindDirectChildrenOnly)[1:]
+    texts = (QTextDocumentFragment.fromHtml(label.text()).toPlainText() for label in labels)
+    return " ".join((card.findChild(VerdictCard).reason.text(), *texts)).strip()
+
+
 def window_screen(person: Person) -> Screen:
     cards = widgets(person, PredictCard, VerdictCard)
     judged = (card for card in cards if isinstance(card, VerdictCard) or card.is_finished)
     step, forms = run_of(person).current, widgets(person, AnswerForm)
     lists = (form for form in forms if isinstance(form, ListForm))
+    caption = person.window.caption
     return Screen(
         step.step.title,
         [*map(verdict_of, judged)],
         step.question.question if forms else "",
         [button.text() for form in lists for button in form.buttons.values()],
         [*leading_buttons(person)],
+        "" if caption.is_silent else caption.accessibleDescription().strip(),
+        [*map(explanation_of, widgets(person, DecidedCard))],
     )
 
 

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterable, Mapping
 
+import attrs
+
 from raftviz.core.explain.conflicts import violation_since
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.elections import refusal_argument
@@ -31,6 +33,10 @@ class SentenceSubject:
     """If no actor has a named entry, the other servers that have it, each with the index of the entry."""
     argument: Argument | None = None
     """The two groups of servers that the sentence argues with."""
+
+    def without_outlines(self) -> "SentenceSubject":
+        """Return the subject without the servers and entries that a picture would outline."""
+        return attrs.evolve(self, actors=(), entries=(), copies=())
 
 
 NO_SUBJECT = SentenceSubject()

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 
-import attrs
 from PySide6.QtCore import QRectF, QSize, QVariantAnimation
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
@@ -143,9 +142,7 @@ class Stage(QWidget):
             is_resting = self._rest.state() is QVariantAnimation.State.Running
             rest = self._rest.currentTime() / REST_MS if is_resting else 0.0
             clock = MotionClock(moment.time_us, motion_us(history.settings), self._settled, rest)
-        subject = self._subject
-        if not self._has_outlines:
-            subject = attrs.evolve(subject, actors=(), entries=(), copies=())
+        subject = self._subject if self._has_outlines else self._subject.without_outlines()
         frame = StageFrame(self._state, moment.time_us, subject, clock, not self._is_playing)
         before, self._frame = self._frame, frame
         self.canvas.show_frame(frame)

@@ -2,6 +2,7 @@
 
 from raftviz.teaching.lessons.blocks import LessonAction, Prose
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.step_needs import invites_rewinding, tools_of
 
 
@@ -15,6 +16,11 @@ def needs_caption(run: LessonRun) -> bool:
         return True
     if run.look_ahead.actions(step.position, session.cursor):
         return True
+    return ends_without_text(step)
+
+
+def ends_without_text(step: StepProgress) -> bool:
+    """Return whether a finished step ends with a task that no text follows."""
     if not (step.is_done and step.done_tasks) or step.closing_answer:
         return False
     return not any(isinstance(block, Prose) for block in step.step.blocks[max(step.done_tasks) :])

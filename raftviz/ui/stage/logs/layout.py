@@ -52,6 +52,8 @@ class LogsRoom(NamedTuple):
     """Whether large text matters more than room for later entries."""
     has_notes: bool = True
     """Whether the rows leave room for notes, which can appear later."""
+    least_head: float = 0
+    """The least width of a row's name, role, term and vote, as a multiple of the text size."""
 
 
 @frequent_value
@@ -259,6 +261,7 @@ def _head_width(table: LogsTable, room: LogsRoom, size: int) -> int:
     wide = _NARROW_HEAD if room.width < _NARROW_ROOM * size and not room.is_slide else _HEAD
     if not room.has_buttons or room.is_slide:
         wide = min(wide, 11.0)
+    wide = max(wide, room.least_head)
     return round(min((wide + 0.7 * max(0, longest - 5)) * size, max(wide * size, room.width / 3)))
 
 

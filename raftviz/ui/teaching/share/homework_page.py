@@ -18,6 +18,7 @@ from raftviz.teaching.homework.gradebook import ItemScore
 from raftviz.teaching.homework.page_form import PageItem, PageLesson, hand_in_data, page_variants
 from raftviz.teaching.lessons.blocks import Task
 from raftviz.teaching.lessons.highlights import highlighted_objects
+from raftviz.teaching.lessons.running.attention import ends_without_text
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart, walk
 from raftviz.teaching.lessons.sharing.lesson_parts import omission_texts, panels_below_stage
@@ -122,7 +123,12 @@ class HomeworkPageExport:
         answer = part.answer
         tapped = tapped_answers(run, part, answer) if answer else {}
         first, *later = part_pictures(run, part)
-        view = (part.end if part.is_last else part.start).view_directive
+        position = part.end if part.is_last else part.start
+        view, step = position.view_directive, position.state.current
+        if not ends_without_text(step):  # As in the window, the author's text has the word.
+            first = attrs.evolve(first, phrase="", is_violation=False)
+            if position.cursor == step.student_start:
+                first = attrs.evolve(first, subject=first.subject.without_outlines())
         names = (*view.highlight, *view.select) if view else ()
         highlighted = frozenset(highlighted_objects(names, first.moment))
         rest = self._pictures.stage(first, tapped, panels, highlighted)

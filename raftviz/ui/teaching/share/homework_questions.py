@@ -52,6 +52,9 @@ class HomeworkQuestions:
     def preparing(self, run: LessonRun, part: StepPart, answer: Answer) -> Preparing:
         """Return the question with which a part ends. ``answer`` is its correct answer."""
         question = answer.question
+        because = (
+            question.own_because if isinstance(question, DecisionQuestion) else question.because
+        )
         if decision := answer.decision:
             details = yield from self._decision(run.session, answer, decision)
         else:
@@ -59,7 +62,7 @@ class HomeworkQuestions:
         return {
             "text": question.question,
             "kind": question.kind,
-            "because": text_tree(question.because, run.lesson.pictures),
+            "because": text_tree(because, run.lesson.pictures),
             **details,
         }
 
@@ -114,6 +117,7 @@ class HomeworkQuestions:
         return {
             "choices": choices,
             "right": [decision.right, *decision.equal],
+            "reason": str(decision_text.verdict_text(decision)),
             "tempting": other_answer(decision),
             "you": f"You are {session.history.naming.name(decision.server.id)}",
             "premises": " ".join(map(str, decision_text.unseen_facts(decision, question.servers))),

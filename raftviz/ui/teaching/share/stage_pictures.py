@@ -36,11 +36,12 @@ _WIDTH, _HEIGHT = 720, 420
 
 _HEADINGS_PX, _ROW_PX = 120, 52
 _RING_HEIGHT, _WIDEST = 260, 2400
-_ONLY_RING = StageLayout(Box(0, 0, _WIDTH, 520), Box(_WIDTH, 0, 0, 0))
-"""While all logs are empty, the ring has the whole stage, as in the window."""
 
-_SHORT_LOGS_SHARE = 0.53
-"""The part of the width that logs with one entry need."""
+_SHORT_LOGS_SHARES = {0: 0.5, 1: 0.56}
+"""The part of the width that the rows need without an entry, and with one. The ring has the rest."""
+
+_HEAD = 12
+"""A page has no tooltips, so each row has room for its role, term and vote. In multiples of the text size."""
 
 _ENDING_WIDTH = 360
 _TEXT_PX = 13
@@ -84,8 +85,6 @@ class StagePictures:
         marks: dict[Picked, AnswerMark] = dict.fromkeys(entries, "candidate")
         pieces = [*logs_pieces(table, grid), *answer_marks(table, grid, marks)]
         pieces += user_marks(table, grid, highlighted)
-        if not (table.used_index or picture.moment.secrecy.viewpoint):
-            areas, pieces = _ONLY_RING, []
         spots = [self._spot(piece, areas.logs) for piece in pieces]
         boxes: dict[Picked, Box] = {
             picked: box.moved(areas.logs.x, areas.logs.y)
@@ -141,7 +140,8 @@ def _layout(
     needed = {*range(table.extent.compacted + 1, table.last_index + 1)} if is_asked else set()
     tried = []
     for areas in _layouts(table):
-        grid = grid_for(table, LogsRoom(areas.logs.w, areas.logs.h, _TEXT_PX), reach)
+        room = LogsRoom(areas.logs.w, areas.logs.h, _TEXT_PX, least_head=_HEAD)
+        grid = grid_for(table, room, reach)
         tried.append((areas, grid))
         columns = (grid.shape.column_of(entry.index) for entry in entries)
         fits = all(column and not column.is_fold and column.w >= FINGER_PX for column in columns)
@@ -153,7 +153,7 @@ def _layout(
 def _layouts(table: LogsTable) -> Iterator[StageLayout]:
     """Yield the usual layout, and then layouts with more and more room for the logs."""
     ring, height = Box(0, 0, _WIDTH, _RING_HEIGHT), _HEADINGS_PX + _ROW_PX * len(table.rows)
-    share = _SHORT_LOGS_SHARE if table.used_index <= 1 else None
+    share = _SHORT_LOGS_SHARES.get(table.used_index)
     yield stage_layout((_WIDTH, max(_HEIGHT, height)), logs_share=share)
     for width in range(_WIDTH, _WIDEST, FINGER_PX):
         yield StageLayout(ring, Box(0, ring.h, width, height))

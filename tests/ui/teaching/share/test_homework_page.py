@@ -61,6 +61,19 @@ until: answered == 2
 ```
 """
 
+RIVALS = """
+# Rivals
+
+```{do}
+timeout S4
+timeout S5
+```
+
+```{decide}
+message: RequestVote S5 -> S4
+```
+"""
+
 
 def write_homework(path: Path, items: str, lesson: str = point_lessons.LESSON) -> Assignment:
     """Write the page of an assignment, whose items can link to ``lesson:own``."""
@@ -79,6 +92,13 @@ def parts_of(
     write_homework(folder / "page.html", items, lesson)
     steps = block_of(folder / "page.html", "data")["items"][0]["variants"][0]["steps"]
     return [part for step in steps for part in step["parts"]]
+
+
+def drawn_texts(folder: Path, picture: dict[str, Any]) -> list[list[Any]]:
+    """Return what each symbol of a picture on the page draws."""
+    data = block_of(folder / "page.html", "data")
+    symbols = (data["symbols"][data["spots"][spot][0]] for spot in picture["spots"])
+    return [[data["parts"][part][1] for part in symbol[5]] for symbol in symbols]
 
 
 @pytest.mark.slow
@@ -101,11 +121,21 @@ def test_a_finger_fits_on_each_entry_of_a_long_log(tmp_path):
     assert [right["x"] - left["x"] >= FINGER_PX for left, right in pairwise(targets)] == [True] * 19
 
 
-def test_without_entries_the_servers_are_in_the_middle_of_the_picture(tmp_path):
+def test_without_entries_the_rows_show_the_votes(tmp_path):
     step = "# Term\n```{predict} Which server leads?\nanswer: leader\nuntil: any_leader\n```\n"
-    picture = parts_of(tmp_path, lesson=f"---\ntitle: Empty\nservers: 5\n---\n{step}")[0]["rest"]
-    places = [target["x"] / picture["size"][0] for target in picture["targets"]]
-    assert (min(places) + max(places)) / 2 == pytest.approx(0.5, abs=0.05)
+    lesson = f"---\ntitle: Empty\nservers: 5\ncluster: no_op=off\nshow: voted_for\n---\n{step}"
+    picture = parts_of(tmp_path, lesson=lesson)[0]["playback"][-1]
+    assert "· voted S" in str(drawn_texts(tmp_path, picture))
+
+
+def test_a_prediction_has_no_caption_about_an_earlier_event(tmp_path):
+    assert parts_of(tmp_path, lesson=sample_lessons.HEAD + WRITES)[0]["rest"]["caption"] == ""
+
+
+@pytest.mark.slow
+def test_a_candidate_who_is_asked_for_a_vote_sees_its_own_vote(tmp_path):
+    lesson = "---\ntitle: Rivals\nservers: 5\nshow: voted_for\n---\n" + RIVALS
+    assert "voted S4" in str(drawn_texts(tmp_path, parts_of(tmp_path, lesson=lesson)[0]["rest"]))
 
 
 def test_the_key_is_no_plain_text(tmp_path):
@@ -156,9 +186,7 @@ def test_a_text_between_two_tasks_follows_the_playback_of_the_first(tmp_path):
 
 def test_committed_entries_keep_their_terms(tmp_path):
     end = parts_of(tmp_path, lesson=sample_lessons.HEAD + WRITES)[-1]["rest"]
-    data = block_of(tmp_path / "page.html", "data")
-    symbols = (data["symbols"][data["spots"][spot][0]] for spot in end["spots"])
-    texts = ([data["parts"][part][1] for part in symbol[5]] for symbol in symbols)
+    texts = drawn_texts(tmp_path, end)
     assert {"t2" in tile for tile in texts if {"x=41", "x=42"} & {*tile}} == {True}
 
 
