@@ -22,7 +22,8 @@ class SelectionOpener:
     def focus_actions(self) -> None:
         """Give the keyboard focus to the actions of the selected object."""
         self.show(self._controller.selected)
-        if self._controller.selected is not None:
+        is_shown = self._window.context.is_panel_shown("inspector")
+        if self._controller.selected is not None and is_shown:
             self._window.context.open_panel("inspector").page.actions_row.take_focus()
 
     def _follow_selection(self) -> None:

@@ -91,6 +91,9 @@ def _text_of_step(slide: PreparedSlide, stop: Stop, step: StepProgress) -> Slide
     if step.question is not None:
         return SlideText("", sentence, blocks, step.block_index, explains=not (sentence or blocks))
     answered = [at for at in step.answers if not (before and before.is_revealed(at))]
+    if answered and sentence and slide.run and not slide.run.current.is_revealed(max(answered)):
+        # The run still plays to the answer. The vote is over, and the sentence tells what happens.
+        return SlideText(sentence=sentence)
     if answered:
         # The teacher has also written the explanation of a question about a moment.
         explains = not sentence or slide.moment is not None

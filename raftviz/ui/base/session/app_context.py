@@ -118,7 +118,8 @@ class AppContext:
             self.arrangement.open(panel)
             if panel in self.panels:
                 self.panels[panel].open()
-            self.panel_widgets[panel].setFocus()
+            if self.is_panel_shown(panel):  # A slide can refuse it.
+                self.panel_widgets[panel].setFocus()
 
     def open_panel(self, panel: str) -> Any:
         """Show the panel with this id, and return its widget.

@@ -69,6 +69,8 @@ class Arrangement(QObject):
     """*Selection* or *History*, if it needs more than its usual share of the side column."""
     names_rules = False
     """Whether the current step or slide asks for the rule that decided, which *History* then shows."""
+    is_stray_key = False
+    """Whether the window handles a key that a teacher can press by mistake."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -161,7 +163,8 @@ class Arrangement(QObject):
         place = self.places[panel]
         if panel in self.shown and not self.is_closable(panel):
             return
-        if place in COVERING_PAGES and self.situation.is_slide:
+        is_unasked = self.is_stray_key and panel not in self.situation.named
+        if self.situation.is_slide and (place in COVERING_PAGES or is_unasked):
             return
         replaced = [place]
         if place is Place.DRAWER:

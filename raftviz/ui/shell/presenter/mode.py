@@ -14,6 +14,7 @@ from raftviz.ui.base.theme.theme import PROJECTOR, Theme
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.shell.presenter.end_prompt import EndPrompt
 from raftviz.ui.shell.presenter.overlays import BlankScreen, SpeakerNotes, Spotlight, TitleCard
+from raftviz.ui.shell.presenter.stray_keys import StrayKeys
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.controller import LessonController
@@ -52,6 +53,7 @@ class PresenterMode(QObject):
         self.title_card = TitleCard(window)
         self.end_prompt = EndPrompt(window, lambda: self.showing)
         window.installEventFilter(self.end_prompt)
+        StrayKeys(window, window.context.arrangement)
         self.console: Console | None = None
         """The window on the teacher's screen, while a class plan is shown on two screens."""
         self._projector = ""

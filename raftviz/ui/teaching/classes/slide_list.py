@@ -12,7 +12,6 @@ from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.catalog import plans_in, shipped_folder
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.slides.class_plan import ENDING, Slide, read_plan
-from raftviz.teaching.lessons.slides.slides import lesson_slide
 from raftviz.ui.base.files.session_opener import SessionOpener, dropped_files
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -108,10 +107,9 @@ class SlideList(QToolBar):
         add, more = QPushButton("Add slide"), QPushButton("More")
         add.setMenu(self.adding)
         more.setMenu(self.more)
-        present = push_button(
-            native_keys("Show the class   F11"), context.actions["present"].trigger
-        )
-        present.setProperty("primary", "true")
+        self.from_start = push_button("Show from the start", self._show_from_start)
+        self.from_start.setProperty("primary", "true")
+        self.from_here = push_button("", context.actions["present"].trigger)
         about = text_label(
             "New slides follow the selected one. Drag a slide to move it. Double-click it to edit it.",
             tone="muted",
@@ -119,13 +117,21 @@ class SlideList(QToolBar):
         page = QWidget()
         page.setFixedWidth(_WIDTH)
         buttons = row_layout(None, add, more, margins=0)
-        foot = about, self.add_deck, buttons, present
+        foot = about, self.add_deck, buttons, self.from_start, self.from_here
         column_layout(page, self._title, self.time, (slides, 1), *foot, margins=6)
         self.addWidget(page)
         context.window.addToolBar(Qt.ToolBarArea.LeftToolBarArea, self)
         plans.changed.connect(self.refresh)
         show.ticked.connect(self.refresh)
         show.ended.connect(self._remove)
+
+    def _show_from_start(self) -> None:
+        def present() -> None:
+            if not self._plans.is_presenting:  # A double click opens the slide twice.
+                self._show.restart_clock()
+                self._context.actions["present"].trigger()
+
+        self._show.open(0, then=present)
 
     def _remove(self) -> None:
         self._plans.changed.disconnect(self.refresh)
@@ -146,6 +152,7 @@ class SlideList(QToolBar):
         minutes = counted(sum(slide.minutes for slide in show.slides), "minute")
         self._title.setText(plan.title)
         self.time.setText(show.progress_text if show.has_begun else f"{minutes} in all")
+        self.from_here.setText(native_keys(f"Show from slide {show.number + 1}   F11"))
         # The items stay, because the teacher can be dragging one while the previews arrive.
         while self.list.count() > len(show.slides):
             self.list.takeItem(self.list.count() - 1)
@@ -178,32 +185,24 @@ class SlideList(QToolBar):
         menu.clear()
         for old in menu.findChildren(QMenu):
             old.deleteLater()
-        menu.addAction(context.actions["add-slide"])
-        menu.addAction("Text only…", self._add_text)
-        menu.addAction("Question…", partial(self._add_text, asks=True))
-        menu.addAction("Start a cluster for new moments…", context.actions["new"].trigger)
-        menu.addSeparator()
+        menu.addAction("Ready live slides").setEnabled(False)
         for path in plans_in(shipped_folder()):
-            plan = read_plan(path.read_bytes())
-            slides = menu.addMenu(literal(plan.title)) if plan.slides[1:] else menu
-            for slide in plan.slides:
-                slides.addAction(literal(slide.title[:70]), partial(self._plans.add, slide))
-        parts: dict[str, QMenu] = {}
+            for slide in read_plan(path.read_bytes()).slides:
+                if slide.lesson or slide.directives:
+                    menu.addAction(literal(slide.title[:70]), partial(self._plans.add, slide))
         menu.addSeparator()
+        own = menu.addMenu("Your own slide")
+        own.addAction(context.actions["add-slide"])
+        own.addAction("Start a cluster for new moments…", context.actions["new"].trigger)
+        own.addAction("Text only…", self._add_text)
+        own.addAction("Question…", partial(self._add_text, asks=True))
+        lessons, parts = menu.addMenu("From the students' lessons"), dict[str, QMenu]()
         for lesson in context.get(LessonController).known_lessons():
             if lesson.part not in parts:
-                parts[lesson.part] = menu.addMenu(literal(lesson.part))
-            self._offer(lesson, parts[lesson.part])
-
-    def _offer(self, lesson: Lesson, menu: QMenu) -> None:
-        """Add an entry for a lesson. If the lesson has several steps, the entry also offers a single step."""
-        whole = partial(self._plans.add, lesson_slide(lesson))
-        if len(lesson.steps) == 1:
-            menu.addAction(literal(lesson.title), whole)
-            return
-        steps = menu.addMenu(literal(lesson.title))
-        steps.addAction("The whole lesson", whole)
-        steps.addAction("One step…", partial(self._add_step, lesson))
+                parts[lesson.part] = lessons.addMenu(literal(lesson.part))
+            parts[lesson.part].addAction(
+                f"{literal(lesson.title)}…", partial(self._add_step, lesson)
+            )
 
     def _add_step(self, lesson: Lesson) -> None:
         context = self._context

@@ -46,7 +46,7 @@ class StepPreview(PageBrowser):
 
 
 class StepDialog(Dialog):
-    """Lists the steps of a lesson beside a preview, and calls ``add`` with a slide for the chosen step."""
+    """Lists the steps of a lesson beside a preview, and calls ``add`` with a slide for one step or all."""
 
     def __init__(
         self, parent: QWidget, lesson: Lesson, theme: Theme, add: Callable[[Slide], object]
@@ -61,12 +61,14 @@ class StepDialog(Dialog):
         self.list.setCurrentRow(0)
         self.list.itemDoubleClicked.connect(self.accept)
         self.accepted.connect(lambda: add(lesson_slide(lesson, steps[self.list.currentRow()])))
-        self.adding = push_button("Add slide", self.accept)
+        self.whole = push_button("Add the whole lesson", self.close)
+        self.whole.clicked.connect(lambda: add(lesson_slide(lesson)))
+        self.adding = push_button("Add this step", self.accept)
         self.adding.setProperty("primary", "true")
         column_layout(
             self,
             (row_layout(None, (self.list, 1), (self.preview, 2), spacing=14), 1),
-            row_layout(None, None, push_button("Cancel", self.reject), self.adding),
+            row_layout(None, self.whole, None, push_button("Cancel", self.reject), self.adding),
             margins=18,
             spacing=10,
         )

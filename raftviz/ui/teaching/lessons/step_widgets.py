@@ -112,6 +112,11 @@ class StepWidgets:
     def for_step(self, run: LessonRun) -> list[QWidget]:
         """Return the widgets of the current step, with its hints and notices."""
         step, widgets = run.current, self._block_widgets(run)
+        if not step.step.blocks:  # A slide keeps its question from the class until its stop.
+            widgets += [
+                cards.StepCard("Later on this slide, the class votes", text_label(asked.question))
+                for asked in run.lesson.steps[run.number].predictions
+            ]
         task_cards = [widget for widget in widgets if isinstance(widget, cards.TaskCard)]
         if task_cards and (note := self.task_note):
             task_cards[0].add(text_label(note, tone="accent"))

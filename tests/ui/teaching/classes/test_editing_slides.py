@@ -1,5 +1,6 @@
 """A teacher adds steps and own questions to a class plan, and undoes changes."""
 
+from itertools import takewhile
 from pathlib import Path
 
 import pytest
@@ -11,7 +12,7 @@ from raftviz.ui.teaching.classes.slide_dialog import SlideDialog, edit_slide
 from raftviz.ui.teaching.classes.slide_list import SlideList
 from raftviz.ui.teaching.classes.step_preview import StepDialog
 from tests.ui.teaching.classes.test_class import PLAN, begin, dialog_of, person, press, titles
-from tests.ui.user import Person
+from tests.ui.user import Person, entries_of
 
 pytestmark = pytest.mark.slow
 
@@ -24,6 +25,10 @@ def adding(person: Person) -> QMenu:
     menu = person.window.findChild(SlideList).adding
     menu.aboutToShow.emit()
     return menu
+
+
+def choose(person: Person, text: str) -> None:
+    next(entry for entry in entries_of(adding(person).actions()) if entry.text() == text).trigger()
 
 
 def write_question(dialog: SlideDialog, answers: list[str], right: int | None) -> None:
@@ -40,8 +45,28 @@ def write_question(dialog: SlideDialog, answers: list[str], right: int | None) -
 
 def question_dialog(person: Person) -> SlideDialog:
     begin(person)
-    next(action for action in adding(person).actions() if action.text() == "Question…").trigger()
+    choose(person, "Question…")
     return dialog_of(person)
+
+
+@pytest.mark.usefixtures("shipped")
+def test_add_begins_with_the_ready_live_slides(person: Person) -> None:
+    show = begin(person)
+    heading, *entries = adding(person).actions()
+    ready = [entry.text() for entry in takewhile(lambda entry: not entry.isSeparator(), entries)]
+    assert "live slides" in heading.text()
+    assert {"The leader repairs the log", "Figure 8: An entry from an earlier term"} < {*ready}
+    assert not any(title.startswith("On paper") for title in ready)
+    choose(person, "The leader repairs the log")
+    assert show.slide.title == "The leader repairs the log"
+
+
+def test_add_offers_a_whole_lesson(person: Person) -> None:
+    show = begin(person)
+    lesson = next(iter(person.window.lessons.known_lessons()))
+    choose(person, f"{lesson.title}…")
+    person.window.findChild(StepDialog).whole.click()
+    assert (len(show.slides), show.slide.lesson) == (3, lesson.name)
 
 
 def test_add_offers_a_single_step_with_a_preview(person: Person) -> None:
@@ -49,8 +74,7 @@ def test_add_offers_a_single_step_with_a_preview(person: Person) -> None:
     lesson = next(
         lesson for lesson in person.window.lessons.known_lessons() if lesson.name == "split-votes"
     )
-    menu = next(menu for menu in adding(person).findChildren(QMenu) if menu.title() == lesson.title)
-    menu.actions()[-1].trigger()
+    choose(person, f"{lesson.title}…")
     dialog = person.window.findChild(StepDialog)
     dialog.list.setCurrentRow(2)
     assert lesson.steps[2].predictions[0].question in dialog.preview.toPlainText()

@@ -1,19 +1,26 @@
 """Nothing surprises a teacher who stands in front of a class."""
 
+import textwrap
+
 import pytest
-from PySide6.QtCore import QEvent, QRect, Qt
+from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.properties.properties import BY_NAME
 from raftviz.core.sim.actions.types import Crash
+from raftviz.ui.base.theme.primitives import Label
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
 from raftviz.ui.shell.stop_view import StopView
 from raftviz.ui.stage.caption.widget import _Sentence
+from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.ring import shapes
+from raftviz.ui.teaching.classes.slide_list import SlideList
 from raftviz.ui.teaching.share import figure_painter
-from tests.ui.stage.resting.picture_check import SeenPicture
+from tests.ui.fixed_typeface import FixedTypeface
 from tests.ui.teaching.classes.test_class import one_screen, person, press, projected
 from tests.ui.teaching.classes.test_slide_layout import resize
 from tests.ui.teaching.classes.test_what_if import click, offered, present
@@ -25,6 +32,9 @@ pytestmark = pytest.mark.slow
 __all__ = ["one_screen", "person"]
 
 CLASS = "class-of-45-minutes"
+
+PIXELS_PER_LETTER = 13
+"""The width of the stage that a letter of the smallest caption needs, with its share of the margins."""
 
 
 class TestKeys:
@@ -71,6 +81,67 @@ class TestKeys:
     def test_no_page_replaces_a_slide(self, person: Person, key: str) -> None:
         person.press(key)
         assert person.window.stage.isVisible()
+
+
+@pytest.mark.usefixtures("one_screen", "shipped")
+class TestBeginning:
+    def test_the_main_button_begins_with_the_first_slide(self, person: Person) -> None:
+        show = present(person, CLASS, 4, 1)
+        press(person, "present")
+        person.window.findChild(SlideList).from_start.click()
+        assert person.window.presenter.showing
+        assert show.progress_text == "Slide 1 of 15 · 3:00 left"
+
+    def test_one_click_resumes_an_interrupted_talk(self, person: Person) -> None:
+        show = present(person, CLASS, 4, 1)
+        press(person, "present")
+        button = person.window.findChild(SlideList).from_here
+        assert "slide 5" in button.text()
+        button.click()
+        assert person.window.presenter.showing
+        assert (show.number, show.stop) == (4, show.shown.stops[1])
+
+
+@pytest.mark.usefixtures("one_screen", "shipped")
+class TestPanels:
+    @pytest.mark.parametrize(
+        "keys", ["1 Return", "Down Up Tab", "A Q", "F3 Shift+F3 F6 F8 Shift+B Shift+F7 Shift+F8"]
+    )
+    def test_a_stray_key_opens_none(self, person: Person, keys: str) -> None:
+        present(person, CLASS, 1)
+        for key in keys.split():
+            QTest.keySequence(QApplication.focusWidget(), key)
+            assert person.open_panels() == set(), key
+            assert QApplication.focusWidget().isVisible(), key
+
+    def test_a_click_after_a_key_opens_the_selection(self, person: Person) -> None:
+        present(person, CLASS, 1)
+        person.press("1")
+        person.click_server(2)
+        assert person.open_panels() == {"inspector"}
+
+    def test_a_key_with_ctrl_opens_its_panel(self, person: Person) -> None:
+        present(person, CLASS, 1)
+        person.press("Ctrl+6")
+        assert person.open_panels() == {"timeline"}
+
+
+@pytest.mark.usefixtures("one_screen", "shipped")
+class TestPoll:
+    def test_it_leaves_while_the_run_plays_to_its_answer(self, person: Person) -> None:
+        show = present(person, "figure-8", 0, 2)
+        press(person, "present-next")
+        QApplication.processEvents()
+        assert person.session.playback.playing
+        assert show.shown.stops[3].sentence in projected(person)
+        assert "Can Raft still lose it?" not in projected(person)
+
+    def test_only_the_editor_announces_it(self, person: Person) -> None:
+        present(person, "figure-8", 0)
+        assert "Can Raft still lose it?" not in projected(person)
+        press(person, "present")
+        QApplication.processEvents()
+        assert "Can Raft still lose it?" in projected(person)
 
 
 def test_with_two_screens_only_the_teacher_is_asked_to_end(person: Person) -> None:
@@ -136,6 +207,7 @@ class TestIncludedPlans:
     def test_a_ticket_leaves_the_crown_of_its_sender_visible(self, person: Person) -> None:
         present(person, CLASS, 5, -1)
         resize(person, 1366, 768)
+        fix_sizes(person)
         picture = person.window.canvas.picture
         leader, (ticket,) = picture.server(1), picture.capsules
         assert ticket.face.lines
@@ -181,22 +253,34 @@ class TestIncludedPlans:
             press(person, "present-next")
 
 
-def faults(person: Person) -> list[str]:
-    """Return the texts that are cut or name a property, and a caption of more than three lines."""
+def fix_sizes(person: Person) -> None:
+    """Give the stage its usual size at 1366×768 pixels, which the texts around it would vary."""
     QApplication.processEvents()
     window, stage = person.window, person.window.stage
-    grid, label = stage.logs.grid, window.caption.findChild(_Sentence)
-    seen = SeenPicture(
-        "", None, None, stage.canvas.picture, grid, logs_pieces(stage.logs.table, grid)
-    )
-    symbols = seen.in_ring + seen.in_logs * (stage.logs.x() < stage.width())
-    texts = [text for _, drawn in symbols for text, _ in drawn.texts]
-    sentence = label.text() * label.isVisible()
-    found = [text for text in (*texts, sentence) if "…" in text]
-    words = " ".join((*texts, projected(person)))
+    text = window.lessons.audience.slide_text
+    font = stage.logs.font()
+    font.setPixelSize(13)
+    stage.logs.setFont(font)
+    width = 880 if text.has_column else 1330
+    stage.setFixedSize(width, 515 if window.caption.isVisible() else 625)
+    QApplication.processEvents()
+
+
+def faults(person: Person) -> list[str]:
+    """Return the texts that are cut or name a property, and a caption of more than three lines."""
+    fix_sizes(person)
+    window, stage, typeface = person.window, person.window.stage, FixedTypeface()
+    drawings = [shape.draw(LIGHT, typeface) for shape, _, _ in shapes.whole(stage.canvas.picture)]
+    if stage.logs.x() < stage.width():
+        pieces = logs_pieces(stage.logs.table, stage.logs.grid)
+        drawings += [draw_look(piece.look, piece.box, LIGHT, typeface) for piece in pieces]
+    texts = [part.text for drawing in drawings for part in drawing if isinstance(part, Label)]
+    # The screen reader gets the caption before it is fitted to the font.
+    whole = window.caption.accessibleDescription() * window.caption.isVisible()
+    found = [text for text in (*texts, whole) if "…" in text]
+    words = " ".join((*texts, whole, projected(person)))
     found += [kind.title for kind in BY_NAME.values() if kind.title in words]
-    metrics, room = label.fontMetrics(), QRect(0, 0, label.width(), 10_000)
-    high = metrics.boundingRect(room, Qt.TextFlag.TextWordWrap, window.controller.caption).height()
-    return found + ["more than three lines"] * (
-        label.isVisible() and high > 3.5 * metrics.lineSpacing()
-    )
+    # The teacher's text must fit. A generated text can lose each sentence but its first.
+    needed = whole if window.controller.caption else whole.partition(". ")[0]
+    lines = textwrap.wrap(needed, stage.width() // PIXELS_PER_LETTER)
+    return found + ["more than three lines"] * (len(lines) > 3)

@@ -1,0 +1,36 @@
+"""Tells the arrangement while the window handles a key without Ctrl, so that it opens no panel on a slide."""
+
+from PySide6.QtCore import QEvent, QObject, Qt, QTimer
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QWidget
+
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.session.arrangement import Arrangement
+
+_DELIBERATE = (
+    Qt.KeyboardModifier.ControlModifier
+    | Qt.KeyboardModifier.AltModifier
+    | Qt.KeyboardModifier.MetaModifier
+)
+
+
+class StrayKeys(QObject):
+    """Watches the keys of a window. Qt announces each key before a command or a widget gets it."""
+
+    def __init__(self, window: QWidget, arrangement: Arrangement) -> None:
+        super().__init__(window)
+        self._arrangement = arrangement
+        window.installEventFilter(self)
+
+    @guarded(default=False)
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:  # noqa: ARG002
+        if event.type() == QEvent.Type.ShortcutOverride:
+            assert isinstance(event, QKeyEvent)
+            self._arrangement.is_stray_key = not event.modifiers() & _DELIBERATE
+            QTimer.singleShot(0, self, self._end_key)  # Another window can get the release.
+        elif event.type() == QEvent.Type.KeyRelease:
+            self._end_key()
+        return False
+
+    def _end_key(self) -> None:
+        self._arrangement.is_stray_key = False
