@@ -148,12 +148,16 @@ class Slider(QWidget):
             position = self.scale.position(self.values[nearest])
             self.move_handle(nearest, position + (x - xs[nearest]) / self._step_px)
         self._held = (0, 1) if is_between else (nearest,)
-        self._pressed = x, [self.scale.position(number) for number in self.values]
+        self._pressed = (
+            (x - self.radius) / self._step_px,
+            [self.scale.position(number) for number in self.values],
+        )
 
     @guarded
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
-        x, positions = self._pressed
-        by = (event.position().x() - x) / self._step_px
+        # Count in stops instead of pixels, because the width can change during a drag.
+        start, positions = self._pressed
+        by = (event.position().x() - self.radius) / self._step_px - start
         if not self._held or (abs(by) < 0.5 and not self.is_moving):
             return
         if len(self._held) == 1:

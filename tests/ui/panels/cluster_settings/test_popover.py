@@ -43,15 +43,14 @@ def performed(person):
 
 
 def drag(slider, start, *numbers, handle=0, releases=True):
-    places = [
-        QPoint(round(slider.x_of(number, handle)), slider.height() // 2)
-        for number in (start, *numbers)
-    ]
-    QTest.mousePress(slider, LEFT, pos=places[0])
-    for place in places[1:]:
-        QTest.mouseMove(slider, place)
+    def place(number):
+        return QPoint(round(slider.x_of(number, handle)), slider.height() // 2)
+
+    QTest.mousePress(slider, LEFT, pos=place(start))
+    for number in numbers:
+        QTest.mouseMove(slider, place(number))
     if releases:
-        QTest.mouseRelease(slider, LEFT, pos=places[-1])
+        QTest.mouseRelease(slider, LEFT, pos=place((start, *numbers)[-1]))
 
 
 def type_value(editor, text):
@@ -69,6 +68,15 @@ def test_one_drag_in_the_past_is_one_action_one_branch_and_one_undo_step(person,
     assert performed(person) == [acts.SetDisk((ms(500), ms(500)), 2)]
     assert len(person.session.history.visible) == 2
     assert person.window.controller.undo_stack.count() == 1
+
+
+@pytest.mark.slow
+def test_a_handle_follows_the_pointer_after_the_width_has_changed(popover):
+    slider = popover.editors["Heartbeat"].slider
+    drag(slider, *slider.values, releases=False)
+    slider.setFixedWidth(2 * slider.width())
+    QTest.mouseMove(slider, QPoint(round(slider.x_of(ms(100))), slider.height() // 2))
+    assert tuple(slider.values) == (ms(100),)
 
 
 @pytest.mark.slow
