@@ -135,5 +135,6 @@ def _limits_sentence(limits: SearchLimits) -> str:
     fewest, most = limits.servers
     return (
         f"The search tried {limits.positions:,} positions on the whiteboard, with {fewest} to {most} servers, "
-        f"up to {limits.terms} terms and up to {limits.bookings} bookings. This is no proof of safety."
+        f"up to {limits.terms} terms and up to {limits.bookings} bookings. It never changed the members. "
+        "This is no proof of safety."
     )

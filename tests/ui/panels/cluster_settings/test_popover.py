@@ -74,9 +74,11 @@ def test_one_drag_in_the_past_is_one_action_one_branch_and_one_undo_step(person,
 def test_a_handle_follows_the_pointer_after_the_width_has_changed(popover):
     slider = popover.editors["Heartbeat"].slider
     drag(slider, *slider.values, releases=False)
-    slider.setFixedWidth(2 * slider.width())
+    slider.resize(2 * slider.width(), slider.height())
     QTest.mouseMove(slider, QPoint(round(slider.x_of(ms(100))), slider.height() // 2))
     assert tuple(slider.values) == (ms(100),)
+    slider.cancel()
+    slider.resize(slider.width() // 2, slider.height())
 
 
 @pytest.mark.slow
