@@ -2,10 +2,14 @@
 
 import pytest
 
+from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.outcomes import headline
+from raftviz.core.explain.pages.page_builder import build_page
+from raftviz.core.session.selection import PickedEntry, PickedEvent
 from raftviz.core.sim.history import Moment
-from tests.core.explain.test_true_statements import story, why
+from tests.core.explain.test_true_statements import story
 from tests.core.session.stories import played
 from tests.core.sim.whiteboards import board, sentence
 
@@ -70,4 +74,8 @@ def test_the_steps_of_a_decision_show_the_separate_write():
 def test_a_snapshot_that_deletes_matching_entries_is_not_said_to_replace_them():
     session = board(SHORT_SNAPSHOT, CLEARING)
     assert "deleted all entries after entry 1" in sentence(session)
-    assert "different log" not in why(session, 2, 2, 1)
+    causality = CausalityIndex(session.history, session.branch)
+    event = event_of(causality, session.moment, PickedEntry(2, 2, 1))
+    page = build_page(causality, session.moment, PickedEvent(event))
+    assert page.reasons
+    assert "different log" not in " ".join(str(reason.sentence) for reason in page.reasons)

@@ -102,7 +102,7 @@ class _SearchField(QToolButton):
         super().__init__()
         self.setObjectName("search")
         self.setAccessibleName("Ask or search")
-        self._texts = native_keys("Ask or search…   Ctrl+P"), "Ask or search…", _SEARCH
+        self._texts = native_keys("Ask or search…   Ctrl+P"), "Ask or search…", _SEARCH, "Ask…"
         self.setToolTip(self._texts[0])
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
@@ -111,7 +111,10 @@ class _SearchField(QToolButton):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Show the longest text that fits."""
         super().resizeEvent(event)
-        widths = {text: self.fontMetrics().horizontalAdvance(text) + 32 for text in self._texts}
+        widths = {}
+        for text in self._texts:
+            self.setText(text)
+            widths[text] = self.sizeHint().width()
         self.setMaximumWidth(widths[self._texts[0]])
         fitting = (text for text, width in widths.items() if width <= self.width())
         self.setText(next(fitting, self._texts[-1]))

@@ -225,7 +225,7 @@ def test_a_click_on_an_action_selects_its_event(
 def test_the_tooltip_of_a_message_describes_it(view: TimelineView, world: World) -> None:
     _, spot = arrow_spot(view, world)
 
-    assert view.words_at(QPointF(spot)).startswith("ClientRequest C1 → S")
+    assert view.words_at(QPointF(spot)).startswith("The command “z=1” from C1 to S")
 
 
 def test_a_message_is_marked_while_the_mouse_is_over_it(

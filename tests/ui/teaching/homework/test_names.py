@@ -39,4 +39,6 @@ def test_each_fact_about_two_files_of_a_student_names_its_file(qtbot) -> None:
     qtbot.addWidget(table := FactTable())
     files = (graded("Ada", file=f"class/{folder}/ada") for folder in ("page", "window"))
     table.show_book(gradebook_of(*files))
-    assert {fact.splitlines()[0] for _, fact in cells(table)} == {"page/ada", "window/ada"}
+    ignored, counted = (fact for _, fact in cells(table))
+    assert "The file window/ada of Ada belongs" in ignored
+    assert "The file page/ada of Ada counts" in counted

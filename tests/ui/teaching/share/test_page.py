@@ -223,10 +223,9 @@ class TestBadInput:
         with pytest.raises(UnreadableError, match="contains no run"):
             open_session(str(out))
 
-    def test_data_that_unpacks_to_a_huge_text_is_refused(self, monkeypatch):
-        monkeypatch.setattr(page_file, "MAX_RUNS", 1_000)
+    def test_data_that_unpacks_to_a_huge_text_is_refused(self):
         with pytest.raises(ValueError, match="too large"):
-            page_file.unpacked(page_file.packed("x" * 2_000))
+            page_file.unpacked(page_file.packed("x" * 2_000), 1_000)
 
     @pytest.mark.slow
     @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
