@@ -117,6 +117,7 @@ def test_an_archive_unpacks_only_files_inside_its_folder(tmp_path: Path, name, k
     assert [*tmp_path.iterdir()] == [archive]
 
 
+@pytest.mark.slow
 def test_the_licenses_cover_the_packages_of_the_bundled_files(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

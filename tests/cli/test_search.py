@@ -20,6 +20,7 @@ def search(*arguments: str) -> Result:
     return CliRunner().invoke(cli.main, ["search", *arguments, "--jobs", "1"])
 
 
+@pytest.mark.slow
 def test_a_counterexample_is_printed_as_json() -> None:
     result = search("--variant", "no_log_check", "--json")
     assert result.exit_code == 0, result.output
@@ -72,6 +73,7 @@ def test_a_search_that_does_not_find_the_bug_has_exit_code_1() -> None:
     assert NONE_FOUND in result.output
 
 
+@pytest.mark.slow
 def test_a_variant_that_only_affects_performance_has_exit_code_0() -> None:
     assert search("--variant", "no_no_op", "--limit", "0.1").exit_code == 0
 
@@ -137,6 +139,7 @@ def test_the_within_option_searches_all_states_within_the_bounds() -> None:
     assert NONE_EXISTS in result.stdout
 
 
+@pytest.mark.slow
 def test_a_counterexample_of_the_exhaustive_search_contains_a_session() -> None:
     result = search("--variant", "vote_not_persisted", "--exhaustive", "--json")
     assert result.exit_code == 0

@@ -51,6 +51,7 @@ def test_the_progress_of_opening_a_file_grows_evenly_to_1() -> None:
     assert max(gaps) < 0.3
 
 
+@pytest.mark.slow
 def test_files_without_traces_derive_the_progress_from_statements_and_time() -> None:
     for statements in ("run 1s\n" * 50, "run 50s\n"):
         opening = SessionLoader(f"raft 1\ncluster 3\n{statements}")

@@ -61,6 +61,7 @@ def test_a_wrong_mention_is_found(project: Project, tmp_path: Path, mention: str
     assert list(project.unknown(page)) == [mention]
 
 
+@pytest.mark.slow
 def test_a_wrong_import_is_found(project: Project, tmp_path: Path) -> None:
     page = tmp_path / "page.md"
     page.write_text("```python\nfrom raftviz.live.client import LiveClient, Nothing\n```")

@@ -107,6 +107,7 @@ def test_a_recording_of_a_real_cluster_can_be_read(
     assert recording.violations == []
 
 
+@pytest.mark.slow
 def test_a_real_cluster_can_be_slower_than_a_simulated_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

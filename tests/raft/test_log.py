@@ -123,6 +123,7 @@ def _model_slice(model: list[Entry], base: int, first: int, last: int) -> tuple[
     return tuple(e for e in model if max(first, base + 1) <= e.index <= last)
 
 
+@pytest.mark.slow
 @given(data=st.data(), base=st.integers(0, 3))
 def test_each_version_of_a_log_behaves_like_a_separate_list(data: st.DataObject, base: int) -> None:
     """Appending to a version or truncating it does not change any other version."""

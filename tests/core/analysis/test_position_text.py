@@ -198,6 +198,7 @@ def test_text_that_is_no_position_is_not_guessed(text, message):
         read_position(text)
 
 
+@pytest.mark.slow
 def test_random_positions_with_notes_are_read_as_they_were_written():
     chance = Random(1)
     for _ in range(300):

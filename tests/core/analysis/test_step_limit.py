@@ -62,11 +62,13 @@ def test_the_limit_of_steps_bounds_the_memory(name):
         tracemalloc.stop()
 
 
+@pytest.mark.slow
 def test_beyond_the_limit_the_short_arguments_still_decide():
     fates = result_of(answers_about(HARD_POSITIONS["many choices of voters"])).fates
     assert {fate.word for fate in fates} == {"safe", "open", "unknown"}
 
 
+@pytest.mark.slow
 def test_without_knowing_what_the_leaders_can_copy_no_entry_is_safe_or_doomed():
     fates = result_of(answers_about(HARD_POSITIONS["eight leaders"])).fates
     assert {fate.word for fate in fates} <= {"open", "unknown"}

@@ -119,6 +119,7 @@ def test_the_example_runs_contain_each_field_of_the_extensions(
     assert any(server.snapshot and server.snapshot.configuration for server in servers)
 
 
+@pytest.mark.slow
 def test_sessions_that_can_expire_keep_the_order_of_their_last_use(
     histories: dict[str, History], recordings: dict[str, bytes]
 ) -> None:

@@ -94,6 +94,7 @@ def election_times(viewer: Viewer) -> list[float]:
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("servers", "latency_ms", "frame_s"),
     [

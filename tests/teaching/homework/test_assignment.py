@@ -63,6 +63,7 @@ def own(tmp_path: Path) -> str:
     return packed(read_plan((TOP + OWN + MOMENT).encode()), tmp_path, ()).text
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("first_edition_course")
 def test_each_slide_with_points_is_an_item() -> None:
     lessons = [lesson_file.lesson for lesson_file in catalog.all_lessons()]

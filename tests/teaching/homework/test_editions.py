@@ -152,6 +152,7 @@ class TestAnotherRelease:
         release(SWAPPED)
         assert set_homework(earlier=PLAN) == PLAN
 
+    @pytest.mark.slow
     def test_work_on_another_edition_neither_counts_nor_blocks(self, release):
         release(SWAPPED)
         student = Student(catalog.read_file(catalog.find_lesson(LESSON)))
@@ -159,6 +160,7 @@ class TestAnotherRelease:
         assert points(PLAN, student.store) == 0
         assert points(PLAN, do_homework(PLAN, student.store)) == 6
 
+    @pytest.mark.slow
     def test_earlier_work_counts_despite_corrected_prose(self, release):
         release(
             FIRST_TEXT.replace("immediately sends", "sends").replace("because: ", "because: So: ")

@@ -120,6 +120,7 @@ class TestTheFile:
 
 
 class TestNames:
+    @pytest.mark.slow
     def test_work_without_a_name_gets_the_name(self, tmp_path: Path) -> None:
         path = tmp_path / "progress.sqlite"
         store = worked(ProgressStore(path))
@@ -145,6 +146,7 @@ class TestNames:
 
 
 class TestEarlierVersions:
+    @pytest.mark.slow
     def test_the_chosen_answers_of_version_4_count(self, tmp_path: Path) -> None:
         path = tmp_path / "progress.sqlite"
         before = worked(ProgressStore(path)).answers(LESSON_ITEM.lesson_for("1").ids)

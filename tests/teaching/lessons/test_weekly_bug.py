@@ -82,6 +82,7 @@ def test_the_repair_ends_the_hiding() -> None:
     assert not hidden_variants(lesson, run.steps)
 
 
+@pytest.mark.slow
 def test_the_name_without_a_week_means_the_current_week(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(weekly_bug, "today", lambda: MONDAY)
     source = weekly_bug_source(MONDAY)

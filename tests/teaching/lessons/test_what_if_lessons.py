@@ -67,6 +67,7 @@ def test_with_its_timer_kept_s3_wins_all_futures():
     assert wins(futures_in("a-hundred-futures")[1]) == {3: 100}
 
 
+@pytest.mark.slow
 def test_with_fresh_timers_three_servers_win_about_equally_often():
     text, summary = futures_in("draw-the-timers-again")
     assert wins(summary) == {2: 36, 3: 30, 4: 34}

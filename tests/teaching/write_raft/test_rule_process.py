@@ -90,6 +90,7 @@ def test_code_that_ends_the_process_is_reported(body: str, sentence: str, line: 
     assert last_news(f"def may_vote(v, c):\n {body}") == SearchFailed(sentence, line)
 
 
+@pytest.mark.slow
 @pytest.mark.not_in_wine("Wine does not limit memory")
 def test_code_that_needs_too_much_memory_is_reported() -> None:
     news = last_news("def may_vote(v, c):\n return len([0] * 10**10) > v")

@@ -297,6 +297,7 @@ def test_only_a_leader_proves_that_false_grants_a_vote(program, mapping):
     assert refusal_of(program, mapping).trouble is Trouble.NOT_UNDERSTOOD
 
 
+@pytest.mark.slow
 def test_mapping_can_state_that_false_grants_a_vote():
     dialect = learn(INVERTED_VOTES, refusal_of(INVERTED_VOTES).mapping)
     assert meanings(dialect)[MessagePart.VOTE_RESPONSE]["Err"].yes is False

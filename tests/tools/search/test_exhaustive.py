@@ -371,6 +371,7 @@ def test_the_estimated_number_of_states_is_correct_within_a_factor_of_3(
     assert states / 3 < estimate(bounds) < states * 3
 
 
+@pytest.mark.slow
 def test_an_old_entry_below_a_confirmed_new_one_may_be_committed():
     goal = SearchGoal.of("commits_one_entry", "commit_quorum")
     assert not finding_of(search_exhaustively(goal, Bounds(2, 2, 2, 1), Options(no_op=False))).found

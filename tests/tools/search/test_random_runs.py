@@ -63,6 +63,7 @@ def test_random_clusters_have_every_number_of_servers() -> None:
     assert sizes == set(range(1, MAX_RANDOM_SERVERS + 1))
 
 
+@pytest.mark.slow
 def test_random_simulations_lose_messages_and_still_commit_entries(
     random_runs: list[RandomRun],
 ) -> None:

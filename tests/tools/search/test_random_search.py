@@ -80,6 +80,7 @@ def test_replaying_the_session_of_a_counterexample_shows_the_same_violation(vari
         }
 
 
+@pytest.mark.slow
 @each_quick
 def test_the_second_branch_repeats_the_actions_without_the_variant_and_without_violation(
     variant: str,

@@ -246,6 +246,7 @@ class TestMouse:
         )
         assert person.window.caption.age.text() == "7 ms ago"
 
+    @pytest.mark.slow
     def test_buttons_step_forward_and_back(self, person_with_own_window: Person) -> None:
         person = person_with_own_window
         counts = []

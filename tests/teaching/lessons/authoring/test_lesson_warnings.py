@@ -24,14 +24,17 @@ def lines(body: str, head: str = HEAD) -> list[int]:
 GOOD = "".join(map(step, range(8)))
 
 
+@pytest.mark.slow
 def test_a_lesson_of_normal_length_has_no_warnings() -> None:
     assert lines(GOOD) == []
 
 
+@pytest.mark.slow
 def test_too_many_steps_are_reported() -> None:
     assert lines("".join(map(step, range(13)))) == [1]
 
 
+@pytest.mark.slow
 def test_too_much_time_is_reported() -> None:
     assert lines(
         GOOD + "```{predict} Why?\n- [x] A\n- [ ] B\nbecause: " + "word " * 2000 + "\n```\n"
@@ -42,6 +45,7 @@ def test_a_short_lesson_has_no_warnings() -> None:
     assert lines("\n# Only step\n\nLook.\n") == []
 
 
+@pytest.mark.slow
 def test_a_long_text_is_reported_at_its_step() -> None:
     assert lines(GOOD + "\n# Long\n\n" + "word " * 61) == [len((HEAD + GOOD).splitlines()) + 2]
 
@@ -111,6 +115,7 @@ def test_in_a_lesson_with_a_seed_the_student_acts_later_in_each_run() -> None:
     assert check_lesson(reader, {"test"}, runs=2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("task", "warnings"),
     [

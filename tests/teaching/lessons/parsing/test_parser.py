@@ -293,6 +293,7 @@ def test_the_work_grows_linearly_with_the_length_of_a_line(
     assert long - medium <= 1.2 * (medium - short)
 
 
+@pytest.mark.slow
 def test_the_work_to_read_a_short_lesson_is_small() -> None:
     assert work_of(lambda: lesson(CRASH + PREDICTION)) < 100_000
 

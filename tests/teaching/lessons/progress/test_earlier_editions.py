@@ -63,6 +63,7 @@ def items(store: ProgressStore) -> list[CourseItem]:
     return [item for part in Course(store).chapters.values() for item in part if item.name in STEPS]
 
 
+@pytest.mark.slow
 def test_each_earlier_id_of_a_step_leads_to_a_step() -> None:
     """If a step is gone, add its id to the heading of another step."""
     version_2 = json.loads(asset_path("progress", "version-2.json").read_text(encoding="utf-8"))
@@ -85,6 +86,7 @@ def test_the_table_of_archived_questions_fits_the_archives(name: str) -> None:
             assert asked.text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_mark", [True, False])
 def test_finished_lessons_stay_finished(tmp_path: Path, *, has_mark: bool) -> None:
     path = tmp_path / "progress.sqlite"

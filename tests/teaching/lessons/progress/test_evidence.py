@@ -209,6 +209,7 @@ class TestWhatCounts:
         student.show_me()
         assert student.store.evidence.stored(work_keys(TWO_STEPS)) == {}
 
+    @pytest.mark.slow
     def test_a_test_counts_an_answer_about_a_changed_cluster(self) -> None:
         student = Student(read_file(final_test_source(1)))
         hosts = student.run.session.moment.state.hosts

@@ -101,6 +101,7 @@ def test_a_harmless_action_is_no_dead_end() -> None:
     assert outlook(after(Crash(5))).dead_end is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("actions", "cause"),
     [
@@ -113,6 +114,7 @@ def test_a_dead_end_names_its_cause(actions, cause) -> None:
     assert cause in sentence
 
 
+@pytest.mark.slow
 def test_undo_goes_back_over_any_number_of_actions() -> None:
     text = TWO_LEADERS.replace("leaders == 2", "leaders == 2 and did(crash) == 0")
     run = after(Crash(5), *(Request(f"x={value}", 1) for value in range(5)), text=text)
@@ -120,6 +122,7 @@ def test_undo_goes_back_over_any_number_of_actions() -> None:
     assert (dead_end.undone, dead_end.progress is None) == (6, False)
 
 
+@pytest.mark.slow
 def test_a_fault_that_a_restart_repairs_is_no_dead_end() -> None:
     assert outlook(after(Crash(1), text=CRASH_TWO)).dead_end is None
 
@@ -132,11 +135,13 @@ def test_an_action_that_finishes_no_task_plays_until_it_has_had_its_effects() ->
     assert all(host.server.commit_index for host in run.session.moment.state.hosts.values())
 
 
+@pytest.mark.slow
 def test_a_resumed_lesson_still_knows_its_dead_end() -> None:
     run = after(Partition(((4,),)))
     assert outlook(resumed_run(run.lesson, place_of(run))).dead_end is not None
 
 
+@pytest.mark.slow
 def test_undoing_a_dead_end_opens_the_task_that_the_action_has_finished() -> None:
     run = after(Crash(5), Partition(((4,),)))
     dead_end = outlook(run).dead_end
@@ -149,6 +154,7 @@ def test_undoing_a_dead_end_opens_the_task_that_the_action_has_finished() -> Non
     assert not state.hosts[5].is_up
 
 
+@pytest.mark.slow
 def test_the_outlook_names_the_restart_that_the_solution_needs() -> None:
     assert outlook(after(Crash(1), text=CRASH_TWO)).repairs == (Restart(1),)
 
@@ -162,6 +168,7 @@ def test_waiting_too_long_is_a_dead_end_that_can_be_undone() -> None:
     assert run.current.is_done
 
 
+@pytest.mark.slow
 def test_a_forbidden_action_is_named_as_the_cause() -> None:
     text = TWO_LEADERS.replace("\npartitioned", "\npartitioned and did(crash) == 0")
     assert "you may not" in outlook(after(Crash(5), text=text)).dead_end.sentence

@@ -49,6 +49,7 @@ def test_a_class_plan_can_link_to_a_step_of_a_lesson() -> None:
     assert check_plan((HEAD + text).encode(), LESSONS) == []
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("shipped")
 def test_the_included_class_plans_have_no_errors() -> None:
     plans = list(plans_in(shipped_folder()))

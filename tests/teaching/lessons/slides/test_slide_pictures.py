@@ -106,6 +106,7 @@ class TestThePlan:
 
 
 class TestPages:
+    @pytest.mark.slow
     def test_a_page_has_exactly_the_wanted_pixels(self, tmp_path: Path) -> None:
         write_deck(tmp_path / "a.pdf")
         assert shown("a.pdf", tmp_path, (3840, 2160)).size == (3840, 2160)

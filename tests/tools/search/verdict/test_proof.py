@@ -73,6 +73,7 @@ def test_a_combination_needs_a_proof_for_each_change():
     assert not only_refuses_more(["wins: votes == servers", "commit_any_term"])
 
 
+@pytest.mark.slow
 def test_each_proof_agrees_with_all_small_values():
     proven = [
         variant_named(change).condition for change in mutations() if only_refuses_more([change])

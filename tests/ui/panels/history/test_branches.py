@@ -94,6 +94,7 @@ class TestForks:
         click_branch(person, "2 · S2 crashes")
         assert person.session.time_us == branch.time_at(len(branch))
 
+    @pytest.mark.slow
     def test_the_keys_follow_the_order_of_the_tree(self, person: Person) -> None:
         fork(person, 300)
         fork(person, 400, 3)
@@ -109,6 +110,7 @@ class TestForks:
         fork(person, 300)
         assert [row.text for row in rows(person)[-2:]] == ["S2 crashed.", "or: main"]
 
+    @pytest.mark.slow
     def test_every_branch_is_one_click_away_from_every_other(self, person: Person) -> None:
         fork(person, 300)
         person.window.controller.dispatch(Crash(3))
@@ -137,6 +139,7 @@ class TestForks:
         person.answer("confirm")
         assert names(person) == ["main"]
 
+    @pytest.mark.slow
     def test_deleting_asks_for_confirmation_and_can_be_undone(self, person: Person) -> None:
         fork(person, 300)
         click_branch(person, "main")
@@ -355,6 +358,7 @@ class TestUndoInTheWindow:
         person.press("Ctrl+Y")
         assert undo.text() == "Undo crash S2"
 
+    @pytest.mark.slow
     def test_undoing_pauses_and_restores_the_previous_state(self, person: Person) -> None:
         person.press("2")
         person.press("K")
@@ -374,6 +378,7 @@ class TestUndoInTheWindow:
         person.press("Ctrl+Z")
         assert person.selected_message() is None
 
+    @pytest.mark.slow
     def test_a_message_on_both_branches_stays_selected(self, person: Person) -> None:
         while not person.state.flights:
             person.press("Right")
@@ -386,6 +391,7 @@ class TestUndoInTheWindow:
         person.press("Ctrl+Z")
         assert person.selected_message() == sent
 
+    @pytest.mark.slow
     def test_undo_in_a_text_field_undoes_the_typing(self, person: Person) -> None:
         person.press("2")
         person.press("K")

@@ -223,6 +223,7 @@ class TestHistory:
         person.window.controller.dispatch(Crash(3))
         assert subject(person) is None
 
+    @pytest.mark.slow
     def test_going_back_before_the_explained_event_closes_the_explanation(
         self, person: Person
     ) -> None:

@@ -35,11 +35,13 @@ def present(person):
     return listed.rows[listed.present_row]
 
 
+@pytest.mark.slow
 def test_a_new_run_says_what_to_do(shared_window):
     view = history(shared_window.open(Session.of_settings(Settings(seed=4))))
     assert view.empty.isVisible()
 
 
+@pytest.mark.slow
 def test_a_selection_leaves_the_list_visible(person):
     person.window.controller.select(PickedServer(1))
     assert person.window.context.is_panel_shown("story")
@@ -54,6 +56,7 @@ def test_the_lines_are_grouped_by_term(person):
     assert [*dict.fromkeys(row.term for row in rows(person))] == [1, 2, 3]
 
 
+@pytest.mark.slow
 def test_a_line_leads_to_its_moment_and_a_later_line_leads_back(person):
     before = lines(person)
     for line in (before[2], before[-1]):
@@ -83,6 +86,7 @@ def test_screen_readers_get_each_row(person):
     assert all(row.text in listed.item(at).text() for at, row in enumerate(listed.rows))
 
 
+@pytest.mark.slow
 def test_the_arrow_opens_and_closes_a_line_in_place(person):
     before, cursor, line = rows(person), person.session.cursor, row_with(person, "won term 3")
     click_row(person, line, "arrow")
@@ -93,6 +97,7 @@ def test_the_arrow_opens_and_closes_a_line_in_place(person):
     assert rows(person) == before
 
 
+@pytest.mark.slow
 def test_the_explanation_lies_on_its_row_while_the_list_scrolls(person):
     click_row(person, row_with(person, "won term 3"), "arrow")
     listed = history(person).list
@@ -157,6 +162,7 @@ def test_a_long_run_lists_the_displayed_time(shared_window):
     assert "committed" in present(person).text
 
 
+@pytest.mark.slow
 def test_only_a_milestone_writes_lines_and_their_number_is_limited(shared_window, monkeypatch):
     person = shared_window.open(played(ELECTED + "pause S5\nresume S5\n" * 400 + "run 100ms"))
     written, write = [], Story._line

@@ -67,6 +67,7 @@ def buttons(person: Person) -> list[str]:
 
 
 class TestChoosing:
+    @pytest.mark.slow
     def test_without_a_change_the_page_says_what_to_do(self, person: Person) -> None:
         assert panel.EMPTY in verdict_text(page(person))
         assert buttons(person) == []
@@ -78,11 +79,13 @@ class TestChoosing:
         click(page(person).card.close_button)
         assert person.open_panels() == {"inspector", "story"}
 
+    @pytest.mark.slow
     def test_a_choice_has_its_verdict_at_once(self, person: Person, judged: list) -> None:
         choose(person, UNSAFE)
         assert stored_verdict((UNSAFE,)).headline in verdict_text(page(person))
         assert judged == []
 
+    @pytest.mark.slow
     def test_a_choice_is_marked_and_has_rafts_words_below_it(self, person: Person) -> None:
         choose(person, UNSAFE)
         view = clause_of(person, UNSAFE)
@@ -90,10 +93,12 @@ class TestChoosing:
         assert view.buttons[0].accessibleDescription() == view.clause.sentence([UNSAFE])
         assert view.in_raft.text() == f"Raft: {place_of(UNSAFE)[1].wording}"
 
+    @pytest.mark.slow
     def test_a_choice_does_not_change_the_open_run(self, person: Person) -> None:
         choose(person, UNSAFE)
         assert person.session.moment.variants == ()
 
+    @pytest.mark.slow
     @pytest.mark.usefixtures("judged")
     def test_the_keyboard_chooses(self, person: Person) -> None:
         first = page(person).sheet.clauses[0]
@@ -102,11 +107,13 @@ class TestChoosing:
             QTest.keyClick(QApplication.activePopupWidget(), key)
         assert page(person).changes == (first.clause.slots[0].alternatives[0].change,)
 
+    @pytest.mark.slow
     def test_a_choice_replaces_the_other_one_of_its_slot(self, person: Person) -> None:
         choose(person, "vote_not_persisted")
         choose(person, "log_not_persisted")
         assert page(person).changes == ("log_not_persisted",)
 
+    @pytest.mark.slow
     @pytest.mark.usefixtures("judged")
     def test_all_changes_can_be_undone(self, person: Person) -> None:
         choose(person, UNSAFE)
@@ -121,6 +128,7 @@ class TestChoosing:
         person.press("Esc")
         assert button.text() == "Rules"
 
+    @pytest.mark.slow
     def test_the_page_follows_the_changes_of_the_run(self, person: Person) -> None:
         person.window.controller.dispatch(acts.EnableVariant(OTHER))
         assert page(person).changes == (OTHER,)
@@ -128,18 +136,21 @@ class TestChoosing:
         person.press("Ctrl+Z")
         assert page(person).changes == ()
 
+    @pytest.mark.slow
     def test_a_choice_stays_when_the_page_opens_again(self, person: Person) -> None:
         person.window.controller.dispatch(acts.EnableVariant(OTHER))
         choose(person, UNSAFE)
         person.press("Esc")
         assert set(page(person).changes) == {UNSAFE, OTHER}
 
+    @pytest.mark.slow
     def test_after_a_look_at_one_server_the_page_shows_the_run(self, person: Person) -> None:
         person.window.controller.dispatch(acts.EnableVariant(OTHER, server=1))
         page(person).look_at(2)
         person.press("Esc")
         assert page(person).changes == (OTHER,)
 
+    @pytest.mark.slow
     def test_the_verdict_names_a_change_of_the_run_that_it_leaves_out(
         self, person, judged, qtbot
     ) -> None:
@@ -172,6 +183,7 @@ class TestChoosing:
 
 
 class TestConditions:
+    @pytest.mark.slow
     @pytest.mark.usefixtures("judged")
     def test_the_field_begins_with_rafts_condition_and_lists_its_names(self, shared_window) -> None:
         person = shared_window.open(Session.of_settings(Settings()), new_panel="rules")
@@ -182,6 +194,7 @@ class TestConditions:
         assert field.line.text() == rule.raft
         assert all(name in field.names.text() for name in rule.names)
 
+    @pytest.mark.slow
     def test_only_the_last_text_is_judged(self, person: Person, judged: list, qtbot) -> None:
         view = page(person)
         write(person, "wins", "votes>=31")
@@ -190,6 +203,7 @@ class TestConditions:
         qtbot.waitUntil(lambda: view.verdict is not None)
         assert judged == [view.verdict.changes] == [("wins: votes >= 31",)]
 
+    @pytest.mark.slow
     @pytest.mark.usefixtures("judged")
     def test_an_error_has_its_place_and_removes_the_former_verdict(self, person: Person) -> None:
         choose(person, UNSAFE)
@@ -202,6 +216,7 @@ class TestConditions:
         QTest.keyClick(field.line, Qt.Key.Key_Return)
         assert field.line.cursorPosition() == 8
 
+    @pytest.mark.slow
     @pytest.mark.usefixtures("judged")
     def test_a_condition_replaces_the_choices_of_its_clause(self, person: Person) -> None:
         choose(person, "commit_any_term")
@@ -237,6 +252,7 @@ class TestStory:
         moves = page(person).card.story.moves
         assert sum("Raft" in moves.item(at).text() for at in range(moves.count())) == 1
 
+    @pytest.mark.slow
     def test_without_a_story_only_a_cluster_can_run(self, person, judged, qtbot) -> None:
         write(person, "wins", "votes > 8")
         qtbot.waitUntil(lambda: page(person).verdict is not None)
@@ -265,6 +281,7 @@ class TestStory:
         assert person.session.is_on_whiteboard
         assert person.session.moment.variants == (UNSAFE,)
 
+    @pytest.mark.slow
     def test_a_cluster_runs_with_the_rule_and_the_size_of_its_story(self, person) -> None:
         choose(person, "half_of_votes_wins")
         click(page(person).buttons.cluster)
@@ -274,6 +291,7 @@ class TestStory:
 
 
 class TestOpenRun:
+    @pytest.mark.slow
     def test_the_changes_replace_those_of_the_open_run(self, person: Person) -> None:
         person.window.controller.dispatch(acts.EnableVariant("vote_not_persisted"))
         choose(person, "log_not_persisted")
@@ -282,11 +300,13 @@ class TestOpenRun:
         assert person.state.network.variants == ("log_not_persisted",)
         assert person.window.stage.isVisible()
 
+    @pytest.mark.slow
     def test_changes_that_the_open_run_has_cannot_be_used_again(self, person: Person) -> None:
         person.window.controller.dispatch(acts.EnableVariant(UNSAFE))
         assert page(person).changes == (UNSAFE,)
         assert page(person).buttons.apply.isHidden()
 
+    @pytest.mark.slow
     def test_a_change_can_apply_to_one_server(self, person: Person) -> None:
         person.click_server(2)
         person.press("Alt+Shift+G")
@@ -302,6 +322,7 @@ class TestOpenRun:
         assert person.state.network.variants == ()
         assert not person.window.command_actions["mend-rules"].isEnabled()
 
+    @pytest.mark.slow
     def test_the_label_on_the_stage_names_the_bug_and_opens_the_page(self, person) -> None:
         person.window.controller.dispatch(acts.EnableVariant(OTHER))
         canvas = person.window.canvas
@@ -314,6 +335,7 @@ class TestOpenRun:
 
 
 class TestCode:
+    @pytest.mark.slow
     def test_one_click_shows_both_functions(self, person: Person) -> None:
         choose(person, OTHER)
         click(page(person).code_link)

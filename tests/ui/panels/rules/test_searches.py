@@ -79,6 +79,7 @@ def found() -> SearchFinding:
         return finding
 
 
+@pytest.mark.slow
 def test_one_click_starts_a_random_search_that_can_be_stopped(person, fake_search) -> None:
     click(page(person).random_link)
     (request,) = fake_search.requests
@@ -91,6 +92,7 @@ def test_one_click_starts_a_random_search_that_can_be_stopped(person, fake_searc
     assert "stopped after 1,234 runs" in view(person).told.text()
 
 
+@pytest.mark.slow
 def test_the_exhaustive_search_has_the_bounds_that_a_bug_needs(person, fake_search) -> None:
     page(person).look_at("votes_counted_not_set")
     click(page(person).exhaustive_link)

@@ -75,6 +75,7 @@ class TestShortcutsForKindsOfEvents:
             assert last is not None
             assert last.part == 3
 
+    @pytest.mark.slow
     def test_the_status_bar_reports_that_there_is_no_earlier_violation(
         self, person: Person
     ) -> None:
@@ -134,6 +135,7 @@ class TestGoTo:
 
 
 class TestRunUntilDialog:
+    @pytest.mark.slow
     def test_enter_searches_forwards_and_the_dialog_remembers_the_condition(
         self, person: Person, qtbot: QtBot
     ) -> None:

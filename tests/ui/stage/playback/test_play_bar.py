@@ -47,6 +47,7 @@ def hide(slider: TimeSlider, secrecy: Secrecy, monkeypatch: pytest.MonkeyPatch) 
         slider.refresh()
 
 
+@pytest.mark.slow
 def test_the_slider_names_the_leader_of_each_term(slider: TimeSlider) -> None:
     assert texts(slider) == [
         "term 1: no leader", "S1 leads term 1", "term 1: no leader", "term 2: no leader", "S2 leads term 2",
@@ -94,6 +95,7 @@ def test_the_track_has_one_color_while_terms_are_hidden(
     assert [part[2:] for part in slider.parts()] == [(0, "")]
 
 
+@pytest.mark.slow
 def test_on_the_whiteboard_the_slider_goes_from_move_to_move(
     person: Person, slider: TimeSlider
 ) -> None:

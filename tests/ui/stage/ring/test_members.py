@@ -100,6 +100,7 @@ def test_two_servers_can_be_added_one_after_the_other(person: Person) -> None:
     assert members(person).configuration.voters == (1, 2, 3, 4, 5)
 
 
+@pytest.mark.slow
 def test_a_button_of_the_inspector_removes_a_server(person: Person) -> None:
     follower = next(server for server in (1, 2, 3) if server != person.leader().id)
     person.click_server(follower)

@@ -65,6 +65,7 @@ def test_a_typed_command_goes_to_the_selected_server(person: Person) -> None:
     assert last_action(person) == Request("x=5", 4)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", ["button", "diagram", "key"])
 def test_the_server_can_be_changed_while_the_field_is_open(person: Person, way: str) -> None:
     field = open_field(person)

@@ -110,6 +110,7 @@ def at_axis(person: Person, time_us: int) -> QPoint:
     return QPoint(place(person, time_us).x(), round(sheet(person).picture.lanes.bottom) + 8)
 
 
+@pytest.mark.slow
 def test_dragging_sideways_moves_the_cursor(person: Person) -> None:
     drag(person, place(person, ms(400), 0), place(person, ms(250), 0))
     assert person.session.time_us == pytest.approx(ms(250), abs=1_500)
@@ -159,6 +160,7 @@ class TestOtherPanels:
         ].trigger()
         assert person.session.branch.fork == sent // FLIGHTS_PER_EVENT + 1
 
+    @pytest.mark.slow
     def test_an_explanation_offers_a_branch_at_its_event(self, person: Person) -> None:
         person.window.controller.seek_event(crash(person))
         person.press("Q")
@@ -174,6 +176,7 @@ class TestOtherPanels:
         actions["branch-here"].trigger()
         assert person.session.branch.fork == crash(person) + 1
 
+    @pytest.mark.slow
     def test_the_inspector_shows_the_branch_and_its_notes(self, person: Person) -> None:
         person.window.context.show_panel("inspector")
         controller = person.window.controller
@@ -231,6 +234,7 @@ class TestDisplay:
         QTest.mouseClick(person.window.timeline.viewport(), LEFT, pos=spot)
         assert person.session.time_us == ms(450)
 
+    @pytest.mark.slow
     def test_a_branch_has_flags_only_for_the_bookmarks_before_its_fork(
         self, person: Person
     ) -> None:

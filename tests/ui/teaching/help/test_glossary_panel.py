@@ -55,6 +55,7 @@ def test_a_link_leads_to_its_entry(view: GlossaryView) -> None:
     assert view.page.verticalScrollBar().value() > 0
 
 
+@pytest.mark.slow
 def test_other_links_are_ignored(view: GlossaryView) -> None:
     before = view.page.toPlainText()
     view.page.anchorClicked.emit(QUrl("https://example.com/"))
@@ -69,6 +70,7 @@ def test_words_in_other_texts_link_to_the_glossary(person: Person) -> None:
     assert person.window.context.is_panel_shown("glossary")
 
 
+@pytest.mark.slow
 def test_the_glossary_uses_the_theme_of_the_window(person: Person, view: GlossaryView) -> None:
     person.press("Alt+3")
     assert DARK.muted.lower() in view.page.toHtml().lower()
@@ -92,6 +94,7 @@ class TestLinks:
     def is_looked_up(self, person: Person) -> bool:
         return person.window.context.is_panel_shown("glossary")
 
+    @pytest.mark.slow
     def test_a_glossary_link_in_the_reason_band_does_not_open_the_explanation(
         self, person: Person
     ) -> None:
@@ -131,6 +134,7 @@ class TestLinks:
         view.card.article.anchorClicked.emit(QUrl("word:candidate"))
         assert self.is_looked_up(person)
 
+    @pytest.mark.slow
     def test_an_explanation_links_to_the_glossary(self, person: Person) -> None:
         person.press("Right")
         person.press("Q")

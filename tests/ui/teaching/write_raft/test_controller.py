@@ -89,6 +89,7 @@ def test_a_counterexample_opens_before_the_rule_has_an_effect(person: Person) ->
     assert [violation.property for violation in person.session.violations] == [VOTE_ONCE]
 
 
+@pytest.mark.slow
 def test_a_comparison_explains_the_violation_before_and_after_it(person: Person) -> None:
     lab(person).watch_result(second_vote())
     label = compare_view(person).violation

@@ -187,6 +187,7 @@ def test_a_finding_leads_to_the_rounds_for_its_rule(student: Student, qtbot: QtB
     qtbot.waitUntil(lambda: practice.text is not None, timeout=PATIENCE_MS)
 
 
+@pytest.mark.slow
 def test_a_finding_without_messages_has_no_buttons(student: Student) -> None:
     finding = attrs.evolve(faults().findings[0], transcript=Transcript(3, 1, 0, ()))
     student.check(Report(Verdict.FAULTS, (finding,)))
@@ -194,6 +195,7 @@ def test_a_finding_without_messages_has_no_buttons(student: Student) -> None:
     assert not any(button.isVisible() for button in card.findChildren(QPushButton))
 
 
+@pytest.mark.slow
 def test_watch_plays_the_recording_beside_the_findings(student: Student) -> None:
     student.check(faults())
     before = student.person.session
@@ -243,6 +245,7 @@ def test_a_mistake_that_can_break_safety_is_not_called_only_slow(student: Studen
     assert student.person.session.moment.named_variants == (name,)
 
 
+@pytest.mark.slow
 def test_the_last_lines_of_a_program_stay_text(student: Student) -> None:
     student.check(UNCLEAR)
     page = panel(student.person).check_page.findChild(QTextBrowser)

@@ -148,6 +148,7 @@ def test_the_switch_repeats_the_question_for_the_same_moment(shared_window) -> N
     assert view.results.origin.text() != kept
 
 
+@pytest.mark.slow
 def test_results_lead_back_to_their_moment(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH))
     simulate(view)
@@ -159,6 +160,7 @@ def test_results_lead_back_to_their_moment(shared_window) -> None:
     assert person.session.cursor == cursor
 
 
+@pytest.mark.slow
 def test_results_disappear_if_their_past_is_undone(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH))
     person.window.controller.select(PickedServer(leader_at(person.session.moment) or 1))

@@ -73,6 +73,7 @@ def test_the_logs_open_with_the_changed_pattern(person: Person, dialog: ImportDi
     assert person.leader().server.current_term == 2
 
 
+@pytest.mark.slow
 def test_a_mistake_is_shown_with_its_line(dialog: ImportDialog) -> None:
     dialog.editor.setPlainText("[[line]]\n\nexpression = '(?P<trem>x)'\n")
     dialog.check()
@@ -112,6 +113,7 @@ def test_a_saved_pattern_can_be_opened_again(dialog: ImportDialog, tmp_path: Pat
     assert dialog.editor.toPlainText() == WINS
 
 
+@pytest.mark.slow
 def test_a_closed_dialog_keeps_the_text(person: Person, dialog: ImportDialog) -> None:
     dialog.editor.setPlainText(WINS)
     names = dialog.names

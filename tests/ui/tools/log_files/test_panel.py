@@ -67,6 +67,7 @@ def test_the_panel_opens_with_the_logs(person: Person, tmp_path: Path) -> None:
     assert person.window.context.panel_widgets["what-happened"].isVisible()
 
 
+@pytest.mark.slow
 def test_a_click_on_a_sentence_goes_to_its_moment(person: Person, tmp_path: Path) -> None:
     open_logs(person, tmp_path)
     click(person, row_with(person, "n2 became the leader of term 3 with"))

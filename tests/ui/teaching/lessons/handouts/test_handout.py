@@ -99,12 +99,14 @@ class TestThePage:
         assert first != sorted(first)
         assert "Correct answer: Answer 2." in pages[1]
 
+    @pytest.mark.slow
     def test_it_does_not_say_where_to_click(self) -> None:
         task = "{window: Click S1 and press K. | else: Crash S1.}"
         page = plain(handout(lesson(CRASH.replace("Crash the leader.", task))))
         assert re.search("☐.*Crash S1", page)
         assert "press" not in page
 
+    @pytest.mark.slow
     def test_it_keeps_a_sentence_that_is_about_a_click(self) -> None:
         sentence = "A customer can click Pay twice."
         assert sentence in plain(handout(lesson(f"\n# Shop\n\n{sentence}\n{question()}")))
@@ -234,12 +236,14 @@ class TestAClassPlan:
         write_class_handout("Monday", parts, folder / "class.html", answers=True)
         return pages_of((folder / "class.html").read_text("utf-8"))
 
+    @pytest.mark.slow
     def test_questions_are_numbered_across_parts(self, tmp_path: Path) -> None:
         read = lesson(CRASH + PREDICTION)
         parts = HandoutPart("Why?", None), HandoutPart("Steps", (read, range(1, 2)))
         sheet, _ = self.written(tmp_path, *parts, HandoutPart("Nothing", (read, range(0))))
         assert re.findall(r"Question (\d\. \w+)", sheet) == ["1. Why", "2. Will"]
 
+    @pytest.mark.slow
     def test_only_the_chosen_steps_are_printed(self, tmp_path: Path) -> None:
         part = HandoutPart("Steps", (lesson(CRASH + PREDICTION), range(1, 2)))
         assert "Crash the leader" not in "".join(self.written(tmp_path, part))
@@ -249,6 +253,7 @@ class TestAClassPlan:
         assert "overlap" not in sheet
         assert "overlap" in solutions
 
+    @pytest.mark.slow
     def test_a_run_is_shown_where_its_question_is_asked(self, tmp_path: Path) -> None:
         run = shared_step(sample("a-leader-falls"), 1)
         sheet, _ = self.written(tmp_path, HandoutPart("Run", run))
@@ -306,9 +311,11 @@ class TestABriefHandout:
     ) -> None:
         assert len(self.sheets(slide(1, asks=True), slide(3), slide(seed))) == pages
 
+    @pytest.mark.slow
     def test_a_slide_shows_its_result(self) -> None:
         assert "S1 is the leader" in self.sheets(slide(1))[0]
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("wait", ["", "run 5ms\n"])
     def test_a_slide_shows_its_split_vote_instead_of_its_result(self, wait: str) -> None:
         actions = f"{wait}timeout S1\ntimeout S2\ntimeout S3\ntimeout S4"
@@ -365,6 +372,7 @@ class TestTheWindow:
     def person(self, shared_window: SharedWindow) -> Person:
         return shared_window.open(Session.of_settings(Settings(seed=4)))
 
+    @pytest.mark.slow
     def test_there_is_none_without_a_lesson(self, person: Person) -> None:
         assert not person.window.command_actions["handout"].isEnabled()
 

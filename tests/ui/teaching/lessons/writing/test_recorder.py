@@ -154,6 +154,7 @@ def test_the_editor_uncovers_the_cluster_during_a_recording(person: Person, file
     assert editor.isVisible()
 
 
+@pytest.mark.slow
 def test_another_session_ends_the_recording(person: Person) -> None:
     person.press("Ctrl+Alt+R")
     person.window.controller.open(Session.of_settings(Settings()))
