@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.outcomes import headline
@@ -74,7 +74,7 @@ def test_the_steps_of_a_decision_show_the_separate_write():
 def test_a_snapshot_that_deletes_matching_entries_is_not_said_to_replace_them():
     session = board(SHORT_SNAPSHOT, CLEARING)
     assert "deleted all entries after entry 1" in sentence(session)
-    causality = CausalityIndex(session.history, session.branch)
+    causality = causality_indexes(session.history).of(session.branch)
     event = event_of(causality, session.moment, PickedEntry(2, 2, 1))
     page = build_page(causality, session.moment, PickedEvent(event))
     assert page.reasons
