@@ -23,7 +23,7 @@ class ViewUpdater(QObject):
         self._mode_hint = mode_hint
         self._controller = controller = window.context.session
         self._compare = window.context.get(CompareController)
-        self._hides_terms = False
+        self._hides_names = False
         self._violations: list[Violation] = []
         controller.session_changed.connect(self.show_session)
         controller.state_changed.connect(self._show_state)
@@ -90,8 +90,9 @@ class ViewUpdater(QObject):
         window, moment, violations = self._window, session.moment, session.violations
         # Update the violations only if they have changed, because the list can be long.
         secrecy = moment.secrecy
-        if (violations, secrecy.hides_terms) != (self._violations, self._hides_terms):
-            self._violations, self._hides_terms = violations, secrecy.hides_terms
+        hides_names = secrecy.hides_terms or secrecy.is_slide
+        if (violations, hides_names) != (self._violations, self._hides_names):
+            self._violations, self._hides_names = violations, hides_names
             window.stage.set_violations(violations)
             window.timeline.set_violations(
                 [

@@ -43,14 +43,14 @@ def _of_entry(causality: CausalityIndex, moment: Moment, picked: PickedEntry) ->
 
 
 def _of_message(moment: Moment, flight_id: int) -> int | None:
-    """For a message in flight, return the decision to send it. Otherwise, return its arrival or its loss."""
+    """Return the event that sends a message. If the message has arrived or was lost, return that event."""
     sent = flight_id // FLIGHTS_PER_EVENT
     if not 0 <= sent < len(moment.branch):
         return None
     if flight := moment.state.flights.get(flight_id):
         decision = decision_of(moment, flight)
         return decision if decision >= 0 else sent
-    ending = moment.branch.ending_of(flight_id)
+    ending = moment.branch.ending_of(flight_id) if sent < moment.count else None
     return sent if ending is None else ending
 
 

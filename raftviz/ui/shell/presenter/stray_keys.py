@@ -1,4 +1,4 @@
-"""Tells the arrangement while the window handles a key without Ctrl, so that it opens no panel on a slide."""
+"""Tells the arrangement while the window handles a key such as Enter, so that this key opens no panel on a slide."""
 
 from PySide6.QtCore import QEvent, QObject, Qt, QTimer
 from PySide6.QtGui import QKeyEvent
@@ -7,11 +7,8 @@ from PySide6.QtWidgets import QWidget
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.arrangement import Arrangement
 
-_DELIBERATE = (
-    Qt.KeyboardModifier.ControlModifier
-    | Qt.KeyboardModifier.AltModifier
-    | Qt.KeyboardModifier.MetaModifier
-)
+_STRAY = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_Tab)
+"""The keys with which teachers try to reach another slide, as in other programs."""
 
 
 class StrayKeys(QObject):
@@ -26,7 +23,7 @@ class StrayKeys(QObject):
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:  # noqa: ARG002
         if event.type() == QEvent.Type.ShortcutOverride:
             assert isinstance(event, QKeyEvent)
-            self._arrangement.is_stray_key = not event.modifiers() & _DELIBERATE
+            self._arrangement.is_stray_key = event.key() in _STRAY
             QTimer.singleShot(0, self, self._end_key)  # Another window can get the release.
         elif event.type() == QEvent.Type.KeyRelease:
             self._end_key()

@@ -78,7 +78,7 @@ def page_beside(path: Path) -> Path:
     try:
         OutputFile(page, OutputKind.HOMEWORK_PAGE).check()
     except OSError:
-        return path.with_name(f"{name}-homework.html")
+        return path.with_name(f"{name}.plan.html")
     return page
 
 

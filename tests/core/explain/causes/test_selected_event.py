@@ -75,6 +75,12 @@ def test_a_message_that_has_arrived_leads_to_its_arrival():
     assert explained(world, request) == "S2 higher_term vote_granted"
 
 
+def test_a_message_that_is_not_sent_yet_does_not_lead_to_its_arrival():
+    world, request = asking()
+    run(world, 60)
+    assert "vote_granted" not in explained(world, request, count=0)
+
+
 def test_a_message_that_does_not_exist_has_no_event():
     world, _ = asking()
     assert explained(world, PickedMessage(-1)) is None

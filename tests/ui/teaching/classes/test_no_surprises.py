@@ -104,9 +104,7 @@ class TestBeginning:
 
 @pytest.mark.usefixtures("one_screen", "shipped")
 class TestPanels:
-    @pytest.mark.parametrize(
-        "keys", ["1 Return", "Down Up Tab", "A Q", "F3 Shift+F3 F6 F8 Shift+B Shift+F7 Shift+F8"]
-    )
+    @pytest.mark.parametrize("keys", ["1 Return", "Down Up Tab"])
     def test_a_stray_key_opens_none(self, person: Person, keys: str) -> None:
         present(person, CLASS, 1)
         for key in keys.split():
@@ -120,10 +118,11 @@ class TestPanels:
         person.click_server(2)
         assert person.open_panels() == {"inspector"}
 
-    def test_a_key_with_ctrl_opens_its_panel(self, person: Person) -> None:
+    @pytest.mark.parametrize(("key", "panel"), [("Ctrl+6", "timeline"), ("Q", "story")])
+    def test_the_key_of_a_panel_keeps_its_meaning(self, person: Person, key, panel) -> None:
         present(person, CLASS, 1)
-        person.press("Ctrl+6")
-        assert person.open_panels() == {"timeline"}
+        person.press(key)
+        assert panel in person.open_panels()
 
 
 @pytest.mark.usefixtures("one_screen", "shipped")

@@ -88,7 +88,7 @@ def test_the_page_replaces_no_other_file(dialog, plan: Path, qtbot) -> None:
     dialog.load(plan)
     tick(dialog, "mine")
     (other := plan.with_name("week.html")).write_text("<html>My course", "utf-8")
-    assert saved(dialog, plan, qtbot).data == read_plan_bytes(plan.with_name("week-homework.html"))
+    assert saved(dialog, plan, qtbot).data == read_plan_bytes(plan.with_name("week.plan.html"))
     assert other.read_text("utf-8") == "<html>My course"
 
 

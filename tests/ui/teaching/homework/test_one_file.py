@@ -194,5 +194,6 @@ def test_grading_never_writes_a_plan_over_the_page(tmp_path) -> None:
     assert "is for students" in result.stderr
 
 
-def test_the_page_and_the_plan_share_their_changed_points() -> None:
-    assert changes_path(Path("week.html")) == changes_path(Path("week.plan.md"))
+@pytest.mark.parametrize("page", ["week.html", "week.plan.html"])
+def test_the_page_and_the_plan_share_their_changed_points(page: str) -> None:
+    assert changes_path(Path(page)) == changes_path(Path("week.plan.md"))
