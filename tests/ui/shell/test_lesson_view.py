@@ -72,15 +72,16 @@ def test_all_tools_appear_at_the_same_moment_and_a_button_leads_back(person: Per
 
 
 @slow
-@pytest.mark.parametrize("keys", [("Ctrl+3", "Esc"), ("=", "=")])
+@pytest.mark.parametrize("keys", [("Ctrl+3", "Esc", "Esc"), ("=", "=")])
 def test_the_view_returns_after_a_presentation_or_a_comparison(
-    person: Person, keys: tuple[str, str]
+    person: Person, keys: tuple[str, ...]
 ) -> None:
     view_of(person, "split-votes")
     person.press("N")
     person.press(keys[0])
     assert person.window.layouts.is_focused is person.window.compare.showing
-    person.press(keys[1])
+    for key in keys[1:]:
+        person.press(key)
     assert person.open_panels() == {"lessons"}
     assert not person.window.menu_bar.isVisible()
 
