@@ -123,10 +123,11 @@ def test_an_action_in_the_past_does_not_announce_its_branch(person: Person) -> N
 def test_a_click_and_the_arrow_keys_go_to_the_marks_of_the_slider(person: Person) -> None:
     view_of(person, "a-leader-falls", 3)
     slider = person.window.play_bar.slider
-    (x, first), (_, second), *_ = slider.marks()
+    x, first = slider.marks()[0]
     assert slider.sentence_at(QPointF(x, 10))
     QTest.mouseClick(slider, Qt.MouseButton.LeftButton, pos=QPoint(round(x), 10))
     assert person.session.count == first.number + 1
+    _, second = slider.marks()[1]  # Which marks fit depends on the width that the slider has now.
     QTest.keyClick(slider, Qt.Key.Key_Right)
     assert person.session.count == second.number + 1
 

@@ -6,7 +6,6 @@ from raftviz.core.explain import decision_text
 from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import BY_INDEX, OpenDecision
-from raftviz.raft.addresses import name
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.answers import PAGE_ORDERS, belief_text, correct_words
 from raftviz.teaching.lessons.hidden_variants import hidden_variants
@@ -76,7 +75,10 @@ class HomeworkQuestions:
                 continue
             choice: dict[str, object] = {"value": value, "text": text}
             if isinstance(target := targets.get(value), EntryTarget):
-                choice |= {"log": name(target.server), "index": target.index}
+                choice |= {
+                    "log": run.session.history.naming.name(target.server),
+                    "index": target.index,
+                }
             if question.kind == "choose" and value != correct:
                 choice["why"] = text_tree(question.why_wrong(value), run.lesson.pictures)
                 variant = question.belief(value)
