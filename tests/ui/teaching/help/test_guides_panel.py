@@ -122,7 +122,7 @@ def test_each_link_to_a_heading_leads_to_it(view: GuidesView, guide: str) -> Non
 @pytest.mark.slow
 def test_a_guide_can_link_to_its_own_headings(view: GuidesView) -> None:
     click(view, "writing-lessons.md")
-    assert "#limits" in links_in(view)
+    assert "#questions" in links_in(view)
 
 
 @pytest.mark.slow
