@@ -19,7 +19,7 @@ from PySide6.QtCore import qVersion
 
 from app import PROJECT
 from app.contents import Entry
-from raftviz.ui.base.qt.notice import library_notice
+from raftviz.ui.base.qt.license_notice import library_notice
 
 _LICENSE_FILE = re.compile(r"licen[cs]e|copying|notice", re.IGNORECASE)
 

@@ -5,7 +5,7 @@ from PySide6.QtCore import Qt
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.selection import PickedServer
 from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
-from raftviz.ui.base.qt.notice import library_notice
+from raftviz.ui.base.qt.license_notice import library_notice
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import Can, Run, WindowCommand, requires
 from raftviz.ui.base.widgets.buttons import push_button

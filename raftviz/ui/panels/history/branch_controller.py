@@ -27,7 +27,7 @@ from raftviz.ui.base.widgets.dialog import ConfirmDialog, ScrollingDialog
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import add_items
 from raftviz.ui.base.widgets.plain_text import literal
-from raftviz.ui.stage.timeline.spot import Spot
+from raftviz.ui.stage.timeline.click_target import Spot
 from raftviz.ui.stage.timeline.widget import TimelineView
 
 _LISTED = 20

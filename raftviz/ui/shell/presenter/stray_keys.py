@@ -1,4 +1,4 @@
-"""Tells the arrangement while the window handles a key such as Enter, so that this key opens no panel on a slide."""
+"""Keeps keys such as Enter from opening a panel on a slide."""
 
 from PySide6.QtCore import QEvent, QObject, Qt, QTimer
 from PySide6.QtGui import QKeyEvent

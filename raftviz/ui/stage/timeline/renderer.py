@@ -20,6 +20,7 @@ from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.stage.timeline import bookmark_flags, hit_test, labels, marker_painter
 from raftviz.ui.stage.timeline.chart_cache import EDGE_PX, PaintedChart
+from raftviz.ui.stage.timeline.click_target import Spot
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.lane_painter import paint_chart, paint_subject
 from raftviz.ui.stage.timeline.scene import (
@@ -33,7 +34,6 @@ from raftviz.ui.stage.timeline.scene import (
 )
 from raftviz.ui.stage.timeline.server_names import server_names
 from raftviz.ui.stage.timeline.shown_messages import Shown, shown_at
-from raftviz.ui.stage.timeline.spot import Spot
 
 Found = hit_test.Hit | bookmark_flags.FlagSign
 """An item that the user can click: a message, an action, a change of a server's state, or a flag."""

@@ -24,7 +24,7 @@ from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.base.widgets.time_chart import TimeChart
 from raftviz.ui.stage.timeline.bookmark_flags import FlagSign
 from raftviz.ui.stage.timeline.chart_cache import PaintedChart
-from raftviz.ui.stage.timeline.spot import Spot
+from raftviz.ui.stage.timeline.click_target import Spot
 
 if TYPE_CHECKING:
     from raftviz.ui.stage.timeline.index import TimelineIndex

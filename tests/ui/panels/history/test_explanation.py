@@ -30,7 +30,7 @@ from raftviz.raft.server import Candidate
 from raftviz.ui.panels.history.explanation import Explanation
 from raftviz.ui.panels.history.rows import Kind, Row
 from raftviz.ui.panels.rules.panel import RulesView
-from raftviz.ui.stage.timeline.spot import Spot
+from raftviz.ui.stage.timeline.click_target import Spot
 from tests.core.explain.event_ids import event_id, linked_events
 from tests.ui.panels.history import listed
 from tests.ui.panels.history.listed import click_link, click_row, history

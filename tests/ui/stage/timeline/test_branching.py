@@ -18,8 +18,8 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.panels.history.branch_controller import NameAndNoteDialog
 from raftviz.ui.shell.context_menu import context_actions
+from raftviz.ui.stage.timeline.click_target import Spot
 from raftviz.ui.stage.timeline.renderer import TimelineRenderer
-from raftviz.ui.stage.timeline.spot import Spot
 from tests.ui.panels.history.listed import history
 from tests.ui.user import Person, SharedWindow, by_id, entries_of
 
