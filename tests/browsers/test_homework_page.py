@@ -15,6 +15,7 @@ from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
 from raftviz.ui.teaching.share.stage_pictures import FINGER_PX
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import SIDEWAYS, UPRIGHT, Tablet
+from tests.browsers.test_copies import served
 from tests.teaching.lessons import point_lessons
 from tests.ui.teaching.share.test_homework_page import OWN_LESSON, write_homework
 
@@ -269,10 +270,10 @@ def test_without_storage_the_page_warns_first_and_can_still_hand_in(tablet, assi
     assert points(tablet, assignment) == 1
 
 
-def open_in_frame(tablet: Tablet, page: Path, sandbox: str) -> None:
+def open_in_frame(tablet: Tablet, page: Path, sandbox: str, address: str = "") -> None:
     """Show the page as a course platform does, in a frame that permits only ``sandbox``."""
     course = page.with_name("course.html")
-    frame = f'<iframe src="{page.name}" sandbox="{sandbox}" width="740" height="900"></iframe>'
+    frame = f'<iframe src="{address or page.name}" sandbox="{sandbox}" width="740" height="900"></iframe>'
     course.write_text(frame, encoding="utf-8")
     tablet.driver.get(course.as_uri())
     tablet.driver.switch_to.frame(0)
@@ -287,8 +288,10 @@ def test_a_preview_without_scripts_says_what_to_do(tablet, page, assignment):
 
 def test_only_a_foreign_frame_warns_that_it_may_forget_answers(tablet, page):
     assert not tablet.texts("#in-frame")
-    open_in_frame(tablet, page, "allow-scripts allow-same-origin")
-    tablet.wait_until(lambda: tablet.texts("main > *"))
+    # In an automated Firefox, all files have one origin. So a server must deliver the page.
+    with served(page) as address:
+        open_in_frame(tablet, page, "allow-scripts allow-same-origin", address)
+        tablet.wait_until(lambda: tablet.texts("main > *"))
     assert tablet.texts("#in-frame")
 
 
