@@ -23,7 +23,7 @@ from raftviz.system.plurals import counted
 from raftviz.system.terminal_command import terminal_command
 from raftviz.teaching.homework.assignment_check import check_with_homework, homework_warnings
 from raftviz.teaching.lessons import catalog
-from raftviz.teaching.lessons.authoring.checker import SEEDS
+from raftviz.teaching.lessons.authoring.checker import SEEDS, picture_warnings
 from raftviz.teaching.lessons.authoring.extra_faults import find_fragile_answers
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
@@ -174,7 +174,7 @@ def check(
             findings[source].notes = find_fragile_answers(lesson)
         for source in sources:
             if isinstance(source, Path) and catalog.is_plan(source) and not wrong[source]:
-                findings[source].warnings = [*homework_warnings(source)]
+                findings[source].warnings = [*homework_warnings(source), *picture_warnings(source)]
     if json_wanted:
         output.print_json(
             [findings[source].as_json(source, with_pictures=bool(folder)) for source in sources]

@@ -249,15 +249,12 @@ class RunSource:
         return prepared
 
     def _picture(self, slide: Slide) -> slide_pictures.ExportedPicture | None:
-        """Return the picture of a slide. Only a link to a page of a PDF file must be readable.
-
-        Plans of earlier releases can contain any other picture of Markdown, which they showed as text.
-        """
+        """Return the picture of a slide, or None if the slide can do without its unreadable picture."""
         try:
             picture = slide_pictures.SlidePicture.find(slide.picture, Path(self.file).parent)
             return picture.exported()
         except SlideError as error:
-            if "#page=" in slide.picture.lower():
+            if slide.needs_picture:
                 raise
             print_warning(f"{self.name}, line {slide.line}: {error}; the slide shows its title")
             return None

@@ -26,7 +26,12 @@ from raftviz.teaching.lessons.blocks import Block, LessonAction, PlayedAction, P
 from raftviz.teaching.lessons.hidden_variants import enabled_variant
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
-from raftviz.teaching.lessons.slides.class_plan import lesson_directive, read_plan
+from raftviz.teaching.lessons.slides.class_plan import (
+    Slide,
+    lesson_directive,
+    read_plan,
+    read_plan_bytes,
+)
 from raftviz.teaching.lessons.slides.moments import reading_moment
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from raftviz.teaching.lessons.slides.slide_pictures import SlidePicture
@@ -143,13 +148,24 @@ def check_plan(data: bytes, lessons: set[str], folder: Path | None = None) -> li
         try:
             for _ in reading_moment(part.directives, folder) if is_moment else ():
                 pass
-            if part.picture:
-                SlidePicture.find(part.picture, folder).rendered((64, 64))
         except ScriptError as error:
             faults.append(LessonFault(error.line, error.message))
-        except SlideError as error:
-            faults.append(LessonFault(part.line, str(error)))
+    faults += _unreadable_pictures((part for part in parts if part.needs_picture), folder)
     return sorted(faults, key=lambda fault: fault.line)
+
+
+def picture_warnings(path: Path) -> Iterator[LessonFault]:
+    """Yield a warning for each slide that shows its title instead of its picture. The plan must have no errors."""
+    return _unreadable_pictures(read_plan(read_plan_bytes(path)).slides, path.parent)
+
+
+def _unreadable_pictures(slides: Iterable[Slide], folder: Path | None) -> Iterator[LessonFault]:
+    for slide in slides:
+        try:
+            if slide.picture:
+                SlidePicture.find(slide.picture, folder).rendered((64, 64))
+        except SlideError as error:
+            yield LessonFault(slide.line, str(error))
 
 
 def _check_play(lesson: model.Lesson, delay_us: int = 0) -> list[LessonFault]:

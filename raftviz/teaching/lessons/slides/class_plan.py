@@ -90,6 +90,14 @@ class Slide:
     """The link to a picture or a page, such as ``deck.pdf#page=3``. ``slide_pictures.py`` reads it."""
 
     @property
+    def needs_picture(self) -> bool:
+        """Whether an unreadable picture is an error. This holds only for a link to a page of a PDF file.
+
+        Plans of earlier releases can contain any other picture of Markdown, which they showed as text.
+        """
+        return "#page=" in self.picture.lower()
+
+    @property
     def lesson_name(self) -> str:
         """The name of the slide's lesson without a step, or an empty text."""
         return self.lesson.partition("#")[0]

@@ -89,6 +89,13 @@ class TestThePlan:
         assert check_plan(plan_of(f"- 2 min: {line}"), set(), tmp_path) == []
 
     @pytest.mark.slow
+    @pytest.mark.parametrize(("link", "exit_code"), [("gone.png", 0), ("gone.pdf#page=2", 1)])
+    def test_only_a_missing_page_fails_the_check(self, tmp_path, link, exit_code) -> None:
+        (plan := tmp_path / "a.plan.md").write_bytes(plan_of(f"- 2 min: ![A]({link})"))
+        result = raftviz("lessons", "check", str(plan))
+        assert (result.exit_code, result.stdout.count("not in the folder")) == (exit_code, 1)
+
+    @pytest.mark.slow
     @pytest.mark.parametrize(("link", "exit_code"), [("gone.png", 0), ("gone.pdf#page=2", 2)])
     def test_only_a_missing_page_stops_an_export(self, tmp_path, link, exit_code) -> None:
         (plan := tmp_path / "a.plan.md").write_bytes(plan_of(f"- 2 min: ![A]({link})"))
