@@ -19,51 +19,25 @@ UNITS = {
 LIMITS = {
     "Limits of scenarios": {
         "maximum size of a file": ("system.text_file.MAX_SIZE", "MiB"),
-        "maximum length of a line": ("core.scenario.tokens.MAX_LINE", "characters"),
         "maximum length of a command": ("core.scenario.tokens.MAX_COMMAND", "characters"),
         "maximum length of a condition": (
             "system.condition_syntax.MAX_CONDITION",
             "characters",
         ),
-        "maximum number of names, numbers and operators in a condition": (
-            "system.condition_syntax._MAX_NODES",
-            "",
-        ),
-        "maximum length of the name of a branch or a bookmark": (
-            "system.text_rules.LONGEST_NAME",
-            "characters",
-        ),
-        "maximum length of a note that you write in the window": (
-            "core.session.undo.LONGEST_NOTE",
-            "characters",
-        ),
         "maximum number of servers": ("core.sim.settings.MAX_SERVERS", ""),
-        "maximum number of branches": ("core.scenario.statement_grammar.MAX_BRANCHES", ""),
-        "maximum number of bookmarks": ("core.scenario.statement_grammar.MAX_BRANCHES", ""),
         "maximum number of events in all branches": ("core.scenario.runner.MAX_EVENTS", ""),
-        "maximum number of messages in flight": ("core.scenario.runner.MAX_MESSAGES", ""),
         "longest duration, such as in `run 200ms`": (
             "core.scenario.tokens.MAX_DURATION_US",
             "hours",
-        ),
-        "latest time after `at`": ("core.scenario.tokens.MAX_INSTANT_US", "days"),
-        "shortest interval in `requests every`": (
-            "core.scenario.tokens.MIN_REQUEST_INTERVAL_US",
-            "ms",
         ),
         "shortest time in `election-timeout` and `heartbeat`": (
             "core.sim.server_settings.SHORTEST_TIMER_US",
             "ms",
         ),
-        "longest time in `election-timeout`, `heartbeat`, `disk` and `apply`": (
-            "core.sim.server_settings.LONGEST_SETTING_US",
-            "hours",
-        ),
         "highest number of a client after `from`, such as 9 for C9": (
             "core.scenario.tokens.MAX_CLIENTS",
             "",
         ),
-        "highest term in a `server` line": ("core.scenario.cluster_grammar._MAX_TERM", ""),
     },
     "Limits of log files": {
         "maximum number of files, including those in folders and archives": (
@@ -84,13 +58,8 @@ LIMITS = {
     },
     "Limits of recordings": {
         "maximum size of a file": ("core.recordings.schema.MAX_SIZE", "GiB"),
-        "maximum size of a line": ("core.recordings.schema.MAX_LINE", "MiB"),
         "maximum number of events": ("core.recordings.schema.MAX_EVENTS", ""),
         "maximum number of servers": ("core.sim.settings.MAX_SERVERS", ""),
-        "maximum length of the name of a server or a branch": (
-            "system.text_rules.LONGEST_NAME",
-            "characters",
-        ),
     },
     "Limits of shared pages": {
         "maximum number of events in each branch": (
@@ -101,15 +70,10 @@ LIMITS = {
             "teaching.lessons.sharing.run_choices.MAX_CHOICES",
             "",
         ),
-        "maximum size of the saved run or recording in a page": ("files.page_file.MAX_RUNS", "MiB"),
         "longest animation": ("ui.teaching.share.model.LONGEST_MS", "seconds"),
     },
     "Limits of homework": {
         "maximum size of a student's file": ("teaching.homework.submission.MAX_SIZE", "MB"),
-        "maximum number of files in a folder or a zip": (
-            "teaching.homework.submission_files.MAX_FILES",
-            "",
-        ),
         "maximum size of a zip after unpacking": ("system.archives.MAX_UNPACKED", "GB"),
     },
     "Limits of checks": {
@@ -124,10 +88,6 @@ LIMITS = {
     },
     "Limits of lessons": {
         "maximum size of a lesson file": ("teaching.lessons.parsing.parser.MAX_SIZE", "bytes"),
-        "maximum length of a title": (
-            "teaching.lessons.parsing.outline._LONGEST_TITLE",
-            "characters",
-        ),
         "maximum number of steps": ("teaching.lessons.parsing.parser.MAX_STEPS", ""),
         "maximum number of words in a step": ("teaching.lessons.authoring.checker.MOST_WORDS", ""),
         "maximum number of pixels in all images": (
@@ -136,13 +96,7 @@ LIMITS = {
         ),
         "maximum size of all images": ("teaching.lessons.parsing.pictures.MAX_BYTES", "MB"),
         "longest time in `within`": ("teaching.lessons.parsing.question_parser.MAX_WITHIN_US", "s"),
-        "maximum number of lessons in a folder": ("teaching.lessons.catalog.MAX_FILES", ""),
-        "maximum number of runs in `{futures}`": (
-            "teaching.lessons.parsing.futures_tasks.MOST_RUNS",
-            "",
-        ),
         "longest wait for the end of a slide": ("teaching.lessons.slides.moments.LONGEST_US", "s"),
-        "maximum size of a class plan": ("teaching.lessons.slides.class_plan.MAX_SIZE", "bytes"),
         "maximum number of parts of a class plan": (
             "teaching.lessons.slides.class_plan.MAX_SLIDES",
             "",
@@ -151,24 +105,14 @@ LIMITS = {
             "teaching.lessons.slides.slide_pictures.MAX_BYTES",
             "MB",
         ),
-        "maximum number of pixels in the picture of a slide": (
-            "teaching.lessons.slides.slide_pictures.MAX_PIXELS",
-            "million",
-        ),
-        "maximum points for one item of an assignment": (
-            "teaching.lessons.slides.class_plan.MAX_POINTS",
-            "",
-        ),
         "maximum number of questions in a test": (
             "teaching.lessons.final_test.numbers.MOST_QUESTIONS",
             "",
         ),
-        "maximum number of objects in a `{point}`": ("teaching.lessons.pointing.MOST_TARGETS", ""),
         "maximum number of answers of a question": (
             "teaching.lessons.parsing.question_parser.MOST_ANSWERS",
             "",
         ),
-        "maximum length of the name of a student": ("system.text_rules.LONGEST_NAME", "characters"),
     },
 }
 """The limits in each table of the guides, with the constant in the code and the unit of the value."""
@@ -176,6 +120,7 @@ LIMITS = {
 NOT_FOR_USERS = {
     "core.recordings.reasons._MOST_KEPT",
     "core.recordings.schema.MAX_BRANCHES",
+    "core.recordings.schema.MAX_LINE",
     "core.recordings.schema.MAX_NUMBER",
     "core.recordings.schema.MAX_PARTS",
     "core.recordings.schema.MAX_SENT",
@@ -184,31 +129,50 @@ NOT_FOR_USERS = {
     "core.recordings.schema.MAX_TIME_US",
     "core.recordings.schema.MAX_VALUES",
     "core.scenario.cluster_grammar._LONGEST_LOG",
+    "core.scenario.cluster_grammar._MAX_TERM",
+    "core.scenario.runner.MAX_MESSAGES",
+    "core.scenario.statement_grammar.MAX_BRANCHES",
+    "core.scenario.tokens.MAX_INSTANT_US",
+    "core.scenario.tokens.MAX_LINE",
+    "core.scenario.tokens.MIN_REQUEST_INTERVAL_US",
     "core.scenario.tokens.MOST_CLIENTS",
     "core.scenario.toml_text._MOST_TRIALS",
+    "core.session.undo.LONGEST_NOTE",
+    "core.sim.server_settings.LONGEST_SETTING_US",
+    "files.page_file.MAX_RUNS",
+    "system.condition_syntax._MAX_NODES",
+    "system.text_rules.LONGEST_NAME",
+    "teaching.homework.submission_files.MAX_FILES",
+    "teaching.lessons.authoring.checker.MAX_DELAY_US",
+    "teaching.lessons.catalog.MAX_FILES",
+    "teaching.lessons.final_test.numbers.MAX_NUMBER",
+    "teaching.lessons.final_test.pool._LARGEST_POOL",
+    "teaching.lessons.parsing.futures_tasks.MOST_RUNS",
     "teaching.lessons.parsing.markdown._MAX_LEVEL",
-    "teaching.lessons.running.move_search.MOST_EVENTS",
-    "teaching.lessons.running.correct_answer.MAX_EVENTS",
     "teaching.lessons.parsing.markdown._MAX_NESTING",
+    "teaching.lessons.parsing.outline._LONGEST_TITLE",
     "teaching.lessons.parsing.parser.MAX_BLOCKS",
     "teaching.lessons.parsing.pictures._MAX_PARTS",
-    "teaching.lessons.authoring.checker.MAX_DELAY_US",
-    "teaching.lessons.slides.class_plan._LONGEST_LINE",
-    "teaching.lessons.sharing.shared_run._MOST_ENTRIES",
+    "teaching.lessons.parsing.pictures._MAX_SCANS",
+    "teaching.lessons.pointing.MOST_TARGETS",
     "teaching.lessons.progress.class_report.MOST_MISTAKES",
     "teaching.lessons.progress.evidence_json.MAX_ATTEMPTS",
     "teaching.lessons.progress.evidence_replay.MAX_EVENTS",
     "teaching.lessons.progress.evidence_replay.MAX_MOVES",
-    "teaching.lessons.sharing.run_choices._MOST_ADDED",
-    "teaching.lessons.final_test.numbers.MAX_NUMBER",
-    "teaching.lessons.final_test.pool._LARGEST_POOL",
-    "teaching.lessons.parsing.pictures._MAX_SCANS",
-    "teaching.lessons.running.step_progress.MOST_HANDS",
     "teaching.lessons.progress.resuming.MAX_WAY_EVENTS",
+    "teaching.lessons.running.correct_answer.MAX_EVENTS",
+    "teaching.lessons.running.move_search.MOST_EVENTS",
     "teaching.lessons.running.outlook._MOST_PLANS",
+    "teaching.lessons.running.step_progress.MOST_HANDS",
     "teaching.lessons.running.trials.MAX_EVENTS",
     "teaching.lessons.sharing.part_pictures._MOST_MILESTONES",
+    "teaching.lessons.sharing.run_choices._MOST_ADDED",
+    "teaching.lessons.sharing.shared_run._MOST_ENTRIES",
+    "teaching.lessons.slides.class_plan.MAX_POINTS",
+    "teaching.lessons.slides.class_plan.MAX_SIZE",
+    "teaching.lessons.slides.class_plan._LONGEST_LINE",
     "teaching.lessons.slides.moment_decisions._MOST_SUGGESTIONS",
+    "teaching.lessons.slides.slide_pictures.MAX_PIXELS",
     "teaching.lessons.slides.slide_text._LONGEST_CAPTION",
     "teaching.lessons.slides.slide_text._LONGEST_IN_COLUMN",
 }

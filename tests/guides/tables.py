@@ -62,6 +62,14 @@ def commands(group: click.Group, path: str = "") -> Iterator[tuple[str, click.Co
             yield " ".join((f"{path}{name}", *words)), command
 
 
+def _ids_of_panels() -> dict[str, list[str]]:
+    """Return the ids that open each panel, by the panel's title."""
+    ids: dict[str, list[str]] = {}
+    for panel in PANEL_TITLES:
+        ids.setdefault(panel_title(panel_for(panel)), []).append(code(panel))
+    return ids
+
+
 def table(name: str) -> str:
     """Return a table in Markdown."""
     rows: Iterable[tuple[str, ...]]
@@ -104,8 +112,8 @@ def table(name: str) -> str:
                 ],
             ),
             "Panels": (
-                "id, title",
-                [(code(title), panel_title(panel_for(title))) for title in PANEL_TITLES],
+                "panel, ids",
+                [(title, ", ".join(ids)) for title, ids in _ids_of_panels().items()],
             ),
             "Rules": (
                 "chapter, ids",
