@@ -82,10 +82,6 @@ LIMITS = {
             "",
         ),
     },
-    "Limits of futures": {
-        "maximum number of runs": ("tools.futures.question.MAX_RUNS", ""),
-        "longest duration of a future": ("tools.futures.question.MAX_DURATION_US", "s"),
-    },
     "Limits of lessons": {
         "maximum size of a lesson file": ("teaching.lessons.parsing.parser.MAX_SIZE", "bytes"),
         "maximum number of steps": ("teaching.lessons.parsing.parser.MAX_STEPS", ""),
