@@ -40,6 +40,7 @@ def test_no_modules_import_each_other_in_a_cycle() -> None:
     TopologicalSorter(imports).prepare()  # raises a CycleError that names the modules of a cycle
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("layer", PURE)
 def test_the_algorithm_and_simulation_import_no_clock_or_randomness(
     clone: Path, layer: str

@@ -13,6 +13,7 @@ def growth(pattern: str) -> float:
     return longer / shorter
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pattern", [r"\s+x", r"a.*?\s*x", r"a(?=( *) *x)", r"(?: |y)*+x"])
 def test_the_work_of_a_quadratic_pattern_grows_fourfold(pattern: str) -> None:
     assert growth(pattern) > 3

@@ -155,6 +155,7 @@ def test_open_warns_about_a_failed_expectation(tmp_path):
         raftviz.open(tmp_path / "a.raft")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "keywords", "named"),
     [

@@ -47,6 +47,7 @@ def moments(history: History) -> list[Moment]:
     return [Moment(history, history.root, count, record.time_us) for count, record in records]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(runs(6, 200)))
 def test_the_conditions_of_raft_behave_exactly_like_raft(seed: int) -> None:
     written, correct = (
@@ -56,6 +57,7 @@ def test_the_conditions_of_raft_behave_exactly_like_raft(seed: int) -> None:
     assert written == correct
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(runs(1, 30)))
 @pytest.mark.parametrize("change", ODD)
 def test_each_event_under_an_odd_condition_has_an_explanation(change: str, seed: int) -> None:

@@ -66,6 +66,7 @@ def test_a_new_lab_file_is_valid_with_a_path_of_windows(monkeypatch: pytest.Monk
     assert ast.get_docstring(ast.parse(starting_code.starting_file("a.py")))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "expected"),
     [

@@ -96,6 +96,7 @@ def assert_refused(command: str) -> None:
     assert files() == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("out", ALL)
 @pytest.mark.parametrize("kind", OTHER_KINDS)
 def test_a_file_of_another_kind_is_kept(out: str, kind: str) -> None:
@@ -157,6 +158,7 @@ def test_a_symbolic_link_and_the_permissions_of_its_file_are_kept(out: str) -> N
     assert stat.S_IMODE(target.stat().st_mode) == 0o600
 
 
+@pytest.mark.slow
 @pipes
 @pytest.mark.parametrize("out", ALL)
 def test_a_named_pipe_receives_the_data(out: str) -> None:

@@ -62,6 +62,7 @@ def as_json(*args: str | Path) -> dict[str, Any]:
 # Text output
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_each_built_in_scenario_ends_with_the_expected_exit_code(name: str) -> None:
     result = raftviz("run", name)
@@ -261,6 +262,7 @@ def test_a_binary_file_is_rejected(tmp_path: Path) -> None:
     assert result.stderr.endswith(f"{NOT_TEXT}\n")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["nothing-like-it.raft", "x" * 5_000, "."])
 def test_an_unreadable_file_leads_to_a_single_error_line(name: str) -> None:
     result = raftviz("run", name)

@@ -167,6 +167,7 @@ def test_a_plan_has_several_runs_so_a_slide_must_be_chosen() -> None:
     assert "--step" in result.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("run", "slides"), [("a.md", 2), ("a.md --step 2", 1), ("a.plan.md", 3)])
 def test_a_page_has_a_slide_for_each_step(run: str, slides: int, tmp_path: Path) -> None:
     _, out = perform("page", run, tmp_path)

@@ -197,6 +197,7 @@ def with_scripted_cluster(
     asyncio.run(main())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hints", [{2: 1}, {1: 2, 2: 1}, {1: 1, 2: 2}])
 def test_a_client_finds_the_leader_despite_wrong_hints(
     tmp_path: Path, hints: dict[int, int]

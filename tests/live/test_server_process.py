@@ -70,6 +70,7 @@ async def open_transport(cluster, source, target):
     return link.transport
 
 
+@pytest.mark.slow
 def test_a_server_reaches_a_restarted_server_whose_old_sockets_stay_open(tmp_path):
     async def restart():
         folder = new_folder(tmp_path / "cluster", servers=2)
@@ -91,6 +92,7 @@ def test_a_server_reaches_a_restarted_server_whose_old_sockets_stay_open(tmp_pat
     asyncio.run(restart())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_address", [True, False])
 def test_a_link_stays_open_if_the_same_process_connects_again(tmp_path, has_address):
     async def is_closed_after_greeting():

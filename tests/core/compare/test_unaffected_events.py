@@ -85,6 +85,7 @@ def directly_affected(comparison: Comparison, began_us: int) -> dict[Address, in
     return {met.target: met.arrives_us}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("act", ACTS)
 def test_events_that_an_action_cannot_affect_are_the_same_in_both_branches(
     act: str, world: World
@@ -101,6 +102,7 @@ def test_events_that_an_action_cannot_affect_are_the_same_in_both_branches(
                 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("act", ACTS)
 def test_events_without_a_reported_difference_have_equal_fields(act: str, world: World) -> None:
     _, comparison = compare_with_actions(world, ACTS[act], later_ms=400)

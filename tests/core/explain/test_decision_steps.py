@@ -124,6 +124,7 @@ def test_a_heartbeat_has_steps_but_no_line_for_pages():
     assert decision_line(moment) == ""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(runs(4, 100)))
 def test_each_decision_of_a_random_run_is_repeated(seed):
     for moment in moments(run_random(seed, 40).history):

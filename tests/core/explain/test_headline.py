@@ -73,6 +73,7 @@ def test_the_headline_does_not_mention_sending_if_the_leader_waits_for_responses
     assert ["sends" in sentence for sentence in told] == [True, False]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", shipped_scenarios())
 def test_every_event_of_a_scenario_has_a_short_sentence(scenario: str) -> None:
     for branch in Session.of_scenario(read_scenario(scenario)).history.branches:

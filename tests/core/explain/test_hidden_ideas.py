@@ -45,6 +45,7 @@ def test_a_reason_marks_its_terms(reason):
         assert not re.search(WORDS["terms"], str(filled(template, len, "").without("terms")))
 
 
+@pytest.mark.slow
 @each_run
 @pytest.mark.parametrize("idea", WORDS)
 def test_no_headline_has_a_word_of_a_hidden_idea(seed, idea):
@@ -71,6 +72,7 @@ def test_a_headline_knows_the_entries_in_its_text(seed):
         )
 
 
+@pytest.mark.slow
 @each_run
 def test_no_page_of_an_event_names_a_hidden_term(seed):
     *_, end = moments(seed, Secrecy(hides_terms=True))

@@ -103,6 +103,7 @@ def grants_vote(record: Record, voter: int, candidate: int, term: int) -> bool:
 
 @pytest.mark.parametrize("seed", RUNS)
 class TestEveryRun:
+    @pytest.mark.slow
     def test_causes_precede_their_effects(self, seed: int) -> None:
         for number, _, links in events_with_causes(causality_of_run(seed)):
             assert all(-1 <= link.event < number for link in links)

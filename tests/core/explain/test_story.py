@@ -38,6 +38,7 @@ def test_each_term_has_a_heading():
     assert [line.term for line in lines(shipped("split-vote")) if line.is_heading] == [1, 2, 3]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["partition", "lost-entry", "returning-server", "stale-read"])
 def test_the_story_of_an_earlier_time_does_not_depend_on_later_events(name):
     session = shipped(name)
@@ -99,6 +100,7 @@ def test_no_line_of_the_lost_entry_is_deleted():
         assert_no_line_is_deleted(session)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 def test_no_line_of_a_random_run_is_deleted(seed):
     chance, text = random.Random(seed), f"raft 1\ncluster 3 seed={seed}\nrun 400ms\n"

@@ -37,6 +37,7 @@ def test_candidates_without_a_majority_of_voters_are_no_split_vote(fault):
     assert not split_votes(session.history, session.branch, session.count)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(runs(40, 2000)))
 def test_the_story_counts_each_vote_that_was_refused_for_the_log(seed):
     session = played(random_scenario(Random(seed)) + "\nheal\nrun 300ms")

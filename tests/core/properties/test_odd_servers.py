@@ -36,6 +36,7 @@ def _few_events(monkeypatch):
     monkeypatch.setattr("raftviz.core.properties.liveness._UNUSUAL_EVENTS", 800)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("setting", ODD)
 def test_unusual_settings_cause_no_false_alarm(setting):
     it = watched_with_leader()

@@ -275,6 +275,7 @@ def test_held_delayed_and_duplicated_messages_are_the_same_after_writing_and_rea
     assert_round_trip(world.history)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("machine", ["map", "counter", "lock"])
 def test_each_type_of_state_machine_is_the_same_after_writing_and_reading(machine: str) -> None:
     command = {"map": "x=1", "counter": "+3", "lock": "lock me"}[machine]

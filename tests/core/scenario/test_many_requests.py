@@ -63,6 +63,7 @@ def test_a_request_uses_the_first_idle_client_and_the_first_known_leader() -> No
             do(world, "timeout follower")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(runs(4, 100)))
 def test_following_a_branch_gives_the_same_next_event_as_its_states(seed: int) -> None:
     history = run_seed(seed, 500).history

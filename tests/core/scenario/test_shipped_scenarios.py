@@ -87,6 +87,7 @@ def test_the_last_branch_of_a_shipped_scenario_violates_no_property(name: str) -
     assert violated(name, -1) == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_playing_a_shipped_scenario_twice_gives_the_same_trace(name: str) -> None:
     again = ScenarioRunner(read_scenario(name))

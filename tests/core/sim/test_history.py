@@ -98,6 +98,7 @@ def test_new_branches_do_not_change_the_states_of_their_parent(seed: int) -> Non
     assert [history.state_at(root, count) for count in counts] == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_messages_in_flight_agree_with_a_naive_replay(seed: int) -> None:
     for branch in branches(seed):
@@ -131,6 +132,7 @@ def test_reading_events_by_number_or_in_order_gives_the_same_events(seed: int) -
         assert [branch[n] for n in range(len(branch))] == list(branch.records())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_event_numbers_and_times_can_be_converted_into_each_other(seed: int) -> None:
     for branch in branches(seed):

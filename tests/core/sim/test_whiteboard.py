@@ -199,6 +199,7 @@ def test_the_futures_of_a_whiteboard_let_the_clock_run():
     assert "S1" in str(simulation.futures(runs=20)["leaders"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(14))
 def test_random_moves_violate_nothing_open_again_and_leave_a_working_cluster(seed):
     assert not [*faults_of(random_session(seed))]

@@ -97,6 +97,7 @@ def test_work_keeps_its_points_if_an_earlier_release_has_missed_a_numbered_item(
     assert after_editing(QUESTION, numbered, answered(QUESTION, 0))[0] == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", [after_editing, from_earlier_release, after_opening])
 @pytest.mark.parametrize(
     ("change", "expected"),

@@ -154,6 +154,7 @@ class TestDraws:
     def test_a_student_gets_a_bug_even_if_all_bugs_are_explained(self) -> None:
         assert draw_number("Ada", hunt(), explained=BUGS) == draw_number("Ada", hunt())
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("file", SHIPPED, ids=[file.name for file in SHIPPED])
     def test_every_student_gets_the_unexplained_bugs_first(self, file: LessonFile) -> None:
         assert file.lesson is not None
@@ -353,6 +354,7 @@ def test_a_wrong_repair_gives_a_wrong_result(rule: str) -> None:
     assert WRONG_REPAIRS[rule](*arguments) != getattr(RULES, rule)(*arguments)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("found", SHIPPED, ids=[found.name for found in SHIPPED])
 def test_each_shipped_hunt_offers_three_versions_of_the_code(found: LessonFile) -> None:
     path = found.path

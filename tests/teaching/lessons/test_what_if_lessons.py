@@ -119,6 +119,7 @@ def test_the_lease_lasts_400_ms():
     assert settings.cluster.lease_beats * settings.heartbeat_us == 400_000
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("played_ms", [1, 77, 310])
 def test_only_the_fast_follower_causes_a_stale_read_whenever_the_student_acts(played_ms):
     safe = solved("a-fast-clock-on-the-leader", f"run {played_ms}ms")

@@ -96,6 +96,7 @@ def test_each_sentence_of_a_purpose_is_short_and_stands_alone(rule: str) -> None
         assert 15 <= len(sentence.split()) <= 35, sentence
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("typed", "rule"),
     [

@@ -22,6 +22,7 @@ def test_each_reason_has_a_recipe_in_its_topic() -> None:
         assert case in {recipe.case for recipe in recipes.RECIPES[case.topic]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("recipe", RECIPES, ids=lambda recipe: recipe.case.id)
 def test_a_recipe_leads_to_its_reason_with_different_answers_to_choose(recipe) -> None:
     decision = RoundSituation(recipe, Random(1), 5).decision
@@ -41,6 +42,7 @@ def test_only_equal_numbers_give_equal_rounds() -> None:
     assert first == again != other
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("recipe", RECIPES, ids=lambda recipe: recipe.case.id)
 def test_the_sentences_about_a_decision_know_the_servers_that_they_name(recipe) -> None:
     decision = RoundSituation(recipe, Random(1), 5).decision

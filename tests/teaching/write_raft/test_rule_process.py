@@ -114,6 +114,7 @@ def test_an_endless_loop_outside_of_the_rule_is_reported() -> None:
     assert last_news(text, call_s=0.2) in (SearchFailed(ENDLESS, 2), SearchFailed(ENDLESS, 3))
 
 
+@pytest.mark.slow
 def test_the_name_of_the_file_can_contain_any_characters() -> None:
     text = "def may_vote(v, c):\n import faulthandler\n faulthandler._sigsegv()"
     assert last_news(text, "Übung “3”.py") == SearchFailed(CRASHED, 3)

@@ -19,6 +19,7 @@ def test_the_starting_code_of_each_rule_is_an_empty_function(rule: str) -> None:
     assert callable(load_rule(code, "raft.py", rule))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("variant", [bug for bug in VARIANTS if VARIANTS[bug].rule in RULE_NAMES])
 def test_the_code_to_repair_contains_the_bug_but_not_its_name(variant: str) -> None:
     rule = VARIANTS[variant].rule

@@ -207,6 +207,7 @@ BUGGY = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", BUGGY)
 def test_wrong_values_keep_their_meaning(name):
     assert essentials(learn(BUGGY[name])) == essentials(learn(PLAIN))
@@ -311,6 +312,7 @@ def refuses_first_vote_request_of_term(turn):
     return attrs.evolve(turn.responding(refusal), server=server, timer=ELECTION)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("layers", [(), (words.MEANINGLESS_NAMES,)], ids=["names", "no names"])
 @pytest.mark.parametrize(
     "behavior", [refuses_first_vote_request_of_term, rejects_first_request_of_term]
@@ -438,6 +440,7 @@ UNREADABLE = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", UNREADABLE)
 def test_unreadable_program_is_neither_unfinished_nor_judged(name):
     report = check_program(UNREADABLE[name])
@@ -464,6 +467,7 @@ def test_stated_meaning_wins():
     assert meanings(dialect)[MessagePart.APPEND_RESPONSE]["match_index"].means is Meaning.LOG_LENGTH
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "mapping",
     [

@@ -175,6 +175,7 @@ class Timed:
         return self.groups[-1]
 
 
+@pytest.mark.slow
 @each([situation for situation in SITUATIONS if is_possible(situation, REAL_TIME)])
 def test_a_run_with_timeouts_of_up_to_4_s_takes_at_most_25_s(situation):
     _, dialect, pace = setting_of(REAL_TIME)

@@ -11,6 +11,7 @@ timeout S3\nrun 50ms\npartition S2 S3\ntimeout S3\nrun 5ms"""
 """S1 has committed its no-op with S2, and S3 asks S2 for its vote in term 2."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(60))
 @pytest.mark.parametrize("make_decision", [round_decision, free_decision])
 def test_each_sentence_about_a_wrong_answer_is_true(make_decision, seed) -> None:

@@ -15,6 +15,7 @@ from tests.random_runs import runs
 from tests.tools.futures.moments import session_at_end, start_of
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(runs(12, 600)))
 def test_futures_of_random_moments_have_the_same_outcome_if_they_run_to_their_end(seed):
     random = Random(seed)

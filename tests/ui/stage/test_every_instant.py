@@ -149,6 +149,7 @@ def change_tiles(drawn, change):
     return attrs.evolve(drawn, pieces=[*others, *change((*filter(is_tile, drawn.pieces),))])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("run", [with_clock, with_moves])
 @pytest.mark.parametrize("spoil", [change_capsules, change_servers, change_tiles])
 @pytest.mark.parametrize(

@@ -155,6 +155,7 @@ def test_raft_s_answer_is_the_same_as_a_delivery(seed: int) -> None:
     assert decided.moment.state.hosts == delivered.moment.state.hosts
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_a_saved_run_repeats_random_answers(seed: int) -> None:
     session = decide_at_random(seed, is_right=False)

@@ -118,6 +118,7 @@ def damaged(persistent: Persistent, *bits: int) -> bytes:
     return platter.image_of(Disk(persistent, bad_bits=bits))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", DISKS)
 def test_each_flipped_bit_is_detected(name: str) -> None:
     """The test flips each bit. The disk must never be read as another state."""

@@ -108,6 +108,7 @@ crashed(S2)
 
 
 class TestReplay:
+    @pytest.mark.slow
     def test_an_action_between_two_simultaneous_events_is_replayed_there(self) -> None:
         session = Session.of_settings(Settings(seed=4))
         session.dispatch(Timeout(1))

@@ -175,6 +175,7 @@ class TestWhatCounts:
         student.answer(NO)
         assert results(student.replayed()) == {}
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("first", [YES, NO])
     @pytest.mark.parametrize("second", [YES, NO])
     def test_only_the_answer_about_the_lessons_cluster_counts(self, first, second) -> None:
@@ -220,6 +221,7 @@ class TestWhatCounts:
         assert answer.departure is not None
         assert student.store.answers(student.run.lesson.ids) == {question.id: False}
 
+    @pytest.mark.slow
     def test_a_skipped_question_of_a_final_test_stays_open(self) -> None:
         student = Student(read_file(final_test_source(1)))
         for number in (4, 2, 0):

@@ -120,6 +120,7 @@ class TestLessonOfAnEarlyRelease:
         assert finished == {"reads-with-read-index", "reads-with-leases"}
 
 
+@pytest.mark.slow
 @each_edition
 def test_a_finished_lesson_can_gain_a_step(path: Path, edition: str, version: int) -> None:
     done = archived_steps(edition)
@@ -127,6 +128,7 @@ def test_a_finished_lesson_can_gain_a_step(path: Path, edition: str, version: in
     assert [name for name in done if not is_finished(store, with_another_step(TODAY[name]))] == []
 
 
+@pytest.mark.slow
 @each_edition
 def test_a_lesson_without_its_last_step_gets_no_mark(
     path: Path, edition: str, version: int

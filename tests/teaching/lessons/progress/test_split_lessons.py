@@ -48,12 +48,14 @@ def stored(file: Path, table: str, name: str, student: str, column: str = "id") 
         return [value for (value,) in base.execute(query, (name, student))]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", LESSONS)
 def test_a_finished_lesson_stays_finished(file: Path, name: str) -> None:
     for part in map(ids, LESSONS[name]):
         assert ProgressStore(file, "Ada").standing(part).steps == {*part.steps}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("student", ["Ben", "Cy"])
 @pytest.mark.parametrize("name", LESSONS)
 def test_each_finished_step_counts_once(file: Path, name: str, student: str) -> None:
@@ -79,6 +81,7 @@ def test_finishing_one_part_does_not_finish_the_other(name: str) -> None:
     assert store.standing(second) == LessonProgress()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("order", [1, -1])
 @pytest.mark.parametrize("name", SPLIT)
 def test_resetting_one_part_keeps_the_other(file: Path, name: str, order: int) -> None:
@@ -97,6 +100,7 @@ def test_a_link_to_each_former_step_finds_the_part_with_this_step(file: Path, na
         assert step in read_file(find_lesson(name, step=step)).ids.steps
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["reads", "lessons/14-reads.md"])
 def test_the_former_name_alone_finds_the_first_part(name: str) -> None:
     assert ids(name).name == LESSONS["reads"][0]

@@ -77,6 +77,7 @@ def test_slides_that_were_written_by_hand_keep_their_text() -> None:
     assert read_plan(text.encode()).text == text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("setting", "cause"),
     [

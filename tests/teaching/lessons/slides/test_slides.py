@@ -52,6 +52,7 @@ def test_a_comparison_stops_at_the_violation_in_either_branch() -> None:
     assert violation.time_us in {stop.cursor.time_us for stop in slide.stops}
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("shipped")
 @pytest.mark.parametrize("name", [lesson_file.name for lesson_file in shipped_lessons()[:10]])
 def test_a_lesson_stops_at_each_question_and_reaches_its_end(name: str) -> None:

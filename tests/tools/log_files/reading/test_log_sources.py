@@ -221,6 +221,7 @@ def test_a_pipe_can_contain_a_log_or_a_scenario(data):
     assert result.exit_code == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "utf-32"])
 def test_other_encodings_are_converted_piece_by_piece(tmp_path, encoding):
     text = "S1 é 😀 becomes leader\n" * 250_000

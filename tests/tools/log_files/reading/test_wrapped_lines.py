@@ -137,6 +137,7 @@ def small_blocks(monkeypatch) -> None:
     monkeypatch.setattr(log_lines, "_EDGE", 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("wrapper", WRAPPERS.values(), ids=WRAPPERS)
 def test_a_wrapper_makes_no_difference(tmp_path: Path, wrapper) -> None:
     for name, text in CLEAN.items():
@@ -151,6 +152,7 @@ def test_each_line_can_have_another_wrapper(tmp_path: Path) -> None:
     assert found == seen(tmp_path, text, "hashicorp-raft")
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("small_blocks")
 @pytest.mark.parametrize("name", [name for name in WRAPPERS if "08:09" not in name])
 def test_the_search_in_blocks_finds_the_same_lines(tmp_path: Path, name: str) -> None:

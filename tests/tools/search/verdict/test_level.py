@@ -78,6 +78,7 @@ def test_a_position_of_the_story_has_its_hint_without_a_search():
     assert ending.value.value == acts.Copy(1, (2,))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "moves", ["", "elect S3", "elect S2 with S3; crash S2; partition S1 | S2 S3"]
 )

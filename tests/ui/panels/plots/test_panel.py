@@ -128,6 +128,7 @@ def test_the_wheel_zooms_all_plots_and_a_double_click_shows_the_whole_branch(
     assert canvas(person).span_ms == all_of_it
 
 
+@pytest.mark.slow
 def test_the_plus_and_minus_keys_zoom(person: Person) -> None:
     person.press("F6")
     played(person)

@@ -72,6 +72,7 @@ class TestChoosing:
         assert panel.EMPTY in verdict_text(page(person))
         assert buttons(person) == []
 
+    @pytest.mark.slow
     def test_the_page_has_the_whole_window(self, person: Person) -> None:
         person.press("F2")
         assert person.open_panels() == {"rules"}

@@ -154,6 +154,7 @@ def test_state_machines_have_accessible_names(person: Person) -> None:
     assert str(cell(person, 1, "applied", Qt.ItemDataRole.AccessibleTextRole)).startswith("S1, ")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("width", range(200, 700, 70))
 def test_the_edge_of_the_table_cuts_no_column(person: Person, width: int) -> None:
     person.press("F3")

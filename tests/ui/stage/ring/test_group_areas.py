@@ -54,6 +54,7 @@ def test_an_area_touches_exactly_its_members(count, has_islands):
                 assert area.intersects(disc) == (server in group.servers)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_islands", [False, True])
 @pytest.mark.parametrize("count", [3, 4, 5, 7, 9])
 def test_all_three_names_have_places_of_their_own(count, has_islands):

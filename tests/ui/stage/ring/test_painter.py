@@ -43,6 +43,7 @@ def new_image(width: int, height: int, ratio: float) -> QImage:
     return image
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ratio", [1.0, 1.25, 1.5, 2.0])
 @pytest.mark.parametrize("size", [(803, 601), (1600, 1000), (240, 200)])
 def test_the_background_covers_every_pixel(size: tuple[int, int], ratio: float) -> None:

@@ -77,6 +77,7 @@ def colors(image: QImage) -> set[int]:
 # Displayed state
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("theme", sorted(THEMES))
 @pytest.mark.parametrize("ratio", [1.0, 1.5, 2.0])
 def test_the_diagram_can_be_painted_in_each_theme_and_pixel_ratio(
@@ -93,6 +94,7 @@ def test_a_diagram_without_a_cluster_shows_only_its_background(qtbot: QtBot) -> 
     assert len(colors(image_of(canvas))) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("servers", [1, 2, 3, 4, 9, 13, 50])
 def test_clusters_of_different_sizes_can_be_painted(qtbot: QtBot, servers: int) -> None:
     canvas = shown(qtbot, world(servers, until_ms=500, requests_us=ms(30)))

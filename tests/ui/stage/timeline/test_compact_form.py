@@ -56,6 +56,7 @@ def shown(seen: World, style: Style, us_per_px: int = 1_400, height: int = HEIGH
     return picture, *placed_labels(index, picture, style, [(ms(1_040), (1, 2), "Log Matching")])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("servers", [3, 5, 9])
 @pytest.mark.parametrize("height", [84, HEIGHT, 140, 220])
 def test_labels_cover_neither_each_other_nor_bookmarks(

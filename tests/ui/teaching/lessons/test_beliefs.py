@@ -86,6 +86,7 @@ def test_other_answers_offer_nothing(person: Person, tmp_path: Path, text: str) 
     assert cards(person) == []
 
 
+@pytest.mark.slow
 def test_a_poll_shows_how_many_students_believe_in_a_bug(person: Person, tmp_path: Path) -> None:
     path = tmp_path / "a.md"
     path.write_text(HEAD + QUESTION, encoding="utf-8")

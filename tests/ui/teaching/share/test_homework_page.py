@@ -166,6 +166,7 @@ def test_the_bar_of_an_operation_gets_its_response_only_after_the_answer(tmp_pat
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "shown"),
     [
