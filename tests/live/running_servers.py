@@ -20,6 +20,23 @@ def new_folder(path: Path, options: str = "", servers: int = 1) -> Folder:
     return create_or_open(path, quick)
 
 
+def _refuse_late_connections(loop: asyncio.AbstractEventLoop) -> None:
+    """Close each connection that asyncio accepts in the same round in which its listener closes.
+
+    Otherwise, an assertion in asyncio fails, and the socket stays open. A real server is not affected,
+    because its process ends. Here, the error would stop another server in the same event loop.
+    """
+    make_transport = loop._make_socket_transport
+
+    def make(socket, *arguments, server=None, **keywords):
+        if server is not None and not server.is_serving():
+            socket.close()
+            raise asyncio.CancelledError  # asyncio then stops accepting, and reports no error
+        return make_transport(socket, *arguments, server=server, **keywords)
+
+    loop._make_socket_transport = make
+
+
 class RunningServers:
     """The servers of a cluster. ``servers`` contains those that run."""
 
@@ -27,6 +44,7 @@ class RunningServers:
         self.folder = folder
         self.servers: dict[int, ServerProcess] = {}
         self._tasks: dict[int, asyncio.Task[None]] = {}
+        _refuse_late_connections(asyncio.get_running_loop())
 
     def start(self, server: int) -> None:
         """Start a server."""
@@ -37,9 +55,15 @@ class RunningServers:
         self._tasks[server] = asyncio.create_task(self.servers[server].run())
 
     async def stop(self, server: int) -> None:
-        """Stop a server."""
-        self.servers.pop(server).stop()
+        """Stop a server, and close its connections, as the end of its process would."""
+        process = self.servers.pop(server)
+        process.stop()
         await self._tasks.pop(server)
+        for _ in range(3):  # asyncio needs these rounds to finish accepting a connection
+            await asyncio.sleep(0)
+        for connection in process._incoming:
+            connection.close()
+        await asyncio.sleep(0)  # asyncio closes the sockets in its next round
 
     async def leader(self) -> int:
         """Wait until the cluster has a leader, and return the leader."""
