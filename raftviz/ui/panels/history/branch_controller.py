@@ -27,7 +27,7 @@ from raftviz.ui.base.widgets.dialog import ConfirmDialog, ScrollingDialog
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import add_items
 from raftviz.ui.base.widgets.plain_text import literal
-from raftviz.ui.stage.timeline.click_target import Spot
+from raftviz.ui.stage.timeline.click_target import ClickTarget
 from raftviz.ui.stage.timeline.widget import TimelineView
 
 _LISTED = 20
@@ -54,7 +54,9 @@ class BranchController(QObject):
     def connect_timeline(self, timeline: TimelineView) -> None:
         """Connect the signals of the timeline, such as a click on a bookmark."""
         timeline.bookmark_picked.connect(self.go_to)
-        timeline.context_wanted.connect(lambda spot, at: self.pop_up(self.spot_actions(spot), at))
+        timeline.context_wanted.connect(
+            lambda target, at: self.pop_up(self.target_actions(target), at)
+        )
 
     def set_theme(self, theme: Theme) -> None:
         """Use the colors of ``theme`` for icons and dialogs."""
@@ -88,11 +90,11 @@ class BranchController(QObject):
         at = branches.index(self._here)
         self.look_at(branches[(at + step) % len(branches)])
 
-    def _way_to(self, spot: Spot) -> Callable[[], None]:
+    def _way_to(self, target: ClickTarget) -> Callable[[], None]:
         """Return a function that moves to the time or event at this position on the timeline."""
-        if spot.event is not None:
-            return partial(self._controller.seek_event, spot.event)
-        return partial(self._controller.seek, spot.time_us)
+        if target.event is not None:
+            return partial(self._controller.seek_event, target.event)
+        return partial(self._controller.seek, target.time_us)
 
     def compare_with(self, branch: Branch) -> None:
         """Compare the current branch with another branch."""
@@ -298,20 +300,20 @@ class BranchController(QObject):
             action.triggered.connect(lambda _=False, run=run: run())
         return action
 
-    def spot_actions(self, spot: Spot) -> Iterator[QAction]:
+    def target_actions(self, target: ClickTarget) -> Iterator[QAction]:
         """Yield the menu entries for the bookmark or the time at a position on the timeline."""
-        if spot.marked:
-            yield from self.bookmark_actions(spot.marked)
+        if target.marked:
+            yield from self.bookmark_actions(target.marked)
         else:
-            when = self._session.history.times.when("At", spot.time_us).strip()
-            words = spot.words or when or "Here"
+            when = self._session.history.times.when("At", target.time_us).strip()
+            words = target.words or when or "Here"
             yield self._action("place", words, can=False)
-            asked = spot.subject
+            asked = target.subject
             if asked is not None:
                 yield self._action(
                     "explain", "Why?", lambda: self._context.show_in_panel("story", asked)
                 )
-            yield from self.instant_actions(self._way_to(spot))
+            yield from self.instant_actions(self._way_to(target))
 
     def _show(self, dialog: QDialog) -> None:
         # The dialog edits the open session, so close the dialog when another session is opened.

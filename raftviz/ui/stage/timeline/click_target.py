@@ -8,7 +8,7 @@ from raftviz.system.immutable import value
 
 
 @value
-class Spot:
+class ClickTarget:
     """What is at a position on the timeline: a time and, for example, an event or a message.
 
     ``event`` is the number of an event on the shown branch. If a message is at this position,

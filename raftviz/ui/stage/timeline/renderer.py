@@ -20,7 +20,7 @@ from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.stage.timeline import bookmark_flags, hit_test, labels, marker_painter
 from raftviz.ui.stage.timeline.chart_cache import EDGE_PX, PaintedChart
-from raftviz.ui.stage.timeline.click_target import Spot
+from raftviz.ui.stage.timeline.click_target import ClickTarget
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.lane_painter import paint_chart, paint_subject
 from raftviz.ui.stage.timeline.scene import (
@@ -262,7 +262,7 @@ class TimelineRenderer:
             return hit_test.hit(self.index, picture, self.head_us, pointer)
         return None
 
-    def spot(self, found: Found | None, time_us: int) -> Spot:
+    def click_target(self, found: Found | None, time_us: int) -> ClickTarget:
         """Return the event or the bookmarks that belong to an item.
 
         For a message, this is the event that sent it. ``time_us`` is the time of the mouse position.
@@ -270,14 +270,14 @@ class TimelineRenderer:
         event = flight = None
         match found:
             case bookmark_flags.FlagSign(marked=marked):
-                return Spot(time_us, marked=marked)
+                return ClickTarget(time_us, marked=marked)
             case ActionMark(event=number) | Band(event=number) if number >= 0:
                 event = number
             case int(row):
                 event, flight = (self.index.legs.value(row, key) for key in ("event", "id"))
         if event is None:
-            return Spot(time_us)
-        return Spot(self.index.branch[event].time_us, event, flight=flight)
+            return ClickTarget(time_us)
+        return ClickTarget(self.index.branch[event].time_us, event, flight=flight)
 
     def accessible_items(self, moment: Moment) -> Iterator[tuple[Hashable, Text, Box, Found]]:
         """Yield everything that a screen reader can select.

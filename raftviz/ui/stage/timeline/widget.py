@@ -24,7 +24,7 @@ from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
 from raftviz.ui.base.widgets.time_chart import TimeChart
 from raftviz.ui.stage.timeline.bookmark_flags import FlagSign
 from raftviz.ui.stage.timeline.chart_cache import PaintedChart
-from raftviz.ui.stage.timeline.click_target import Spot
+from raftviz.ui.stage.timeline.click_target import ClickTarget
 
 if TYPE_CHECKING:
     from raftviz.ui.stage.timeline.index import TimelineIndex
@@ -269,17 +269,17 @@ class TimelineView(TimeChart):
     # Handle mouse and keyboard input
 
     def _context_at(self, at: QPointF | None) -> tuple[object, QPointF]:
-        """Return the ``Spot`` at a position, or at the current time if ``at`` is None."""
+        """Return the ``ClickTarget`` at a position, or at the current time if ``at`` is None."""
         sheet, moment = self._shown(), self._moment
         if sheet is None or moment is None or (at is not None and at.x() < self._style.gutter):
             return None, QPointF()
         if at is None:
             x = self._style.gutter + min(max(self.scale.x(moment.time_us), 0), self.scale.width)
-            return Spot(moment.time_us), QPointF(x, sheet.picture.lanes.bottom)
-        spot = sheet.spot(self._found(at), self._time_at(at))
-        if spot.event is not None:
-            spot = attrs.evolve(spot, words=self.words_at(at).partition("\n")[0])
-        return spot, at
+            return ClickTarget(moment.time_us), QPointF(x, sheet.picture.lanes.bottom)
+        target = sheet.click_target(self._found(at), self._time_at(at))
+        if target.event is not None:
+            target = attrs.evolve(target, words=self.words_at(at).partition("\n")[0])
+        return target, at
 
     @guarded
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
@@ -353,10 +353,10 @@ class TimelineView(TimeChart):
             self._pick(sheet, found)
 
     def _pick(self, sheet: "TimelineRenderer", found: "Found") -> None:
-        spot = sheet.spot(found, 0)
-        if spot.flight is not None:
-            self.message_picked.emit(spot.flight)
-        elif spot.marked:
-            self.bookmark_picked.emit(spot.marked[0])
-        elif spot.event is not None:
-            self.event_picked.emit(spot.event)
+        target = sheet.click_target(found, 0)
+        if target.flight is not None:
+            self.message_picked.emit(target.flight)
+        elif target.marked:
+            self.bookmark_picked.emit(target.marked[0])
+        elif target.event is not None:
+            self.event_picked.emit(target.event)

@@ -30,7 +30,7 @@ from raftviz.raft.server import Candidate
 from raftviz.ui.panels.history.explanation import Explanation
 from raftviz.ui.panels.history.rows import Kind, Row
 from raftviz.ui.panels.rules.panel import RulesView
-from raftviz.ui.stage.timeline.click_target import Spot
+from raftviz.ui.stage.timeline.click_target import ClickTarget
 from tests.core.explain.event_ids import event_id, linked_events
 from tests.ui.panels.history import listed
 from tests.ui.panels.history.listed import click_link, click_row, history
@@ -459,7 +459,7 @@ class TestWaysToOpen:
         step_to_a_commit(person)
         before = person.session.cursor
         branches, record = person.window.branches, person.session.branch[3]
-        by_id(branches.spot_actions(Spot(record.time_us, 3)))["explain"].trigger()
+        by_id(branches.target_actions(ClickTarget(record.time_us, 3)))["explain"].trigger()
         assert view(person).walk.subject == PickedEvent(3)
         assert person.session.cursor == before
 
@@ -469,8 +469,8 @@ class TestWaysToOpen:
         branch = person.session.branch
         sent = next(n for n, record in enumerate(branch.records()) if record.flights)
         flight = branch[sent].flights[0].id
-        spot = Spot(branch[sent].time_us, sent, flight=flight)
-        by_id(person.window.branches.spot_actions(spot))["explain"].trigger()
+        target = ClickTarget(branch[sent].time_us, sent, flight=flight)
+        by_id(person.window.branches.target_actions(target))["explain"].trigger()
         assert shown_record(person).ended == flight
 
     @pytest.mark.slow

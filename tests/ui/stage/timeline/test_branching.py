@@ -18,7 +18,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.panels.history.branch_controller import NameAndNoteDialog
 from raftviz.ui.shell.context_menu import context_actions
-from raftviz.ui.stage.timeline.click_target import Spot
+from raftviz.ui.stage.timeline.click_target import ClickTarget
 from raftviz.ui.stage.timeline.renderer import TimelineRenderer
 from tests.ui.panels.history.listed import history
 from tests.ui.user import Person, SharedWindow, by_id, entries_of
@@ -71,12 +71,12 @@ def drag(person: Person, *spots: QPoint) -> None:
 
 def open_context_menu(
     person: Person, spot: QPoint, reason: QContextMenuEvent.Reason | None = None
-) -> Spot:
+) -> ClickTarget:
     """Open the context menu at a position.
 
-    Return the ``Spot`` that it is for, and close the menu.
+    Return the ``ClickTarget`` that it is for, and close the menu.
     """
-    asked: list[Spot] = []
+    asked: list[ClickTarget] = []
     view = person.window.timeline
     view.context_wanted.connect(lambda meant, _: asked.append(meant))
     # Qt sends the menu key to the focused widget, and the mouse to the widget at its position.
@@ -89,9 +89,9 @@ def open_context_menu(
     return asked[-1]
 
 
-def choose(person: Person, spot: Spot, entry: str) -> None:
+def choose(person: Person, spot: ClickTarget, entry: str) -> None:
     """Choose an entry of the context menu at a position, by its ID."""
-    by_id(person.window.branches.spot_actions(spot))[entry].trigger()
+    by_id(person.window.branches.target_actions(spot))[entry].trigger()
 
 
 def crash(person: Person) -> int:
