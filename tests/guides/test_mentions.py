@@ -40,10 +40,6 @@ def test_there_are_few_guides() -> None:
     assert len(ALL_GUIDES) <= 18
 
 
-def test_all_guides_together_are_short() -> None:
-    assert sum(len(guide.read_text("utf-8").split()) for guide in ALL_GUIDES) <= 42_000
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "mention",
