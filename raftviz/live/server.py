@@ -20,6 +20,7 @@ from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import receive, receive_commands, step
 from raftviz.raft.extensions.reads import without_lease
 from raftviz.raft.extensions.rules import hears_from_leader
+from raftviz.raft.follower import forgets_leader
 from raftviz.raft.inputs import BatchDue, Input, Persisted, TimerFired
 from raftviz.raft.large_map import MutableMap
 from raftviz.raft.log import Command
@@ -81,8 +82,6 @@ class LiveServer:
         """The time at which the timer expires."""
         self._timer_from_us = 0
         """The time at which the timer was last reset."""
-        self._timer_by_leader = False
-        """Whether a working leader reset the timer. This can also be the server itself."""
         self._ready: list[tuple[Address, Message]] = []
         """The messages that the server can send now."""
         self._waiting: list[tuple[Address, Message]] = []
@@ -96,7 +95,8 @@ class LiveServer:
         self._set_timer(ELECTION, now_us())
         self._has_lease = settings.options.reads == "lease"
         # Before a restart, the server may have confirmed the leader's lease. So it must not vote yet.
-        self._timer_by_leader = self._has_lease
+        self._heard_us = self._timer_from_us if self._has_lease else None
+        """When the server last heard from a working leader, which can be the server itself."""
 
     # Handle inputs
 
@@ -109,9 +109,9 @@ class LiveServer:
         self._event_writer.add((events.RECEIVED, now, sender, number, heard, self.timer_us))
 
     def _heard_recently(self, now: int) -> bool:
-        """Return whether a working leader reset the timer less than the shortest election timeout ago."""
+        """Return whether the server heard from a leader less than the shortest election timeout ago."""
         shortest_us = self._settings.election_timeout_us[0]
-        return self._timer_by_leader and now - self._timer_from_us < shortest_us
+        return self._heard_us is not None and now - self._heard_us < shortest_us
 
     def execute(self, commands: list[CommandFields]) -> None:
         """Handle the commands of clients."""
@@ -198,6 +198,10 @@ class LiveServer:
     # Apply the results of the algorithm
 
     def _apply(self, transition: Transition, now: int) -> None:
+        if transition.timer is FOLLOW or transition.timer is HEARTBEAT:
+            self._heard_us = now
+        elif transition.timer is not KEEP and forgets_leader(self.server, transition.server):
+            self._heard_us = None
         self.server = transition.server
         if type(self.server.replica.sessions) is not MutableMap:
             # This process never needs an earlier state, so commands can change the state in place.
@@ -228,7 +232,6 @@ class LiveServer:
             takes = int(self._random.uniform(*self._settings.election_timeout_us))
         self.timer_us = now + takes
         self._timer_from_us = now
-        self._timer_by_leader = timer is FOLLOW or timer is HEARTBEAT
 
     def _release_memory(self) -> None:
         """Release the memory of entries that snapshots have replaced. This needs a copy of the log."""

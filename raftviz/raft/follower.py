@@ -135,3 +135,12 @@ def keep_leading(cluster: Cluster, server: Server, sender: Address, term: int) -
     """Move a leader to a higher term without ending its role. Only a changed rule does this."""
     moved = step_down(cluster, server, sender, term).server.with_role(server.role)
     return Transition(moved, explain(why.STAY_LEADER, server.id, other=sender, term=term))
+
+
+def forgets_leader(before: Server, after: Server) -> bool:
+    """Return whether a server that restarts its election timer forgets when it last heard from a leader.
+
+    The restart alone does not decide this. A follower also restarts its timer if it grants a late vote
+    in the leader's term, and the leader's lease still relies on this follower (dissertation §6.4.1).
+    """
+    return after.current_term != before.current_term or after.role != before.role

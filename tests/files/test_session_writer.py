@@ -41,7 +41,7 @@ from tests.system.test_text_rules import EMOJI, PERSIAN
 
 CLUSTER = (
     "cluster 5 seed=4 latency=10ms..15ms election_timeout=150ms..300ms heartbeat=50ms disk=1ms..2ms "
-    "retry_in_turn=on recheck=on"
+    "retry_in_turn=on recheck=on remember_leader=on"
 )
 
 

@@ -9,7 +9,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.log import Command
-from raftviz.raft.messages import RequestVoteRequest
+from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
 from raftviz.raft.server import Leader
 from tests.live.manual_cluster import ManualCluster
 from tests.live.replayed import replayed
@@ -94,3 +94,14 @@ def test_a_person_cannot_start_an_election_during_a_lease(
     follower = next(server for server in cluster.running if server != leader)
     with pytest.raises(ValueError, match="lease"):
         cluster.act(follower, acts.Timeout(follower))
+
+
+def test_a_late_vote_does_not_let_a_follower_vote_again_during_the_lease(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    cluster = ManualCluster(SETTINGS, tmp_path, 0, monkeypatch, crashes=False)
+    cluster.act(3, (1, 0, AppendEntriesRequest(2, 1, 0, 0, (), 0)))
+    cluster.act(3, (1, 1, RequestVoteRequest(2, 1, 0, 0, leadership_transfer=True)))
+    cluster.act(3, (2, 0, RequestVoteRequest(3, 2, 0, 0)))
+    server = cluster.running[3].live.server
+    assert (server.current_term, server.voted_for) == (2, 1)

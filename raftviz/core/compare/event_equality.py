@@ -216,5 +216,5 @@ _TESTS: dict[str, _Test] = {
 }
 """The tests for fields that two events can change in the same way although the old values differ."""
 
-_IGNORED = ("id", "unknown", "replica", "timer_from_us", "timer_cause", "timer_by_leader")
+_IGNORED = ("id", "unknown", "replica", "timer_from_us", "timer_cause", "heard_us")
 """Fields that the comparison ignores, or that ``_same_in_server`` compares."""

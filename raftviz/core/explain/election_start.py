@@ -59,7 +59,7 @@ def election_start(moment: Moment, win: int) -> Cursor:
     number = branch.last_change(winner.id, campaign)
     while number is not None and number >= count:
         host = branch[number].after
-        if isinstance(host, Host) and host.timer_by_leader and number != win:
+        if isinstance(host, Host) and host.heard_us == host.timer_from_us and number != win:
             heard = branch[host.timer_cause]
             sent = heard.cause if isinstance(heard.event, Delivered) else host.timer_cause
             count = max(count, sent + 1)

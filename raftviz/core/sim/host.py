@@ -80,8 +80,8 @@ class Host(Replaceable):
     """A server with its disk and timer. The timer runs from ``timer_from_us`` to ``timer_us``.
 
     - ``timer_cause``: the number of the event that set the timer.
-    - ``timer_by_leader``: whether a working leader set the timer: the server received a message from
-      the current leader, or sent heartbeats as the leader. Recordings do not contain this field.
+    - ``heard_us``: when the server last received a message from the current leader, or sent heartbeats
+      as the leader. It is None if the server has given up on this leader. Recordings lack this field.
     - ``backlog``: the messages that have arrived while the server is paused.
     - ``batch_us``: the time at which a leader sends its new log entries to the followers.
     - ``refuses``: why a crashed server did not start again, or "". Logs can say ``SHUT_DOWN``.
@@ -97,7 +97,7 @@ class Host(Replaceable):
     backlog: tuple[Flight, ...] = ()
     batch_us: int = NEVER
     refuses: str = ""
-    timer_by_leader: bool = False
+    heard_us: int | None = None
     applies: tuple[PendingApply, ...] = ()
 
     def with_disk(self, **changes: Any) -> "Host":

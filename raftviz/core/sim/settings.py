@@ -53,6 +53,9 @@ class Settings:
     - ``rechecks``: Whether a server that a wrong decision kept from committing or leading checks its
       majority again at the next response. With “off”, it waits for a new copy or vote. In a saved
       run without this setting, the value is “off”.
+    - ``remembers_leader``: Whether a follower that grants a late vote still knows when it last heard from
+      its leader. With “off”, it can then help to elect another leader during a lease. In a saved run
+      without this setting, the value is “off”.
     - ``batch_us``: The longest time for which a leader collects commands before it sends them together.
     - ``drift``: The maximum clock error. With 5%, a clock can be up to 5 % too fast or too slow.
     """
@@ -71,6 +74,7 @@ class Settings:
     client_timeout_us: int = ms(300)
     retries_in_turn: bool = True
     rechecks: bool = True
+    remembers_leader: bool = True
     batch_us: int = ms(5)
     drift: float = 0.0
     options: Options = attrs.field(factory=Options)

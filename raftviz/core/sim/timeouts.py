@@ -54,8 +54,8 @@ class Timeouts:
         return self._chance.between(first_us, last_us, Purpose.REDRAW, server, 0, now_us)
 
     def heard_recently(self, host: Host, now_us: int) -> bool:
-        """Return whether a working leader set the timer less than the shortest election timeout ago."""
-        return host.timer_by_leader and now_us - host.timer_from_us < self.shortest_us[host.id]
+        """Return whether the server heard from a leader less than the shortest election timeout ago."""
+        return host.heard_us is not None and now_us - host.heard_us < self.shortest_us[host.id]
 
     def real_us(self, server: int, duration_us: int) -> int:
         """Return how long ``duration_us`` takes if the server measures this time with its own clock."""

@@ -87,9 +87,7 @@ class RunningMove:
             return part
         # A leader repairs a wiped follower only with its next heartbeat, which belongs to the retries of a copy.
         retries = any(explanation.reason is RESEND_LOST_ENTRIES for explanation in because)
-        host = replace(
-            part, timer_us=now_us if retries else NEVER, batch_us=NEVER, timer_by_leader=False
-        )
+        host = replace(part, timer_us=now_us if retries else NEVER, batch_us=NEVER, heard_us=None)
         if self.reach.mishap == Mishap.HOLD_WRITE and host.id in self.reach.receivers:
             # If a change needs two writes, the server stops between them.
             writes = host.disk.writes

@@ -59,6 +59,7 @@ from raftviz.core.sim.whiteboard import REST_US, RunningMove
 from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import receive, step
 from raftviz.raft.cluster import Cluster
+from raftviz.raft.follower import forgets_leader
 from raftviz.raft.inputs import ApplyDue, BatchDue, Input, TimerFired
 from raftviz.raft.messages import VOTE_REQUESTS, Message, Outgoing
 from raftviz.raft.reasons import Because, Explanation, explain
@@ -365,7 +366,7 @@ class World(ClientSimulator):
         return self.record(Delivered(flight, waits=True), flight.cause, host.id, waiting, ())
 
     def heard_recently(self, host: Host) -> bool:
-        """Return whether a working leader set the timer less than the shortest election timeout ago."""
+        """Return whether the server heard from a leader less than the shortest election timeout ago."""
         return self.timeouts.heard_recently(host, self.time_us)
 
     def fire_timer(self, server: int) -> Record:
@@ -503,13 +504,18 @@ class World(ClientSimulator):
             takes_us = host.timer_us - host.timer_from_us
         else:
             takes_us = self.timeouts.draw(server.id, now)
+        heard_us = host.heard_us
+        if timer is FOLLOW or timer is HEARTBEAT:
+            heard_us = now
+        elif forgets_leader(host.server, server) or not self.settings.remembers_leader:
+            heard_us = None
         return replace(
             host,
             server=server,
             timer_us=now + takes_us,
             timer_from_us=now,
             timer_cause=self._count,
-            timer_by_leader=timer is FOLLOW or timer is HEARTBEAT,
+            heard_us=heard_us,
         )
 
     def draw_bit(self, server: int) -> int:

@@ -118,12 +118,10 @@ def assert_same_histories(history: History, other: History) -> None:
 
 
 def _as_recorded(record):
-    """Leave out ``timer_by_leader``, the only field that recordings do not contain."""
+    """Leave out ``heard_us``, the only field that recordings do not contain."""
     if not isinstance(record.after, Host):
         return record
-    before, after = (
-        attrs.evolve(it, timer_by_leader=False) for it in (record.before, record.after)
-    )
+    before, after = (attrs.evolve(it, heard_us=None) for it in (record.before, record.after))
     return attrs.evolve(record, before=before, after=after)
 
 

@@ -14,7 +14,7 @@ from raftviz.raft.extensions.leader_tasks import LeaderTasks
 from raftviz.raft.server import Persistent, Role, Server
 
 PATHS = {field.path for field in SERVER_FIELDS.values()}
-WITHOUT_FIELD = {"id", "server", "disk", "timer_from_us", "timer_cause", "timer_by_leader", "round"}
+WITHOUT_FIELD = {"id", "server", "disk", "timer_from_us", "timer_cause", "heard_us", "round"}
 """The attributes that belong to another field, or that no user sees."""
 
 

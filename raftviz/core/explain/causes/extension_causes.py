@@ -8,6 +8,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.raft.extensions import reasons as why
+from raftviz.raft.reasons import GRANT_VOTE
 from raftviz.raft.sentences import say
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.state_machine import command_words
@@ -30,6 +31,18 @@ def count_pre_votes(lookup: CauseLookup, values: ExplanationValues) -> Iterator[
         )
 
 
+def _last_contact(lookup: CauseLookup, follower: Host) -> int:
+    """Return the event that set a follower's timer, but skip the late votes that it has granted since."""
+    number = follower.timer_cause
+    while number >= 0:
+        record = lookup.past.branch[number]
+        has_voted = any(because.reason is GRANT_VOTE for because in record.because)
+        if not has_voted or not isinstance(record.before, Host):
+            break
+        number = min(record.before.timer_cause, number - 1)
+    return number
+
+
 def heard_from_leader(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
     """Find the event in which the server last heard from a leader, or became the leader."""
     me, before = values.me, lookup.record.before
@@ -48,7 +61,7 @@ def heard_from_leader(lookup: CauseLookup, values: ExplanationValues) -> Iterato
     elif before.server.leader_id:
         leader = lookup.naming.mention(before.server.leader_id)
         yield Cause(
-            before.timer_cause,
+            _last_contact(lookup, before),
             say(
                 "{me} had received a message from the leader {leader}",
                 me=lookup.naming.mention(me),

@@ -102,6 +102,7 @@ class Restart(ServerAction):
         if recovered is None:
             after = attrs.evolve(host, refuses=because[0].sentence)
         else:
+            uses_leases = world.cluster_of(host.id).options.reads == "lease"
             after = attrs.evolve(
                 host,
                 server=server_after_restart(host.id, recovered, world.settings.options.blank),
@@ -113,7 +114,7 @@ class Restart(ServerAction):
                 timer_cause=len(world.branch),
                 # Before the crash, the server may have confirmed the leader's lease. So it must not
                 # vote yet.
-                timer_by_leader=world.cluster_of(host.id).options.reads == "lease",
+                heard_us=world.time_us if uses_leases else None,
             )
         world.record(Acted(self), -1, host.id, after, because)
 

@@ -1,5 +1,6 @@
 """Replay a student's evidence with ``LessonRun``, and return the first answers and the finished tasks."""
 
+from collections import defaultdict
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from functools import lru_cache
@@ -70,12 +71,16 @@ def replay(
     The same arguments always give the same result. Invalid moves raise no error, but earn nothing.
     ``runs`` receives the run of each attempt.
     """
-    result, player = ReplayResult(), MovePlayer(extends=runs is not None)
+    result = ReplayResult()
+    # Each release has its own limits, so that a replay with a wrong release uses up nothing.
+    players: dict[int, MovePlayer] = defaultdict(lambda: MovePlayer(extends=runs is not None))
     for attempt in evidence.attempts:
         lesson = lesson_of(attempt.draw)
-        run, problem = _played(player, lesson, attempt)
-        if problem and (former := without_rechecks(lesson, attempt.moves)):
-            former_run, former_problem = _played(player, former, attempt)
+        run, problem = _played(players[0], lesson, attempt)
+        age = 0
+        while problem and (former := before_correction(lesson, attempt.moves)):
+            lesson, age = former, age + 1
+            former_run, former_problem = _played(players[age], lesson, attempt)
             if not former_problem:
                 run, problem = former_run, ""
         result.problem = result.problem or problem
@@ -97,11 +102,13 @@ def _played(player: "MovePlayer", lesson: Lesson, attempt: Attempt) -> tuple[Les
     return run, ""
 
 
-def without_rechecks(lesson: Lesson, moves: tuple[LessonMove, ...]) -> Lesson | None:
-    """Return the lesson as releases without the setting ``recheck`` ran it, if this matters for the moves.
+def before_correction(lesson: Lesson, moves: tuple[LessonMove, ...]) -> Lesson | None:
+    """Return the lesson without its newest correction of the simulator that can matter for the moves.
 
     Moves do not name their release, so try this lesson if they do not fit.
     """
+    if lesson.settings.remembers_leader:
+        return attrs.evolve(lesson, settings=attrs.evolve(lesson.settings, remembers_leader=False))
     actions = (action for move in moves for action in move.actions)
     if lesson.settings.rechecks and any(action.text.startswith(Decide.word) for action in actions):
         return attrs.evolve(lesson, settings=attrs.evolve(lesson.settings, rechecks=False))

@@ -13,8 +13,8 @@ from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.evidence_replay import (
     REPLAY_ERRORS,
     MovePlayer,
+    before_correction,
     change_progress,
-    without_rechecks,
 )
 from raftviz.teaching.lessons.progress.move_log import MoveLog
 from raftviz.teaching.lessons.progress.place import LessonPlace
@@ -66,7 +66,7 @@ def resumed_run(lesson: Lesson, place: LessonPlace) -> LessonRun | None:
             _play(run, player, move, place)
         number = lesson.ids.steps.index(place.step)
     except (*REPLAY_ERRORS, ValueError):
-        former = without_rechecks(lesson, place.moves)
+        former = before_correction(lesson, place.moves)
         return None if former is None else resumed_run(former, place)
     if number not in run.steps:
         return None

@@ -301,3 +301,26 @@ def test_a_task_after_a_refused_commit_counts_with_and_without_recheck(recheck: 
     attempts = student.store.evidence.attempts(work_keys(student.run.lesson))
     result = replay(Evidence((*attempts,)), lambda _: lesson_of_two())
     assert (result.tasks, result.problem) == ({CRASH_TASK}, "")
+
+
+@pytest.mark.parametrize("remembers", ["on", "off"])
+def test_a_task_after_a_late_vote_counts_with_and_without_remember_leader(remembers: str) -> None:
+    def with_setting(setting: str) -> Lesson:
+        cluster = f"latency=10ms disk=0ms no_op=off pre_vote=on {setting}"
+        head = f"---\ntitle: A test\nservers: 3\ncluster: {cluster}\n---\n"
+        return lesson(f"{CRASH}\n# The end\n\nDone.\n", head)
+
+    student = Student(with_setting(f"remember_leader={remembers}"))
+    for action, wait_us in (
+        ("timeout S1", 25_000),
+        ("hold RequestVote S1 -> S3", 30_000),
+        ("deliver RequestVote S1 -> S3", 0),
+        ("timeout S2", 200_000),
+    ):
+        student.run.session.dispatch(act_from_text(action, 3))
+        student.wait(wait_us)
+    assert student.run.session.moment.state.hosts[2].server.current_term == 1 + (remembers == "off")
+    student.crash(1)
+    attempts = student.store.evidence.attempts(work_keys(student.run.lesson))
+    result = replay(Evidence((*attempts,)), lambda _: with_setting(""))
+    assert (result.tasks, result.problem) == ({CRASH_TASK}, "")
