@@ -149,3 +149,16 @@ def test_a_campaign_finds_clients_that_do_not_try_all_servers(
     )
     found = (v.property.name for seed in range(20, 70) for v in run_seed(seed, 300).violations)
     assert "liveness" in found
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("seed", "no_op"), [(10, True), (25, False)])
+@pytest.mark.parametrize("remembers", [False, True])
+def test_a_campaign_finds_a_stale_read_only_if_a_late_vote_makes_a_follower_forget_its_leader(
+    monkeypatch: pytest.MonkeyPatch, seed: int, *, no_op: bool, remembers: bool
+) -> None:
+    settings = attrs.evolve(random_settings(seed), remembers_leader=remembers)
+    assert settings.options.no_op == no_op
+    monkeypatch.setattr(lab, "random_settings", lambda _: settings)
+    found = {violation.property.name for violation in run_seed(seed, 50).violations}
+    assert ("current_reads" in found) != remembers

@@ -6,7 +6,7 @@ are repaired. The cluster must then elect a leader and commit an entry.
 
 Two more branches check that clients receive their responses while faults last. One keeps the random faults.
 In the other one, a partition separates the leader from the majority. If servers have unusual settings, a
-last branch checks liveness with these settings.
+further branch checks liveness with these settings. A last branch tries to elect a leader during a lease.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -38,6 +38,7 @@ from raftviz.raft.server import Follower
 from raftviz.system.immutable import value
 from raftviz.system.worker_pools import TaskDispatcher, create_pool
 from raftviz.tools.search.random import random_user
+from raftviz.tools.search.random.lease_race import race_against_lease
 from raftviz.tools.search.random.odd_servers import OddServerUser
 
 MAX_RANDOM_SERVERS = 7
@@ -149,6 +150,8 @@ def run_seed(seed: int, events: int = EVENTS, rules: Rules = RULES) -> CampaignR
         unusual = fork(count=faulty_count, time_us=faulty_us, new_branch="the settings last")
         heal_faults(unusual)
         stalls.append(check_liveness(unusual))
+    leased = fork(count=0, time_us=0, new_branch="an election during a lease")
+    race_against_lease(random_user.RandomSource(KeyedRandom(seed), -6), leased)
     unexplained = (stall for stall in stalls if stall and not stall.assumption)
     violations = (*unexpected_violations(checker), *unexplained)
     return CampaignRun(history, checker, world, violations)
