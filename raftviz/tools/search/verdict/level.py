@@ -77,16 +77,8 @@ class Level:
 
 
 def move_count(moment: Moment) -> int:
-    """Return the number of moves so far. Requests that reach one server after the other are one move."""
-    count, previous, reached = 0, None, set[int]()
-    for act in reversed([move.act for move in moves_until(moment)][:-1]):
-        reach = act.reach if isinstance(act, acts.ExchangeMove) else None
-        requests = reach and attrs.evolve(reach, receivers=())
-        continues = reach and requests == previous and reached.isdisjoint(reach.receivers)
-        if not continues or isinstance(act, acts.Elect):
-            count, previous, reached = count + 1, requests, set()
-        reached.update(reach.receivers if reach else ())
-    return count
+    """Return the number of moves so far, as the slider and *History* count them."""
+    return sum(not isinstance(move.act, acts.Whiteboard) for move in moves_until(moment))
 
 
 def _position(cluster: State | World) -> object:

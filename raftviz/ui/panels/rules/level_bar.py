@@ -79,6 +79,8 @@ class LevelBar(QWidget):
         standing = level.standing(moment, () if is_moving else violations)
         moves = move_count(moment)
         goal, text = level.goal, f"We needed {counted(level.par, 'move')}. You have made {moves}."
+        if moves > level.par:
+            text += " Our moves can reach several servers at once."
         is_solved = standing is Standing.SOLVED
         if is_solved and (harm := visible_harm(moment, violations)):
             goal = f"✓ You broke it: {harm.clause}."

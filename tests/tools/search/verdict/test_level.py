@@ -9,6 +9,7 @@ from raftviz.system.generators import result_of
 from raftviz.tools.search.verdict import level as level_module
 from raftviz.tools.search.verdict.level import Level, Standing, move_count
 from raftviz.tools.search.verdict.model import Safety
+from raftviz.ui.stage.playback.slider_model import move_ends
 from tests.core.sim.whiteboards import board, play
 from tests.tools.search.verdict.levels import LOST_TICKET, stored_stories, unsafe
 
@@ -36,16 +37,17 @@ def test_the_goal_is_the_harm_of_the_story():
 @pytest.mark.parametrize(
     ("moves", "count"),
     [
-        ("elect S1; reach S1 -> S2; reach S1 -> S3", 1),
+        ("elect S1; reach S1 -> S2; reach S1 -> S3", 3),
         ("elect S1; elect S1", 2),
         ("elect S1; elect S3; reach S1 -> S2", 3),
-        ("elect S1 with S2 S3; copy S1 -> S2; copy S1 -> S3", 2),
+        ("elect S1 with S2 S3; copy S1 -> S2; copy S1 -> S3", 3),
         ("elect S1 with S2 S3; copy S1 -> S2; copy S1 -> S2", 3),
         ("crash S1; crash S2", 2),
     ],
 )
-def test_requests_that_reach_one_server_after_the_other_are_one_move(moves, count):
-    assert move_count(board(moves).moment) == count
+def test_a_level_counts_the_same_moves_as_the_slider(moves, count):
+    moment = board(moves).moment
+    assert move_count(moment) == len(move_ends(moment)) - 1 == count
 
 
 def test_only_the_last_move_solves_the_level():
