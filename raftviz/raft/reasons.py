@@ -454,7 +454,8 @@ RESEND_VOTE_REQUESTS = Reason(
 RESEND_ENTRIES = Reason(
     "requests_resent",
     "§5.3",
-    "{me} sent each <follower> the entries that it may lack. A request without entries is a <heartbeat>.",
+    "{me} sent a request to each <follower>. The network decides which requests and entries arrive. "
+    "A request without entries is a <heartbeat>.",
     rule="heartbeat",
 )
 SEND_HEARTBEAT = Reason(

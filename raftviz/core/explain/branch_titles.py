@@ -31,13 +31,13 @@ def branch_title(history: History, branch: Branch) -> str:
 def action_words(history: History, branch: Branch, number: int) -> str:
     """Return an event in plain words if it is an action, or else an empty text."""
     # Most runs have one branch, so the window starts without this module.
-    from raftviz.core.explain.moves.titles import move_title  # noqa: PLC0415
+    from raftviz.core.explain.moves.titles import played_title  # noqa: PLC0415
 
     event = branch[number].event
     if not isinstance(event, Acted):
         return ""
     try:
-        title = as_phrase(move_title(event.act, history.state_at(branch, number), history.naming))
+        title = as_phrase(played_title(history, branch, number, len(branch)))
     except NoEffect:  # The action had no target, for example because there was no leader.
         return _statement(history, branch, number)
     return str(title.without("terms") or title)

@@ -6,7 +6,7 @@ from raftviz.core.explain.effects import Effect, holders
 from raftviz.core.explain.entry_words import entries_words, quoted_command
 from raftviz.core.explain.guarantees import guarantees_hold, has_condition
 from raftviz.core.explain.receipts import ticket_holder
-from raftviz.core.session.milestones import MilestoneKind
+from raftviz.core.session.milestones import MilestoneKind, counted_members
 from raftviz.core.sim.clients.client import SESSION_LOST, Client
 from raftviz.core.sim.events import Delivered, TimedOut
 from raftviz.core.sim.fault_reasons import DECIDED, PANIC
@@ -16,6 +16,7 @@ from raftviz.core.sim.split_vote import split_votes
 from raftviz.core.sim.units import duration_words
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
+from raftviz.raft.extensions.reasons import LEAVE_CLUSTER, REFUSE_PRE_VOTE_LOG
 from raftviz.raft.messages import ClientRequest, ClientResponse, RequestVoteRequest
 from raftviz.raft.quorum import is_quorum, majority_text
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, joined, needing, paragraph, say
@@ -86,7 +87,8 @@ class EffectText:
             case MilestoneKind.VOTE if self._record.has(why.GRANT_VOTE):
                 return self._say("{me} <voted> for {source}.")
             case MilestoneKind.LOG_BEHIND if effect.source:
-                return self._say("{source} was refused a <vote>: its log is behind.")
+                vote = "pre-<vote>" if self._record.has(REFUSE_PRE_VOTE_LOG) else "<vote>"
+                return self._say("{source} was refused a " + vote + ": its log is behind.")
             case MilestoneKind.TIE:
                 return self._tie()
             case MilestoneKind.WIN:
@@ -107,7 +109,10 @@ class EffectText:
                 return self._say("{me} appended {entries} to its log.")
             # The server has not “stored” the entries yet: it is still writing them to its disk.
             case MilestoneKind.MAJORITY if self._concludes:
-                return self._say("{me} copied {entries}[, so it has reached a <majority>].")
+                return self._say(
+                    "{me} copied {entries}[, so {it_has} reached a <majority>].",
+                    it_has="they have" if effect.entries[1:] else "it has",
+                )
             case MilestoneKind.FIRST_COPY | MilestoneKind.COPY | MilestoneKind.MAJORITY:
                 return self._say("{me} copied {entries}.")
             case MilestoneKind.CATCH_UP:
@@ -137,6 +142,8 @@ class EffectText:
                 return self._voters()
             case MilestoneKind.STEP_DOWN if effect.source and self._record.has(why.STEP_DOWN):
                 return self._say("It learned of the higher <term> {term} from {source}.")
+            case MilestoneKind.STEP_DOWN if self._record.has(LEAVE_CLUSTER):
+                return self._say("It is no longer a voting member.")
             case MilestoneKind.STEP_DOWN if effect.source == self._server.leader_id != 0:
                 return self._say("It heard from the <leader> {source}.")
             case MilestoneKind.DETOUR if because := self._record.find(why.SEND_TO_LEADER):
@@ -191,6 +198,10 @@ class EffectText:
             template = "{me} sent {command}" + again + " to {server}."
             if passenger:
                 template = "{who} asked {server} for a seat" + again.rstrip(",") + "."
+            if client.waiting:
+                template = (
+                    "{me} asked {server}" + again.rstrip(",") + " for a session, to send {command}."
+                )
             server = self._names([client.operation.asked])
             return self._say(template, command=command, who=passenger, server=server)
         if self._record.has(SESSION_LOST):
@@ -297,15 +308,22 @@ class EffectText:
         servers = holders(last, moment, moment.count)
         template = "Now {servers} have" if len(servers) > 1 else "Now {servers} has"
         template += " the last one." if self._effect.entries[1:] else " it."
+        members = counted_members(moment.history, moment.state.hosts.values(), self._server)
+        uncounted = {server for server in servers if not members.has_vote(server)}
         # A leader does not count the copies of an entry from an earlier term (§5.4.2).
         is_counted = last.term == self._effect.term and "commit_needs_all" not in moment.variants
         if self._concludes and is_counted and not has_condition(moment.variants, "commits"):
             if kind is MilestoneKind.FIRST_COPY:
-                template += " A <commit> needs {majority}."
+                template += " A <commit> needs {majority}"
+                template += ", not counting {uncounted}." if uncounted else "."
             elif kind is MilestoneKind.MAJORITY and isinstance(self._server.role, Follower):
                 template += " A copy counts once it is saved and confirmed."
-        majority = majority_text(self._members_of(self._server))
-        return say(template, servers=self._names(servers), majority=majority)
+        return say(
+            template,
+            servers=self._names(servers),
+            majority=majority_text(members),
+            uncounted=self._names(uncounted),
+        )
 
     def _loss(self) -> Phrase:
         moment, number, (first, *later) = self._moment, self._effect.number, self._effect.entries
@@ -330,7 +348,10 @@ class EffectText:
         )
         if self._effect.entries[0].index < leader.commit_index:
             template += " This commits the entries before it, too."
-        reason = self._say(template, servers=self._names(servers), last=entries_words(last))
+        name = entries_words(last)
+        if any(entry.text == last[0].text and entry != last[0] for entry in self._effect.entries):
+            name = say("{index:entry}", index=leader.commit_index)
+        reason = self._say(template, servers=self._names(servers), last=name)
         # Without the term, nothing would say what is safe.
         is_safe = guarantees_hold(self._moment)
         return paragraph(reason, needing("terms", "This is safe.") if is_safe else "")

@@ -8,6 +8,7 @@ from collections.abc import Hashable, Iterable, Iterator
 
 import attrs
 
+from raftviz.core.explain.entry_words import MOST_NAMED
 from raftviz.core.session.milestones import (
     Milestone,
     MilestoneKind,
@@ -30,6 +31,9 @@ _ONLY_MILESTONES = frozenset({
     MilestoneKind.REQUEST, MilestoneKind.RETRY, MilestoneKind.RESPONSE,
 })  # fmt: skip
 """The kinds of effects that the change of a server does not show."""
+
+COPIES = (MilestoneKind.FIRST_COPY, MilestoneKind.COPY, MilestoneKind.MAJORITY)
+"""The kinds of effects whose sentences count the copies of an entry."""
 
 _SHARED = (MilestoneKind.VOTE, MilestoneKind.COPY, MilestoneKind.OVERWRITE, MilestoneKind.COMMIT)
 """The kinds of effects that a request can have on several servers."""
@@ -65,7 +69,13 @@ def effects_since(first: int, end: Moment) -> Iterator[Effect]:
 
 def milestone_effect(milestone: Milestone, branch: Branch) -> Effect:
     """Return the effect that makes an event a milestone."""
-    return _effect(milestone.kind, branch, milestone.number, milestone.entries, milestone.request)
+    kind, number, entries = milestone.kind, milestone.number, milestone.entries
+    if len(entries) > MOST_NAMED and (milestone.is_own or kind in COPIES):
+        # A milestone can omit entries, but a sentence that counts them must count all.
+        whole = MilestoneKind.COPY if kind in COPIES else kind
+        effects = _of_server(branch, number)
+        entries = next((effect.entries for effect in effects if effect.kind is whole), entries)
+    return _effect(kind, branch, number, entries, milestone.request)
 
 
 def merged(effects: Iterable[Effect]) -> list[Effect]:
@@ -86,10 +96,16 @@ def merged(effects: Iterable[Effect]) -> list[Effect]:
 
 
 def holders(entry: Entry, moment: Moment, count: int) -> set[int]:
-    """Return the servers that have an entry in their logs after ``count`` events."""
+    """Return the servers that have an entry in their logs or snapshots after ``count`` events."""
     history = moment.history
     hosts = (history.host_at(moment.branch, server, count) for server in history.start.hosts)
-    return {host.id for host in hosts if host.server.log.term_at(entry.index) == entry.term}
+    is_committed = moment.branch.committed(count).event_of(entry.index, entry.term) is not None
+    return {
+        host.id
+        for host in hosts
+        if host.server.log.term_at(entry.index) == entry.term
+        or (is_committed and entry.index < host.server.log.snapshot_index)
+    }
 
 
 def _effect(
@@ -130,6 +146,8 @@ def _of_server(branch: Branch, number: int) -> Iterator[Effect]:
             yield _effect(kind, branch, number, added)
     known = new.log.slice_with_compacted(old.commit_index + 1, new.commit_index)
     if known and "commit_index" not in unknown:
-        news = newly_committed(branch, number, old, new) if isinstance(new.role, Leader) else ()
+        # A leader that commits its own removal is a follower after the event.
+        has_led = isinstance(new.role, Leader) or record.has(why.LEADER_COMMITS)
+        news = newly_committed(branch, number, old, new) if has_led else ()
         commit = _effect(MilestoneKind.COMMIT, branch, number, news or known)
         yield attrs.evolve(commit, by_leader=bool(news))

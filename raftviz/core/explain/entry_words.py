@@ -7,13 +7,13 @@ from raftviz.raft.log import Entry
 from raftviz.raft.sentences import Mention, Phrase, about_entries, enumerated
 from raftviz.raft.state_machine import command_words, passenger_of
 
-_MOST_NAMED = 2
+MOST_NAMED = 2
 """The most entries whose contents a sentence names."""
 
 
 def entries_words(entries: Sequence[Entry]) -> Phrase:
     """Return entries in a few words: “x=1 and y=2”, “x=1 (#2) and x=1 (#3)” or “5 entries”."""
-    if len(entries) > _MOST_NAMED:
+    if len(entries) > MOST_NAMED:
         return about_entries(f"{len(entries):,} entries", entries[0].index, entries[-1].index)
     names = [*map(_entry_words, entries)]
     return enumerated(

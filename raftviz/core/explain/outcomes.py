@@ -130,22 +130,47 @@ def headline(record: Record, naming: Naming) -> Headline:
             known=known,
         )
         return Headline(_with_content(sentence, record), "§5.3")
-    for flight in record.flights if because.reason is why.SEND_HEARTBEAT else ():
-        if isinstance(flight.message, InstallSnapshotRequest):
-            leader, follower = naming.mention(record.part), naming.mention(flight.target)
-            sentence = say(
-                "{leader} sent its snapshot to {follower}, because it no longer has the entries that "
-                "{follower} needs.",
-                leader=leader,
-                follower=follower,
-            )
-            return Headline(sentence, "§7")
+    if because.reason in (why.SEND_HEARTBEAT, why.RESEND_ENTRIES) and (
+        sent := _sent_requests(record, naming)
+    ):
+        return sent
     return Headline(
         say("{title}.", title=_with_content(because.title.clause, record)).of_kind(
             because.reason.id
         ),
         section,
     )
+
+
+def _sent_requests(record: Record, naming: Naming) -> Headline | None:
+    """Say what the requests of a leader contain, unless they are only its regular heartbeats."""
+    leader = naming.mention(record.part)
+    with_entries, empty = set[int](), set[int]()
+    for flight in record.flights:
+        if isinstance(flight.message, InstallSnapshotRequest):
+            template = (
+                "{leader} sent its snapshot to {follower}, because it no longer has the entries that "
+                "{follower} needs."
+            )
+            return Headline(
+                say(template, leader=leader, follower=naming.mention(flight.target)), "§7"
+            )
+        if isinstance(flight.message, AppendEntriesRequest) and "entries" not in flight.unknown:
+            (with_entries if flight.message.entries else empty).add(flight.target)
+    if with_entries:
+        template = "{leader} sent entries to {with_entries}"
+        template += "[, and a <heartbeat> to {empty}]." if empty else "."
+    elif empty and record.has(why.RESEND_ENTRIES):
+        template = "{leader} sent a <heartbeat> to {empty}."
+    else:
+        return None
+    sentence = say(
+        template,
+        leader=leader,
+        with_entries=naming.mentions(with_entries),
+        empty=naming.mentions(empty),
+    )
+    return Headline(sentence.of_kind(_main_reason(record).reason.id), "§5.3")
 
 
 def _link_change(record: Record, naming: Naming) -> Text:

@@ -1,13 +1,12 @@
 """Decide whether a sentence about an earlier event still describes the displayed state."""
 
+from raftviz.core.explain.effects import COPIES
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.history import NETWORK, Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft.sentences import Phrase
-
-_COUNTING_COPIES = (MilestoneKind.FIRST_COPY, MilestoneKind.COPY, MilestoneKind.MAJORITY)
 
 _POSITIONS = (MilestoneKind.CAMPAIGN, MilestoneKind.VOTE, MilestoneKind.TIE, MilestoneKind.WIN)
 """The sentences about these events say how an election stands."""
@@ -37,7 +36,7 @@ def is_still_true(phrase: Phrase, milestone: Milestone | None, then: Moment, now
         return old.hosts[actor].server.role == new.hosts[actor].server.role
     return all(
         old.hosts[server].server.log.term_at(index) == new.hosts[server].server.log.term_at(index)
-        for server in (old.hosts if kind in _COUNTING_COPIES else named)
+        for server in (old.hosts if kind in COPIES else named)
         for index in phrase.entries
     )
 

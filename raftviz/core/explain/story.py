@@ -16,17 +16,19 @@ import attrs
 
 from raftviz.core.compare.leaderless_time import WorkingLeaders
 from raftviz.core.explain.action_text import act_sentence
+from raftviz.core.explain.election_start import is_win
 from raftviz.core.explain.facts import fact_sentence, is_told
 from raftviz.core.explain.milestone_text import milestone_words
 from raftviz.core.explain.outcomes import event_headline, headline
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight, covered_milestones
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Acted, Delivered
+from raftviz.core.sim.events import Acted
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import duration_words
+from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
 from raftviz.raft.sentences import Phrase, Text, as_phrase, say
 from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
@@ -44,6 +46,16 @@ _UNLISTED = frozenset(
 )
 _RESULTS = frozenset(
     {MilestoneKind.WIN, MilestoneKind.COMMIT, MilestoneKind.OVERWRITE, MilestoneKind.VIOLATION}
+)
+_REPEATED = frozenset(
+    {
+        MilestoneKind.CAMPAIGN,
+        MilestoneKind.LOG_BEHIND,
+        MilestoneKind.TIE,
+        MilestoneKind.RETRY,
+        MilestoneKind.CATCH_UP,
+        MilestoneKind.OTHER,
+    }
 )
 _ON_THE_WAY = frozenset(
     {
@@ -72,6 +84,8 @@ class StoryLine:
     """Whether this first line replaces all earlier lines."""
     is_result: bool = False
     """Whether the line tells a win, a commit, a deletion or a violation."""
+    weight: Weight = Weight.STEP
+    """Among the lines of one event, the heaviest comes last, because the others have led to it."""
     fold: Hashable = None
     """The key with which ``Story.lines`` unfolds the lines that this line stands for."""
     folded: int = 0
@@ -150,7 +164,7 @@ class Story:
 
     def _write(self, moment: Moment, unfolded: Collection[Hashable], most: int) -> list[StoryLine]:
         lines = [*islice(self._listed(moment, unfolded), most + 1)]
-        lines.sort(key=lambda pair: pair[1].number)
+        lines.sort(key=lambda pair: (pair[1].number, pair[1].weight))
         story, chapter = [], None
         if len(lines) > most:
             story.append(
@@ -247,7 +261,7 @@ class Story:
         repeats_action = kind is MilestoneKind.OTHER and record.because[0].reason is DECIDED
         if kind in _UNLISTED or repeats_action or (kind in _ON_THE_WAY and request is None):
             return
-        key, items = _key(milestone, record), self._chapter.items
+        key, items = self._key(milestone, record), self._chapter.items
         amount = len(milestone.entries) if milestone.weight is Weight.BACKGROUND else 1
         if key in items:
             items[key].milestones.append(milestone)
@@ -257,6 +271,21 @@ class Story:
             self._items.append(items[key])
             if request is not None:
                 self._items_of[request].append(items[key])
+
+    def _key(self, milestone: Milestone, record: Record) -> Hashable:
+        """Return a value that is equal for the milestones of a chapter that share a line.
+
+        A line says how often its sentence was true, so only milestones with the same sentence share it.
+        """
+        kind, number = milestone.kind, milestone.number
+        if milestone.weight is Weight.BACKGROUND:
+            return kind
+        # Each change of the members has its own entry, also if the same servers were members before.
+        if kind not in _REPEATED or record.has(APPEND_CONFIGURATION):
+            return number
+        moment = Moment(self.milestones.history, self.branch, number + 1, record.time_us)
+        request = milestone.request if kind is MilestoneKind.RETRY else None
+        return kind, request, str(self._text(milestone, moment))
 
     def _follow_deletions(self, milestone: Milestone) -> None:
         for entry in milestone.entries if milestone.kind is MilestoneKind.OVERWRITE else ():
@@ -284,7 +313,8 @@ class Story:
         if self._leaders.servers:
             self._leaderless_us = None
             if since_us is not None and self.milestones.history.times.is_exact:
-                return f"after {duration_words(record.time_us - since_us)} without a leader"
+                note = f"after {duration_words(record.time_us - since_us)} without a leader"
+                return note if is_win(record) else f"{note} that reaches a majority"
         elif had_leader:
             self._leaderless_us = record.time_us
         return ""
@@ -321,7 +351,14 @@ class Story:
         time_us, term = self.branch[number].time_us, item.chapter.terms[0]
         is_result = milestone.kind in _RESULTS
         return StoryLine(
-            text, number, time_us, term, note, is_violation=is_violation, is_result=is_result
+            text,
+            number,
+            time_us,
+            term,
+            note,
+            is_violation=is_violation,
+            is_result=is_result,
+            weight=milestone.weight,
         )
 
     def _text(self, milestone: Milestone, moment: Moment) -> Text:
@@ -344,21 +381,3 @@ class Story:
         if isinstance(event, Acted) and not (isinstance(after, Host) or record.has(DECIDED)):
             return act_sentence(event, record.part, naming=naming)
         return headline(record, naming).phrase
-
-
-def _key(milestone: Milestone, record: Record) -> Hashable:
-    """Return a value that is equal for the milestones of a chapter that share a line."""
-    kind = milestone.kind
-    if milestone.weight is Weight.BACKGROUND:
-        return kind
-    if kind is MilestoneKind.LOG_BEHIND and isinstance(record.event, Delivered):
-        return kind, record.event.flight.source
-    if kind in (MilestoneKind.CAMPAIGN, MilestoneKind.CATCH_UP) and isinstance(record.after, Host):
-        return kind, record.part, type(record.after.server.role).__name__
-    if kind is MilestoneKind.OTHER:
-        return kind, record.part, headline(record, record.because[0].naming).sentence
-    return (
-        (kind, milestone.request)
-        if kind in (MilestoneKind.RETRY, MilestoneKind.TIE)
-        else milestone.number
-    )

@@ -5,6 +5,7 @@ responses that change nothing and the settings with which a lesson prepares its 
 Most milestones are read from the state before and after an event, because recordings can lack reasons.
 """
 
+from collections.abc import Iterable
 from enum import Enum, IntEnum, auto
 
 from raftviz.core.session.own_commands import own_request, request_of
@@ -19,7 +20,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest, ClientRequest, ClientResponse, NotLeader
-from raftviz.raft.quorum import is_quorum
+from raftviz.raft.quorum import Configuration, is_quorum
 from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
 from raftviz.system.immutable import frequent_value
 
@@ -194,7 +195,8 @@ def covered_milestones(milestone: Milestone, record: Record) -> list[Milestone]:
     kinds = {_BY_REASON.get(because.reason.id) for because in record.because} & {
         MilestoneKind.LOG_BEHIND
     }
-    if milestone.kind is not MilestoneKind.WIN and record.has(why.START_ELECTION):
+    starts = why.START_ELECTION, extensions.START_AFTER_PRE_VOTES, extensions.TAKE_OVER
+    if milestone.kind is not MilestoneKind.WIN and record.has(*starts):
         kinds.add(MilestoneKind.CAMPAIGN)
     return [
         Milestone(milestone.number, kind, Weight.DETAIL)
@@ -362,7 +364,7 @@ def _of_new_entries(
     index, term = entries[-1].index, entries[-1].term
     hosts = [history.host_at(branch, server, number + 1) for server in history.start.hosts]
     holders = {host.id for host in hosts if host.server.log.term_at(index) == term}
-    members, others = history.settings.cluster.configuration_of(new), holders - {new.id}
+    members, others = counted_members(history, hosts, new), holders - {new.id}
     kind = MilestoneKind.FIRST_COPY if len(others) == 1 else MilestoneKind.COPY
     # With parallel writes, the leader can still lack the entry on its disk. Then its copy does not count.
     writing = {
@@ -379,6 +381,16 @@ def _of_new_entries(
     if request is None:
         weight = min(weight, Weight.DETAIL)
     return Milestone(number, kind, weight, request, entries)
+
+
+def counted_members(history: History, hosts: Iterable[Host], follower: Server) -> Configuration:
+    """Return the members among which a follower's copy is counted. Its leader can know a later list (§6)."""
+    leaders = (
+        host.server
+        for host in hosts
+        if type(host.server.role) is Leader and host.server.current_term == follower.current_term
+    )
+    return history.settings.cluster.configuration_of(next(leaders, follower))
 
 
 def _subject(

@@ -262,7 +262,7 @@ HOLD = Reason(
 PARTITION = Reason(
     "network_partitioned",
     "§2, §5.2",
-    "The network is partitioned[, so only a group with a <majority> of the <servers> "
+    "The network is partitioned[, so only a group with a <majority> "
     "<can commit> entries]. Messages between the groups are lost.",
     notable=True,
     exception="The network is partitioned in only one direction: messages from one group of <servers> to the "

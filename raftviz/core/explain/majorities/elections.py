@@ -70,21 +70,32 @@ def defeat_argument(
         return None  # During joint consensus, one majority does not decide.
     term, voters = own.current_term if refusing else NEVER, frozenset(members.voters)
     newer, spent = _refusers([hosts[voter] for voter in voters], own, term)
-    blocking = (some for some in (newer, spent, newer | spent) if 2 * len(some) >= len(voters))
-    against = next(blocking, frozenset())
-    witnesses = [voter for voter in refusing or sorted(voters) if voter in against]
-    if not witnesses:
+    answers = election_at(moment, candidate, term).answers if refusing else {}
+    # A server can have both reasons to refuse. It is a witness only for the one that it has recorded.
+    records = {voter: moment.branch[answer.number] for voter, answer in answers.items()}
+    by_log, by_vote = (
+        {voter for voter in group if voter not in records or records[voter].has(reason)}
+        for group, reason in (
+            (newer, why.REFUSE_VOTE_LOG_BEHIND),
+            (spent, why.REFUSE_VOTE_ALREADY_VOTED),
+        )
+    )
+    for against, fitting in (newer, by_log), (spent, by_vote), (newer | spent, by_log | by_vote):
+        witnesses = [voter for voter in refusing or sorted(voters) if voter in fitting]
+        if witnesses and 2 * len(against) >= len(voters):
+            break
+    else:
         return None
     voter = min((hosts[s].server for s in witnesses), key=lambda voter: voter.voted_for == voter.id)
     reason = newer_log_clause(voter.log, own.log, name(candidate))
-    if against != newer and voter.id in spent:
+    if against is not newer and voter.id in by_vote:
         whom = "itself" if voter.voted_for == voter.id else name(voter.voted_for)
         reason = say("it has <voted> for {whom}", whom=whom)
     claim = " <term> {term}: every <majority> includes a server that "
-    if against == newer:
+    if against is newer:
         claim = ": every <majority> includes a server whose log is more up-to-date"
         group = _newer_group(moment, newer)
-    elif against == spent:
+    elif against is spent:
         first, *others = {hosts[server].server.voted_for for server in spent}
         claim += "has already voted in this term"
         group = ServerGroup(spent, f"voted for {'others' if others else name(first)}")
@@ -93,13 +104,13 @@ def defeat_argument(
     template = "{me} cannot win" + claim + ". {voter} is in both groups, and {refuses}: {reason}."
     me, refuses = name(candidate), "refuses" if refusing else "would refuse"
     phrase = say(template, me=me, term=term, voter=name(voter.id), refuses=refuses, reason=reason)
-    reached = {candidate, *(election_at(moment, candidate, term).answers if refusing else ())}
+    reached = {candidate, *answers}
     best = sorted(
         voters, key=lambda s: (s not in (candidate, voter.id), s not in reached, s in against, s)
     )
     asked = frozenset(best[: majority(len(voters))])
     groups = group, ServerGroup(asked, "a majority", term if refusing else 0)
-    section = "§5.4.1" if against == newer else "§5.2"
+    section = "§5.4.1" if against is newer else "§5.2"
     return Argument(groups, voter.id, phrase, section, premises_of(moment.state))
 
 

@@ -216,12 +216,13 @@ class _MoveTeller:
         moment = self._moment
         if has_condition(moment.variants, "commits"):
             return
-        for number, record, sender in reversed(self._received):
+        for number, record, _ in reversed(self._received):
             assert isinstance(record.after, Host)
             leader = record.after.server
-            if not (record.has(why.COUNT_COPY) and isinstance(leader.role, Leader)):
+            counted_copy = record.find(why.COUNT_COPY)
+            index = counted_copy.values.get("index") if counted_copy else None
+            if not (isinstance(index, int) and isinstance(leader.role, Leader)):
                 continue
-            index = leader.role.match_index[sender]
             is_open = index > moment.committed.last_index_in(leader.log)
             for entry in leader.log.slice(index, index) if is_open else ():
                 servers = holders(entry, moment, moment.count)

@@ -1,17 +1,23 @@
 """A move in a few words, for the list of moves and for the buttons that make it."""
 
+from collections import defaultdict
+from collections.abc import Iterator
+
 from raftviz.core.explain.action_text import event_words
 from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.event_text import flight_words
+from raftviz.core.session.moves import PlayedMove, rests
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import missing_indexes
 from raftviz.core.sim.actions.targets import resolve
 from raftviz.core.sim.events import Acted
-from raftviz.core.sim.history import State
-from raftviz.core.sim.links.reach import Mishap
+from raftviz.core.sim.history import Branch, History, Moment, State
+from raftviz.core.sim.links.reach import Mishap, Reach
 from raftviz.raft.addresses import Naming
-from raftviz.raft.log import Entry
-from raftviz.raft.sentences import Text, capitalized, say
+from raftviz.raft.extensions.reasons import DOES_NOT_CAMPAIGN, HAS_NO_VOTE
+from raftviz.raft.log import Log
+from raftviz.raft.reasons import INSTALL, INSTALL_AND_DELETE
+from raftviz.raft.sentences import Text, capitalized, joined, say
 from raftviz.raft.state_machine import command_words, passenger_of
 from raftviz.system.text_rules import for_display
 
@@ -35,10 +41,29 @@ _OF_MESSAGE: dict[type, str] = {
 }
 
 
-def move_title(move: acts.Action, before: State, naming: Naming) -> Text:
-    """Return a move that is possible in the position ``before``, such as “S1 copies x=A to S2”."""
+def played_title(history: History, branch: Branch, number: int, known: int) -> Text:
+    """Return the move in the event ``number``. If it ends within ``known`` events, say what it really did."""
+    event = branch[number].event
+    assert isinstance(event, Acted)
+    move, played = event.act, None
+    if isinstance(move, acts.ExchangeMove) and not event.note:
+        later = range(number + 1, known)
+        count = next((count for count in later if isinstance(branch[count].event, Acted)), known)
+        end = Moment(history, branch, count, branch.time_at(count))
+        if rests(end) and move.reach.mishap != Mishap.HOLD_REQUEST:
+            played = PlayedMove(number, move, end)
+    return move_title(move, history.state_at(branch, number), history.naming, played)
+
+
+def move_title(
+    move: acts.Action, before: State, naming: Naming, played: PlayedMove | None = None
+) -> Text:
+    """Return a move that is possible in the position ``before``, such as “S1 copies x=A to S2”.
+
+    A leader can append entries during a move, and a receiver can reject them. Only ``played`` shows this.
+    """
     if isinstance(move, acts.ExchangeMove):
-        title, mishap = _exchange(move, before, naming), move.reach.mishap
+        title, mishap = _exchange(move, before, played, naming), move.reach.mishap
         return (
             say("{title}, but {clause}", title=title, clause=MISHAP_CLAUSES[mishap])
             if mishap
@@ -59,34 +84,72 @@ def move_title(move: acts.Action, before: State, naming: Naming) -> Text:
     return capitalized(event_words(Acted(move), 0, naming=naming))
 
 
-def _exchange(move: acts.ExchangeMove, before: State, naming: Naming) -> Text:
+def _exchange(
+    move: acts.ExchangeMove, before: State, played: PlayedMove | None, naming: Naming
+) -> Text:
     reach = move.reach
-    entries: tuple[Entry, ...] = ()
     server = before.hosts[reach.sender].server
-    if isinstance(move, acts.Elect):
+    receivers = {*reach.receivers}
+    if played:  # A candidate asks only the voters that its own log names.
+        receivers &= {record.part for _, record in played.records}
+    if played and played.end.branch[played.first].has(HAS_NO_VOTE, DOES_NOT_CAMPAIGN):
+        template = "{sender} times out, and starts no <election>"
+    elif isinstance(move, acts.Elect):
         template = "{sender} times out[ for <term> {term}]"
-        template += ", and reaches {receivers}" if reach.receivers else ""
+        template += ", and reaches {receivers}" if receivers else ""
     elif isinstance(move, acts.ReachVoters):
-        template = "The <vote> request of {sender} reaches {receivers}"
+        template = "The <vote> request of {sender} reaches "
+        template += "{receivers}" if receivers else "no voter"
     else:
-        firsts = {missing_indexes(before, server.id, other).start for other in reach.receivers}
-        entries = server.log.slice(min(firsts), min(reach.up_to, server.log.last_index))
-        ends = (before.hosts[other].server.log.last_index for other in reach.receivers)
-        if min(ends) < server.log.snapshot_index:
-            template = "{sender} copies its snapshot to {receivers}"
-        elif entries and len(firsts) > 1:
-            template, entries = (
-                "{sender} copies its log up to {entries} to {receivers}",
-                entries[-1:],
-            )
-        elif entries:
-            template = "{sender} copies {entries} to {receivers}"
-        else:
-            template = "{sender} sends a <heartbeat> to {receivers}"
+        clauses = joined(", and ", _copy_clauses(reach, before, played, naming))
+        return say("{sender} {clauses}", sender=naming.mention(server.id), clauses=clauses)
     return say(
         template,
         sender=naming.mention(server.id),
         term=server.current_term + 1,
-        receivers=naming.mentions(reach.receivers),
-        entries=entries_words(entries),
+        receivers=naming.mentions(receivers),
     )
+
+
+def _copy_clauses(
+    reach: Reach, before: State, played: PlayedMove | None, naming: Naming
+) -> Iterator[Text]:
+    """Yield a clause for each group of receivers that get the log in the same way, and up to the same index."""
+    after, records = (played.end.state, played.records) if played else (None, [])
+    installing = {record.part for _, record in records if record.has(INSTALL, INSTALL_AND_DELETE)}
+    old, new = (state.hosts[reach.sender].server.log for state in (before, after or before))
+    planned = min(reach.up_to, old.last_index)
+    groups: defaultdict[tuple[str, bool, int], list[int]] = defaultdict(list)
+    firsts = {}
+    for receiver in reach.receivers:
+        log = before.hosts[receiver].server.log
+        firsts[receiver] = missing_indexes(before, reach.sender, receiver).start
+        last, verb = planned, "copies"
+        if after is not None:
+            reached = missing_indexes(after, reach.sender, receiver).start - 1
+            has_failed = _needs_snapshot(after.hosts[receiver].server.log, old) or reached < planned
+            last = max(planned, min(reached, reach.up_to, new.last_index))
+            verb = "tries to copy" if has_failed else verb
+        groups[verb, receiver in installing or _needs_snapshot(log, old), last].append(receiver)
+    for (verb, needs_snapshot, last), receivers in groups.items():
+        starts = {firsts[receiver] for receiver in receivers}
+        entries = old.slice(min(starts), planned) + new.slice_with_compacted(planned + 1, last)
+        if needs_snapshot:
+            template = (
+                "{verb} its snapshot and then {entries}" if entries else "{verb} its snapshot"
+            )
+        elif entries and len(starts) > 1:
+            template, entries = "{verb} its log up to {entries}", entries[-1:]
+        else:
+            template = "{verb} {entries}" if entries else "sends a <heartbeat>"
+        yield say(
+            template + " to {receivers}",
+            verb=verb,
+            entries=entries_words(entries),
+            receivers=naming.mentions(receivers),
+        )
+
+
+def _needs_snapshot(log: Log, of_leader: Log) -> bool:
+    index = of_leader.snapshot_index
+    return log.snapshot_index < index and log.term_at(index) != of_leader.snapshot_term

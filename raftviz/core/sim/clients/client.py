@@ -96,7 +96,7 @@ ASK = Reason(
 FOLLOW_HINT = Reason(
     "request_redirected",
     "§8",
-    "{me} learned <that> {other} is the <leader>, so it sent the command “{request}” to {other}.",
+    "{me} was told <that> {other} is the <leader>, so it sent the command “{request}” to {other}.",
     rule="follow-hint",
 )
 WAIT_FOR_LEADER = Reason(
@@ -114,7 +114,7 @@ IGNORE_HINT = Reason(
     rule="follow-hint",
 )
 LEADER_LEARNED = Reason(
-    "leader_learned", "§8", "{me} learned <that> {leader} is the <leader>.", rule="follow-hint"
+    "leader_learned", "§8", "{me} was told <that> {leader} is the <leader>.", rule="follow-hint"
 )
 COPY_ARRIVED = Reason(
     "request_copy_arrived",
@@ -126,7 +126,7 @@ COPY_ARRIVED = Reason(
 RETRY = Reason(
     "request_retried",
     "§8",
-    "{me} received no response in time, so it sent the command “{request}” again, to {other}. "
+    "{me} still had no result, so it sent the command “{request}” again, to {other}. "
     "{effect_of_repetition}.",
     rule="ask-again",
 )
@@ -207,7 +207,7 @@ def send_next_request(
 def time_out(
     client: Client, servers: int, now_us: int, settings: Settings
 ) -> tuple[Client, tuple[Explanation, ...]]:
-    """Send the request again to the next server, because no response arrived in time.
+    """Send the request again to the next server, because no result has arrived. A rejection is no result.
 
     If the client knows a leader, it first asks this leader once more. The request keeps its serial
     number, so that the servers do not execute the command twice.

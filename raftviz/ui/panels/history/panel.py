@@ -15,6 +15,7 @@ from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_tree import shape_of
 from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.moves import rests
 from raftviz.core.session.selection import PickedEvent, PickedViolation
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
@@ -183,7 +184,10 @@ class HistoryView(View):
         lines = self._lines(session)
         reached = min(self._reached[session.branch], moment.known_count)
         last_seen = next(moment.branch.act_numbers(0, reached), -1)
-        if (listed := (moment.branch, last, last_seen, shape, moment.secrecy)) != self._listed:
+        # When the last move ends, its title says what it did.
+        has_ended = rests(moment_after(moment, moment.known_count))
+        listed = moment.branch, last, last_seen, has_ended, shape, moment.secrecy
+        if listed != self._listed:
             self._listed, self._told = listed, None
             self._moves, self._marks = [*move_rows(moment, reached)], [*mark_rows(session)]
             self.branch_name.setText(f"Branch “{branch_title(history, moment.branch)}”")

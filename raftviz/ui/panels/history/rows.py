@@ -9,7 +9,7 @@ import attrs
 from raftviz.core.explain.action_text import act_sentence
 from raftviz.core.explain.branch_titles import action_words, branch_title
 from raftviz.core.explain.hidden_ideas import shown_text
-from raftviz.core.explain.moves.titles import move_title
+from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.story import StoryLine
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import SetLatency, SetRequests, Whiteboard
@@ -66,8 +66,9 @@ def move_rows(moment: Moment, reached: int = 0) -> Iterator[Row]:
             continue
         if isinstance(event.act, Whiteboard):
             text = "The clock stops" if event.act.is_on else "The clock runs"
+            count = 0  # The slider counts the moves since the clock has stopped, too.
         elif history.network_at(branch, number).is_whiteboard:
-            title = move_title(event.act, history.state_at(branch, number), moment.naming)
+            title = played_title(history, branch, number, moment.known_count)
             count += 1
             text, margin = shown_text(title, moment), str(count)
         else:

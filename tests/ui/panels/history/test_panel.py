@@ -9,11 +9,11 @@ from PySide6.QtWidgets import QApplication
 from raftviz.core.explain.story import MOST_LINES, Story
 from raftviz.core.session.selection import PickedEvent, PickedServer, PickedViolation
 from raftviz.core.session.session import Session
-from raftviz.core.sim.actions.types import Crash, SetLatency
+from raftviz.core.sim.actions.types import Copy, Crash, SetLatency
 from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.core.sim.settings import Settings
 from raftviz.files.scenario_files import read_scenario
-from raftviz.ui.panels.history.rows import Kind, mark_rows
+from raftviz.ui.panels.history.rows import Kind, mark_rows, move_rows
 from tests.core.session.stories import ELECTED, played, shipped
 from tests.ui.panels.history.listed import click_row, explanation, focus, history, row_with, rows
 
@@ -242,3 +242,17 @@ def test_a_new_selection_takes_its_room_back_from_an_explanation(person):
     person.window.controller.select(PickedServer(1))
     QApplication.processEvents()
     assert history(person).height() == usual
+
+
+def test_moves_are_numbered_from_the_last_stop_of_the_clock():
+    session = played(BOARD + "whiteboard off\nrun 10ms\nwhiteboard on\ncrash S3\n")
+    assert [row.margin for row in move_rows(session.moment) if row.margin] == ["1", "2", "3", "1"]
+
+
+@pytest.mark.slow
+def test_the_title_of_a_move_follows_its_result(shared_window):
+    person = shared_window.open(played(BOARD + "elect S3\nelect S3\n"))
+    person.window.controller.dispatch(Copy(1, (3,)))
+    history(person).show_session(person.session)
+    person.window.controller.finish_move()
+    assert lines(person)[-1].text == "S1 tries to copy x=1 to S3."

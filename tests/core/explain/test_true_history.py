@@ -1,0 +1,151 @@
+"""The lines of *History* and the captions say what has really happened."""
+
+import pytest
+
+from raftviz.core.explain.moves.titles import played_title
+from raftviz.core.explain.outcomes import headline, moment_headline
+from raftviz.core.explain.story import Story
+from raftviz.core.session.milestone_index import moment_after
+from raftviz.core.session.moves import last_move
+from raftviz.core.sim.clients.client import RETRY, WAIT_FOR_LEADER
+from raftviz.raft.reasons import REFUSE_VOTE_ALREADY_VOTED, STORE_ENTRIES
+from tests.core.session.stories import ELECTED, played
+from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, sentence
+
+ADDING = f"{COMMITTED}; members S1 S2 S3 S4"
+
+
+def lines(session, unfolded=()):
+    return Story(session.milestones, session.branch).lines(session.moment, unfolded)
+
+
+def texts(session):
+    return [line.text for line in lines(session)]
+
+
+def captions(session, reason):
+    """Return the captions of the events that have a reason."""
+    return [
+        moment_headline(moment_after(session.moment, number + 1), []).sentence
+        for number in range(session.count)
+        if session.branch[number].has(reason)
+    ]
+
+
+@pytest.mark.parametrize(
+    ("moves", "title"),
+    [
+        (f"{ADDING}; copy S1 -> S2 S3 S4", "S1 copies its log up to entry 3 to S2, S3 and S4"),
+        (f"{WRITTEN}; elect S2 with S3; copy S1 -> S3", "S1 tries to copy x=A to S3"),
+        (
+            f"{WRITTEN}; copy S1 -> S2; compact S1; request x=B to S1; copy S1 -> S2 S3",
+            "S1 copies x=B to S2, and copies its snapshot and then x=B to S3",
+        ),
+        ("elect S4 with S1", "S4 times out, and starts no election"),
+        ("elect S1 with S2 S4", "S1 times out for term 1, and reaches S2"),
+    ],
+)
+def test_the_title_of_a_move_says_what_it_did(moves, title):
+    session = board(moves, "4 members=3")
+    number = last_move(session.moment).first
+    assert str(played_title(session.history, session.branch, number, session.count)) == title
+
+
+@pytest.mark.parametrize(
+    ("move", "caption"),
+    [
+        ("copy S1 -> S2 S3 up to 1", "S1 sent a heartbeat to S2 and S3."),
+        ("copy S1 -> S2 S4 up to 1", "S1 sent entries to S4, and a heartbeat to S2."),
+    ],
+)
+def test_a_leader_is_said_to_send_only_the_requests_that_fly(move, caption):
+    session = board(f"{COMMITTED}; request x=B to S1; {move}")
+    record = session.branch[last_move(session.moment).first]
+    assert headline(record, session.moment.naming).sentence == caption
+
+
+def test_a_retry_after_a_rejection_does_not_deny_the_response():
+    session = played("raft 1\ncluster 3\nrequest x=1 to S1\nrun 100ms")
+    assert captions(session, WAIT_FOR_LEADER)
+    assert captions(session, RETRY)[0].startswith("C1 still had no result")
+
+
+def test_only_equal_retries_share_a_line():
+    session = played("raft 1\ncluster 3\npartition S1 | S2 | S3\nrequest x=1 to S1\nrun 1500ms")
+    folded = lines(session)
+    unfolded = lines(session, {line.fold for line in folded if line.folded})
+    assert len(unfolded) > len(folded)
+    assert {line.text for line in unfolded} == {line.text for line in folded}
+
+
+def test_a_return_to_earlier_members_has_its_own_line():
+    session = played(
+        ELECTED + "members S1 S2 S3 S4\nrun 100ms\nmembers S1 S2 S3 S4 S5\nrun 200ms\n" * 2
+    )
+    assert texts(session).count("S1 changed the members to S1, S2, S3 and S4.") == 2
+
+
+def test_a_split_vote_stands_after_its_candidacies():
+    *_, last_candidacy, split = texts(
+        played("raft 1\ncluster 3\ntimeout S1\ntimeout S2\ntimeout S3")
+    )
+    assert (last_candidacy, split[:10]) == ("S3 started an election.", "Split vote")
+
+
+def test_a_refusal_is_explained_by_the_reason_that_the_voter_had():
+    session = board(f"{COMMITTED}; elect S2; elect S3 with S1; elect S4; elect S4 with S1")
+    assert captions(session, REFUSE_VOTE_ALREADY_VOTED)
+    assert sentence(session).endswith("refuses: it has voted for S3.")
+
+
+def test_a_refused_pre_vote_is_not_called_a_vote():
+    session = played(
+        "raft 1\ncluster 3 pre_vote=on\ntimeout S1\nrun 100ms\ncrash S3\nrequest x=1 to S1\n"
+        "run 50ms\ncrash S1\nrun 400ms\nrestart S3\ntimeout S3\nrun 30ms"
+    )
+    assert "S3 was refused a pre-vote: its log is behind." in texts(session)
+
+
+def test_a_client_that_registers_has_not_sent_its_command():
+    session = played("raft 1\ncluster 3 sessions=2\nrequest x=1 to S1")
+    assert texts(session)[-1] == "C1 asked S1 for a session, to send x=1."
+
+
+def test_a_leader_in_the_minority_is_still_a_leader():
+    session = played(ELECTED + "partition S1 | S2 S3 S4 S5\nrun 20ms\nheal")
+    assert lines(session)[-1].note == "after 20 ms without a leader that reaches a majority"
+
+
+def test_a_number_of_committed_entries_includes_those_without_a_command():
+    writes = "".join(f"request x={value} to S1; " for value in "BCD")
+    session = board(f"{ADDING}; {writes}copy S1 -> S2", "4 members=3")
+    assert "S1 committed 4 entries." in texts(session)
+
+
+def test_a_commit_tells_equal_commands_apart():
+    assert "stores entry 2," in sentence(board(f"{WRITTEN}; request x=A to S1; copy S1 -> S2 S3"))
+
+
+def test_a_server_has_the_entries_in_its_snapshot():
+    moves = f"{WRITTEN}; request x=B to S1; copy S1 -> S2 S3; copy S1 -> S2; compact S2"
+    assert "Now S1, S2, S3 and S4 have it" in sentence(board(f"{moves}; copy S1 -> S4 up to 1"))
+
+
+def test_the_copy_of_a_learner_is_not_counted():
+    session = board(f"{ADDING}; copy S1 -> S4; request x=B to S1; copy S1 -> S4", "4 members=3")
+    assert "A commit needs 2, not counting S4." in captions(session, STORE_ENTRIES)[-1]
+
+
+def test_a_commit_needs_a_majority_of_the_members_that_the_leader_knows():
+    session = board(f"{COMMITTED}; request x=B to S1; members S1 S2 S3; copy S1 -> S2 up to 2")
+    assert "needs 3 of 5 old and 2 of 3 new" in captions(session, STORE_ENTRIES)[-1]
+
+
+def test_a_leader_that_leaves_has_committed_its_removal():
+    session = board(f"{COMMITTED}; members S2 S3; copy S1 -> S2 S3", "3")
+    assert sentence(session).startswith("S1 committed entry 2.")
+
+
+def test_a_move_has_a_result_if_a_response_removes_its_sender():
+    session = board(f"{COMMITTED}; members S1 S2; copy S1 -> S2 S3")
+    assert sentence(session).startswith("S1 committed entry 3.")
