@@ -133,38 +133,34 @@ def check_client_response(facts: BranchFacts, _: int, record: Record) -> Breach 
     command = operation.command
     if fast_read(facts, command.client, command.serial) is not None:
         return None
-    known, result = _first_result(facts, command)
-    if known is None or after.last_result in (result, SESSION_EXPIRED):
+    result = _correct_result(facts, command)
+    if result is None or after.last_result in (result, SESSION_EXPIRED):
         return None
     server = event.flight.source
     return Breach(
         say(
-            "{server} sent {other_server} the result “{last_result}” for the command “{text}”. But when "
-            "{witness} executed this command, the result was “{result}”.",
+            "{server} sent {other_server} the result “{last_result}” for the command “{text}”. But the "
+            "correct result is “{result}”.",
             server=facts.history.naming.mention(server),
             other_server=facts.history.naming.mention(after.id),
             last_result=after.last_result,
             text=command.text,
-            witness=facts.history.naming.mention(known.server),
             result=result,
         ),
-        frozenset({server, known.server}),
+        frozenset({server}),
         event.flight.cause,
         key=(after.id, command.serial),
     )
 
 
-def _first_result(facts: BranchFacts, command: Command) -> tuple[Fact | None, str]:
-    """Return the result of a command's first execution, and the fact that contains this result.
-
-    If no server has executed the command, the fact is None.
-    """
+def _correct_result(facts: BranchFacts, command: Command) -> str | None:
+    """Return the correct result of a command's first execution, or None if no server has executed it."""
     where = facts.find(("command", command.client, command.serial))
     applied = facts.find(("applied", where.value)) if where is not None else None
     if applied is None:
-        return None, ""
+        return None
     known = facts.find(("replica", applied.value.index, applied.value.term))
     if known is None:
-        return None, ""
+        return None
     serial, result = known.value.sessions.get(command.session_key, (0, ""))
-    return (known, result) if serial == command.serial else (None, "")
+    return str(result) if serial == command.serial else None

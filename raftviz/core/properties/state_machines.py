@@ -1,6 +1,8 @@
 """Check that state machines and snapshots have the state that results from the log entries."""
 
+from raftviz.core.properties.branch_facts import Fact
 from raftviz.core.properties.check_context import Breach, CheckContext, is_correct
+from raftviz.core.sim.host import Host
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.sentences import Text, say
 from raftviz.raft.state_machine import Replica
@@ -38,7 +40,8 @@ def applied_in_order(context: CheckContext) -> Breach | None:
         "{server} skipped an entry or executed an entry incorrectly.",
         server=context.naming.mention(new.id),
     )
-    if known.server != new.id:
+    witness = known.server if _had_state(context, known) else new.id
+    if witness != new.id:
         mistake = say(
             "After the same entries, {server} had a different state.",
             server=context.naming.mention(known.server),
@@ -50,7 +53,7 @@ def applied_in_order(context: CheckContext) -> Breach | None:
             count=counted(new.last_applied, "entry"),
             mistake=mistake,
         ),
-        frozenset({new.id, known.server}),
+        frozenset({new.id, witness}),
         _earlier(context),
         new.last_applied,
     )
@@ -137,11 +140,13 @@ def correct_snapshots(context: CheckContext) -> Breach | None:
             # The wrong state of this server is already reported. Do not also report the server's
             # snapshot of this state.
             return None
-        servers.add(known.server)
-        why = say(
-            "{server} had a different state after this entry",
-            server=context.naming.mention(known.server),
-        )
+        why = "the entries up to this one result in a different state"
+        if _had_state(context, known):
+            servers.add(known.server)
+            why = say(
+                "{server} had a different state after this entry",
+                server=context.naming.mention(known.server),
+            )
     else:
         return None
     return Breach(
@@ -156,6 +161,12 @@ def correct_snapshots(context: CheckContext) -> Breach | None:
         -1 if known is None else known.event,
         index,
     )
+
+
+def _had_state(context: CheckContext, known: Fact) -> bool:
+    """Return whether a server really had the correct state that was calculated when it applied an entry."""
+    host = context.facts.branch[known.event].after if 0 <= known.event < context.number else None
+    return isinstance(host, Host) and is_correct(host.server.replica, known.value)
 
 
 def _earlier(context: CheckContext) -> int:

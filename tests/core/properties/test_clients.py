@@ -108,3 +108,16 @@ def test_a_response_for_the_rival_of_a_committed_entry_names_this_conflict():
     assert "a different entry had been committed at index 1" in " ".join(
         str(violation.account) for violation in violations
     )
+
+
+def test_the_correct_result_is_not_ascribed_to_a_server_that_had_another() -> None:
+    it = watched_with_leader(rules=rules_with(execute=_wrong_value))
+    do(it.world, "request x=7 to S1")
+    run(it.world, 100)
+    do(it.world, "request get x to S1")
+    run(it.world, 100)
+    assert str(it.first(CORRECT_RESPONSES).explanation).endswith("the correct result is “7”.")
+
+
+def _wrong_value(replica: Replica, command: Command) -> tuple[Replica, str]:
+    return replica.apply(attrs.evolve(command, text=command.text.replace("7", "8")))
