@@ -331,7 +331,7 @@ def _summary(session: "Session") -> list[str]:
     ]
     hosts = session.moment.state.hosts.values()
     lines += [
-        f"  {host_line(h, session.history.naming) if h.unknown else server_text(h.server, session.history.naming)}"
+        f"  {host_line(h, session.history) if h.unknown else server_text(h.server, session.history.naming)}"
         for h in hosts
     ]
     broken = session.checker.violations

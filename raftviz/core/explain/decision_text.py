@@ -10,10 +10,12 @@ from itertools import groupby
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.members import role_in_cluster
 from raftviz.raft import messages
 from raftviz.raft.addresses import mention, mentions
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest, RequestVoteResponse
+from raftviz.raft.quorum import Configuration
 from raftviz.raft.sentences import (
     Phrase,
     about_entries,
@@ -23,7 +25,7 @@ from raftviz.raft.sentences import (
     paragraph,
     say,
 )
-from raftviz.raft.server import Candidate, Leader, Server, role_name
+from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.raft.state_machine import command_words
 
 _QUESTIONS = {
@@ -192,12 +194,13 @@ def _entry_text(entry: Entry) -> Phrase:
 def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
     """Return sentences about the state of the server that the decision can depend on."""
     me, role = decision.server, decision.server.role
-    article = "the" if isinstance(role, Leader) else "a"
+    word = role_in_cluster(me, decision.members)
+    article = {"leader": "the ", "not a member": ""}.get(word, "a ")
     facts = [
         say(
-            "You are {article} {role} in <term> {term}.",
+            "You are {article}{role} in <term> {term}.",
             article=article,
-            role=role_name(me),
+            role=word,
             term=me.current_term,
         )
     ]
@@ -226,7 +229,7 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
         facts.append(
             say(
                 "{size} So far, you have your own <vote>{votes}.",
-                size=_size_text(me, servers),
+                size=_size_text(decision.members, servers),
                 votes=votes,
             )
         )
@@ -237,7 +240,7 @@ def known_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
     if decision.name == d.COMMIT and isinstance(role, Leader):
         facts.append(
             paragraph(
-                _size_text(me, servers),
+                _size_text(decision.members, servers),
                 _copies_text(me.id, role),
             )
         )
@@ -259,19 +262,25 @@ def premises(decision: OpenDecision) -> tuple[Phrase, ...]:
 def unseen_facts(decision: OpenDecision, servers: int) -> tuple[Phrase, ...]:
     """Return those of the ``known_facts`` that the picture does not show."""
     counts = decision.name in (d.LEAD, d.COMMIT)
-    members = _members_text(decision.server, servers) if counts else None
+    members = _members_text(decision.members, servers) if counts else None
     return (members, *premises(decision)) if members else premises(decision)
 
 
-def _members_text(me: Server, servers: int) -> Phrase | None:
-    members = me.log.configuration
-    if members and not members.outgoing and len(members.voters) < servers:
+def _members_text(members: Configuration, servers: int) -> Phrase | None:
+    if members.outgoing:
+        old, new = mentions(members.outgoing), mentions(members.voters)
+        return say("The old voters are {old}. The new voters are {new}.", old=old, new=new)
+    if members.members != members.voters:
+        return say("The voters are {voters}.", voters=mentions(members.voters))
+    if len(members.voters) < servers:
         return say("The cluster now consists only of {voters}.", voters=mentions(members.voters))
     return None
 
 
-def _size_text(me: Server, servers: int) -> Phrase:
-    return _members_text(me, servers) or say("The cluster has {servers} servers.", servers=servers)
+def _size_text(members: Configuration, servers: int) -> Phrase:
+    return _members_text(members, servers) or say(
+        "The cluster has {servers} servers.", servers=servers
+    )
 
 
 def _last_entry_text(server: Server) -> Phrase:

@@ -22,7 +22,6 @@ from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.links.network import Flight, HeldFlight, Network
-from raftviz.core.sim.links.partition import side_members_at
 from raftviz.core.sim.members import role_in_cluster
 from raftviz.core.sim.partial_state import OF_HOST
 from raftviz.core.sim.units import NEVER
@@ -48,8 +47,8 @@ def _all_lines(moment: Moment, time_us: float, picked: selection.Picked) -> Text
     state = moment.state
     match picked:
         case selection.PickedServer(id=number) if number in state.hosts:
-            members = side_members_at(moment)[number].configuration
-            lines = server_lines(state.hosts[number], time_us, members, moment.naming)
+            initial = moment.history.settings.configuration
+            lines = server_lines(state.hosts[number], time_us, initial, moment.naming)
             return joined(
                 "\n", (*lines, *(difference.words for difference in differences_at(moment, number)))
             )
@@ -103,7 +102,7 @@ def rules_lines(moment: Moment) -> Iterator[str]:
 
 
 def server_lines(
-    host: Host, time_us: float, members: Configuration, naming: Naming
+    host: Host, time_us: float, initial: Configuration, naming: Naming
 ) -> Iterator[Text]:
     """Yield the lines of a server's tooltip: its role, term, log, timer and unfinished writes."""
     server, disk = host.server, host.disk.durable
@@ -123,7 +122,7 @@ def server_lines(
         say(
             "{server}, {role_in_cluster}{paused}[, <term> {term}], commitIndex {commit_index}",
             server=naming.mention(host.id),
-            role_in_cluster=role_in_cluster(host, members),
+            role_in_cluster=role_in_cluster(server, initial),
             paused=paused,
             term=server.current_term,
             commit_index=server.commit_index,

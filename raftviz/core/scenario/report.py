@@ -11,9 +11,9 @@ from raftviz.core.scenario.runner import Failure, IneffectiveAction, ScenarioRun
 from raftviz.core.scenario.syntax_tree import ScenarioWarning
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.host import Host, Status
+from raftviz.core.sim.members import role_in_cluster
 from raftviz.core.sim.server_fields import SERVER_FIELDS
 from raftviz.core.sim.units import in_ms
-from raftviz.raft.addresses import Naming
 from raftviz.raft.server import role_name
 from raftviz.system.plurals import counted
 
@@ -151,7 +151,7 @@ def known_role(host: Host) -> str | None:
     return None if host.unknown & {"role", "status"} else role_name(host.server)
 
 
-def host_line(host: Host, naming: Naming) -> str:
+def host_line(host: Host, history: History) -> str:
     """Return one line about a server: its role, term, last log index, commit index and values.
 
     Unknown values are ``?``.
@@ -161,9 +161,9 @@ def host_line(host: Host, naming: Naming) -> str:
         for key in ("current_term", "last_log_index", "commit_index", "machine")
     )
     values = ", ".join(f"{k}={v}" for k, v in sorted(host.server.replica.values.items()))
-    role, members = known_role(host), host.server.log.configuration
-    if role == "follower" and members is not None and host.id in members.permanent:
-        role = "learner"
+    role, naming = known_role(host), history.naming
+    if role == "follower":
+        role = role_in_cluster(host.server, history.settings.configuration)
     width = max(map(len, naming.given), default=3)
     return (
         f"{naming.name(host.id):{width}} {role or '?':10} term {term:<4} "
@@ -182,7 +182,7 @@ def summary(outcome: ScenarioResult, violations: list[Violation]) -> Iterator[st
     if history.settings.variants:
         yield f"  enabled bugs: {', '.join(history.settings.variants)}"
     for host in _hosts(history, root):
-        yield f"  {host_line(host, outcome.history.naming)}"
+        yield f"  {host_line(host, history)}"
     for branch in history.branches[1:]:
         yield f"  branch “{branch.name}”: {counted(len(branch) - branch.fork, 'event')}"
     for note in outcome.notes:

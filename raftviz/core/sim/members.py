@@ -1,7 +1,8 @@
 """Find the members of a simulated cluster (§6; dissertation §4).
 
 Each server uses the latest configuration in its own log, so two servers can use different
-configurations. The functions in this module return the configuration that the leader uses.
+configurations. The members of the cluster are those that the leader uses, but the role of a server
+follows from its own log.
 """
 
 from collections.abc import Collection
@@ -16,7 +17,7 @@ from raftviz.core.sim.server_cluster import with_settings
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.extensions.rules import lease_is_valid
 from raftviz.raft.quorum import Configuration
-from raftviz.raft.server import Follower, Leader, role_name
+from raftviz.raft.server import Follower, Leader, Server, role_name
 from raftviz.system.immutable import value
 
 ClusterRole = Literal["follower", "pre-candidate", "candidate", "leader", "learner", "not a member"]
@@ -92,9 +93,12 @@ def _rank(host: Host) -> tuple[int, bool, int, int]:
     return term, is_running, server.log.last_term, server.log.last_index
 
 
-def role_in_cluster(host: Host, configuration: Configuration) -> ClusterRole:
-    """Return the role of a server. A follower without a vote is a learner, or not a member."""
-    server = host.server
+def role_in_cluster(server: Server, initial: Configuration) -> ClusterRole:
+    """Return the role of a server by its own log. A follower without a vote is a learner, or not a member.
+
+    ``initial`` is the configuration at the start.
+    """
+    configuration = server.log.configuration or initial
     if not isinstance(server.role, Follower) or configuration.has_vote(server.id):
         return cast("ClusterRole", role_name(server))
     return "learner" if server.id in configuration.members else "not a member"

@@ -69,7 +69,7 @@ def descriptions(found: ParsedRecording) -> Iterator[str]:
                 for entry in list(server.log)[-1:]
             ]
             picked += [selection.PickedVote(server.id, 1, server.current_term)]
-            yield host_line(record.after, moment.naming)
+            yield host_line(record.after, moment.history)
         picture = cluster_picture(still_frame(moment), (900.0, 700.0))
         shown = [
             str(event_sentence(record, moment.naming)),

@@ -35,7 +35,7 @@ def members(world):
 def test_new_servers_and_voters_become_learners_that_receive_the_log(voters):
     it = with_learners(voters)
     assert members(it.world) == WITH_LEARNERS
-    assert role_in_cluster(it.world.hosts[5], WITH_LEARNERS) == "learner"
+    assert role_in_cluster(it.world.hosts[5].server, it.world.settings.configuration) == "learner"
     assert it.world.hosts[5].server.log == it.world.hosts[1].server.log
     assert not it.checker.violations
 

@@ -30,8 +30,8 @@ def run_until_old_voters(world: World) -> Members:
 
 
 def roles(world: World) -> list[str]:
-    members = members_now(world).configuration
-    return [role_in_cluster(host, members) for host in world.hosts.values()]
+    initial = world.settings.configuration
+    return [role_in_cluster(host.server, initial) for host in world.hosts.values()]
 
 
 def test_without_a_change_the_members_are_the_initial_ones() -> None:
@@ -43,8 +43,10 @@ def test_a_new_server_is_first_a_learner_and_then_a_follower() -> None:
     world = led_by_s1()
     assert roles(world)[3:] == ["not a member", "not a member"]
     do(world, "members S1 S2 S3 S4")
-    assert roles(world)[3:] == ["learner", "not a member"]
+    assert roles(world)[3:] == ["not a member", "not a member"]
     run_until_old_voters(world)
+    assert roles(world)[3:] == ["learner", "not a member"]
+    wait(world, "logs_agree")
     assert roles(world)[3:] == ["follower", "not a member"]
 
 

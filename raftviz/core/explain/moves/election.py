@@ -14,11 +14,17 @@ from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment, Record, State
 from raftviz.core.sim.host import Host
 from raftviz.raft import reasons as why
-from raftviz.raft.addresses import Naming
-from raftviz.raft.log import Log
+from raftviz.raft.extensions.reasons import IGNORE_VOTE_REQUEST
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
 from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.system.immutable import value
+
+_IGNORING = IGNORE_VOTE_REQUEST, why.STAY_LEADER
+
+_ANSWERING = (
+    why.GRANT_VOTE, why.REFUSE_VOTE_STALE_TERM, why.REFUSE_VOTE_ALREADY_VOTED,
+    why.REFUSE_VOTE_LOG_BEHIND, why.REFUSE_VOTE_GOOD_LOG,
+)  # fmt: skip
 
 
 class Prospect(Enum):
@@ -36,13 +42,27 @@ class Prospect(Enum):
 
 @value
 class VoteAnswer:
-    """The answer that a server gave in the event ``number``. ``voter`` is its state before."""
+    """The answer that a server gave in the event ``number``. ``voter`` is its state before.
+
+    ``explanation`` is the recorded reason. It can be None if a user has decided for the server.
+    """
 
     number: int
     voter: Server
     request: RequestVoteRequest
     is_granted: bool
+    explanation: why.Explanation | None
     rules: ElectionRules = attrs.field(eq=False)
+
+    @property
+    def reason(self) -> why.Reason | None:
+        """The rule that decided."""
+        return self.explanation.reason if self.explanation else None
+
+    @property
+    def is_ignored(self) -> bool:
+        """Whether the server sent no response."""
+        return self.reason in _IGNORING
 
     @property
     def has_better_log(self) -> bool:
@@ -61,43 +81,15 @@ class VoteAnswer:
     def is_lost_by(self, voter: Server) -> bool:
         """Whether the voter, in a later state, has lost the vote or the entries that decided this answer."""
         request = self.request
-        if self.is_granted or self.other_vote:
+        if self.is_granted or self.reason is why.REFUSE_VOTE_ALREADY_VOTED:
             term = voter.current_term
             return term < request.term or (term == request.term and not voter.voted_for)
         return self.has_better_log and self._accepts_log(voter)
-
-    def comparison(self, naming: Naming) -> tuple[str, ...]:
-        """Return a line for each pair of values that decides in Raft, in the words of the voter."""
-        voter, request = self.voter, self.request
-        if request.term < voter.current_term:
-            return (_compared("term", request.term, voter.current_term),)
-        if self.other_vote:
-            return (f"voted {naming.name(self.other_vote)} in term {request.term}",)
-        if not (request.last_log_index or voter.log.last_index):
-            return (f"in term {request.term}",)  # Empty logs decide nothing.
-        last = request.last_log_index, request.last_log_term
-        return compared_logs(*last, voter.log, both=not self.rules.votes_like_raft(voter))
 
 
 def other_vote(voter: Server, candidate: int, term: int) -> int:
     """Return the other candidate for which a server has voted in a term, or 0."""
     return voter.voted_for if voter.current_term == term and voter.voted_for != candidate else 0
-
-
-def compared_logs(
-    last_index: int, last_term: int, of_voter: Log, *, both: bool = False
-) -> tuple[str, ...]:
-    """Compare the last terms of a candidate and a voter. If they are equal, or with ``both``, also the lengths."""
-    terms = _compared("last term", last_term, of_voter.last_term)
-    if last_term != of_voter.last_term and not both:
-        return (terms,)
-    return terms, _compared("log length", last_index, of_voter.last_index)
-
-
-def _compared(what: str, of_candidate: int, of_voter: int) -> str:
-    if of_candidate == of_voter:
-        return f"{what} {of_candidate} = my {of_voter}"
-    return f"{what} {of_candidate} {'<' if of_candidate < of_voter else '>'} my {of_voter}"
 
 
 @value
@@ -231,6 +223,7 @@ def election_at(moment: Moment, candidate: int, term: int) -> ShownElection:
 def _answers(moment: Moment, candidate: int, term: int) -> Iterator[tuple[int, VoteAnswer]]:
     """Yield the answers to the requests of an election, oldest first, even from before the switch."""
     branch, first, rules = moment.branch, moment.count, ElectionRules.at(moment)
+    granting: set[int] = set()
     while first and moment.count - first < _MOST_EVENTS:
         first -= 1
         before = branch[first].before
@@ -247,8 +240,14 @@ def _answers(moment: Moment, candidate: int, term: int) -> Iterator[tuple[int, V
         assert isinstance(before, Host)
         assert isinstance(after, Host)
         if isinstance(request := event.flight.message, RequestVoteRequest) and not event.waits:
-            is_granted = (after.server.current_term, after.server.voted_for) == (term, candidate)
-            yield after.id, VoteAnswer(number, before.server, request, is_granted, rules)
+            found = record.find(*_ANSWERING) or record.find(*_IGNORING)
+            has_voted = (after.server.current_term, after.server.voted_for) == (term, candidate)
+            is_granted = found.reason is why.GRANT_VOTE if found else has_voted
+            if is_granted:
+                granting.add(after.id)
+            elif has_voted and after.id in granting:
+                continue  # The refusal of a repeated request takes no vote back.
+            yield after.id, VoteAnswer(number, before.server, request, is_granted, found, rules)
 
 
 _MOST_EVENTS = 2_000

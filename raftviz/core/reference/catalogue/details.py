@@ -176,7 +176,8 @@ _CLIENTS = (
 
 _MEMBERS = (
     clause(
-        "If several servers join or leave, the members change {}.",
+        "If several servers join or leave, the members change {}. "
+        "In joint consensus, commits and elections need a majority of both lists of voters.",
         "append-configuration",
         slot("through joint consensus", {"in one step": "direct_switch"}),
     ),

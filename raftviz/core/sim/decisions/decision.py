@@ -4,6 +4,7 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.secrecy import Viewpoint
 from raftviz.raft.addresses import mention
 from raftviz.raft.messages import AppendEntriesRequest, Message, RequestVoteRequest
+from raftviz.raft.quorum import Configuration
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, say
 from raftviz.raft.server import Server
 from raftviz.system.immutable import value
@@ -88,6 +89,7 @@ class SafeCommit:
 class OpenDecision:
     """A decision of ``server`` about the message ``flight``, which has not arrived yet.
 
+    - ``members`` is the configuration that the server uses.
     - ``right`` is Raft's answer. The answers in ``equal`` have the same effect, so they are right, too.
     - ``clause`` is Raft's reason in the past tense. It contains the phrases ``YOU`` and ``YOUR``.
     - ``is_trivial`` is true for routine, such as a heartbeat of the known leader that changes nothing.
@@ -98,6 +100,7 @@ class OpenDecision:
     name: str
     flight: Flight
     server: Server
+    members: Configuration
     answers: tuple[int, ...]
     right: int
     case: Case

@@ -4,7 +4,7 @@ The answers come from the algorithm itself: it handles the message with the corr
 keeps the result.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 
 import attrs
 
@@ -54,6 +54,7 @@ class _Arrival:
     def __init__(self, cluster: Cluster, host: Host, flight: Flight, *, heard: bool) -> None:
         self._cluster, self._host, self._flight, self._me = cluster, host, flight, host.server
         self._sender, self._term = mention(flight.source), host.server.current_term
+        self._members = cluster.configuration_of(host.server)
         self._raft = receive(cluster, self._me, flight.source, flight.message, heard_recently=heard)
         self._reasons = {explanation.reason for explanation in self._raft.because}
 
@@ -74,7 +75,7 @@ class _Arrival:
             if isinstance(self._me.role, Candidate) and message.term <= self._term:
                 yield self._lead(message, self._me.role)
         elif why.COUNT_COPY in self._reasons and isinstance(self._raft.server.role, Leader):
-            yield self._leader_commit()
+            yield self._leader_commit(message)
         if is_request:
             yield self._save()
 
@@ -82,7 +83,9 @@ class _Arrival:
         self, name: str, right: int, case: Case, clause: Phrase, *, is_trivial: bool = False
     ) -> OpenDecision:
         flight, me = self._flight, self._me
-        return OpenDecision(name, flight, me, (YES, NO), right, case, clause, is_trivial)
+        return OpenDecision(
+            name, flight, me, self._members, (YES, NO), right, case, clause, is_trivial
+        )
 
     def _stale(self, what: str, term: int) -> Phrase:
         return say(
@@ -92,6 +95,13 @@ class _Arrival:
             you=YOU,
             my_term=self._term,
         )
+
+    def _counted(self, servers: Collection[int]) -> Phrase:
+        """Name the servers that have voted or store an entry, and those of them that count for no majority."""
+        if others := [server for server in servers if not self._members.has_vote(server)]:
+            template = "{servers}, where {others} did not count"
+            return say(template, servers=mentions(servers), others=mentions(others))
+        return mentions(servers) if servers else say("no server")
 
     def _step_down(self, term: int, *, is_request: bool) -> OpenDecision:
         is_higher = term > self._term
@@ -168,8 +178,8 @@ class _Arrival:
         if response.term < self._term:
             return self._yes_or_no(d.LEAD, NO, d.STALE_VOTE, self._stale("response", response.term))
         granted = role.granted | ({self._flight.source} if response.vote_granted else set())
-        needed = majority_text(self._cluster.configuration_of(self._me))
-        voters = mentions(granted)
+        needed = majority_text(self._members)
+        voters = self._counted(granted)
         clause = say(
             "{you} had the <votes> of {voters} in <term> {term}, and a majority is {needed}",
             you=YOU,
@@ -263,7 +273,16 @@ class _Arrival:
         answers, is_trivial = (*indexes, d.NO_ENTRY), log.last_index < first
         right = conflict or d.NO_ENTRY
         return OpenDecision(
-            d.DELETE, self._flight, self._me, answers, right, case, clause, is_trivial, (*equal,)
+            d.DELETE,
+            self._flight,
+            self._me,
+            self._members,
+            answers,
+            right,
+            case,
+            clause,
+            is_trivial,
+            (*equal,),
         )
 
     def _commit(self, case: Case, clause: Phrase, *, is_trivial: bool) -> OpenDecision:
@@ -276,7 +295,16 @@ class _Arrival:
         else:
             safe = safe_for_leader(self._cluster, after)
         return OpenDecision(
-            d.COMMIT, flight, self._me, answers, right, case, clause, is_trivial, safe_commit=safe
+            d.COMMIT,
+            flight,
+            self._me,
+            self._members,
+            answers,
+            right,
+            case,
+            clause,
+            is_trivial,
+            safe_commit=safe,
         )
 
     def _follower_commit(self, request: AppendEntriesRequest) -> OpenDecision:
@@ -296,13 +324,16 @@ class _Arrival:
         )
         return self._commit(d.LAST_CHECKED, clause, is_trivial=is_trivial)
 
-    def _leader_commit(self) -> OpenDecision:
+    def _leader_commit(self, response: messages.AppendEntriesResponse) -> OpenDecision:
         after, known = self._raft.server, self._me.commit_index
-        configuration = self._cluster.configuration_of(after)
-        stored = replicated_index(after.as_leader, configuration)
-        matches = sorted(after.as_leader.match_index.items())
-        holders: Callable[[int], Phrase] = lambda index: mentions(  # noqa: E731
-            [server for server, match in matches if match >= index]
+        # A commit can change the members, so count as the leader did before it.
+        role, sender = self._me.as_leader, self._flight.source
+        confirmed = max(role.match_index.get(sender, 0), response.match_index)
+        matches = {**role.match_index, sender: confirmed}
+        stored = replicated_index(attrs.evolve(role, match_index=matches), self._members)
+        stored = max(stored, after.commit_index)
+        holders: Callable[[int], Phrase] = lambda index: self._counted(  # noqa: E731
+            [server for server in sorted(matches) if matches[server] >= index]
         )
         if stored <= known:
             case = d.TOO_FEW_COPIES
@@ -311,7 +342,7 @@ class _Arrival:
                 you=YOU,
                 index=known + 1,
                 holders=holders(known + 1),
-                majority=majority_text(configuration),
+                majority=majority_text(self._members),
             )
         elif after.commit_index == known:
             case = d.EARLIER_TERM

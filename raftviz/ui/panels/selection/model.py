@@ -22,7 +22,6 @@ from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.links.network import Flight, HeldFlight
-from raftviz.core.sim.links.partition import side_members_at
 from raftviz.core.sim.members import cluster_at, role_in_cluster
 from raftviz.core.sim.server_fields import CLIENT_FIELDS, SERVER_FIELDS
 from raftviz.core.sim.units import NEVER, in_ms
@@ -292,9 +291,9 @@ def inspect_server(moment: Moment, server_id: int) -> Inspection:
     """Describe the state of a server at a moment, and its last event."""
     host = moment.history.host_at(moment.branch, server_id, moment.count)
     last = moment.branch.last_change(server_id, moment.count)
-    members = side_members_at(moment)[server_id].configuration
+    initial = moment.history.settings.configuration
     settings = (SelectionRow(*row, name="setting") for row in setting_rows(moment, server_id))
-    role = role_in_cluster(host, members) if "roles" in moment.secrecy.details else "running"
+    role = role_in_cluster(host.server, initial) if "roles" in moment.secrecy.details else "running"
     return Inspection(
         moment.naming.name(server_id),
         _server_subtitle(host, role),

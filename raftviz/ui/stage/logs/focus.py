@@ -3,10 +3,12 @@
 from collections.abc import Iterable, Iterator
 
 from raftviz.core.explain.subject import SentenceSubject
+from raftviz.core.properties.data_losses import has_deleted_data
 from raftviz.core.session.moves import last_move, rests
 from raftviz.core.session.steps import last_step
+from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment, Record
-from raftviz.core.sim.host import Host, shown_log
+from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.raft.log import Entry
 from raftviz.system.immutable import frequent_value
 from raftviz.ui.stage.logs.replication import ConsistencyCheck, check_in
@@ -14,10 +16,16 @@ from raftviz.ui.stage.logs.replication import ConsistencyCheck, check_in
 
 @frequent_value
 class Deletion:
-    """A server has just deleted these entries."""
+    """A server has just deleted these entries. If it ``is_loss``, a crash or a fault of the disk took them."""
 
     server: int
     entries: tuple[Entry, ...]
+    is_loss: bool = False
+
+    @property
+    def verb(self) -> str:
+        """What has happened to the entries."""
+        return "lost" if self.is_loss else "deleted"
 
 
 @frequent_value
@@ -35,7 +43,7 @@ class LogsFocus:
     def compared(self) -> list[int]:
         """The indexes at which the events have compared the terms of two entries."""
         checked = [self.check.index] if self.check else []
-        return checked + [deletion.entries[0].index for deletion in self.deletions]
+        return checked + [found.entries[0].index for found in self.deletions if not found.is_loss]
 
     def deleted_by(self, server: int) -> tuple[Entry, ...]:
         """Return the entries that a server has just deleted."""
@@ -56,6 +64,10 @@ def focus_of(moment: Moment, subject: SentenceSubject) -> LogsFocus:
         records, check = [moment.branch[subject.number]], check_in(moment.branch, subject.number)
     if check and (check.is_usual or moment.secrecy.hides_terms or moment.hides_bug):
         check = None
+    if check:
+        follower = moment.history.host_at(moment.branch, check.follower, moment.count)
+        if shown_log(follower).term_at(check.index) != check.found:
+            check = None  # The row no longer shows what the follower has compared.
     deletions = () if moment.secrecy.shows_only_facts else tuple(_deletions(records))
     return LogsFocus(subject.actors, subject.entries, subject.copies, check, deletions)
 
@@ -73,4 +85,6 @@ def _deletions(records: Iterable[Record]) -> Iterator[Deletion]:
         if "entries" in before.unknown and kept < old.snapshot_index:
             continue  # The recording does not contain the deleted entries.
         if entries := old.slice(max(kept, old.snapshot_index) + 1, old.last_index):
-            yield Deletion(after.id, entries)
+            is_fault = isinstance(record.event, Acted) and has_deleted_data(record)
+            is_loss = is_fault or CRASHED in (before.status, after.status)
+            yield Deletion(after.id, entries, is_loss)

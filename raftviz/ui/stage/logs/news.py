@@ -4,17 +4,19 @@ from collections.abc import Iterator, Sequence
 
 from raftviz.core.explain.copy_tally import CopyTally
 from raftviz.core.explain.entry_words import entries_words
-from raftviz.core.explain.guarantees import has_condition
 from raftviz.core.explain.message_words import stage_words
 from raftviz.core.explain.moves.election import Prospect, ShownElection
 from raftviz.core.explain.vote_states import votes_of
 from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.server_cluster import with_rules
 from raftviz.core.sim.viewpoint import asked_flight, has_confirmed, named_index
 from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest, RequestVoteResponse
+from raftviz.raft.rules import RULES
 from raftviz.system.plurals import counted
 from raftviz.ui.stage.logs.focus import LogsFocus
 from raftviz.ui.stage.logs.notes import Lines
 from raftviz.ui.stage.logs.replication import ConsistencyCheck
+from raftviz.ui.stage.logs.vote_notes import vote_lines
 from raftviz.ui.stage.model.state import StageState
 
 OLD_TERM = "old term: not counted"
@@ -31,7 +33,7 @@ def news_of(
     if focus.check and "terms" in state.details:
         news[focus.check.follower] = (_check_words(focus.check),)
     for deletion in focus.deletions:
-        news[deletion.server] = (f"deleted {entries_words(deletion.entries)}",)
+        news[deletion.server] = (f"{deletion.verb} {entries_words(deletion.entries)}",)
     return news | dict(_votes(state, election)) if election else news
 
 
@@ -50,11 +52,7 @@ def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Li
     for voter, answer in election.answers.items():
         if answer.is_granted and secrecy.is_slide:  # The head of the row shows this vote.
             continue
-        verdict = "✓ votes for" if answer.is_granted else "✗ refuses"
-        # Voters compare logs to keep committed entries, which a lesson may not have introduced yet.
-        is_early = answer.is_granted and "commits" in secrecy.withheld
-        reason = answer.comparison(naming) if secrecy.shows_terms and not is_early else ()
-        yield voter, (f"{verdict} {candidate}", *reason)
+        yield voter, vote_lines(state.moment, answer)
     if not state.is_whiteboard or election.prospect in (Prospect.OPEN, Prospect.WON):
         return
     if secrecy.hides_conclusions:  # Only count the answers that the other rows show.
@@ -79,8 +77,11 @@ def _copies(
         # In a committed column, the count of an old leader would seem to be about a committed entry.
         if not index or index <= state.moment.committed.last_index:
             continue
-        is_changed = has_condition(state.moment.variants, "commits")
-        if tally.is_old(index) and not is_changed:
+        variants = state.moment.network.variants_of(tally.leader)
+        rules = with_rules(state.moment.history.settings.cluster, variants, {}).rules
+        has_other_rule = rules.leader_commit_index is not RULES.leader_commit_index
+        is_changed = has_other_rule or rules.replicated_index is not RULES.replicated_index
+        if tally.is_old(index) and not has_other_rule:
             if "terms" in state.details:
                 yield tally.leader, (f"entry {index}", OLD_TERM)
             continue

@@ -87,7 +87,7 @@ def _state_lines(state: StageState, host: Host) -> Iterator[str]:
             yield f"on disk: term {stored.current_term}, {vote}"
     if host.disk.bad_bits:
         yield DAMAGED_DISK
-    members = state.members[host.id].configuration
+    members = around.cluster.configuration_of(server)
     if members.outgoing and members.has_vote(host.id):
         groups = {"old": members.outgoing, "new": members.voters}
         yield " and ".join([age for age, voters in groups.items() if host.id in voters]) + " member"

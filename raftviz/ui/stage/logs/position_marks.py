@@ -6,7 +6,6 @@ import attrs
 
 from raftviz.core.analysis.answers import Candidacy, PositionAnswers
 from raftviz.core.analysis.position import Tile
-from raftviz.core.explain.moves.election import compared_logs
 from raftviz.raft.addresses import standard_name
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.layout import LogGrid
@@ -15,6 +14,7 @@ from raftviz.ui.stage.logs.model import LogsTable
 from raftviz.ui.stage.logs.notes import Lines, RowNote
 from raftviz.ui.stage.logs.pieces import SUBJECT, CapsuleLook, Piece
 from raftviz.ui.stage.logs.row_pieces import fitting
+from raftviz.ui.stage.logs.vote_notes import compared_logs
 
 _SIGNS = {"safe": "✓", "open": "○", "doomed": "✗", "unknown": "?"}
 """What stands for each fate on a tile that is too narrow for the word."""

@@ -1,13 +1,25 @@
 """Finds the consistency checks of followers (§5.3)."""
 
 from raftviz.core.sim.events import Delivered, Wrote
+from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
+from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Naming
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.sentences import Text, say
 from raftviz.system.immutable import frequent_value
+
+_ACCEPTING = (
+    why.STORE_ENTRIES, why.REPLACE_ENTRIES, why.DELETE_ENTRIES, why.FOLLOWER_COMMITS,
+    why.HEAR_HEARTBEAT, why.FOLLOW_LEADER,
+)  # fmt: skip
+
+_OTHER_REASONS = (
+    why.REJECT_STALE_LEADER, why.REJECT_SECOND_LEADER, why.REJECT_COMMITTED, why.STAY_LEADER, DECIDED,
+)  # fmt: skip
+"""With these reasons, something other than the check has decided about a request."""
 
 
 @frequent_value
@@ -52,7 +64,7 @@ class ConsistencyCheck:
 def check_in(branch: Branch, number: int) -> ConsistencyCheck | None:
     """Return the check in this event, or in the event that began this disk write.
 
-    A heartbeat that passes the check is not worth showing.
+    A heartbeat that passes the check is not worth showing. Neither is a comparison that did not decide.
     """
     record = branch[number]
     if type(record.event) is Wrote and record.flights and record.cause >= 0:
@@ -60,7 +72,12 @@ def check_in(branch: Branch, number: int) -> ConsistencyCheck | None:
     event, host = record.event, record.before
     if type(event) is not Delivered or event.waits:
         return None
-    return check_of(event.flight, host) if isinstance(host, Host) else None
+    check = check_of(event.flight, host) if isinstance(host, Host) else None
+    if check is None or record.has(*_OTHER_REASONS):
+        return None
+    if record.has(why.REJECT_MISSING, why.REJECT_MISMATCH):
+        return None if check.matches else check
+    return None if not check.matches and record.has(*_ACCEPTING) else check
 
 
 def check_of(flight: Flight, host: Host) -> ConsistencyCheck | None:

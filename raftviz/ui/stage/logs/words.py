@@ -89,9 +89,15 @@ def cell_words(state: StageState, table: LogsTable, row: LogRow, index: int) -> 
     lines = _entry_lines(state, host, log[index]) if index <= log.last_index else []
     check = table.focus.check
     lines += [
-        say("Just deleted from the log of {name}: {title}.", name=name, title=_title(entry, naming))
-        for entry in table.focus.deleted_by(row.server)
-        if entry.index == index
+        say(
+            "Just {verb} from the log of {name}: {title}.",
+            verb=deletion.verb,
+            name=name,
+            title=_title(entry, naming),
+        )
+        for deletion in table.focus.deletions
+        for entry in deletion.entries
+        if (deletion.server, entry.index) == (row.server, index)
     ]
     if check and check.index == index and row.server in (check.leader, check.follower):
         lines.append(check.words(naming))

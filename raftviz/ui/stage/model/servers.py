@@ -84,7 +84,7 @@ def server_state(
     term = host.disk.durable.current_term if on_disk else server.current_term
     number = "?" if "current_term" in unknown and not on_disk else str(term)
     has_role = "roles" in details and not is_crashed
-    role = role_in_cluster(host, members) if has_role else "follower"
+    role = role_in_cluster(server, around.cluster.configuration) if has_role else "follower"
     asked: tuple[tuple[PickedVote, VoteState], ...] = ()
     if votes and is_candidate(host) and "votes" in details and "votes" not in unknown:
         picked = votes_for(server, around.cluster)

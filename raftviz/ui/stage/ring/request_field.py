@@ -146,7 +146,7 @@ class RequestField(QFrame):
         moment, target = self._moment, self.target
         for button in self.servers.buttons():
             host = moment.state.hosts[self.servers.id(button)]
-            name, role = moment.naming.name(host.id), role_word(host)
+            name, role = moment.naming.name(host.id), role_word(moment, host)
             button.setText(literal(f"{name}\n{role}"))
             button.setAccessibleName(f"{name}, {role}")
             font = button.font()

@@ -5,9 +5,9 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.partition import partition_sides
-from raftviz.core.sim.members import cluster_at
+from raftviz.core.sim.members import cluster_at, role_in_cluster
 from raftviz.raft.sentences import Text, joined, say
-from raftviz.raft.server import Leader, role_name
+from raftviz.raft.server import Leader
 
 BOTH_SIDES = "Clients can reach all servers, on both sides of the partition."
 
@@ -24,9 +24,10 @@ def suggested_target(moment: Moment, selected: int | None) -> int:
     return next((host.id for host in hosts.values() if host.is_up), min(hosts))
 
 
-def role_word(host: Host) -> str:
+def role_word(moment: Moment, host: Host) -> str:
     """Return the role of a running server, or the status of another server, such as ``crashed``."""
-    return role_name(host.server) if host.is_up else host.status.value
+    initial = moment.history.settings.configuration
+    return role_in_cluster(host.server, initial) if host.is_up else host.status.value
 
 
 def target_note(moment: Moment, server: int) -> str:

@@ -12,6 +12,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.links.partition import side_members_at
+from raftviz.core.sim.members import role_in_cluster
 from raftviz.raft.addresses import Naming
 from raftviz.raft.messages import message_name
 from raftviz.raft.sentences import Text, joined, say
@@ -52,15 +53,16 @@ def summary(moment: Moment) -> str:
 def _state_words(moment: Moment) -> Iterator[Text]:
     """Yield sentences about servers that do not run or do not vote, and about changing members."""
     hosts, sides = moment.state.hosts, side_members_at(moment)
-    members = {server: side.configuration for server, side in sides.items()}
+    initial = moment.history.settings.configuration
+    roles = {server: role_in_cluster(host.server, initial) for server, host in hosts.items()}
     down = [server for server in hosts if hosts[server].status is Status.CRASHED]
     stopped = [server for server in hosts if hosts[server].is_shut_down]
     for those, singular, plural in (
         ([server for server in down if server not in stopped], "has crashed", "have crashed"),
         (stopped, "has stopped", "have stopped"),
         ([s for s in hosts if hosts[s].status is Status.PAUSED], "is paused", "are paused"),
-        ([s for s in members if s in members[s].learners], "is a learner", "are learners"),
-        ([s for s in members if s not in members[s].members], "is not a member", "are not members"),
+        ([s for s in hosts if roles[s] == "learner"], "is a learner", "are learners"),
+        ([s for s in hosts if roles[s] == "not a member"], "is not a member", "are not members"),
     ):
         if those:
             yield say(

@@ -17,10 +17,9 @@ from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import SHUT_DOWN, Host, Status
 from raftviz.core.sim.links.network import Flight, HeldFlight, Network
-from raftviz.core.sim.members import members_of, role_in_cluster
+from raftviz.core.sim.members import role_in_cluster
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import AppendEntriesRequest, Message
-from raftviz.raft.quorum import Configuration
 from raftviz.ui.base.theme.event_codes import ROLE_WORDS, Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.message_symbols import SHAPES, shape_of
 from raftviz.ui.stage.model.islands import Groups, groups_of
@@ -92,7 +91,7 @@ class TimelineIndex(BranchIndex):
         self.longest_us = 1
         self.has_clients = False
         self.held_rows: list[int] = []
-        self._members = self._members_at(self.read)
+        self._initial = history.settings.configuration
         self._flying: dict[int, int] = {}
         self.decisive: dict[int, bool] = {}
         if parent is None:
@@ -136,13 +135,6 @@ class TimelineIndex(BranchIndex):
         islands = groups_of(tuple(self.spans), self.history.network_at(self.branch, 0))
         self.splits: list[tuple[int, int, Groups]] = [(self.branch.begins_us, -1, islands)]
 
-    def _members_at(self, count: int) -> Configuration:
-        """Return the members of the cluster after this number of events."""
-        hosts = [
-            self.history.host_at(self.branch, server, count) for server in self.history.start.hosts
-        ]
-        return members_of(hosts, self.history.settings.cluster.configuration).configuration
-
     def _take_over(self, parent: "TimelineIndex", fork: int) -> None:
         """Copy the rows of the parent branch up to the event after which this branch begins."""
         size = int(np.searchsorted(parent.legs.column("event"), fork))
@@ -179,45 +171,25 @@ class TimelineIndex(BranchIndex):
             self.marks.append(record.time_us, max(0, record.part), number)
 
     def _note_span(self, number: int, record: Record) -> None:
-        """If an event changed a server's term, role or status, add a row to ``spans``.
-
-        If the event changed the members of the cluster, other servers can get a new row,
-        too.
-        """
+        """If an event changed a server's term, role or status, add a row to ``spans``."""
         before, after = record.before, record.after
         if not isinstance(before, Host) or not isinstance(after, Host):
             return
         was, now = before.server, after.server
-        if was.log.configurations or now.log.configurations:
-            self._note_members(number, record)
         if (
             was.current_term != now.current_term
             or type(was.role) is not type(now.role)
+            or (
+                was.log.configurations is not now.log.configurations
+                and role_in_cluster(was, self._initial) != role_in_cluster(now, self._initial)
+            )
             or before.status is not after.status
             or (before.unknown ^ after.unknown) & _SEEN_IN_SPANS
         ):
             self._open_span(record.part, record.time_us, after, number)
 
-    def _note_members(self, number: int, record: Record) -> None:
-        """If the members of the cluster changed, add a row to ``spans`` for each affected server.
-
-        These servers joined or left the cluster, or gained or lost the right to vote. The
-        server of the event itself is not included.
-        """
-        old, new = self._members, self._members_at(number + 1)
-        if new == old:
-            return
-        self._members = new
-        for server in self.spans:
-            changed = old.has_vote(server) != new.has_vote(server) or (
-                (server in old.learners) != (server in new.learners)
-            )
-            if changed and server != record.part:
-                host = self.history.host_at(self.branch, server, number + 1)
-                self._open_span(server, record.time_us, host, number)
-
     def _open_span(self, server: int, start_us: int, host: Host, number: int) -> None:
-        role, status = _ROLES[role_in_cluster(host, self._members)], _STATUS[host.status]
+        role, status = _ROLES[role_in_cluster(host.server, self._initial)], _STATUS[host.status]
         if host.unknown:
             role = RoleCode.UNKNOWN if "role" in host.unknown else role
             status = StatusCode.UNKNOWN if "status" in host.unknown else status

@@ -38,6 +38,9 @@ _CHANGES = {
 }
 """For each case with an unsafe answer, the alternative of the catalogue that is closest to this answer."""
 
+_COUNTING = d.TOO_FEW_VOTES, d.TOO_FEW_COPIES, d.ENOUGH_COPIES, d.OWN_TERM_ON_TOP
+"""The cases in which an unsafe answer does not wait for a majority."""
+
 
 def change_of(decision: d.OpenDecision, answer: int) -> str:
     """Return a change that lacks the rule which an answer breaks. It is empty unless the answer is unsafe."""
@@ -47,6 +50,8 @@ def change_of(decision: d.OpenDecision, answer: int) -> str:
         return "vote_not_persisted"
     if decision.case is d.CONFLICT and d.NO_ENTRY < answer < decision.right:
         return _CHANGES[d.NO_CONFLICT]
+    if decision.members.outgoing and decision.case in _COUNTING:
+        return "direct_switch"
     return _CHANGES[decision.case]
 
 

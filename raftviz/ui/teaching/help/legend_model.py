@@ -27,8 +27,8 @@ role:leader | Leader | A filled disc with a crown.
 role:pre-candidate | Pre-candidate | Before the server becomes a candidate, it asks whether it could win
     an election. Its segments are hollow, because the other servers have not voted yet.
 role:learner | Learner | The server receives all log entries, but does not vote yet.
-role:not a member | Not a member | An empty disc: the server does not belong to the cluster. You can add
-    it.
+role:not a member | Not a member | An empty disc: the server's own log does not list it as a member.
+    A new or removed server keeps its role until the new list of members reaches it.
 timer:election | Election timeout | The arc shows the time until the server's election timeout. When
     the arc has disappeared, the server starts an election.
 status:crashed | Crashed | A dotted outline: the server has crashed. It has lost the data in

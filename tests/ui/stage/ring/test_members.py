@@ -57,6 +57,7 @@ def test_a_server_outside_the_cluster_is_marked_as_not_a_member(person: Person) 
 def test_a_button_of_the_inspector_adds_a_server(person: Person) -> None:
     person.click_server(4)
     person.click_offer("add-member")
+    step_until_voters_change(person)
     assert picture(person).server(4).face.role == "learner"
     person.session.advance_to(person.session.time_us + ms(300))
     assert members(person).configuration.voters == (1, 2, 3, 4)
@@ -146,9 +147,13 @@ def test_during_joint_consensus_each_server_shows_whether_it_is_an_old_or_new_vo
     assert not notes_in(person.session.moment)
     person.window.controller.dispatch(ChangeMembers((1, 2, 3, 4, 5)))
     step_until_voters_change(person)
-    assert notes_in(person.session.moment) == {
-        1: ["saving", "old and new member"],
-        **{server: ["old and new member"] for server in (2, 3)},
+    assert notes_in(person.session.moment) == {1: ["saving", "old and new member"]}
+    while (
+        len({host.server.log.last_index for host in person.session.moment.state.hosts.values()}) > 1
+    ):
+        person.session.step()
+    assert {server: lines[-1:] for server, lines in notes_in(person.session.moment).items()} == {
+        **{server: ["old and new member"] for server in (1, 2, 3)},
         **{server: ["new member"] for server in (4, 5)},
     }
     assert "S1, S2, S3, S4 and S5" in str(summary(person.session.moment))

@@ -2,6 +2,8 @@
 
 from itertools import groupby
 
+import pytest
+
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
@@ -33,11 +35,18 @@ def test_a_new_server_becomes_a_learner_and_then_a_follower() -> None:
     assert roles(index, 5) == [RoleCode.NOT_A_MEMBER]
 
 
-def test_a_removed_server_is_no_longer_a_member() -> None:
+@pytest.mark.parametrize(
+    ("members", "removed", "role"),
+    [("S2 S3 S4", 1, RoleCode.NOT_A_MEMBER), ("S1 S2 S3", 4, RoleCode.FOLLOWER)],
+)
+def test_a_removed_server_is_a_member_until_its_own_log_has_the_removal(
+    members: str, removed: int, role: RoleCode
+) -> None:
     world = world_with_four_members()
-    do(world, "members S1 S2 S3")
+    do(world, f"members {members}")
+    run(world, 80)
     index = timeline_index(world.history, world.branch)
-    assert roles(index, 4)[-1] is RoleCode.NOT_A_MEMBER
+    assert roles(index, removed)[-1] is role
 
 
 def test_a_branch_that_begins_during_a_membership_change_has_the_same_roles() -> None:

@@ -2,8 +2,13 @@
 
 import pytest
 
-from raftviz.core.reference.catalogue import CHANGES, place_of
+from raftviz.core.explain.decision_text import known_facts
+from raftviz.core.reference.catalogue import CHANGES, place_of, raft_sentence
+from raftviz.core.sim.decisions.decision import COMMIT, OpenDecision
+from raftviz.core.sim.decisions.open_decisions import open_decisions
+from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.ui.teaching.decisions.missing_rule import change_of
+from tests.core.sim.worlds import do, flights, led_by, wait
 from tests.tools.consequences.campaign import free_decision, round_decision
 
 
@@ -15,3 +20,25 @@ def test_exactly_the_unsafe_answers_have_a_change_in_the_clause_of_their_rule(ma
             change = change_of(decision, answer)
             assert (change in CHANGES) == decision.is_unsafe(answer)
             assert not change or decision.case.rule in place_of(change)[0].book
+
+
+def joint_commit() -> OpenDecision:
+    """Return the decision of a leader about the first response to its joint entry."""
+    world = led_by(members=3)
+    do(world, "members S1 S2 S3 S4 S5")
+    wait(world, "joint_consensus")
+    index = world.hosts[1].server.log.last_index
+    while True:
+        for flight in flights(world, AppendEntriesResponse):
+            if flight.message.match_index == index:
+                return open_decisions(world, flight)[COMMIT]
+        world.step()
+
+
+def test_an_early_commit_in_joint_consensus_lacks_the_rule_of_both_lists():
+    decision = joint_commit()
+    assert "both lists" in raft_sentence(change_of(decision, max(decision.answers)))
+
+
+def test_a_decision_in_joint_consensus_names_the_old_voters():
+    assert "old voters are S1, S2 and S3" in " ".join(map(str, known_facts(joint_commit(), 5)))

@@ -1,0 +1,105 @@
+"""The note of a voter: its answer, and the recorded reason in its own words.
+
+A note can stay after its event. It compares numbers only while the rows still show these numbers.
+"""
+
+from raftviz.core.explain.moves.election import VoteAnswer
+from raftviz.core.sim.fault_reasons import DECIDED
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host, shown_log
+from raftviz.raft import reasons as why
+from raftviz.raft.log import Log
+from raftviz.raft.server import Candidate, Leader
+from raftviz.ui.stage.logs.notes import Lines
+
+LEADS, CHANGED_RULE = "because I lead", "by the changed rule"
+
+
+def vote_lines(moment: Moment, answer: VoteAnswer) -> Lines:
+    """Return the answer of a voter. Add its reason, unless a lesson hides it."""
+    request = answer.request
+    host, candidate = _host(moment, answer.voter.id), moment.naming.name(request.candidate_id)
+    term = max(request.term, answer.voter.current_term)
+    is_past = not host.is_up or host.server.current_term > term
+    if answer.is_granted:
+        verdict = "✓ voted for" if is_past else "✓ votes for"
+    elif answer.is_ignored:
+        is_past = is_past or host.server.leader_id != answer.voter.leader_id
+        verdict = "✗ ignored" if is_past else "✗ ignores"
+    else:
+        verdict = "✗ refused" if is_past else "✗ refuses"
+    # Voters compare logs to keep committed entries, which a lesson may not have introduced yet.
+    is_early = answer.is_granted and "commits" in moment.secrecy.withheld
+    if is_early or not moment.secrecy.shows_terms or moment.branch[answer.number].has(DECIDED):
+        return (f"{verdict} {candidate}",)
+    return f"{verdict} {candidate}", *_reason_lines(moment, answer, is_past=is_past)
+
+
+def _reason_lines(moment: Moment, answer: VoteAnswer, *, is_past: bool) -> Lines:  # noqa: PLR0911 - one return for each reason
+    voter, term, name = answer.voter, answer.request.term, moment.naming.name
+    if answer.is_ignored:
+        if isinstance(voter.role, Leader):
+            return ("because I led" if is_past else LEADS,)
+        return (f"heard from {name(voter.leader_id)}" if voter.leader_id else "a leader may exist",)
+    if answer.reason is why.REFUSE_VOTE_STALE_TERM:
+        return (
+            f"term {term} was stale" if is_past else _compared("term", term, voter.current_term),
+        )
+    if answer.reason is why.REFUSE_VOTE_ALREADY_VOTED:
+        when = f"in term {term}" if answer.other_vote else "earlier"
+        return (f"voted {name(voter.voted_for)} {when}",)
+    if answer.is_granted and answer.other_vote:
+        return (f"also voted {name(answer.other_vote)}", f"in term {term}")
+    if answer.is_granted and (is_past or term < voter.current_term):
+        return (f"in term {term}",)
+    return _log_lines(moment, answer)
+
+
+def _log_lines(moment: Moment, answer: VoteAnswer) -> Lines:
+    """Return the reason for an answer that the rule about logs has decided."""
+    if answer.explanation is None:
+        return ()
+    request, log = answer.request, answer.voter.log
+    last, in_term = (request.last_log_index, request.last_log_term), f"in term {request.term}"
+    is_changed = not answer.rules.votes_like_raft(answer.voter)
+    differs = answer.reason is why.REFUSE_VOTE_GOOD_LOG or "exception" in answer.explanation.values
+    rule = (CHANGED_RULE,) if differs and is_changed else ()
+    if not (request.last_log_index or log.last_index):
+        return rule or (in_term,)  # Empty logs decide nothing.
+    if _shows_compared_logs(moment, answer):
+        return *rule, *compared_logs(*last, log, both=is_changed)
+    if differs:
+        return rule or (in_term,)
+    candidate = moment.naming.name(request.candidate_id)
+    return (f"{candidate} was {'up-to-date' if answer.is_granted else 'behind'}",)
+
+
+def _shows_compared_logs(moment: Moment, answer: VoteAnswer) -> bool:
+    request = answer.request
+    candidate = _host(moment, request.candidate_id).server
+    still_asks = isinstance(candidate.role, Candidate) and candidate.current_term == request.term
+    is_as_sent = _end(candidate.log) == (request.last_log_index, request.last_log_term)
+    is_as_compared = _end(shown_log(_host(moment, answer.voter.id))) == _end(answer.voter.log)
+    return is_as_compared and (still_asks or is_as_sent)
+
+
+def _host(moment: Moment, server: int) -> Host:
+    return moment.history.host_at(moment.branch, server, moment.count)
+
+
+def _end(log: Log) -> tuple[int, int]:
+    return log.last_index, log.last_term
+
+
+def compared_logs(last_index: int, last_term: int, of_voter: Log, *, both: bool = False) -> Lines:
+    """Compare the last terms of a candidate and a voter. If they are equal, or with ``both``, also the lengths."""
+    terms = _compared("last term", last_term, of_voter.last_term)
+    if last_term != of_voter.last_term and not both:
+        return (terms,)
+    return terms, _compared("log length", last_index, of_voter.last_index)
+
+
+def _compared(what: str, of_candidate: int, of_voter: int) -> str:
+    if of_candidate == of_voter:
+        return f"{what} {of_candidate} = my {of_voter}"
+    return f"{what} {of_candidate} {'<' if of_candidate < of_voter else '>'} my {of_voter}"
