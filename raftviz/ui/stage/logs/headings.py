@@ -89,8 +89,12 @@ def _disputed(table: LogsTable, grid: LogGrid) -> tuple[str, ...]:
         is_booking = entry.command and passenger_of(entry.command.text)
         if is_booking or has_same_term or "terms" not in table.details:
             return f"{COMMITTED}, with {name} as #{entry.index}", f"{name} is {COMMITTED}"
+        whole = f"{COMMITTED}, with entry {entry.index} of term {entry.term}"
+        if entry.index < table.commit.index:
+            # An index directly after the word would be read as the commit index.
+            return whole, f"{COMMITTED}, with {term} at #{entry.index}"
         return (
-            f"{COMMITTED}, with entry {entry.index} of term {entry.term}",
+            whole,
             f"{COMMITTED}, #{entry.index} of term {entry.term}",
             f"{COMMITTED} #{entry.index}: {term}",
         )

@@ -1,6 +1,6 @@
 """What a row shows of its server's knowledge: the commit index, and the values of the state machine."""
 
-from itertools import islice
+from heapq import nsmallest
 
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.secrecy import Secrecy
@@ -9,7 +9,7 @@ from raftviz.raft.server import Follower, FollowerRead, Leader, Server
 from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.model.state import StageState
 
-_MOST_VALUES, _MOST_SORTED = 2, 50
+_MOST_VALUES = 2
 
 READ_WAITS = "a read waits"
 READ_INDEX = "read index: #{}"
@@ -52,7 +52,7 @@ def value_lines(host: Host, key: str) -> tuple[str, ...]:
         return ("–",)
     if key:
         return (for_display(f"{key} is {values[key]}" if key in values else f"no {key}"),)
-    names = sorted(islice(values, _MOST_SORTED))[:_MOST_VALUES]
+    names = nsmallest(_MOST_VALUES, values)
     lines = [for_display(f"{name} is {values[name]}") for name in names]
     if len(values) > _MOST_VALUES:
         lines[-1] += " …"

@@ -79,6 +79,15 @@ def test_the_bracket_names_the_committed_term_where_a_row_differs(moves, text):
     assert text in [piece.look.text for piece in drawn(after(moves, BUG), BracketLook | TextLook)]
 
 
+def test_a_narrow_bracket_does_not_name_a_conflict_like_the_commit_index():
+    moves = "elect S1 with S2; request x=A to S1; elect S2 with S3; request x=B to S2"
+    table = after(f"{moves}; request x=C to S2; copy S2 -> S3", "3")
+    assert (table.extent.conflicts, table.commit.index) == ((1,), 2)
+    for width in range(300, 900, 20):
+        for piece in drawn(table, BracketLook | TextLook, width):
+            assert not piece.look.text.startswith(("committed #", "committed, #"))
+
+
 SOLD = 'elect S1 with S2; request "book Ann" to S1; copy S1 -> S2'
 RESOLD = f'{SOLD}; elect S3; elect S3 with S2; request "book Bob" to S3; copy S3 -> S1 S2'
 SEATS = "3 machine=seats\nvariant no_log_check"

@@ -8,10 +8,11 @@ from raftviz.core.session.selection import PickedMessage, PickedServer
 from raftviz.core.sim.partial_state import PartlyKnownHost
 from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
 from raftviz.core.sim.units import NEVER
-from raftviz.raft.log import Entry, Log
+from raftviz.raft.log import Command, Entry, Log
 from raftviz.system.immutable import replace
 from raftviz.ui.stage.logs.focus import focus_of
 from raftviz.ui.stage.logs.heads import head_of
+from raftviz.ui.stage.logs.knowledge import value_lines
 from raftviz.ui.stage.logs.model import extent_of, logs_table
 from raftviz.ui.stage.logs.words import cell_words, row_words, table_words
 from raftviz.ui.stage.model.state import stage_state
@@ -239,12 +240,14 @@ def test_a_heartbeat_does_not_change_the_table():
     assert logs_table(stage_state(now(world))) == before
 
 
-def test_a_table_is_not_calculated_again_if_only_a_timer_has_changed():
-    state = stage_state(now(led_by()))
-    before, hosts = logs_table(state), state.cluster.hosts
-    later = {**hosts, 2: replace(hosts[2], timer_us=hosts[2].timer_us + 1)}
-    state = attrs.evolve(state, cluster=attrs.evolve(state.cluster, hosts=later))
-    assert logs_table(state, previous=before) is before
+def test_a_state_machine_shows_the_same_values_in_whichever_order_it_got_them():
+    host, shown = now(led_by()).state.hosts[1], set()
+    for numbers in (range(10, 80), range(79, 9, -1)):
+        replica = host.server.replica
+        for serial, number in enumerate(numbers, 1):
+            replica, _ = replica.apply(Command(client=-1, serial=serial, text=f"k{number}=1"))
+        shown.add(value_lines(replace(host, server=replace(host.server, replica=replica)), ""))
+    assert shown == {("k10 is 1", "k11 is 1 …")}
 
 
 def test_the_words_of_an_entry_name_the_servers_that_know_its_commit():
