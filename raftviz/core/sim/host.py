@@ -1,6 +1,6 @@
 """The simulated machine of a server: its status, timer and disk."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from enum import Enum
 from typing import Any
 
@@ -147,21 +147,6 @@ def host_after_crash(host: Host, blank: Replica, torn: bytes = b"") -> Host:
 def servers_with_lost_data(hosts: Iterable[Host]) -> frozenset[int]:
     """Return the servers whose disks have lost written data, because a user wiped or restored them."""
     return frozenset([host.id for host in hosts if host.disk.lost_by])
-
-
-def differ_in_timers(before: Mapping[int, Host], after: Mapping[int, Host]) -> bool:
-    """Return whether the same hosts differ at most in their timers, as they do after most heartbeats."""
-    if before is after:
-        return True
-    for was, host in zip(before.values(), after.values(), strict=True):
-        if was is not host and not (
-            was.server is host.server
-            and was.disk is host.disk
-            and was.status is host.status is UP
-            and was.unknown == host.unknown
-        ):
-            return False
-    return True
 
 
 def shown_log(host: Host) -> Log:

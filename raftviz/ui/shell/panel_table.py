@@ -112,6 +112,7 @@ def _plots(context: AppContext) -> View:
 
     view, session = PlotsView(), context.session
     view.file_saved.connect(session.show_saved_file)
+    view.show_selected(session.selected_server or 0)
     session.selection_changed.connect(lambda: view.show_selected(session.selected_server or 0))
     # During playback, plots are redrawn only from time to time. Redraw them when playback pauses.
     panel = context.panels["plots"]

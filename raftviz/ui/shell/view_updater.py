@@ -11,6 +11,7 @@ from raftviz.ui.shell.panel_table import PANELS
 from raftviz.ui.shell.window_parts import WindowParts
 
 if TYPE_CHECKING:
+    from raftviz.core.explain.point import StagePoint
     from raftviz.core.properties.properties import Violation
 
 
@@ -23,6 +24,7 @@ class ViewUpdater(QObject):
         self._mode_hint = mode_hint
         self._controller = controller = window.context.session
         self._compare = window.context.get(CompareController)
+        self._point: StagePoint | None = None
         self._hides_names = False
         self._violations: list[Violation] = []
         controller.session_changed.connect(self.show_session)
@@ -54,6 +56,8 @@ class ViewUpdater(QObject):
         self._show_branch(session)
         self._cover_panels(session)
         window.play_bar.show_session(session)
+        if self._controller.point != self._point:
+            self._show_reason()
         window.caption.show_silence(session.moment)
         window.caption.show_time(session.moment)
         for panel in window.panels.values():
@@ -79,6 +83,7 @@ class ViewUpdater(QObject):
         else:
             moment = session.moment
             window.stage.show_moment(moment)
+            window.caption.show_silence(moment)
             window.caption.show_time(moment)
         window.timeline.show_moment(session.moment)
         window.play_bar.show_time(session)
@@ -106,8 +111,9 @@ class ViewUpdater(QObject):
             window.stage.show_moment(moment)
 
     def _show_reason(self) -> None:
-        point = self._controller.point
+        point = self._point = self._controller.point
         self._window.caption.show_point(point)
+        self._window.caption.show_silence(self._controller.session.moment)
         self._window.caption.show_time(self._controller.session.moment)
         self._window.stage.set_subject(point.subject)
 
@@ -117,6 +123,7 @@ class ViewUpdater(QObject):
         window.play_bar.set_theme(window.theme, playing=playback.playing)
         window.play_bar.speed.show_playback(playback)
         window.stage.set_playing(playing=self._controller.session.is_time_moving)
+        window.timeline.set_playing(playing=playback.playing)
         if playback.playing or self._controller.session.is_on_whiteboard:
             self._mode_hint.hide_paused()
 

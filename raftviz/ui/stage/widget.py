@@ -133,7 +133,7 @@ class Stage(QWidget):
         of = moment.branch, moment.count, secrets, self._violations, planned, self._has_bug_badge
         if self._state is None or of != self._state_of:
             preview = planned.preview(moment.network) if planned else None
-            state = stage_state(moment, self._violations, self._state, preview)
+            state = stage_state(moment, self._violations, preview)
             if not self._has_bug_badge:
                 state = without_bug_badge(state)
             self._state, self._state_of = state, of
@@ -158,7 +158,7 @@ class Stage(QWidget):
     def set_bug_badge(self, *, shown: bool) -> None:
         """Set whether a badge says that bugs are enabled."""
         if shown != self._has_bug_badge:
-            self._has_bug_badge, self._state = shown, None
+            self._has_bug_badge = shown
             self._show_frame()
 
     def set_empty_logs(self, *, shown: bool) -> None:

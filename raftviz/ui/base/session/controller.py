@@ -403,8 +403,7 @@ class SessionController(SessionSelector):
             record = self.session.dispatch(act)
         except ActionError as error:
             self.show_status(f"This action is not possible: {error}.")
-            if self.is_outdated:  # The previous move has ended first.
-                self.refresh()
+            self.refresh()  # On the whiteboard, the previous move has ended first.
             return
         if record is None:  # The servers of a real cluster perform the action soon.
             self.show_status("")

@@ -85,7 +85,7 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         """
         self._now_us, self._head_us, self._server = now_us, max(head_us, now_us), server
         self._begins_us = measures.branch.begins_us
-        drawn = (measures, measures.read, server, self._whole_us, self.hides_terms)
+        drawn = (measures, measures.read, server, self._begins_us, self._head_us, self.hides_terms)
         if self._measures is not measures or (drawn != self._drawn and not cursor_only):
             self._measures, self._drawn = measures, drawn
             self._draw()

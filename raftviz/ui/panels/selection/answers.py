@@ -46,6 +46,8 @@ from raftviz.ui.panels.selection.position_editor import PositionEditor
 from raftviz.ui.panels.selection.tables import ValueTable
 from raftviz.ui.stage.widget import Stage
 
+AFTER_THE_MOVE = "The answer appears when this move has ended."
+
 _BACK = "Back to the position"
 _SEARCHING = "…"
 _SLICE_S = 0.015
@@ -116,26 +118,21 @@ class Answers(QWidget):
         has_fate = may_tell and not (moment.history.is_bug_hunt or session.is_recording)
         entry = picked if isinstance(picked, PickedEntry) and has_fate else None
         is_resting = rests(moment) if session.is_on_whiteboard else not session.playback.playing
-        if not is_asked:
-            self.editor.stop()
-        elif is_resting:
+        if is_asked:
             self.editor.follow()
+        else:
+            self.editor.stop()
         mistake = self.editor.mistake if is_asked else ""
         self._solve(moment if (is_asked or entry) and is_resting and not mistake else None)
         self._mark(self.found if self.marking.isChecked() else None)
         shows_position = is_asked and picked is None
         self.setVisible(shows_position or entry is not None or self._left is not None)
-        at = entry and (moment.branch, moment.count)
-        shown = (
-            shows_position,
-            entry,
-            at,
-            self._left,
-            self.found,
-            self._problem,
-            mistake,
-            is_resting,
-        )
+        waits = ""
+        if not is_resting:
+            waits = AFTER_THE_MOVE if session.is_on_whiteboard else "Pause to get the answer."
+        # Selection calls this method in each frame, but no text depends on the time between events.
+        at = moment.branch, moment.count, moment.secrecy, session.obstacle(Whiteboard)
+        shown = at, shows_position, entry, self._left, self.found, self._problem, mistake, waits
         if shown == self._shown:
             return
         self._shown = shown
@@ -145,7 +142,6 @@ class Answers(QWidget):
         self.back.setVisible(self._left is not None)
         self.loss.hide()
         self.commit.hide()
-        waits = "" if is_resting or session.is_on_whiteboard else "Pause to get the answer."
         self.reasons.show_plain(mistake or self._problem or waits)
         if entry is not None:
             self._show_entry(entry, session)

@@ -52,7 +52,7 @@ class Compared(Enum):
     """The recording does not contain the state or the ``last_applied`` of this server."""
 
 
-@value(eq=False)
+@value
 class MachineRow:
     """The row of one server in the table of state machines.
 
@@ -87,7 +87,7 @@ class MachineRow:
     naming: Naming = STANDARD_NAMING
 
 
-@value(eq=False)
+@value
 class MachinesTable:
     """The state machines of all servers.
 

@@ -9,8 +9,7 @@ from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter, QPen
 
 from raftviz.core.session.branch_index import EventIndex, Indexes
 from raftviz.core.session.selection import PickedServer
-from raftviz.core.sim.history import Moment, hosts_at
-from raftviz.core.sim.host import Host
+from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import standard_name
 from raftviz.system.immutable import value
 from raftviz.system.platforms.keyboard import native_keys
@@ -249,7 +248,7 @@ class MachinesView(IndexedPage[EventIndex]):
 
     def __init__(self) -> None:
         super().__init__(lambda _: Indexes(model.applications))
-        self._seen: tuple[object, ...] = ()
+        self._shown: tuple[model.MachinesTable, bool] | None = None
         self.model = MachinesModel(self)
         self._delegate = CellDelegate(self)
         self.table = self._make_table()
@@ -286,7 +285,7 @@ class MachinesView(IndexedPage[EventIndex]):
     def _fill(self) -> None:
         self.switch.setCheckable(True)
         self.switch.setProperty("compact", "true")
-        self.switch.toggled.connect(self._show_or_hide_sessions)
+        self.switch.toggled.connect(self._renew)
         self._lay_out(self.table, button=self.switch)
         self.setFocusProxy(self.table)
 
@@ -297,26 +296,14 @@ class MachinesView(IndexedPage[EventIndex]):
         self._delegate.theme = theme
         self.table.viewport().update()
 
-    def _reset(self) -> None:
-        self._seen = ()
-
-    def _show_progress(self, text: str) -> None:
-        super()._show_progress(text)
-        self._reset()
-
-    def _show_or_hide_sessions(self) -> None:
-        self._reset()
-        self._renew()
-
     def _show_moment(self, moment: Moment, index: EventIndex) -> None:
-        seen = (index, *map(_shown_of, hosts_at(moment).values()), _applying(index, moment))
-        if seen == self._seen:
-            return
-        self._seen = seen
         table = model.machines_table(moment, index)
+        self._show_page(filled=not table.is_empty)
+        if (shown := (table, self.switch.isChecked())) == self._shown:
+            return
+        self._shown = shown
         kind = model.KINDS.get(table.kind, table.kind)
         self.table.setToolTip(f"The state machine is {kind}.\n{_HINT}")
-        self._show_page(filled=not table.is_empty)
         self.model.show_table(table, sessions=self.switch.isChecked())
         # The values come first, so that a narrow panel shows them without scrolling.
         across = self.table.horizontalHeader()
@@ -335,30 +322,3 @@ class MachinesView(IndexedPage[EventIndex]):
         event = self.model.rows[at].applied_at
         if event is not None:
             self.event_wanted.emit(event)
-
-
-def _shown_of(host: Host) -> tuple[object, ...]:
-    """Return everything that the table shows of a server.
-
-    If the result has changed, the table is updated.
-    """
-    server = host.server
-    return (
-        host.status,
-        type(server.role),
-        server.replica,
-        server.last_applied,
-        server.commit_index,
-        server.log.snapshot_index,
-    )
-
-
-def _applying(index: EventIndex, moment: Moment) -> int:
-    """Return the number of events so far if a server applied an entry or restarted in the last event.
-
-    Otherwise, return -1.
-    """
-    last = moment.last
-    if last is None or index.last(last.part, moment.count) != moment.count - 1:
-        return -1
-    return moment.count

@@ -19,7 +19,7 @@ from raftviz.core.session.moves import last_move, rests
 from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
 from raftviz.core.sim.commit_history import Committed
 from raftviz.core.sim.details import USUAL_DETAILS, Details
-from raftviz.core.sim.host import CRASHED, UP, Host, differ_in_timers, shown_log
+from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.secrecy import Viewpoint
 from raftviz.core.sim.units import NEVER
@@ -102,18 +102,6 @@ class Extent:
     has_snapshot: bool = False
 
 
-@frequent_value
-class _Inputs:
-    """What a table was calculated from. The next table keeps each part whose inputs are the same."""
-
-    shared: tuple[object, ...]
-    hosts: Mapping[int, Host]
-    leaders: list[Host]
-    subject: SentenceSubject
-    pointers: Mapping[int, Pointers]
-    news: Mapping[int, Lines]
-
-
 @value
 class LogsTable:
     """The rows of all servers, always in the same order. A deciding server has rows only for what it knows.
@@ -128,7 +116,6 @@ class LogsTable:
     focus: LogsFocus = attrs.Factory(LogsFocus)
     details: Details = USUAL_DETAILS
     harm: Harm = NO_HARM
-    inputs: _Inputs | None = attrs.field(default=None, eq=False)
     you: int = 0
     shows_repeats: bool = False
     has_commands: bool = True
@@ -169,53 +156,34 @@ class LogsTable:
 
 
 def logs_table(
-    state: StageState,
-    subject: SentenceSubject = NO_SUBJECT,
-    selected: Picked | None = None,
-    previous: LogsTable | None = None,
+    state: StageState, subject: SentenceSubject = NO_SUBJECT, selected: Picked | None = None
 ) -> LogsTable:
-    """Return what the rows show. ``previous`` can be any table; it only saves time."""
+    """Return what the rows show."""
     if viewpoint := state.moment.secrecy.viewpoint:
         return _seen_table(state, viewpoint)
     moment, hosts, details = state.moment, state.cluster.hosts, state.details
     committed, request = moment.committed, _selected_request(state, selected)
-    commits = [commits[known - 1] for commits, known in committed.logs]
-    is_past = subject.number < moment.count
-    shared = state.setting, moment.branch, selected, request, commits, is_past, state.members
-    old = previous.inputs if previous and not state.is_whiteboard else None
-    if previous is None or old is None or old.shared != shared or moment.history.recording:
-        previous = old = None
-    elif old.subject is subject and not previous.election and differ_in_timers(old.hosts, hosts):
-        return previous
-    leaders = leaders_of(hosts)
-    if previous and old and [*map(id, leaders)] == [*map(id, old.leaders)]:
-        tallies = previous.tallies
-    else:
-        counted = leaders if "commits" in details else ()
-        tallies = tuple([tally for host in counted if (tally := tally_of(moment, committed, host))])
-    has_same_subject = old and old.subject is subject
-    focus = previous.focus if previous and has_same_subject else focus_of(moment, subject)
+    leaders, has_commits = leaders_of(hosts), "commits" in details
+    counted = leaders if has_commits else ()
+    tallies = tuple([tally for host in counted if (tally := tally_of(moment, committed, host))])
+    focus = focus_of(moment, subject)
     election = _election(state, subject)
     pointers = _pointers(state, leaders, selected, request)
     news = news_of(state, focus, election, tallies)
-    inputs = _Inputs(shared, hosts, leaders, subject, pointers, news)
-    rows = _rows(state, inputs, previous)
-    has_same_logs = previous and (rows == previous.rows or _logs(rows) == _logs(previous.rows))
-    has_commits = "commits" in details
+    rows = tuple([_row(state, host, news, pointers) for host in hosts.values()])
     return LogsTable(
         rows,
-        previous.extent if previous and has_same_logs else extent_of(_logs(rows)),
-        previous.commit if previous else Commit(committed.last_index * has_commits, committed),
+        extent_of(_logs(rows)),
+        Commit(committed.last_index * has_commits, committed),
         tallies,
         focus,
         details,
         state.harm,
-        inputs,
         shows_repeats=not moment.secrecy.shows_only_facts,
         receipts=tuple(receipts_at(moment)) if _shows_receipts(state) else (),
         election=election,
         selected_check=check_of(request, hosts[request.target]) if request else None,
-        faults=previous.faults if previous else "   ·   ".join(_faults(state)),
+        faults="   ·   ".join(_faults(state)),
     )
 
 
@@ -279,46 +247,15 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     return LogsTable(tuple(rows), extent, details=details, you=you)
 
 
-def _rows(state: StageState, now: _Inputs, previous: LogsTable | None) -> tuple[LogRow, ...]:
-    if previous is None or (old := previous.inputs) is None:
-        return tuple([_row(state, now, host) for host in now.hosts.values()])
-    rows = [*previous.rows]
-    has_same_marks = old.news == now.news and old.pointers == now.pointers
-    for at, row in enumerate(rows):
-        was, host = old.hosts[row.server], now.hosts[row.server]
-        if has_same_marks and was is host:
-            continue
-        note = note_of(state, host, now.news.get(host.id, ()))
-        has_same_side = note == row.note and now.pointers.get(host.id, ()) == row.pointers
-        if not (has_same_side and (was is host or _has_same_state(was, host))):
-            fresh = _row(state, now, host)
-            rows[at] = row if fresh == row else fresh
-    return tuple(rows)
-
-
-def _has_same_state(was: Host, host: Host) -> bool:
-    """Return whether two states of a running server have the same head, entries and values."""
-    old, new = was.server, host.server
-    return (
-        old.log is new.log
-        and was.status is host.status is UP
-        and old.snapshot is new.snapshot
-        and type(old.role) is type(new.role)
-        and (old.current_term, old.voted_for) == (new.current_term, new.voted_for)
-        and was.unknown == host.unknown
-        and was.disk is host.disk
-        and old.commit_index == new.commit_index
-        and old.replica is new.replica
-    )
-
-
-def _row(state: StageState, inputs: _Inputs, host: Host) -> LogRow:
+def _row(
+    state: StageState, host: Host, news: Mapping[int, Lines], pointers: Mapping[int, Pointers]
+) -> LogRow:
     return LogRow(
         host.id,
         head_of(state, host),
         _body(state, host, known_commit(state, host)),
-        note_of(state, host, inputs.news.get(host.id, ())),
-        inputs.pointers.get(host.id, ()),
+        note_of(state, host, news.get(host.id, ())),
+        pointers.get(host.id, ()),
         value_lines(host, state.harm.key) if shows_values(state) else (),
     )
 

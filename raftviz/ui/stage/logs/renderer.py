@@ -1,7 +1,5 @@
 """Keeps the picture of the rows as one image, which a frame copies if no row has changed."""
 
-from collections.abc import Callable
-
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QColor, QPainter, QPixmap
 
@@ -18,22 +16,18 @@ class LogsRenderer:
         self._style = style
         self._kept = PixmapCache()
         self._image = QPixmap()
-        self._is_valid = False
+        self._painted: list[Piece] | None = None
 
-    def clear(self) -> None:
-        """Forget the picture, because its pieces have changed."""
-        self._is_valid = False
-
-    def paint(self, painter: QPainter, area: QRectF, pieces: Callable[[], list[Piece]]) -> None:
-        """Paint the rows. ``pieces`` is called only if the picture has changed."""
+    def paint(self, painter: QPainter, area: QRectF, pieces: list[Piece]) -> None:
+        """Paint the rows. If the image already shows these pieces, only copy it."""
         ratio = painter.device().devicePixelRatio()
         size = (area.size() * ratio).toSize()
         if self._image.size() != size or self._image.devicePixelRatio() != ratio:
-            self._image, self._is_valid = QPixmap(size), False
+            self._image, self._painted = QPixmap(size), None
             self._image.setDevicePixelRatio(ratio)
-        if not self._is_valid:
-            self._is_valid = True
+        if pieces != self._painted:
+            self._painted = pieces
             self._image.fill(QColor(self._style.theme.surface))
             with QPainter(self._image) as on_image:
-                paint_pieces(on_image, pieces(), self._style, self._kept)
+                paint_pieces(on_image, pieces, self._style, self._kept)
         painter.drawPixmap(0, 0, self._image)

@@ -70,7 +70,6 @@ class LogsView(PaintedArea):
         self.adds_servers = False
         """Whether “Add a server” stands below the rows, except in a lesson."""
         self._offers = MoveOffers
-        self._offers_of: tuple[object, ...] = ()
         self._uses_keys = False  # Lessons give the focus to the whiteboard without any input.
         self._solved: tuple[PositionAnswers, Moment] | None = None
         self._style = Style.of(self._theme, self.font())
@@ -104,24 +103,15 @@ class LogsView(PaintedArea):
         before, self._frame = self._frame, frame
         if before is None or frame.state.moment.history is not before.state.moment.history:
             self._follows = True
-        if before is None or before.state is not frame.state or before.subject is not frame.subject:
+        if before is None or before.state is not frame.state or before.subject != frame.subject:
             self._read(frame)
 
     def _read(self, frame: StageFrame) -> None:
-        before, state, offers = self.table, frame.state, self.moves.offers
-        self.table = logs_table(state, frame.subject, self._picked, before)
+        self.table = logs_table(frame.state, frame.subject, self._picked)
         if solved := self._shown_solution:
             is_asked = not (self._entry or self.is_in_lesson)
             self.table = with_candidacies(self.table, solved, self._selected * is_asked)
-        # The moves of a whiteboard also depend on what the rows do not show.
-        inputs = state.moment.secrecy, state.moment.history, state.is_whiteboard and state
-        if self.table != before or inputs != self._offers_of:
-            self._offers_of = inputs
-            self._fit()
-        elif offers:
-            offers.state = state
-        if self.table is before:
-            return
+        self._fit()
         if (words := table_words(frame.state, self.table)) != self.accessibleDescription():
             self.setAccessibleDescription(words)
 
@@ -174,7 +164,6 @@ class LogsView(PaintedArea):
         return self.answers.question is not None or bool(self.table and self.table.you)
 
     def _repaint(self) -> None:
-        self._renderer.clear()
         self.viewport().update()
 
     def _restyle(self) -> None:
@@ -319,7 +308,7 @@ class LogsView(PaintedArea):
     # Handle Qt events
 
     def _paint(self, painter: QPainter, area: QRectF) -> None:
-        self._renderer.paint(painter, area, self.pieces)
+        self._renderer.paint(painter, area, self.pieces())
 
     def pieces(self) -> list[Piece]:
         """Return all that the view paints, in this order."""

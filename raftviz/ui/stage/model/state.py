@@ -1,7 +1,7 @@
 """The one model of the stage: what the window, pictures and pages show at a moment.
 
-No code lists which events change which mark. ``stage_state`` calculates the state after any event, and a
-view compares it with the previous state. To be fast, it keeps each part whose inputs are the same objects.
+No code lists which events change which mark. ``stage_state`` calculates the whole state from the moment,
+so the result never depends on the way to this moment.
 """
 
 from collections.abc import Mapping, Sequence
@@ -17,7 +17,6 @@ from raftviz.core.explain.vote_states import Votes
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Moment, State
-from raftviz.core.sim.host import Host, differ_in_timers
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.links.partition import partition_sides, side_members
 from raftviz.core.sim.members import Members, cluster_at
@@ -46,7 +45,7 @@ _LAST_ENTRIES = 16
 """The terms of this number of entries at the end of each log count as terms of the picture."""
 
 
-@value(eq=False)
+@value
 class StageBackdrop:
     """The parts of the stage that change only with the network, a lesson's secrets, or a violation.
 
@@ -54,13 +53,15 @@ class StageBackdrop:
     of the partition, and ``ring_groups`` are those that the ring shows as islands.
     """
 
-    inputs: tuple[object, ...]
     network: Network
     groups: Groups
     ring_groups: Groups
     regrouping: Regrouping | None
     bug_words: tuple[str, ...]
     around: Surroundings
+
+    def __hash__(self) -> int:
+        return hash((self.groups, self.regrouping, self.network.cuts))
 
 
 @value(eq=False)
@@ -102,10 +103,9 @@ def without_bug_badge(state: StageState) -> StageState:
 def stage_state(
     moment: Moment,
     violations: Sequence[Violation] = (),
-    previous: StageState | None = None,
     preview: Network | None = None,
 ) -> StageState:
-    """Return what the stage shows at a moment. ``previous`` can be any state; it only saves time.
+    """Return what the stage shows at a moment.
 
     ``preview`` is a network with a planned partition, which the stage shows instead of the real one.
     If a student decides for a server, the state and its moment contain only what this server knows.
@@ -113,8 +113,8 @@ def stage_state(
     if moment.secrecy.viewpoint:
         moment, preview = as_seen(moment), None
     whole = moment.state
-    harm = _harm(moment, violations, previous) if violations else NO_HARM
     history, secrecy = moment.history, moment.secrecy
+    harm = NO_HARM if secrecy.shows_only_facts else harm_at(moment, violations)
     # Before terms are introduced, tickets are facts, so a question keeps them as they were.
     keeps_tickets = secrecy.hides_terms and history.settings.options.machine == "seats"
     if keeps_tickets or (whole.network.is_whiteboard and not secrecy.shows_only_facts):
@@ -123,28 +123,18 @@ def stage_state(
             harm = attrs.evolve(harm, receipts=rivals)
     cluster = _shown_part(whole, secrecy.details)
     network, hosts = preview or cluster.network, cluster.hosts
-    inputs = history, id(network), secrecy, harm, history.hidden_variants, history.is_bug_hunt
-    if previous is None or previous.setting.inputs != inputs:
-        previous, setting = None, _setting(moment, tuple(hosts), network, harm, inputs)
-    else:
-        setting = previous.setting
-    has_same_hosts = previous is not None and differ_in_timers(previous.cluster.hosts, hosts)
-    if previous is not None and has_same_hosts:
-        members = previous.members
-    else:
-        members = side_members(whole.hosts, network, history.settings.configuration)
-        if previous is not None and members != previous.members:
-            previous = None
-    servers = _servers(moment, whole, members, setting.around, previous)
+    setting = _setting(moment, tuple(hosts), network, harm)
+    members = side_members(whole.hosts, network, history.settings.configuration)
+    servers = _servers(moment, whole, members, setting.around)
     return StageState(
         moment,
         cluster,
         setting,
         members,
         servers,
-        _clients(moment, cluster, harm, None if harm else previous),  # Harm can tear any ticket.
-        previous.islands if previous and has_same_hosts else _islands(moment, cluster, setting),
-        previous.stripes if previous and has_same_hosts else _stripes(cluster, servers),
+        tuple([client_state(moment, client, harm) for client in cluster.clients.values()]),
+        _islands(moment, cluster, setting),
+        _stripes(cluster, servers),
         harm,
         violations,
     )
@@ -164,11 +154,7 @@ def _shown_part(state: State, details: Details) -> State:
 
 
 def _setting(
-    moment: Moment,
-    servers: tuple[int, ...],
-    network: Network,
-    harm: Harm,
-    inputs: tuple[object, ...],
+    moment: Moment, servers: tuple[int, ...], network: Network, harm: Harm
 ) -> StageBackdrop:
     cluster = cluster_at(moment)
     options = {
@@ -184,7 +170,6 @@ def _setting(
         ring_groups, regrouping = watched_islands(moment, servers, groups)
     bugs = network.all_variants if "bugs" in around.details else ()
     return StageBackdrop(
-        inputs,
         network,
         groups,
         ring_groups,
@@ -199,74 +184,18 @@ def _details(secrecy: Secrecy) -> Details:
 
 
 def _servers(
-    moment: Moment,
-    cluster: State,
-    members: Mapping[int, Members],
-    around: Surroundings,
-    previous: StageState | None,
+    moment: Moment, cluster: State, members: Mapping[int, Members], around: Surroundings
 ) -> tuple[ServerState, ...]:
     votes, servers = None, []
     shown = _shown_part(cluster, around.details)
-    for at, (number, host) in enumerate(shown.hosts.items()):
+    for number, host in shown.hosts.items():
         # The votes of a candidate also depend on the other servers, and on the messages in flight.
         if is_candidate(host):
             votes = votes or Votes.of(cluster)
-        elif previous is not None and previous.cluster.hosts[number] is host:
-            # Whether an election was a moment ago also depends on the time.
-            kept = previous.servers[at]
-            if kept.role != "leader" or (kept.election is None and _follows(moment, previous)):
-                servers.append(kept)
-                continue
         servers.append(server_state(moment, host, members[number].configuration, around, votes))
     if moment.secrecy.viewpoint:
         return tuple([seen_state(moment, state) for state in servers])
     return tuple(servers)
-
-
-def _follows(moment: Moment, previous: StageState) -> bool:
-    return moment.branch is previous.moment.branch and moment.count >= previous.moment.count
-
-
-def _harm(moment: Moment, violations: Sequence[Violation], previous: StageState | None) -> Harm:
-    if moment.secrecy.shows_only_facts:
-        return NO_HARM
-    if previous and previous.violations is violations and _keeps_harm(moment, previous):
-        return previous.harm
-    return harm_at(moment, violations)
-
-
-def _keeps_harm(moment: Moment, previous: StageState) -> bool:
-    """Return whether the only event since the previous state is one like a heartbeat."""
-    before, record = previous.moment, moment.last
-    is_next = moment.branch is before.branch and moment.count == before.count + 1
-    if (
-        not is_next
-        or before.network.is_whiteboard
-        or moment.secrecy != before.secrecy
-        or previous.violations[-1].event >= before.count - 1
-    ):
-        return False
-    if not (record and isinstance(record.before, Host) and isinstance(record.after, Host)):
-        return False
-    old, new = record.before.server, record.after.server
-    has_same_role = type(old.role) is type(new.role) and record.before.status is record.after.status
-    return has_same_role and old.log is new.log and old.replica is new.replica
-
-
-def _clients(
-    moment: Moment, cluster: State, harm: Harm, previous: StageState | None
-) -> tuple[ClientState, ...]:
-    if previous is not None and previous.cluster.clients is cluster.clients:
-        return previous.clients
-    if previous is None or previous.cluster.clients.keys() != cluster.clients.keys():
-        return tuple([client_state(moment, client, harm) for client in cluster.clients.values()])
-    before = previous.cluster.clients
-    return tuple(
-        [
-            kept if before[client.id] is client else client_state(moment, client, harm)
-            for kept, client in zip(previous.clients, cluster.clients.values(), strict=True)
-        ]
-    )
 
 
 def _islands(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[Island, ...]:

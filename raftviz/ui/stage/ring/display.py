@@ -39,11 +39,6 @@ class RingDisplay(QWidget):
         self._marks = Marks()
         self._theme = LIGHT
         self._highlights: dict[str, frozenset[Picked]] = {}
-        self._described: tuple[object, ...] = ()
-        """The state that the text for screen readers describes.
-
-        The values are the branch, the number of events, and the enabled bugs.
-        """
         self._reduced_motion = False
         self._text_scale = 1.0
         self._picture: ClusterPicture | None = None
@@ -57,10 +52,8 @@ class RingDisplay(QWidget):
     def show_frame(self, frame: StageFrame) -> None:
         """Show a frame of the stage."""
         moment = frame.state.moment
-        self._frame, self._moment = frame, moment
-        described = moment.branch, moment.count, moment.named_variants
-        if described != self._described:
-            self._described = described
+        before, self._frame, self._moment = self._frame, frame, moment
+        if before is None or before.state is not frame.state:
             self.planner.show_moment(moment)
             words = summary(moment)
             if words != self.accessibleDescription():

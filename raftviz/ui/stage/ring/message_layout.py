@@ -46,7 +46,9 @@ class Trajectories:
 
 def basis_of(plan: RingLayout, state: StageState) -> tuple[object, ...]:
     """Return what trajectories depend on, besides their messages. On the whiteboard, held ones queue."""
-    return plan, state.setting, state.cluster.network.is_whiteboard and state.cluster.flights
+    history, cluster = state.moment.history, state.cluster
+    secrets = state.moment.secrecy, history.hidden_variants, history.is_bug_hunt
+    return plan, history, secrets, state.setting, cluster.network.is_whiteboard and cluster.flights
 
 
 def trajectories(plan: RingLayout, state: StageState, before: Trajectories | None) -> Trajectories:

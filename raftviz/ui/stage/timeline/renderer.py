@@ -212,11 +212,13 @@ class TimelineRenderer:
         painter.setClipRect(QRectF(0, 0, self.scale.width, self.height))
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
 
-    def still_shows(self, head_us: int, read: int, marked: Sequence[Bookmark]) -> bool:
-        """Return whether the painted timeline is still valid after new events."""
+    def still_shows(
+        self, head_us: int, read: int, marked: Sequence[Bookmark], *, roughly: bool
+    ) -> bool:
+        """Return whether the painted timeline is still valid, or ``roughly``, except for its last pixel."""
         if marked != self.marked:
             return False
-        if self.picture.shown is Shown.NONE:
+        if roughly and self.picture.shown is Shown.NONE:
             return int(self.scale.x(head_us)) == int(self.scale.x(self.head_us))
         return head_us == self.head_us and read == self.read
 

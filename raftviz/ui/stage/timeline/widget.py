@@ -82,7 +82,7 @@ class TimelineView(TimeChart):
         self._next_slice = QTimer(self, singleShot=True)
         self._next_slice.timeout.connect(self._read_on)
         self._moment: Moment | None = None
-        self._ready = False
+        self._ready = self._is_playing = False
         self._first: Moment | None = None
         """The moment without events that the timeline shows as soon as it becomes visible."""
         self._first_painted.connect(self._show_first, Qt.ConnectionType.QueuedConnection)
@@ -142,7 +142,9 @@ class TimelineView(TimeChart):
             or sheet.index is not self._index
             or sheet.scale is not self.scale
             or (sheet.known_count, sheet.shows_terms) != _secrets(moment)
-            or not sheet.still_shows(head, len(sheet.index), self._flagged)
+            or not sheet.still_shows(
+                head, len(sheet.index), self._flagged, roughly=self._is_playing
+            )
         ):
             self._forget()
         self.viewport().update()
@@ -172,6 +174,12 @@ class TimelineView(TimeChart):
         """
         if tuple(violations) != self._violations:
             self._violations = tuple(violations)
+            self._forget()
+
+    def set_playing(self, *, playing: bool) -> None:
+        """Set whether time passes. Only then may a long run wait for its next pixel to show new events."""
+        if playing != self._is_playing:
+            self._is_playing = playing
             self._forget()
 
     def set_bookmarks(self, marked: Sequence[Bookmark]) -> None:

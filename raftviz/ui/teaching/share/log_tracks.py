@@ -107,9 +107,9 @@ class LogTracks:
         # Separate loops are faster, because the code of each one stays in the processor's cache.
         tables, before = {}, self._table
         for count, state, subject in steps:
-            table = logs_table(state, subject, None, before)
+            table = logs_table(state, subject)
             self._tracks["whiteboard"].note(count, int(state.is_whiteboard))
-            if table is not before and table != before:
+            if table != before:
                 tables[count] = table
             before = table
         grids = [*map(self._grid_for, tables.values())]

@@ -45,7 +45,6 @@ class StageTracks:
         self.has_bug_badge = True
         self._subjects = Track()
         self._violations: tuple[Violation, ...] = ()
-        self._state: StageState | None = None
         self._told_subject: SentenceSubject | None = None
 
     @property
@@ -80,7 +79,7 @@ class StageTracks:
             count = moment.count
             if violated := violations.get(count, ()):
                 self._violations += tuple(violated)
-            self._state = state = stage_state(moment, self._violations, self._state)
+            state = stage_state(moment, self._violations)
             if not self.has_bug_badge:
                 state = without_bug_badge(state)
             if state.is_whiteboard and rests(moment):

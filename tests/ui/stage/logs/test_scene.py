@@ -96,28 +96,16 @@ def check_picture(moment, table, room):
 def test_no_texts_overlap_the_tiles_are_exact_and_no_conflict_is_folded(servers):
     random = Random(servers)
     every = moments(random_run(servers, random))
-    state = table = None
     for moment in every:
-        state, subject = stage_state(moment, previous=state), subject_of(moment)
-        table = logs_table(state, subject, None, table)
+        state, subject = stage_state(moment), subject_of(moment)
+        table = logs_table(state, subject)
         if table.focus.deletions or random.random() < 40 / len(every):
-            assert table == logs_table(state, subject), "the reused parts are out of date"
             detailed = attrs.evolve(moment, secrecy=Secrecy(details=random.choice(LEVELS)))
             check_picture(
                 detailed,
                 table_at(detailed, PickedServer(random.randint(1, 3))),
                 random.choice(ROOMS),
             )
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("details", LEVELS)
-def test_a_table_is_the_same_with_and_without_the_previous_one(details):
-    state = table = None
-    for moment in moments(random_run(5, Random(1))):
-        state = stage_state(attrs.evolve(moment, secrecy=Secrecy(details=details)), previous=state)
-        table = logs_table(state, previous=table)
-        assert table == logs_table(state), moment.count
 
 
 def test_a_conflict_and_the_named_entry_stay_visible_in_a_long_log():

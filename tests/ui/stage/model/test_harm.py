@@ -1,7 +1,6 @@
 """What the stage shows of promises and of their harm, and what stays in its place."""
 
 import attrs
-import pytest
 
 from raftviz.core.explain.conflicts import harm_at
 from raftviz.core.explain.outcomes import moment_headline
@@ -101,16 +100,6 @@ def test_the_sentence_keeps_a_hidden_bug_secret():
     session = two_leaders()
     session.history.hidden_variants = frozenset({"half_of_votes_wins"})
     assert "is violated with the hidden bug:" in sentence(session)
-
-
-@pytest.mark.slow
-def test_the_previous_state_changes_neither_harm_nor_clients():
-    session, state = run(f"{STALE} from C1; at 800ms heal", "reads=local"), None
-    violations = session.violations
-    for count in range(session.count + 1):
-        moment = attrs.evolve(session.moment, count=count)
-        state, fresh = stage_state(moment, violations, state), stage_state(moment, violations)
-        assert (state.harm, state.clients) == (fresh.harm, fresh.clients)
 
 
 def test_a_client_keeps_its_place_during_a_partition():

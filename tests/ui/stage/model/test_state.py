@@ -1,4 +1,4 @@
-"""The model of the stage: what it says about servers and islands, and that reusing parts changes nothing."""
+"""The model of the stage: what it says about servers and islands, and that the order of moments changes nothing."""
 
 from random import Random
 
@@ -48,10 +48,10 @@ def moments_of_two_branches(servers: int, secrecy: Secrecy) -> list[Moment]:
 @pytest.mark.slow
 @pytest.mark.parametrize(("servers", "secrecy"), [(3, FULL), (4, BASIC), (5, NORMAL), (6, FULL)])
 def test_the_previous_state_never_changes_the_result(servers: int, secrecy: Secrecy) -> None:
-    moments, state = moments_of_two_branches(servers, secrecy), None
+    moments = moments_of_two_branches(servers, secrecy)
     fresh = [(moment, shown(stage_state(moment))) for moment in moments]
     for moment, expected in (*fresh, *reversed(fresh), *Random(1).sample(fresh, 50)):
-        state = stage_state(moment, previous=state)
+        state = stage_state(moment)
         assert shown(state) == expected, moment.count
 
 
@@ -63,13 +63,6 @@ def test_the_cluster_after_the_next_event_equals_the_one_that_is_read_anew(serve
     for moment, state in reversed([*zip(moments, forwards, strict=True)]):
         assert moment.state == state
         assert [*moment.state.clients] == [*state.clients]
-
-
-def test_the_previous_state_reveals_no_secret() -> None:
-    world = led_by()
-    do(world, "partition S1")
-    moment = attrs.evolve(now(world), secrecy=OPEN_QUESTION)
-    assert shown(stage_state(moment, previous=state_of(world))) == shown(stage_state(moment))
 
 
 # Islands

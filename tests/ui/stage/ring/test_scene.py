@@ -115,7 +115,7 @@ def test_the_way_of_a_message_is_reused_after_another_event() -> None:
     frame = frame_at(now(seen), is_still=False)
     before = {sign.id: sign.way for sign in scene.picture(frame, SIZE).messages}
     seen.step()
-    frame = attrs.evolve(frame, state=stage_state(now(seen), previous=frame.state))
+    frame = attrs.evolve(frame, state=stage_state(now(seen)))
     after = {sign.id: sign.way for sign in scene.picture(frame, SIZE).messages}
     assert all(after[number] is before[number] for number in before.keys() & after.keys())
 
