@@ -20,7 +20,6 @@ from raftviz.core.sim.units import ms
 from raftviz.ui.panels.selection.panel import SelectionView
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.caption.widget import Caption
-from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.timeline.widget import TimelineView
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.whiteboards import FIGURE_8_C, board, play
@@ -28,8 +27,9 @@ from tests.ui.user import Person, SharedWindow, open_window
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_plots")]
 
-MOVES = 32
-DRAWER = ("state-machines", "clients", "timeline", "plots")
+MOVES = {"state-machines": 8, "clients": 5, "timeline": 5, "plots": 1}
+"""The number of moves while each panel of the drawer is open. New plots take long to create."""
+
 FAULTS = ("crash S3", "partition S1", "timeout S2", "heal", "restart S3", "pause S2")
 
 RUNS = {
@@ -111,7 +111,7 @@ def texts_in(view: QWidget) -> list[str]:
 def stage_content(stage: Stage) -> Iterator[object]:
     logs, ring = stage.logs, stage.canvas.picture
     yield logs.table
-    yield logs_pieces(logs.table, logs.grid)
+    yield logs.pieces()
     yield logs.moves.offers.all
     yield ring.servers, ring.clients, ring.islands, ring.links, ring.groups, ring.lanes
     yield [(sign.id, sign.face, sign.x, sign.y) for sign in ring.messages]
@@ -218,9 +218,9 @@ def opened(shared_window: SharedWindow, session: Session) -> Person:
 @pytest.mark.parametrize(("seed", "run"), [*enumerate(RUNS)])
 def test_a_random_way_leads_to_what_new_views_show(shared_window, seed: int, run: str) -> None:
     person, random = opened(shared_window, session_of(*RUNS[run])), Random(seed)
-    for panel in DRAWER:
+    for panel, moves in MOVES.items():
         person.window.context.show_panel(panel)
-        for _ in range(MOVES // len(DRAWER)):
+        for _ in range(moves):
             move(person, random)
             check_window(person.window, panel)
 

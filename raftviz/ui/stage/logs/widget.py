@@ -76,6 +76,8 @@ class LogsView(PaintedArea):
         self._renderer = LogsRenderer(self._style)
         self._grid: layout.LogGrid | None = None
         self.table: LogsTable | None = None
+        self._arranged: list[Piece] = []
+        self._arranged_of: tuple[object, ...] = ()
         self._frame: StageFrame | None = None
         self._picked: Picked | None = None
         self._highlights: dict[str, frozenset[Picked]] = {}
@@ -318,8 +320,11 @@ class LogsView(PaintedArea):
         highlighted = frozenset[Picked]().union(*self._highlights.values())
         highlighted |= {*differing(table, grid, self._others)}
         solved = self._shown_solution
+        # Tables are compared without the entries that their branch has committed.
+        if (of := (table, grid, table.commit.entries_at(grid.indexes))) != self._arranged_of:
+            self._arranged, self._arranged_of = logs_pieces(table, grid), of
         return [
-            *with_buttons(logs_pieces(table, grid), self.moves.pieces()),
+            *with_buttons(self._arranged, self.moves.pieces()),
             *user_marks(table, grid, highlighted, self._picked),
             *(fate_pieces(solved, grid, (self._selected, self._entry)) if solved else ()),
             *answer_marks(table, grid, self.answers.marks, self.answers.pointed),
