@@ -57,6 +57,14 @@ def questions(lesson: Lesson) -> list[Any]:
     return found
 
 
+def browser_keys(hand_in: dict[str, Any]) -> tuple[str, dict[str, Any]]:
+    """Return the names under which a page of homework stores its answers in the browser."""
+    return hand_in["head"]["assignment"], {
+        item: [[asked["key"] for asked in variant["questions"]] for variant in variants]
+        for item, variants in hand_in["items"].items()
+    }
+
+
 def scores(store: ProgressStore) -> list[str]:
     """Return the exported table without the numbers of steps, which change with the lessons."""
     table = store.as_csv(summary.ids for summary in shipped_summaries())

@@ -87,14 +87,9 @@ class TestHomework:
         }
 
     def test_a_page_that_is_exported_again_finds_the_answers_in_the_browser(self, work, assignment):
-        def keys(data):
-            return data["head"]["assignment"], {
-                item: [[asked["key"] for asked in variant["questions"]] for variant in variants]
-                for item, variants in data["items"].items()
-            }
-
         old = block_of(work / "week.html", "data")["handIn"]
-        assert keys(hand_in_data(assignment, page_items(assignment))) == keys(old)
+        new = hand_in_data(assignment, page_items(assignment))
+        assert stored_meaning.browser_keys(new) == stored_meaning.browser_keys(old)
 
 
 class TestProgress:
