@@ -13,7 +13,7 @@ The rules, and why they hold:
   follower. But a former leader cannot follow another leader of its own term.
 - A server loses a leader only once. If it loses one again, it has had a leader in between.
 - A server without a leader writes about this again and again. After a long gap, or where lines are left out,
-  it can have had a leader.
+  it can have had a leader. But if its log names each new leader, a gap of some minutes hides none.
 """
 
 from bisect import bisect_right
@@ -36,6 +36,9 @@ _TIMEOUTS_US = 3 * US_PER_S
 
 _SILENCE_US = 30 * US_PER_S
 """A server without a leader writes a line about this at least this often."""
+
+_PAUSE_US = 600 * US_PER_S
+"""After a longer gap, two lines can be from different excerpts, even if a program logs each leader."""
 
 CLOSING_US = 100 * US_PER_MS
 """The time in which a server notices that a connection was closed."""
@@ -86,6 +89,8 @@ class LeaderFinder:
         """Whether followers log each new leader. Their lines show this if they contain its term."""
         self._changes: set[CitedLine] = set()
         """The lines without a term in which a server changes from one leader to another one, or finds one again."""
+        self._after_pause: set[CitedLine] = set()
+        """The lines after a gap in which the program would have logged a leader."""
 
     def note(self, line: CitedLine, facts: Mapping[str, Any], term: int) -> None:
         """Note what a line says. ``term`` is the term of its server, or 0 if this is unknown."""
@@ -127,8 +132,12 @@ class LeaderFinder:
         """Notice missing lines by the time that has passed, or by the terms that a candidate has skipped."""
         server, views = line.server, self._views.get(line.server)
         before = self._terms.get(server, 0) if self._roles.get(server) in _CANDIDATES else 0
-        is_late = views and line.is_timed and line.time_us - views[-1].last.time_us > _SILENCE_US
-        if is_late or (role in _CANDIDATES and 0 < before < term - 1):
+        gap_us = line.time_us - views[-1].last.time_us if views and line.is_timed else 0
+        if role in _CANDIDATES and 0 < before < term - 1:
+            self.note_omission(server)
+        elif views and gap_us > _SILENCE_US:
+            if self._logs_each_leader and gap_us <= _PAUSE_US and not views[-1].end:
+                self._after_pause.add(line)
             self.note_omission(server)
         if role == "follower" and 0 < before == term:
             self._yields[server] = line
@@ -356,9 +365,11 @@ class LeaderFinder:
             is_same_term = not old.asked_term and 0 < old.led_term == view.asked_term - 1
             is_first_loss = view.last_leader == view.server and not old.last_leader
             is_silent = self._announces and (is_first_loss or not view.last_leader)
+            # A log without any leader or start can be filtered, for example for warnings.
+            is_complete = view.first in self._after_pause and view.server in self._named
             if (
                 old.next_leader
-                or old.is_cut
+                or (old.is_cut and not is_complete)
                 or old.last.file != view.first.file
                 or not (is_silent or is_same_term)
             ):

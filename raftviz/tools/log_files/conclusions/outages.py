@@ -38,6 +38,9 @@ from raftviz.tools.log_files.conclusions.server_events import EPISODE_US, EventF
 _QUIET_US = 10 * US_PER_S
 """A leader that cannot reach a follower writes a line at least this often."""
 
+_START_US = 20 * US_PER_S
+"""A new cluster usually has its first leader within this time. A longer wait is an outage."""
+
 
 @attrs.frozen
 class Outage:
@@ -73,7 +76,8 @@ class Outage:
         begin = self.view.first if self.view else None
         if self.previous and self.next and not (begin or self.sign or self.next.is_victory):
             begin = self.previous.first  # a server can learn of a leader long after the outage
-        lines = self.first, self.sign, self.end or self.last, begin
+        cut = self.view.last if self.view and self.view.is_cut else None
+        lines = self.first, self.sign, self.end or self.last, begin, cut
         return [evidence for evidence in dict.fromkeys(lines) if evidence]
 
 
@@ -147,7 +151,7 @@ class OutageFinder:
         view, end = None, self._role_end(previous, win) if previous and is_direct else None
         if end and following.is_victory:
             least = time_between(self._log, end, self._unrivaled(win, election))
-        elif view := max(own or last, key=self._length_us, default=None):
+        elif view := max(own or last, key=_length_us, default=None):
             least = time_between(self._log, view.first, min(view.last, win, key=time_of))
         else:
             least = Interval() if win.is_timed else None
@@ -276,7 +280,7 @@ class OutageFinder:
         lasting = [view for view in views if view.end is None]
         if not lasting:
             return
-        view = max(lasting, key=self._length_us)
+        view = max(lasting, key=_length_us)
         if previous and self._is_newer(previous, lasting):
             return
         latest = max((view.first for view in lasting), key=time_of)
@@ -304,7 +308,7 @@ class OutageFinder:
         ):
             return True
         return (
-            self._outlasts(leadership, max(views, key=self._length_us))
+            self._outlasts(leadership, max(views, key=_length_us))
             and self._log.next_line_after(leadership.leader, newest_us - _QUIET_US) is not None
             and 2 * len(views) <= len(self._log.servers)
         )
@@ -334,23 +338,25 @@ class OutageFinder:
                 and previous.is_own
                 and (previous.end is None or self._outlasts(previous, view))
             )
-            is_first = not previous and not view.last_leader and view.asked_term <= FIRST_TERM
-            if is_back or is_led or is_first or not view.is_end_seen:
+            is_first = not previous and _is_first(None, [view])
+            is_long = view.end and _length_us(view) > _START_US
+            if is_back or is_led or is_first or not (view.is_end_seen or is_long):
                 continue
             if groups and view.first.time_us <= max(view.last.time_us for view in groups[-1][-9:]):
                 groups[-1].append(view)
             else:
                 groups.append([view])
         for group in groups:
-            yield self._of_view(max(group, key=self._length_us), previous)
+            yield self._of_view(max(group, key=_length_us), previous)
 
     def _of_view(self, view: LeaderlessView, previous: Leadership | None) -> Outage:
         length = time_between(self._log, view.first, view.last)
         duration = length and Interval(length.min_us)
         return Outage(view.first, view.end, duration, view, previous, last=view.last)
 
-    def _length_us(self, view: LeaderlessView) -> int:
-        return view.last.time_us - view.first.time_us
+
+def _length_us(view: LeaderlessView) -> int:
+    return view.last.time_us - view.first.time_us
 
 
 def _is_one(previous: Leadership, following: Leadership) -> bool:
@@ -387,8 +393,8 @@ def _limited(least: Interval | None, longest: Interval | None) -> Interval | Non
 
 
 def _is_first(election: Election | None, views: Sequence[LeaderlessView]) -> bool:
-    """Return whether an election can be the first one of a new cluster."""
-    if any(view.last_leader for view in views):
+    """Return whether an election can be the first one of a new cluster, and came without a long wait."""
+    if any(view.last_leader or _length_us(view) > _START_US for view in views):
         return False
     terms = [view.asked_term for view in views if view.asked_term]
     return min([*terms, *([election.term] if election else [])], default=0) <= FIRST_TERM

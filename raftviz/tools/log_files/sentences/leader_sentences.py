@@ -212,6 +212,8 @@ class LeaderSentences:
             verb = "became" if outage.next.is_victory else "was"
             term = f" of term {outage.next.term}" if outage.next.term else ""
             then = f"{self._then(outage, outage.end)} {self._name(outage.next.leader)} {verb} the leader{term}."
+        elif outage.view and not outage.view.is_end_seen:
+            then = "The logs do not show when it found a leader."
         elif outage.end:
             then = (
                 "Then it became a follower. raftviz found no line that shows whether a server won."

@@ -94,3 +94,33 @@ def test_the_first_time_and_the_advice_name_the_zone(report):
     text = report("etcd", line)
     assert "since 10:00:09.000 UTC" in text
     assert "from 10:00:04 UTC on" in text
+
+
+WAITING = "[WRN] JetStream has not established contact with a meta leader"
+WON = "[INF] Self is new JetStream cluster metadata leader"
+FOLLOWS = "[INF] JetStream cluster new metadata leader: n2/east"
+
+
+def waits_s(tmp_path, texts):
+    lines = (f"[7] 2026/01/06 10:{time}.000000 {text}" for time, text in texts.items())
+    outages = story_of(tmp_path, "nats", *lines).outages
+    return [round(outage.duration.min_us / 1e6) for outage in outages]
+
+
+@pytest.mark.parametrize("end", [{"05:00": WON}, {"05:00": FOLLOWS}, {"40:00": WON}])
+def test_a_long_wait_for_the_first_leader_is_an_outage(tmp_path, end):
+    assert waits_s(tmp_path, {"00:00": WAITING, "04:00": WAITING, **end}) == [240]
+
+
+def test_a_short_wait_for_the_first_leader_is_no_outage(tmp_path):
+    assert waits_s(tmp_path, {"00:00": WAITING, "00:03": WON}) == []
+
+
+def test_a_log_of_warnings_can_hide_a_leader_between_them(tmp_path):
+    assert waits_s(tmp_path, {"00:00": WAITING, "04:00": WAITING}) == [0]
+
+
+def test_a_new_cluster_that_needs_many_elections_has_an_outage(tmp_path):
+    lines = [rough(5 * term, f"INFO: a1 became candidate at term {term}") for term in range(2, 10)]
+    won = rough(46, "INFO: a1 became leader at term 9")
+    assert len(story_of(tmp_path, "etcd", *lines, won).outages) == 1
