@@ -38,6 +38,9 @@ PANEL_TITLES: dict[str, tuple[str, ...]] = {
 To rename a panel, add the new title before the old titles. Lessons can still use the old titles.
 """
 
+PANEL_NAMES = frozenset(PANEL_TITLES).union(keyword(titles[0]) for titles in PANEL_TITLES.values())
+"""The ids and current titles, among which an error message looks for a mistyped name."""
+
 MERGED_PANELS: dict[str, str] = {
     "moves": "story",
     "why": "story",

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping
 
 from raftviz.core.reference.glossary import entry_of
-from raftviz.core.reference.panel_titles import PANEL_TITLES, panel_id
+from raftviz.core.reference.panel_titles import PANEL_NAMES, panel_id
 from raftviz.core.reference.rulebook import RULES
 from raftviz.raft.addresses import name
 from raftviz.raft.variants import VARIANTS
@@ -25,7 +25,7 @@ def check_links(links: Mapping[str, int], lessons: set[str], servers: int) -> It
         "rule": RULES,
         "variant": VARIANTS,
         "lesson": lessons,
-        "view": PANEL_TITLES,
+        "view": PANEL_NAMES,
     }
     for target, line in links.items():
         scheme, _, thing = target.partition(":")

@@ -18,7 +18,7 @@ from typing import Any
 import attrs
 from markdown_it.token import Token
 
-from raftviz.core.reference.panel_titles import PANEL_TITLES, panel_id
+from raftviz.core.reference.panel_titles import PANEL_NAMES, panel_id
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.parser import ScenarioParser, read_statements
 from raftviz.core.scenario.statement_grammar import ScenarioDraft
@@ -433,7 +433,7 @@ class _Reader:
             raise directive.error("“select” must name one server, such as S1", values["select"][1])
         return ViewDirective(
             directive.line,
-            tuple(listed("panels", "panel", PANEL_TITLES, panel_id)),
+            tuple(listed("panels", "panel", PANEL_NAMES, panel_id)),
             self._speed(directive, *values["speed"]) if "speed" in values else None,
             tuple(listed("highlight", "server", servers, server_or_entry)),
             directive.is_yes(values, "pause", "no"),

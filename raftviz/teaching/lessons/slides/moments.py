@@ -14,7 +14,7 @@ from typing import get_args
 
 import attrs
 
-from raftviz.core.reference.panel_titles import PANEL_TITLES, panel_id
+from raftviz.core.reference.panel_titles import PANEL_NAMES, panel_id
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.typed_text import TypedTextError, duration_us, keyword, whole_number
 from raftviz.core.session.bookmarks import Bookmark
@@ -311,7 +311,7 @@ def _panels(moment: Directive, text: str, at: int) -> tuple[str, ...]:
     names = [name.strip() for name in text.split(",") if name.strip()]
     for name in names:
         if panel_id(name) is None:
-            raise moment.unknown("panel", name, PANEL_TITLES, at)
+            raise moment.unknown("panel", name, PANEL_NAMES, at)
     return tuple(filter(None, map(panel_id, names)))
 
 
