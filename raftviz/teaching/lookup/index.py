@@ -6,7 +6,7 @@ sentences around it. A word and its synonyms count as one word, and a rare word 
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 from difflib import get_close_matches
 from itertools import pairwise, product
 from math import log, sqrt
@@ -15,7 +15,13 @@ from statistics import fmean
 from raftviz.system.immutable import value
 from raftviz.system.sqlite_connection import connect
 from raftviz.teaching.lookup.passages import Passage
-from raftviz.teaching.lookup.wording import SYNONYMS, split_sentences, split_words, without_fillers
+from raftviz.teaching.lookup.wording import (
+    SYNONYMS,
+    asks_for_action,
+    split_sentences,
+    split_words,
+    without_fillers,
+)
 
 _MOST_RESULTS, _SHORTEST_PREFIX = 8, 3
 
@@ -27,6 +33,9 @@ _INEXACT, _NEARBY, _PAIR = 0.85, 0.35, 0.3
 
 _FIT = 1.2
 """The advantage of a sentence that fits the kind of the question, such as a reason for “why”."""
+
+_OTHER_VERB = 0.7
+"""The share of its score that a command keeps if it begins with another verb than the wanted action."""
 
 _REPEATED = 0.85
 """The share of its score that a sentence keeps for each better sentence of the same passage."""
@@ -91,10 +100,22 @@ class PassageIndex:
                 shown = passage.text if passage.kind == "Bug" else sentence
                 self._rows.append(Answer(passage, shown))
 
-    def search(self, typed: str) -> list[Answer]:
-        """Return the best sentences. A passage with this name comes first."""
+    def search(self, typed: str, disabled: Container[str] = ()) -> list[Answer]:
+        """Return the best sentences. A passage with this name comes first.
+
+        The commands with the ids in ``disabled`` answer only the question how to do something.
+        """
         words = " ".join(self._spellings.get(word, word) for word in split_words(typed)).split()
         scores = self._scores(words)
+        commands = [row for row in scores if self._rows[row].passage.kind == "Command"]
+        if asks_for_action(typed):
+            fitting = self._beginning_with(without_fillers(words)[0])
+            for row in commands:
+                scores[row] *= _FIT if row in fitting else _OTHER_VERB
+        else:
+            for row in commands:
+                if self._rows[row].passage.target in disabled:
+                    del scores[row]
         named = self._named.get("".join(words)) or self._named.get("".join(without_fillers(words)))
         hits = Counter(id(self._rows[row].passage) for row in named or ())
         for row in sorted(scores, key=lambda r: -scores[r]):
@@ -137,6 +158,10 @@ class PassageIndex:
                 if passage.kind == "Bug" and self._rows[row - 1].passage is passage:
                     rated[row] /= _FIT  # The result would not show the matching sentence.
         return rated
+
+    def _beginning_with(self, word: str) -> Container[int]:
+        """Return the rows whose sentence or title begins with a word or a synonym."""
+        return self._matches(" OR ".join(f'^"{first}"' for first in (word, *self._synonyms(word))))
 
     def _rarity(self, matches: dict[int, float]) -> float:
         return sqrt(log(1 + len(self._rows) / (len(matches) + 10)))

@@ -13,7 +13,7 @@ _FILLERS = (
     "those were whenever whether yet your actually also being d exactly explain get gets "
     "getting goes got kind let ll make makes ok okay out please point re suppose thing up use way who "
     "between else someone very work working given fully good right problem soon ever "
-    "whats stuff through walk considered anyone now already perfectly"
+    "whats stuff through walk considered anyone now already perfectly want"
 )
 
 SYNONYMS = (
@@ -21,7 +21,8 @@ SYNONYMS = (
     "majority quorum; term epoch; request rpc message packet; response reply respond answer serve; "
     "client user; command write operation update; entry record; read query; heartbeat ping keepalive; "
     "delete truncate discard erase overwrite overwritten replace undo undone remove clear wipe; "
-    "lose lost loss vanish disappear drop survive; crash fail failure die dies dead kill offline outage; "
+    "lose lost loss vanish disappear drop survive; lose lost overwrite overwritten; delay postpone; "
+    "crash fail failure die dies dead kill offline outage; "
     "restart reboot recover return rejoin reconnect; disk durable persist fsync flush save storage; "
     "memory volatile ram; background asynchronous async lazily; damage corrupt garbled wrong; "
     "old stale outdated former deposed; previous prev earlier prior older past; new fresh next; "
@@ -32,7 +33,7 @@ SYNONYMS = (
     "high higher highest large larger big bigger huge; size big large; long longer longest; short small low tiny fewer; "
     "increase increment grow bump raise; latency distant far datacenter continent world wan region; "
     "reject refuse deny ignore; safe safety unsafe dangerous harm risk risky; gap hole; figure fig; "
-    "elect election choose chosen pick select; win won winner beat; tie split draw; random randomized jitter; "
+    "elect election choose chosen pick; win won winner beat; tie split draw; random randomized jitter; "
     "timeout timer expire; apply execute run; acknowledge ack confirm; replicate copy propagate; send sent carry; receive arrive deliver; "
     "fast speed performance throughput slower bottleneck scale; tolerate survive withstand; "
     "know learn notice detect find discover tell; need require must necessary; all every everyone whole; "
@@ -52,6 +53,8 @@ _PHRASES = {
     r"roll(s|ed|ing)? ?back": "undo",
     r"time[sd]? out": "timeout",
     r"at (the same time|once)": "simultaneously",
+    r"slow(s|ed|ing)? down": "delay",
+    r"(leaders? (is |are )?select(ed|ion)|select(s|ing)? (a |the )?(new )?leader)": "elect leader",
     r"no op": "noop",
     r"exactly once": "duplicate",
     r"(thr[eo]w[ns]?|throwing) (away|out)": "discard",
@@ -79,6 +82,15 @@ def without_fillers(words: list[str]) -> list[str]:
     """Omit words such as “the”, unless no word would remain."""
     fillers = _FILLERS.split()
     return [word for word in words if word not in fillers] or words
+
+
+def asks_for_action(typed: str) -> bool:
+    """Return whether the user wants to do something, as in “how do I crash S1” or “delay a message”."""
+    text = " ".join(words_in(typed.lower()))
+    if re.search(r"\b((how|want|way) to|(how do|where do|can) (i|we|you))\b", text):
+        return "why" not in text.split()
+    order = re.match(r"(\w+)( back| down| out| up| off)? (an?|the|my|this) ", text)
+    return order is not None and order[1] not in _FILLERS.split()
 
 
 def split_sentences(text: str, *, joins: bool = False) -> list[str]:

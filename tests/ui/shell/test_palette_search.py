@@ -220,3 +220,22 @@ def test_the_hidden_list_of_bugs_gets_no_keys(person: Person) -> None:
     assert QTest.qWaitForWindowActive(opened)
     QTest.keyClick(opened.line, Qt.Key.Key_Return)
     assert not person.window.focusWidget().isHidden()
+
+
+def test_everyday_questions_find_their_answers_early(person: Person) -> None:
+    wanted = {
+        "why an entry on a majority can be lost": "own-term-only",
+        "the leader dies before it answers": "ask-again",
+        "how to delay a message": "delay",
+        "how do I save my run": "save",
+        "restart a node": "restart",
+    }
+    opened = search(person, "")
+    for typed, target in wanted.items():
+        assert target in [answer.passage.target for answer in opened._find(typed)[:3]], typed
+
+
+def test_a_wanted_action_says_why_it_cannot_run(person: Person) -> None:
+    opened = search(person, "how do I drop a message")
+    hint = next(command.hint for command in COMMANDS if command.id == "drop")
+    assert rows(opened)[0].data(0, dialog.SOURCE) == hint

@@ -190,6 +190,8 @@ PURPOSES: Mapping[str, str] = {
         "the client to the leader, and after a timeout, the client tries another server."
     ),
     "ask-again": (
+        "A client receives no answer if the response is lost, or if the leader crashes before it responds, so the "
+        "client retries until a leader answers. "
         "After a timeout, a client cannot know whether its command was committed, so it retries with the same serial "
         "number, by which the servers recognize a duplicate. To stop a retried command from running twice, each "
         "carries a client ID and a serial number, and the state machine answers a duplicate with the saved result "

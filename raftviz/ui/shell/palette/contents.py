@@ -14,7 +14,7 @@ from raftviz.teaching.lookup import passages
 from raftviz.teaching.lookup.passages import Passage
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import WindowCommand
+from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
 from raftviz.ui.shell.hidden_answers import is_question_open
 from raftviz.ui.shell.view_commands import show_guides
 from raftviz.ui.teaching.help.guides_panel import guides_by_reader
@@ -86,6 +86,8 @@ def _skip_preparation(context: AppContext) -> None:
 def open_passage(context: AppContext, passage: Passage) -> None:
     """Run a command, or show a text at its place."""
     match passage.kind:
+        case "Command" if obstacle := obstacle_of(context.actions[passage.target]):
+            context.session.show_status(obstacle)
         case "Command":
             context.preferences.add_recent_command(passage.target)
             context.actions[passage.target].trigger()

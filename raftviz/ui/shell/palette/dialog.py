@@ -11,9 +11,10 @@ from PySide6.QtWidgets import QHeaderView, QLineEdit, QTreeWidget, QTreeWidgetIt
 from raftviz.system.platforms.keyboard import key_text
 from raftviz.teaching.lookup.index import Answer, PassageIndex
 from raftviz.teaching.lookup.passages import Passage
+from raftviz.teaching.lookup.wording import asks_for_action
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import WindowCommand
+from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
 from raftviz.ui.base.widgets.buttons import link_button, push_button
 from raftviz.ui.base.widgets.dialog import Dialog
 from raftviz.ui.base.widgets.labels import text_label
@@ -41,11 +42,12 @@ ONLY_COMMANDS = "The search finds only commands, because the SQLite of this Pyth
 
 
 class CommandPalette(Dialog):
-    """A dialog that answers questions, and finds the commands that can run now."""
+    """A dialog that answers questions, and finds commands."""
 
     def __init__(self, commands: Iterable[WindowCommand], context: AppContext) -> None:
         super().__init__("Search", context.window, width=_WIDTH, height=_HEIGHT)
-        self._commands = {c.id: c for c in commands if context.actions[c.id].isEnabled()}
+        self._commands = {command.id: command for command in commands}
+        self._disabled = {name for name in self._commands if not context.actions[name].isEnabled()}
         self._is_question_open = is_question_open(context)
         self._context = context
         self.line = QLineEdit(placeholderText="Ask about Raft, type a command, or paste logs")
@@ -115,21 +117,34 @@ class CommandPalette(Dialog):
             pass
 
     def _find(self, typed: str) -> list[Answer]:
-        """Return the commands whose name was typed, then the answers, then the other commands."""
+        """Return the commands whose name was typed, then the answers, then the other commands.
+
+        If the user asks how to do something, commands are answers, too.
+        """
         if not self._is_question_open and (logs := contents.pasted_logs(typed)):
             return [Answer(passage, passage.text) for passage in logs]
         typed = typed[:_LONGEST_QUESTION]
         recent = self._context.preferences.recent_commands
-        matching = find_commands(typed, self._commands.values(), recent)
-        found = self._index.search(typed) if self._index and len(typed.strip()) > 1 else []
-        answers = [answer for answer in found if answer.passage.kind != "Command"]
+        enabled = (
+            command for name, command in self._commands.items() if name not in self._disabled
+        )
+        matching = find_commands(typed, enabled, recent)
+        hits = (
+            self._index.search(typed, self._disabled)
+            if self._index and len(typed.strip()) > 1
+            else []
+        )
+        found = [
+            Answer(hit.passage, hit.passage.title) if hit.passage.kind == "Command" else hit
+            for hit in hits
+        ]
+        answers = [hit for hit in found if hit.passage.kind != "Command" or asks_for_action(typed)]
         named = [command for command in matching if is_named(typed, command)]
-        matching += [self._commands[hit.passage.target] for hit in found if hit not in answers]
         first, last = (
             [Answer(contents.command_passage(command), command.title) for command in commands]
             for commands in (named[:_FIRST_COMMANDS], matching)
         )
-        return list(dict.fromkeys((*first, *answers, *last)))
+        return list(dict.fromkeys((*first, *answers, *last, *found)))
 
     def _search_soon(self, typed: str) -> None:
         if len(typed) > _LONG_TEXT and self._index is not None:
@@ -155,6 +170,7 @@ class CommandPalette(Dialog):
         passage, item = answer.passage, QTreeWidgetItem(self.rows, [answer.sentence])
         if passage.kind == "Command":
             item.setText(1, "   ".join(map(key_text, self._commands[passage.target].shown_keys)))
+            item.setData(0, SOURCE, obstacle_of(self._context.actions[passage.target]))
             return
         is_repeated = answer.sentence.startswith(passage.title)
         item.setData(0, SOURCE, passage.kind if is_repeated else f"{passage.kind}: {passage.title}")
