@@ -11,11 +11,11 @@ from raftviz.cli.open_window import need_libraries
 from raftviz.cli.option_types import FILE, IntRange, TimeRange
 from raftviz.cli.output import checked, exit_on, exit_with_error, print_saved, writing
 from raftviz.cli.report import pattern_option
-from raftviz.cli.run_source import RunSource, step_option
+from raftviz.cli.run_source import NoClusterError, RunSource, step_option
 from raftviz.core.scenario.typed_text import keyword, whole_number
 from raftviz.core.sim.details import BASIC_DETAILS, DETAIL_TITLES, NAMED_LEVELS, Details
 from raftviz.core.sim.units import ms
-from raftviz.files.document_kind import LESSONS, DocumentKind
+from raftviz.files.document_kind import LESSONS, DocumentKind, is_assignment_page
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.system.garbage_collection import without_gc
@@ -24,7 +24,7 @@ from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import run_with_progress
 from raftviz.teaching.lessons.catalog import find_lesson
 from raftviz.teaching.lessons.source import LessonNotFoundError
-from raftviz.ui.base.layout_names import LAYOUTS
+from raftviz.ui.base.layout_names import LAYOUTS, PRESENTER
 from raftviz.ui.base.theme.theme import LIGHT, THEMES
 
 if TYPE_CHECKING:
@@ -138,12 +138,18 @@ def screenshot(
     from raftviz.ui.screenshot import ScreenshotOptions, render_screenshot
 
     shown: str | Session | None = source.file if source else None
+    plan = None
     if source and source.kind is DocumentKind.LESSON:
         shown, lesson = None, source.file
     elif source and source.kind in (DocumentKind.LOG, DocumentKind.CLASS_PLAN):
-        shown, lesson = attrs.evolve(source, step=step).session(), None
+        try:
+            shown, lesson = attrs.evolve(source, step=step).session(), None
+        except NoClusterError:
+            if at_ms is not None or is_assignment_page(source.file):
+                raise
+            shown, lesson, plan, layout = None, None, source.file, layout or PRESENTER
     still = ScreenshotOptions(
-        shown, lesson, step, at_ms, THEMES.get(theme or ""), size, layout, level
+        shown, lesson, step, at_ms, THEMES.get(theme or ""), size, layout, level, plan
     )
     with writing(file) as path:
         render_screenshot(still, path)

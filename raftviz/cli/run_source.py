@@ -54,6 +54,10 @@ step_option = click.option(
 )
 
 
+class NoClusterError(UnreadableError):
+    """The chosen slide has no run, because it shows only a picture or its title."""
+
+
 @attrs.frozen
 class RunSource:
     """The files that contain a run. All methods raise UnreadableError.
@@ -240,6 +244,8 @@ class RunSource:
             return attrs.evolve(plan, slides=tuple(map(with_example_test, plan.slides)))
 
     def _prepared(self, slide: Slide) -> slide_pictures.ExportedSlide:
+        for warning in slide.warnings:
+            print_warning(f"{self.name}, line {warning.line}: {warning.message}")
         if slide.picture:
             return self._picture(slide)
         if prepared := result_of(preparing(slide, Path(self.file).parent, ())):
@@ -269,7 +275,7 @@ class RunSource:
             )
         prepared = self._prepared(slides[chosen[0]])
         if not isinstance(prepared, PreparedSlide):
-            raise UnreadableError(f"slide {chosen[0] + 1} of {self.name} shows no cluster")
+            raise NoClusterError(f"slide {chosen[0] + 1} of {self.name} shows no cluster")
         stops = 1
         while prepared.has_stop(stops):
             stops += 1

@@ -42,7 +42,16 @@ _PAGE = re.compile(r"<!doctype html|<html|<!-- saved from", re.IGNORECASE)
 ASSIGNMENT_ELEMENT = r"""(?i:<script\b[^<>]{0,200}\bid=["']?raftviz-assignment\b[^<>]{0,200}>)"""
 """The start of the element in which a page of homework contains its assignment. It begins the page's body."""
 
-_DECKS = (".pdf", ".png", ".jpg", ".jpeg", ".svg", ".gif", ".webp", ".heic", ".ppt", ".pptx", ".odp", ".key")  # fmt: skip
+JPEG_ENDINGS = (".jpg", ".jpeg", ".jfif", ".jpe", ".pjpeg", ".pjp")
+
+SLIDE_ENDINGS = (".pdf", ".png", *JPEG_ENDINGS)
+"""The endings of the files that a slide can show."""
+
+_SLIDE_SIGNATURES = {b"%PDF-": ".pdf", b"\x89PNG": ".png", b"\xff\xd8\xff": ".jpg"}
+
+_OTHER_PICTURES = (".svg", ".gif", ".webp", ".avif", ".heic", ".heif", ".bmp", ".tif", ".tiff")
+
+_OTHER_DECKS = (".ppt", ".pptx", ".odp", ".key", *_OTHER_PICTURES)
 
 
 class DocumentKind(Enum):
@@ -96,7 +105,16 @@ def _contains_assignment(text: str) -> bool:
 
 def is_deck(name: InputName) -> bool:
     """Return whether a file is a presentation or a picture, even in a format that no slide can show."""
-    return str(name).lower().endswith(_DECKS) and not is_own_document(_head_of(name))
+    is_other = str(name).lower().endswith(_OTHER_DECKS)
+    return bool(is_other or slide_ending(name)) and not is_own_document(_head_of(name))
+
+
+def slide_ending(name: InputName | Path) -> str:
+    """Return a file's ending if slides accept it, or else the ending for its content, or an empty text."""
+    if (own := Path(str(name)).suffix).lower() in SLIDE_ENDINGS:
+        return own
+    head = _head_of(name)
+    return next((end for start, end in _SLIDE_SIGNATURES.items() if head.startswith(start)), "")
 
 
 def several_files_fault(names: Sequence[InputName]) -> str:

@@ -51,6 +51,8 @@ class ScreenshotOptions:
     layout: str | None = None
     """The name of the window's layout, or None for the default layout."""
     level: Details = USUAL_DETAILS
+    plan: str | None = None
+    """The path of a class plan whose slide number ``step`` has no cluster, and covers the session."""
 
 
 def render_screenshot(options: ScreenshotOptions, out: Path) -> None:
@@ -60,6 +62,8 @@ def render_screenshot(options: ScreenshotOptions, out: Path) -> None:
     """
     window = _lesson(options) if options.lesson is not None else _session(options)
     try:
+        if options.plan is not None:
+            window.class_plans.open(options.plan, number=options.step - 1)
         _lay_out(window, options)
         window.controller.set_level(options.level)
         window.controller.refresh()

@@ -13,6 +13,7 @@ from raftviz.files.scenario_files import UnreadableError
 from raftviz.ui import screenshot as still
 from raftviz.ui.screenshot import ScreenshotOptions, render_screenshot
 from raftviz.ui.shell.main_window import MainWindow
+from tests.teaching.lessons.slides.sample_decks import COLORS, write_deck
 
 
 @pytest.fixture
@@ -93,3 +94,12 @@ def test_an_unknown_layout_is_rejected() -> None:
     result = asked("x.png", "--layout", "sideways")
     assert result.exit_code == 2
     assert "'explore', 'lesson', 'presenter'" in result.output
+
+
+@pytest.mark.slow
+def test_a_screenshot_shows_the_page_of_a_slide(qtbot: QtBot, tmp_path: Path) -> None:
+    write_deck(tmp_path / "a.pdf")
+    plan, out = tmp_path / "a.plan.md", str(tmp_path / "x.png")
+    plan.write_bytes(b"---\ntitle: A\n---\n- 1 min: Hello\n- 1 min: ![B](a.pdf#page=2)\n")
+    asked(out, "--lesson", str(plan), "--step", "2", "--layout", "presenter")
+    assert QImage(out).pixelColor(800, 500).getRgb()[:3] == COLORS[1]

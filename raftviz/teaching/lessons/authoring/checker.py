@@ -155,8 +155,10 @@ def check_plan(data: bytes, lessons: set[str], folder: Path | None = None) -> li
 
 
 def picture_warnings(path: Path) -> Iterator[LessonFault]:
-    """Yield a warning for each slide that shows its title instead of its picture. The plan must have no errors."""
-    return _unreadable_pictures(read_plan(read_plan_bytes(path)).slides, path.parent)
+    """Yield a warning for each picture or link that its slide does not show. The plan must have no errors."""
+    for slide in read_plan(read_plan_bytes(path)).slides:
+        yield from _unreadable_pictures([slide], path.parent)
+        yield from (LessonFault(warning.line, warning.message) for warning in slide.warnings)
 
 
 def _unreadable_pictures(slides: Iterable[Slide], folder: Path | None) -> Iterator[LessonFault]:

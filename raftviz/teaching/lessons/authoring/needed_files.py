@@ -10,6 +10,7 @@ from pathlib import Path
 
 import attrs
 
+from raftviz.files.document_kind import SLIDE_ENDINGS, slide_ending
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import decode_text
@@ -19,7 +20,7 @@ from raftviz.teaching.lessons.parsing.outline import name_of
 from raftviz.teaching.lessons.parsing.pictures import file_in
 from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide
 from raftviz.teaching.lessons.slides.moments import own_scenario
-from raftviz.teaching.lessons.slides.slide_pictures import ENDINGS, picture_files
+from raftviz.teaching.lessons.slides.slide_pictures import picture_files
 from raftviz.teaching.lessons.source import LessonNotFoundError, read_bytes
 
 
@@ -68,10 +69,10 @@ def place_in(folder: Path, source: Path) -> str:
     """
     inside, real = folder.resolve(), source.resolve()
     name = real.relative_to(inside).as_posix() if real.is_relative_to(inside) else ""
-    if is_safe_picture(name, ENDINGS):
+    if is_safe_picture(name, SLIDE_ENDINGS):
         return name
     stem = re.sub(r'[\0-\x1f\x7f\ud800-\udfff:\\*?"<>|]', "-", source.stem)
-    names = (f"{stem}{f'-{number}' * (number > 1)}{source.suffix}" for number in count(1))
+    names = (f"{stem}{f'-{number}' * (number > 1)}{slide_ending(source)}" for number in count(1))
     copies = (FileCopy(source, folder / name) for name in names)
     copy = next(
         copy

@@ -16,12 +16,13 @@ from markdown_it.rules_block import StateBlock, blockquote, list_block, paragrap
 from markdown_it.rules_core import StateCore
 from markdown_it.token import Token
 
+from raftviz.files.document_kind import JPEG_ENDINGS
 from raftviz.teaching.lessons.parsing.outline import CODE_IN_DIRECTIVE
 
 LINKS = ("server", "word", "rule", "variant", "lesson", "view")
 """The possible beginnings of a link target. For example, ``server:S3`` begins with ``server``."""
 
-PICTURES = (".png", ".svg", ".jpg", ".jpeg")
+PICTURES = (".png", ".svg", *JPEG_ENDINGS)
 """The file types of pictures that a lesson can show."""
 
 _MAX_NESTING = 12

@@ -22,7 +22,12 @@ from pathlib import Path
 import attrs
 
 from raftviz.core.scenario.typed_text import list_item
-from raftviz.files.document_kind import DocumentKind, is_assignment_page, kind_of_file
+from raftviz.files.document_kind import (
+    SLIDE_ENDINGS,
+    DocumentKind,
+    is_assignment_page,
+    kind_of_file,
+)
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plain_text import plain
 from raftviz.system.text_file import decode_text
@@ -48,16 +53,29 @@ _LIST_MARK = re.compile(r"\s*+(?:[-–—•*+]|\(?\w{1,3}[.)])\s")
 _AMOUNT = re.compile(r"\d\s*+(?:min|points?|pts?)\b", re.IGNORECASE)
 _LESSON = re.compile(r"\[([^\[\]]*)\]\(lesson:([^()\s]+)\)")
 _ACTIVITY = re.compile(r"\[([^\[\]]*)\]\(((?:exercise|test):[^()\s]*)\)")
+_ENDING = "|".join(map(re.escape, SLIDE_ENDINGS))
 _PICTURE = re.compile(
-    r"""!\[([^\[\]]*)\]\( ?<?(?!https?:)([^<>]{1,600}?\.(?:pdf|png|jpe?g)(?:#[^#.()<>"]*?)?)>?(?: "[^"]*")? ?\)""",
+    r"!?\[((?:[^\[\]]|\[[^\[\]]*\])*)\]"
+    rf"""\( ?<?(?!https?:)([^<>]{{1,600}}?(?:{_ENDING})(?:#[^#.()<>"]*?)?)>?(?: "[^"]*")? ?\)""",
     re.IGNORECASE,
 )
 """A picture that a slide can show. Other pictures, such as SVG files or those on the web, stay a text."""
+_ANY_PICTURE = re.compile(r"!\[|<img\s", re.IGNORECASE)
+_PICTURE_TARGET = re.compile(rf"(?:{_ENDING})(?:#|>?\))", re.IGNORECASE)
 _ID = re.compile(r"[^\s/\\.:#]{0,80}")
 _BOLD = re.compile(r"\*\*(.+?)\*\*")
 _DIRECTIVE = re.compile(r"(\s*)```\{([\w-]+)\}\s*(.*)")
 _LONGEST_LINE = 2_000
 """The number of characters of a slide's first line in which raftviz looks for the title."""
+
+UNSHOWN_PICTURE = (
+    "the slide does not show this picture. A PDF, PNG or JPEG file in the plan's folder needs a slide "
+    "of its own, such as “- 2 min: ![Title](deck.pdf#page=3)”"
+)
+UNSHOWN_LESSON = (
+    "the slide does not show this lesson. Write “[Title](lesson:NAME)”, without further brackets "
+    "in the title or spaces in the link"
+)
 
 
 @attrs.frozen(eq=False)
@@ -88,14 +106,13 @@ class Slide:
     """The drawn tests of a personal test. ``final_test/pool.py`` reads it."""
     picture: str = ""
     """The link to a picture or a page, such as ``deck.pdf#page=3``. ``slide_pictures.py`` reads it."""
+    needs_picture: bool = False
+    """Whether an unreadable picture is an error. This holds only for the form ``![Title](deck.pdf#page=3)``.
 
-    @property
-    def needs_picture(self) -> bool:
-        """Whether an unreadable picture is an error. This holds only for a link to a page of a PDF file.
-
-        Plans of earlier releases can contain any other picture of Markdown, which they showed as text.
-        """
-        return "#page=" in self.picture.lower()
+    Plans of earlier releases can contain any other form, which they showed as text.
+    """
+    warnings: tuple[ScriptError, ...] = ()
+    """The lines with a picture or a lesson that the slide does not show. They do not fail the check."""
 
     @property
     def lesson_name(self) -> str:
@@ -288,7 +305,7 @@ def _slide(lines: Sequence[str], line: int) -> Slide:
     link = None if activity else _LESSON.search(first)
     blocks = [*_blocks(enumerate(lines[1:], line + 1))]
     written = [block for block in blocks if isinstance(block, Directive)]
-    picture = None if link or written else _PICTURE.match(first)
+    picture = None if activity or link or written else _picture_link(first)
     found = activity or link or picture or _BOLD.match(first)
     title, rest = first, whole[_LONGEST_LINE:]
     if found:
@@ -308,7 +325,38 @@ def _slide(lines: Sequence[str], line: int) -> Slide:
     has_bullet = list_item(lines[0])[:2].rstrip() == "-"
     if picture:
         slide = attrs.evolve(slide, title=title.strip() or picture[2], picture=picture[2])
-    return attrs.evolve(slide, mistakes=mistakes, has_bullet=has_bullet, pool=pool)
+        slide = attrs.evolve(
+            slide, needs_picture=_is_usual(picture) and "#page=" in picture[2].lower()
+        )
+    warnings = tuple(_unshown_links("" if picture else title, {line: rest, **notes}, line))
+    return attrs.evolve(
+        slide, mistakes=mistakes, has_bullet=has_bullet, pool=pool, warnings=warnings
+    )
+
+
+def _picture_link(text: str) -> re.Match[str] | None:
+    """Match the picture at the beginning of a text. A link to a page needs no exclamation mark."""
+    found = _PICTURE.match(text)
+    if found is None or _is_usual(found):
+        return found
+    # Further links would become a note, and the check of a note's links could fail a valid plan.
+    is_alone = text.count("](") == 1
+    return found if is_alone and (text.startswith("!") or "#page=" in found[2].lower()) else None
+
+
+def _is_usual(picture: re.Match[str]) -> bool:
+    """Return whether a picture has its exclamation mark, and no brackets in its title."""
+    return picture[0].startswith("!") and "[" not in picture[1]
+
+
+def _unshown_links(title: str, notes: Mapping[int, str], first: int) -> Iterator[ScriptError]:
+    """Yield a warning for each line with a picture or a lesson that has remained a text."""
+    if "(lesson:" in title:
+        yield ScriptError(UNSHOWN_LESSON, first, 1)
+    is_in_title = _ANY_PICTURE.search(title) or _PICTURE_TARGET.search(title)
+    for number, note in notes.items():
+        if _ANY_PICTURE.search(note) or (number == first and is_in_title):
+            yield ScriptError(UNSHOWN_PICTURE, number, 1)
 
 
 def _stray_lines(lines: Mapping[int, str], first: int) -> Iterator[ScriptError]:

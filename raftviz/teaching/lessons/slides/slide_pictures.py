@@ -6,17 +6,20 @@ could run scripts. A file is open only during one call, so that a teacher can re
 
 import base64
 import re
+import sys
 import threading
 from collections.abc import Iterable, Iterator
 from contextlib import closing, contextmanager, suppress
 from io import BytesIO
 from itertools import islice
+from math import degrees, remainder
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, unquote
 
 import attrs
 
+from raftviz.files.document_kind import SLIDE_ENDINGS, slide_ending
 from raftviz.teaching.lessons.parsing.markdown import is_safe_picture
 from raftviz.teaching.lessons.parsing.pictures import PictureError, checked_picture, file_in
 from raftviz.teaching.lessons.slides.class_plan import MAX_SLIDES, Slide
@@ -28,12 +31,13 @@ if TYPE_CHECKING:
 # Most plans have no pictures, and open faster without PDFium and Pillow.
 # ruff: noqa: PLC0415
 
-ENDINGS = (".pdf", ".png", ".jpg", ".jpeg")
 MAX_BYTES = 200_000_000
 MAX_PIXELS = 64_000_000
 
 _EXPORTED_SIZE = (1920, 1440)
 _TITLE_LENGTH = 120
+_ITALIC_DEGREES = 22
+"""PDFium reports the slant of italic letters as a rotation."""
 _PDFIUM = threading.Lock()
 """PDFium is not thread-safe, even for different documents."""
 
@@ -74,7 +78,9 @@ class SlidePicture:
             if parts[3]:
                 raise PictureError(f"choose a page like “#page=3”, not “{parts[3]}”")
             _check_ending(name)
-            path = file_in(folder, name) if folder and is_safe_picture(name, ENDINGS) else None
+            path = (
+                file_in(folder, name) if folder and is_safe_picture(name, SLIDE_ENDINGS) else None
+            )
             if not (folder and path and path.resolve().is_relative_to(folder.resolve())):
                 raise PictureError("a class plan can show only files in its own folder")
             if not path.exists():
@@ -130,7 +136,7 @@ def page_titles(path: Path) -> Iterator[str]:
             _decoded(document, (1, 1))
     for at in range(count):
         with _opened(path) as document:  # The lock must be free while the caller does other work.
-            title = is_pdf and (outline.get(at) or _heading(document[at].get_textpage()))
+            title = is_pdf and (outline.get(at) or _heading(document[at]))
         words = "".join(filter(str.isprintable, " ".join((title or "").split())))
         yield words[:_TITLE_LENGTH] or path.stem + f", page {at + 1}" * (count > 1)
 
@@ -144,21 +150,36 @@ def _outline(document: Any) -> dict[int, str]:
     return titles
 
 
-def _heading(text_page: Any) -> str:
-    """Return the highest of the lines with the largest letters. A heading can continue in a second line."""
-    text = text_page.get_text_range(0, min(5_000, text_page.count_chars()))
-    lines = []
+def _heading(page: Any) -> str:
+    """Return the highest of the lines with the largest letters. A heading can continue in a second line.
+
+    Lines that the reader sees rotated, such as a watermark, count only if the page has no others.
+    """
+    from pypdfium2.raw import FPDFText_GetCharAngle, FPDFText_GetUnicode
+
+    text_page = page.get_textpage()
+    # Offsets in this text are PDFium's indexes. ``get_text_range`` omits and joins characters.
+    codes = (FPDFText_GetUnicode(text_page, at) for at in range(text_page.count_chars()))
+    text = "".join(chr(min(code, sys.maxunicode)) for code in islice(codes, 5_000))
+    upright: list[tuple[int, float, str]] = []
+    rotated: list[tuple[int, float, str]] = []
     for line in re.finditer(r"[^\r\n]+", text):
         if word := re.search(r"[^\W\d]{2}", line[0]):
-            _, bottom, _, top = text_page.get_charbox(line.start() + word.start(), loose=True)
-            lines.append((round(top - bottom), top, line[0]))
-    lines.sort(reverse=True)
+            at = line.start() + word.start()
+            angle = degrees(FPDFText_GetCharAngle(text_page, at))
+            left, bottom, right, top = text_page.get_charbox(at, loose=True)
+            edges = (bottom, top), (left, right), (-top, -bottom), (-right, -left)
+            foot, head = edges[round(angle / 90) % 4]
+            is_upright = abs(remainder(angle + page.get_rotation(), 360)) < _ITALIC_DEGREES
+            (upright if is_upright else rotated).append((round(head - foot), head, line[0]))
+    lines = sorted(upright or rotated, reverse=True)
     is_wrapped = len(lines) > 2 and lines[0][0] == lines[1][0] > lines[2][0]
-    return " ".join(words for _, _, words in lines[: 1 + is_wrapped])
+    heading = " ".join(words for _, _, words in lines[: 1 + is_wrapped])
+    return heading.encode("utf-16", "surrogatepass").decode("utf-16", "ignore")
 
 
 def _check_ending(name: str) -> None:
-    if not name.lower().endswith(ENDINGS):
+    if not name.lower().endswith(SLIDE_ENDINGS):
         raise PictureError("a slide shows only PDF, PNG and JPEG files; export the file as PDF")
 
 
@@ -176,12 +197,13 @@ def _errors_of(name: str) -> Iterator[None]:
 def _opened(path: Path) -> Iterator[Any]:
     """Yield a ``PdfDocument``, or the bytes of a PNG or JPEG file. Raises SlideError."""
     with _errors_of(path.name):
-        _check_ending(path.name)
+        ending = slide_ending(path)
+        _check_ending(ending)
         if path.stat().st_size > MAX_BYTES:
             raise PictureError(f"the file is larger than {MAX_BYTES // 10**6} MB; compress it")
         if not path.is_file():  # Reading from a named pipe could take forever.
             raise PictureError("this is not a regular file")
-        if path.suffix.lower() != ".pdf":
+        if ending.lower() != ".pdf":
             yield path.read_bytes()
             return
         import pypdfium2

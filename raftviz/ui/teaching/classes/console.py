@@ -43,7 +43,7 @@ _LINES_FOR_PICTURES = 32
 def note_of(plans: ClassPlans, lessons: LessonController) -> str:
     """Return the notes of the current slide and of the lesson's step, in Markdown."""
     show, run = plans.show, lessons.run
-    texts = [show.cache.faults.get(show.slide.content, ""), show.slide.note] if show else []
+    texts = [show.cache.problem_of(show.slide), show.slide.note] if show else []
     if run is not None and (show is None or show.is_visible) and not lessons.hides_solutions:
         texts += [block.text for block in run.current.step.all(Notes)]
     return "\n\n".join(filter(None, texts))

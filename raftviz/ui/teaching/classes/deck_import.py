@@ -5,10 +5,11 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QFileDialog
 
+from raftviz.files.document_kind import SLIDE_ENDINGS
 from raftviz.teaching.lessons.authoring.needed_files import place_in
 from raftviz.teaching.lessons.slides.class_plan import MAX_SLIDES, Slide
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
-from raftviz.teaching.lessons.slides.slide_pictures import ENDINGS, page_titles, picture_link
+from raftviz.teaching.lessons.slides.slide_pictures import page_titles, picture_link
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.teaching.classes.plans import ClassPlans
@@ -16,7 +17,7 @@ from raftviz.ui.teaching.classes.plans import ClassPlans
 
 def ask_for_decks(context: AppContext, *, begins_plan: bool = False) -> None:
     """Ask for PDF files or pictures, and add them to the open class plan, or to a new one."""
-    kinds = f"PDF files and pictures ({' '.join(f'*{ending}' for ending in ENDINGS)})"
+    kinds = f"PDF files and pictures ({' '.join(f'*{ending}' for ending in SLIDE_ENDINGS)})"
     folder = context.get(DocumentController).folder
     dialog = QFileDialog(context.window, "Add a PDF file or pictures", folder, kinds)
     dialog.setFileMode(QFileDialog.FileMode.ExistingFiles)

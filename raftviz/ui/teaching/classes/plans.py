@@ -74,8 +74,8 @@ class ClassPlans(QObject):
         beside = [self.path.parent] if self.path else []
         return [*beside, *self._context.preferences.lesson_folders]
 
-    def open(self, name: str) -> None:
-        """Open the class plan in this file, and show its first slide. If the file has an error, say so."""
+    def open(self, name: str, *, number: int = 0) -> None:
+        """Open the class plan in this file at the slide with this index. If the file has an error, say so."""
         from raftviz.teaching.lessons.slides.class_plan import editable_bytes, read_plan
 
         try:
@@ -89,7 +89,7 @@ class ClassPlans(QObject):
         self._remember(Path(name).absolute(), data)
         for path in self._own_path():
             self._context.preferences.add_recent(str(path))
-        self._take(plan, 0).open(0)
+        self._take(plan, number).open(number)
 
     def close(self) -> None:
         """Close the class plan. The cluster or the lesson of the current slide stays open."""

@@ -61,6 +61,11 @@ class SlideCache(QObject):
         """Return a slide if it is ready and has a run."""
         return self._prepared.get(content)
 
+    def problem_of(self, slide: Slide) -> str:
+        """Return why a slide cannot be shown, or what it omits, or an empty text."""
+        warnings = (f"Line {warning.line}: {warning.message}." for warning in slide.warnings)
+        return self.faults.get(slide.content) or next(warnings, "")
+
     def renew(self, content: Content) -> None:
         """Prepare a slide again, because the teacher has changed its run."""
         del self._prepared[content]

@@ -171,8 +171,10 @@ class SlideList(QToolBar):
             cache.previews.get(slide.content, self._blank),
         )
         about = "⚠ cannot be shown" if fault else f"{slide.minutes} min"
+        if slide.warnings and not fault:
+            about += " · ⚠ incomplete"
         item.setText(f"{number} · {about}\n{slide.title[:70]}")
-        item.setToolTip(fault or slide.title)
+        item.setToolTip(cache.problem_of(slide) or slide.title)
         if item.data(Qt.ItemDataRole.UserRole) != preview.cacheKey():
             item.setData(Qt.ItemDataRole.UserRole, preview.cacheKey())
             small = preview.scaled(_THUMBNAIL * 2, mode=Qt.TransformationMode.SmoothTransformation)

@@ -242,6 +242,8 @@ class SlideShow(QObject):
                 self._session.show_status(
                     f"Slide {number + 1} lists a stop that does not exist, and skips it. {unknown}"
                 )
+            elif slide.warnings and not self._context.window.isFullScreen():
+                self._session.show_status(self.cache.problem_of(slide))
             then()
 
         # In front of a class, no dialog asks about the actions with which a teacher answered a question.

@@ -20,19 +20,24 @@ def write_deck(
     size: tuple[int, int] = (960, 540),
     outline: str = "",
     trailer: str = "",
+    rotation: int = 0,
+    before: str = "",
 ) -> Path:
-    """Write a page for each heading, below a smaller header. ``outline`` is the bookmark of the first page."""
+    """Write a page for each heading, below a smaller header. ``outline`` is the bookmark of the first page.
+
+    ``before`` has the operators that precede the text. The font reads “~” as a letter of a formula.
+    """
     kids = " ".join(f"{6 + 2 * at} 0 R" for at in range(len(headings)))
     objects = [
         f"<< /Type /Catalog /Pages 2 0 R {'/Outlines 4 0 R' if outline else ''} >>",
-        f"<< /Type /Pages /Kids [{kids}] /Count {len(headings)} >>",
-        "<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica >>",
+        f"<< /Type /Pages /Kids [{kids}] /Count {len(headings)} /Rotate {rotation} >>",
+        f"<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica /ToUnicode {6 + 2 * len(headings)} 0 R >>",
         "<< /Type /Outlines /First 5 0 R /Last 5 0 R /Count 1 >>",
         f"<< /Title ({outline}) /Parent 4 0 R /Dest [6 0 R /Fit] >>",
     ]
     for at, heading in enumerate(headings):
         color = " ".join(str(part // 255) for part in COLORS[at % 3])
-        text = f"BT /F 12 Tf 40 520 Td (Lecture 7) Tj /F 40 Tf 0 -60 Td ({heading}) Tj ET"
+        text = f"{before} BT /F 12 Tf 40 520 Td (Lecture 7) Tj /F 40 Tf 0 -60 Td ({heading}) Tj ET"
         content = f"{color} rg 0 0 {size[0]} {size[1]} re f 0 g {text if heading else ''}"
         objects += [
             (
@@ -41,6 +46,8 @@ def write_deck(
             ),
             f"<< /Length {len(content)} >>\nstream\n{content}\nendstream",
         ]
+    letters = "1 beginbfchar <7E> <D835DC5B> endbfchar"
+    objects.append(f"<< /Length {len(letters)} >>\nstream\n{letters}\nendstream")
     body, table = "%PDF-1.4\n", f"xref\n0 {len(objects) + 1}\n0000000000 65535 f \n"
     for number, content in enumerate(objects, 1):
         table += f"{len(body):010} 00000 n \n"

@@ -12,7 +12,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.lessons.authoring.checker import check_plan
 from raftviz.teaching.lessons.authoring.needed_files import place_in
-from raftviz.teaching.lessons.slides import slide_pictures
+from raftviz.teaching.lessons.slides import class_plan, slide_pictures
 from raftviz.teaching.lessons.slides.class_plan import MAX_SLIDES, Slide, read_plan
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from raftviz.teaching.lessons.slides.slide_pictures import SlidePicture, page_titles, picture_link
@@ -103,6 +103,45 @@ class TestThePlan:
         assert result.exit_code == exit_code
         assert "not in the folder" in result.stderr
 
+    @pytest.mark.parametrize(
+        "link", ["![log[i] and a[]](a.pdf#page=2)", "[A](a.pdf#page=2)", "![A](a.JFIF)"]
+    )
+    def test_another_form_is_a_picture_that_may_be_missing(self, tmp_path: Path, link: str) -> None:
+        slide = slide_of(f"- 2 min: {link}")
+        assert link.endswith(f"[{slide.title}]({slide.picture})")
+        assert (slide.warnings, check_plan(plan_of(slide.text), set(), tmp_path)) == ((), [])
+
+    @pytest.mark.parametrize(
+        ("text", "line"),
+        [
+            ("**A**\n\n  ![A](a.pdf#page=2)", 7),
+            ("**A** ![A](a.png)", 5),
+            ("See ![A](a.png)", 5),
+            ("![A](a.png)\n  ![B](b.png)", 6),
+            ("![A] (a.png)", 5),
+            ("![A](a.svg)", 5),
+            ("a.pdf#page=2", 5),
+            ("[A](a.png)", 5),
+            ("[A](a.pdf#page=1), [B](a.pdf#page=2)", 5),
+            ("[log[i]](lesson:split-votes)", 5),
+        ],
+    )
+    def test_what_a_slide_omits_is_only_a_warning(
+        self, tmp_path: Path, text: str, line: int
+    ) -> None:
+        slide = slide_of(f"- 2 min: {text}")
+        assert [warning.line for warning in slide.warnings] == [line]
+        assert check_plan(plan_of(slide.text), set(), tmp_path) == []
+
+    @pytest.mark.slow
+    @pytest.mark.parametrize("command", ["check", "handout"])
+    def test_commands_report_a_picture_in_a_note(self, tmp_path: Path, command: str) -> None:
+        (plan := tmp_path / "a.plan.md").write_bytes(plan_of("- 2 min: **A** ![A](a.png)"))
+        out = [str(tmp_path / "a.html")] if command == "handout" else []
+        result = raftviz("lessons", command, str(plan), *out)
+        warnings = (result.stdout + result.stderr).count(class_plan.UNSHOWN_PICTURE)
+        assert (result.exit_code, warnings) == (0, 1)
+
     def test_an_assignment_needs_no_file_of_its_pictures(self) -> None:
         plan = plan_of("- 2 min: ![A](a.pdf)\n- 3 points: [Vote](exercise:may_vote)")
         assert [item.title for item in read_assignment(plan).items] == ["Vote"]
@@ -126,6 +165,22 @@ class TestPages:
     def test_the_title_is_the_largest_text_or_else_the_number(self, tmp_path: Path) -> None:
         deck = write_deck(tmp_path / "a.pdf", ["Elections", "", "Two) Tj 0 -50 Td (lines"])
         assert [*page_titles(deck)] == ["Elections", "a, page 2", "Two lines"]
+
+    @pytest.mark.parametrize(
+        ("rotation", "matrix"),
+        [(90, "0 1 -1 0 540 0"), (180, "-1 0 0 -1 960 540"), (270, "0 -1 1 0 0 540")],
+    )
+    def test_the_title_of_a_rotated_page(self, tmp_path: Path, rotation: int, matrix: str) -> None:
+        heading = "In two) Tj 0 -50 Td (Whole lines"
+        deck = write_deck(tmp_path / "a.pdf", [heading], rotation=rotation, before=f"{matrix} cm")
+        assert [*page_titles(deck)] == ["In two Whole lines"]
+
+    @pytest.mark.parametrize(
+        "other", ["20 Tf 40 99 Td (~ = 2~ + ~)", "90 Tf .7 .7 -.7 .7 300 50 Tm (DRAFT)"]
+    )
+    def test_a_formula_or_a_watermark_changes_no_title(self, tmp_path: Path, other: str) -> None:
+        deck = write_deck(tmp_path / "a.pdf", ["Any ~"], before=f"BT /F {other} Tj ET")
+        assert [*page_titles(deck)] == ["Any \U0001d45b"]
 
     def test_the_outline_gives_a_title(self, tmp_path: Path) -> None:
         deck = write_deck(tmp_path / "a.pdf", outline="Slide 1: Welcome")

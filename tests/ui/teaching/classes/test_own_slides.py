@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import pytest
+from PIL import Image
 from PySide6.QtCore import QEvent, QMimeData, QPointF, Qt, QUrl
 from PySide6.QtGui import QDropEvent
 from PySide6.QtWidgets import QApplication, QFileDialog, QWidget
@@ -67,6 +68,19 @@ class TestAdding:
         assert listed(person) == PAGES
         assert (tmp_path / deck.name).read_bytes() == deck.read_bytes()
         assert middle_of(person.window) == RED
+
+    @pytest.mark.parametrize("name", ["photo.jfif", "photo"])
+    def test_a_dropped_photo_needs_no_usual_ending(
+        self, person: Person, deck: Path, name: str
+    ) -> None:
+        Image.new("L", (8, 8), 128).save(deck.with_name(name), "JPEG")
+        person.drop(deck.with_name(name))
+        assert middle_of(person.window) == (128, 128, 128)
+
+    def test_the_list_explains_a_picture_in_a_note(self, person: Person) -> None:
+        person.window.class_plans.begin(Slide(2, "Logs", "![Logs](a.png)"))
+        (warning,) = person.window.class_plans.show.slide.warnings
+        assert warning.message in slide_list(person).list.item(0).toolTip()
 
     def test_the_home_page_begins_another_plan(self, person: Person, deck: Path) -> None:
         begin(person)
