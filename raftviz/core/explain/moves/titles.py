@@ -114,7 +114,7 @@ def _exchange(
 def _copy_clauses(
     reach: Reach, before: State, played: PlayedMove | None, naming: Naming
 ) -> Iterator[Text]:
-    """Yield a clause for each group of receivers that get the log in the same way, and up to the same index."""
+    """Yield a clause for each group of receivers with the same result."""
     after, records = (played.end.state, played.records) if played else (None, [])
     installing = {record.part for _, record in records if record.has(INSTALL, INSTALL_AND_DELETE)}
     old, new = (state.hosts[reach.sender].server.log for state in (before, after or before))
