@@ -338,7 +338,8 @@ class _Arrival:
         if stored <= known:
             case = d.TOO_FEW_COPIES
             clause = say(
-                "{you} knew of {index:entry} only on {holders}, and a <majority> is {majority}",
+                "{you} knew of {index:entry} {only}on {holders}, and a <majority> is {majority}",
+                only="only " * (max(matches.values()) > known),
                 you=YOU,
                 index=known + 1,
                 holders=holders(known + 1),
