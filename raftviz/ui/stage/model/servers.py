@@ -13,7 +13,6 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host, Status
 from raftviz.core.sim.members import ClusterRole, role_in_cluster
 from raftviz.raft.cluster import Cluster, Options
-from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.system.immutable import Replaceable, frequent_value, replace
 from raftviz.ui.stage.model.motion import Start
@@ -75,7 +74,7 @@ class Surroundings:
 
 
 def server_state(
-    moment: Moment, host: Host, members: Configuration, around: Surroundings, votes: Votes | None
+    moment: Moment, host: Host, around: Surroundings, votes: Votes | None
 ) -> ServerState:
     """Return what the stage shows of a server. ``votes`` can be None if the server is no candidate."""
     server, unknown, details = host.server, host.unknown, around.details

@@ -4,7 +4,7 @@ No code lists which events change which mark. ``stage_state`` calculates the who
 so the result never depends on the way to this moment.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 import attrs
 
@@ -18,8 +18,8 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.links.network import Flight, Network
-from raftviz.core.sim.links.partition import partition_sides, side_members
-from raftviz.core.sim.members import Members, cluster_at
+from raftviz.core.sim.links.partition import partition_sides
+from raftviz.core.sim.members import cluster_at
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.viewpoint import as_seen
 from raftviz.system.immutable import value
@@ -66,15 +66,11 @@ class StageBackdrop:
 
 @value(eq=False)
 class StageState:
-    """What the stage shows after the last event of ``moment``. ``cluster`` is the state at this moment.
-
-    ``members`` are the members that the island of each server knows.
-    """
+    """What the stage shows after the last event of ``moment``. ``cluster`` is the state at this moment."""
 
     moment: Moment
     cluster: State
     setting: StageBackdrop
-    members: Mapping[int, Members]
     servers: tuple[ServerState, ...]
     clients: tuple[ClientState, ...]
     islands: tuple[Island, ...]
@@ -124,13 +120,11 @@ def stage_state(
     cluster = _shown_part(whole, secrecy.details)
     network, hosts = preview or cluster.network, cluster.hosts
     setting = _setting(moment, tuple(hosts), network, harm)
-    members = side_members(whole.hosts, network, history.settings.configuration)
-    servers = _servers(moment, whole, members, setting.around)
+    servers = _servers(moment, whole, setting.around)
     return StageState(
         moment,
         cluster,
         setting,
-        members,
         servers,
         tuple([client_state(moment, client, harm) for client in cluster.clients.values()]),
         _islands(moment, cluster, setting),
@@ -183,16 +177,14 @@ def _details(secrecy: Secrecy) -> Details:
     return secrecy.details - {"terms"} if secrecy.hides_terms else secrecy.details
 
 
-def _servers(
-    moment: Moment, cluster: State, members: Mapping[int, Members], around: Surroundings
-) -> tuple[ServerState, ...]:
+def _servers(moment: Moment, cluster: State, around: Surroundings) -> tuple[ServerState, ...]:
     votes, servers = None, []
     shown = _shown_part(cluster, around.details)
-    for number, host in shown.hosts.items():
+    for host in shown.hosts.values():
         # The votes of a candidate also depend on the other servers, and on the messages in flight.
         if is_candidate(host):
             votes = votes or Votes.of(cluster)
-        servers.append(server_state(moment, host, members[number].configuration, around, votes))
+        servers.append(server_state(moment, host, around, votes))
     if moment.secrecy.viewpoint:
         return tuple([seen_state(moment, state) for state in servers])
     return tuple(servers)

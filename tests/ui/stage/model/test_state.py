@@ -30,7 +30,7 @@ def state_of(world: World, secrecy: Secrecy = NO_SECRETS) -> StageState:
 
 def shown(state: StageState) -> tuple[object, ...]:
     setting = state.setting
-    parts = state.servers, state.clients, state.islands, state.stripes, state.members
+    parts = state.servers, state.clients, state.islands, state.stripes
     return *parts, setting.groups, setting.regrouping, setting.bug_words, setting.around
 
 
@@ -142,8 +142,8 @@ def test_a_value_that_a_recording_lacks_is_not_shown(field: str) -> None:
     state = state_of(led_by())
     known = attrs.asdict(state.cluster.hosts[2], recurse=False)
     host = PartlyKnownHost(**known, unknown=frozenset({field}))
-    members, around = state.members[2].configuration, state.setting.around
-    assert server_state(state.moment, host, members, around, None).words != state.servers[1].words
+    around = state.setting.around
+    assert server_state(state.moment, host, around, None).words != state.servers[1].words
 
 
 # Stripes
