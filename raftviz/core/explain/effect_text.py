@@ -340,6 +340,11 @@ class EffectText:
 
     def _commit(self) -> Phrase:
         servers, leader = self._servers_in(why.LEADER_COMMITS, "holders"), self._server
+        before = self._record.before
+        if isinstance(before, Host) and not before.unknown:
+            # The event can append other members, so a voter of either list may have counted.
+            old, new = self._members_of(before.server), self._members_of(leader)
+            servers = frozenset({*filter(old.has_vote, servers), *filter(new.has_vote, servers)})
         last = leader.log.slice_with_compacted(leader.commit_index, leader.commit_index)
         if is_unusual(self._record) or len(servers) < 2 or not last:
             return NOTHING_SAID

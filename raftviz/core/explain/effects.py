@@ -120,6 +120,8 @@ def _effect(
     term = record.after.server.current_term if isinstance(record.after, Host) else 0
     host = record.before if kind is MilestoneKind.STEP_DOWN else record.after
     by_leader = isinstance(host, Host) and isinstance(host.server.role, Leader)
+    # A leader that commits its own removal is a follower after the event.
+    by_leader = by_leader or record.has(why.LEADER_COMMITS)
     return Effect(kind, number, term, (record.part,), source, entries, by_leader, request)
 
 
@@ -146,7 +148,6 @@ def _of_server(branch: Branch, number: int) -> Iterator[Effect]:
             yield _effect(kind, branch, number, added)
     known = new.log.slice_with_compacted(old.commit_index + 1, new.commit_index)
     if known and "commit_index" not in unknown:
-        # A leader that commits its own removal is a follower after the event.
         has_led = isinstance(new.role, Leader) or record.has(why.LEADER_COMMITS)
         news = newly_committed(branch, number, old, new) if has_led else ()
         commit = _effect(MilestoneKind.COMMIT, branch, number, news or known)

@@ -154,7 +154,7 @@ class Story:
             for milestone in self.milestones.between(self.branch, self._read, count):
                 record = self.branch[milestone.number]
                 self._numbers.append(milestone.number)
-                for listed in (*covered_milestones(milestone, record), milestone):
+                for listed in (*covered_milestones(milestone, self.branch), milestone):
                     self._add(listed, record)
             self._read = count
         key = bisect_left(self._numbers, count), moment.secrecy, frozenset(unfolded), most
@@ -282,7 +282,7 @@ class Story:
             return kind
         # Each change of the members has its own entry, also if the same servers were members before.
         if kind not in _REPEATED or record.has(APPEND_CONFIGURATION):
-            return number
+            return kind, number
         moment = Moment(self.milestones.history, self.branch, number + 1, record.time_us)
         request = milestone.request if kind is MilestoneKind.RETRY else None
         return kind, request, str(self._text(milestone, moment))

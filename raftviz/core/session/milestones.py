@@ -190,8 +190,18 @@ def milestone_at(history: History, branch: Branch, number: int) -> Milestone | N
     return found
 
 
-def covered_milestones(milestone: Milestone, record: Record) -> list[Milestone]:
-    """Return the refusal or the start of an election that a more important milestone of the same event covers."""
+def covered_milestones(milestone: Milestone, branch: Branch) -> list[Milestone]:
+    """Return the refusal, candidacy or commit that a more important milestone of the same event covers."""
+    record = branch[milestone.number]
+    before, after = record.before, record.after
+    if (
+        milestone.kind in (MilestoneKind.OTHER, MilestoneKind.STEP_DOWN)
+        and record.has(why.LEADER_COMMITS)
+        and isinstance(before, Host)
+        and isinstance(after, Host)
+        and (entries := newly_committed(branch, milestone.number, before.server, after.server))
+    ):
+        return [Milestone(milestone.number, MilestoneKind.COMMIT, Weight.DETAIL, entries=entries)]
     kinds = {_BY_REASON.get(because.reason.id) for because in record.because} & {
         MilestoneKind.LOG_BEHIND
     }

@@ -146,6 +146,16 @@ def test_a_leader_that_leaves_has_committed_its_removal():
     assert sentence(session).startswith("S1 committed entry 2.")
 
 
+def test_each_commit_of_a_change_of_the_members_has_a_line():
+    story = texts(board(f"{COMMITTED}; members S2 S3; copy S1 -> S2 S3"))
+    assert {"S1 committed entry 2.", "S1 committed entry 3."} <= {*story}
+
+
+def test_a_leader_that_leaves_is_no_part_of_the_majority():
+    session = board(f"{COMMITTED}; members S2 S3; copy S1 -> S2 S3")
+    assert "A majority (S2 and S3)" in sentence(session)
+
+
 def test_a_move_has_a_result_if_a_response_removes_its_sender():
     session = board(f"{COMMITTED}; members S1 S2; copy S1 -> S2 S3")
     assert sentence(session).startswith("S1 committed entry 3.")
