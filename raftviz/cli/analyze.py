@@ -9,7 +9,7 @@ from raftviz.cli import option_types, output
 from raftviz.cli.run_source import RunSource
 from raftviz.core.analysis.answers import PositionAnswers, answers_about, answers_at
 from raftviz.core.analysis.clusters import NoPositionError
-from raftviz.core.analysis.position_text import position_text, unread_text
+from raftviz.core.analysis.position_text import position_text, reading_remarks
 from raftviz.core.explain import answer_text
 from raftviz.core.session.positions import origin_session
 from raftviz.core.sim.history import Moment
@@ -88,14 +88,18 @@ def _of_run(name: str) -> tuple[Moment, PositionAnswers]:
 def _lines(answers: PositionAnswers, moment: Moment | None) -> Iterator[str]:
     if not answers.skipped:
         yield position_text(answers.position) + "\n"
-    if unread := unread_text(answers.position):
-        yield unread + "\n"
+    if remarks := reading_remarks(answers.position):
+        yield remarks + "\n"
     yield f"Can these logs occur? {answer_text.origin_word(answers.origin)}\n  {answers.origin.reason}\n"
     yield f"Who can win the next election? {answer_text.winners_text(answers)}"
     for candidacy in answers.candidacies:
         yield f"  {answer_text.candidacy_text(candidacy)}"
+    for sentence in answers.restarts.sentences():
+        yield f"  {sentence}"
     yield ""
-    for fate in answers.fates:
+    if reason := answers.why_fates_are_unknown:
+        yield f"All entries: unknown\n  {reason}"
+    for fate in () if reason else answers.fates:
         yield answer_text.group_title([fate])
         yield f"  {paragraph(answer_text.fate_text(fate), answer_text.commit_text(fate, moment))}"
     yield f"\n{answers.assumptions}"

@@ -7,6 +7,7 @@ from click.testing import CliRunner
 
 import raftviz
 from raftviz.cli.commands import main
+from raftviz.core.analysis.position_text import COUNTING_ROW
 
 
 def analyze(*arguments):
@@ -48,6 +49,31 @@ def test_the_answer_says_what_it_assumes_about_earlier_entries():
 
 def test_the_answer_quotes_the_prose_that_it_ignores():
     assert "“← a slow one”" in analyze("S1: 1 2\nS2: 1 ← a slow one").stdout
+
+
+def test_the_answer_says_how_to_write_a_row_of_indexes():
+    assert COUNTING_ROW in analyze("1 2 3\n1 1\n1").stdout
+
+
+def test_the_entries_of_impossible_logs_are_called_unknown_once():
+    assert analyze("1,3 | 2,3 | 1").stdout.count("unknown") == 1
+
+
+@pytest.mark.parametrize(
+    ("logs", "sentence"),
+    [
+        ("1,2,4 | 1,2 | 1,2 | 1 | 1,3 down", "S5 can win once it restarts."),
+        ("1,2,4 | 1,2,4 | 1,2,4 | 1 | 1,3 down", "S5 cannot win"),
+        ("1 down | 1 down | 1,1", "S1 can win once it restarts, but only if more servers"),
+    ],
+)
+def test_the_answer_says_whether_a_crashed_server_can_win(logs, sentence):
+    assert sentence in analyze(logs).stdout
+
+
+def test_a_paused_server_needs_no_restart(tmp_path):
+    (tmp_path / "run.raft").write_text("raft 1\ncluster 3\npause S1\n", encoding="utf-8")
+    assert "S1 can win once it resumes." in analyze(tmp_path / "run.raft").stdout
 
 
 def test_a_typed_highest_term_acts_like_the_option():

@@ -1,6 +1,7 @@
 """All three answers about a position: whether it can occur, who can win, and the fate of each entry."""
 
-from collections.abc import Callable, Generator, Iterator, Mapping
+from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
+from functools import partial
 from typing import Any, Literal
 
 import attrs
@@ -16,10 +17,10 @@ from raftviz.core.analysis.reigns import Possibility
 from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import servers_with_lost_data
+from raftviz.core.sim.host import PAUSED, servers_with_lost_data
 from raftviz.core.sim.units import NEVER
-from raftviz.raft.addresses import standard_name
-from raftviz.raft.sentences import paragraph, say
+from raftviz.raft.addresses import STANDARD_NAMING, standard_name
+from raftviz.raft.sentences import Text, paragraph, say
 from raftviz.raft.server import Persistent, Server
 from raftviz.system.generators import result_of
 from raftviz.system.immutable import value
@@ -60,6 +61,33 @@ class Candidacy:
 
 
 @value
+class RestartChances:
+    """The servers that are down and can win: if they restart ``alone``, only ``with_others``, or ``never``."""
+
+    alone: tuple[int, ...]
+    with_others: tuple[int, ...]
+    never: tuple[int, ...]
+    paused: frozenset[int]
+
+    def verb(self, server: int) -> str:
+        """Return what a server does to run again."""
+        return "resumes" if server in self.paused else "restarts"
+
+    def sentences(self) -> Iterator[Text]:
+        """Yield one sentence for each of these servers."""
+        for servers, template in (
+            (self.alone, "{server} can win once it {verb}."),
+            (
+                self.with_others,
+                "{server} can win once it {verb}, but only if more servers run again.",
+            ),
+            (self.never, "{server} cannot win the next <election>, even if it {verb}."),
+        ):
+            for server in servers:
+                yield say(template, server=STANDARD_NAMING.mention(server), verb=self.verb(server))
+
+
+@value
 class EntryFate:
     """What can become of the entry at an ``index``. It ``is_imagined`` if the position cannot occur."""
 
@@ -85,15 +113,25 @@ class EntryFate:
 class PositionAnswers:
     """The answers about a position, whose logs lack their first ``skipped`` entries.
 
-    If the run ``has_changed_rules``, only the candidacies are known.
+    If the run ``has_changed_rules``, only the candidacies and restarts are known.
     """
 
     position: Position
     origin: Possibility
     candidacies: tuple[Candidacy, ...]
+    restarts: RestartChances
     fates: tuple[EntryFate, ...]
     skipped: int = 0
     has_changed_rules: bool = False
+
+    @property
+    def why_fates_are_unknown(self) -> Text:
+        """The reason if it is the same for all entries and nothing is known about them, or an empty text."""
+        found = [answer for fate in self.fates for answer in (fate.lost, fate.committed)]
+        is_shared = found and all(
+            answer.is_possible is None and answer == found[0] for answer in found
+        )
+        return found[0].reason if is_shared else ""
 
     @property
     def assumptions(self) -> str:
@@ -147,8 +185,8 @@ def answers_about(
         s: Server(s, disk.current_term, disk.voted_for, disk.log) for s, disk in disks.items()
     }
     rules = ElectionRules(settings.cluster)
-    candidacies = (*_candidacies(servers, rules, position.leaders, position.down),)
-    return PositionAnswers(position, origin, candidacies, fates)
+    elections = _elections(partial(_candidacies, servers, rules, position.leaders), position.down)
+    return PositionAnswers(position, origin, *elections, fates)
 
 
 def answers_at(moment: Moment) -> Generator[None, None, PositionAnswers]:
@@ -157,8 +195,8 @@ def answers_at(moment: Moment) -> Generator[None, None, PositionAnswers]:
     position, around = position_at(moment)
     origin = yield from origin_at(moment)
     fates = yield from _fates(position, around, origin)
-    candidacies = _candidacies_at(moment, position.down)
-    return PositionAnswers(position, origin, candidacies, fates, around.skipped)
+    elections = _elections_at(moment)
+    return PositionAnswers(position, origin, *elections, fates, around.skipped)
 
 
 def possible_answers_at(moment: Moment) -> Generator[None, None, PositionAnswers]:
@@ -168,27 +206,45 @@ def possible_answers_at(moment: Moment) -> Generator[None, None, PositionAnswers
     _check_servers(moment)
     position, around = position_at(moment)
     origin = Possibility(None, "With a changed rule, raftviz knows only who can win.")
-    candidacies = _candidacies_at(moment, position.down)
-    return PositionAnswers(
-        position, origin, candidacies, (), around.skipped, has_changed_rules=True
-    )
+    elections = _elections_at(moment)
+    return PositionAnswers(position, origin, *elections, (), around.skipped, has_changed_rules=True)
 
 
 def winners_after_restart(moment: Moment) -> list[int]:
     """Return the servers that do not run, but can win an election as soon as they do."""
-    down = frozenset(host.id for host in moment.state.hosts.values() if not host.is_up)
-    return [
-        server
-        for server in sorted(down)
-        for candidacy in _candidacies_at(moment, down - {server})
-        if candidacy.server == server and candidacy.can_win
-    ]
+    _, restarts = _elections_at(moment)
+    return [*restarts.alone]
 
 
-def _candidacies_at(moment: Moment, down: frozenset[int]) -> tuple[Candidacy, ...]:
+def _elections(
+    candidacies_without: Callable[[frozenset[int]], Iterable[Candidacy]],
+    down: frozenset[int],
+    paused: frozenset[int] = frozenset(),
+) -> tuple[tuple[Candidacy, ...], RestartChances]:
+    """Return the chances of the running servers, and those of the servers that are down."""
+
+    def wins(server: int, still_down: frozenset[int]) -> bool:
+        return any(
+            found.server == server and found.can_win for found in candidacies_without(still_down)
+        )
+
+    alone = [server for server in sorted(down) if wins(server, down - {server})]
+    with_others = [server for server in sorted(down - {*alone}) if wins(server, frozenset())]
+    never = sorted(down - {*alone, *with_others})
+    return (*candidacies_without(down),), RestartChances(
+        (*alone,), (*with_others,), (*never,), paused
+    )
+
+
+def _elections_at(moment: Moment) -> tuple[tuple[Candidacy, ...], RestartChances]:
     servers = {host.id: host.server for host in moment.state.hosts.values()}
     leaders = frozenset(server.id for server in servers.values() if server.leader_id == server.id)
-    return (*_candidacies(servers, ElectionRules.at(moment), leaders, down, moment.network.is_cut),)
+    rules, hosts = ElectionRules.at(moment), moment.state.hosts.values()
+    return _elections(
+        partial(_candidacies, servers, rules, leaders, is_cut=moment.network.is_cut),
+        frozenset(host.id for host in hosts if not host.is_up),
+        frozenset(host.id for host in hosts if host.status is PAUSED),
+    )
 
 
 def fate_at(moment: Moment, index: int, term: int) -> EntryFate | None:

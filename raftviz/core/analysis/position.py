@@ -72,6 +72,8 @@ class Position:
     assumed: int = 0
     unread: tuple[str, ...] = ()
     """The captions and remarks beside the typed logs."""
+    doubts: tuple[str, ...] = ()
+    """Sentences that say how raftviz has read parts of the text that can have another meaning."""
 
     @property
     def last_term(self) -> int:
@@ -103,7 +105,11 @@ class Position:
             }
             for server, log in self.logs.items()
         ]
-        return {"servers": servers, "highest_term": self.highest_term, "ignored": [*self.unread]}
+        return {
+            "servers": servers,
+            "highest_term": self.highest_term,
+            "ignored": [*self.unread],
+        } | ({"doubts": [*self.doubts]} if self.doubts else {})
 
     def tiles_of(self, *entries: Terms) -> frozenset[Tile]:
         """Return the places of all copies of some entries."""

@@ -69,5 +69,6 @@ class PositionEdit:
             highest_term=position.highest_term and max(position.highest_term, self.term or 0),
             assumed=assumed,
             unread=(),
+            doubts=(),
             down=frozenset(new for old, new in numbers.items() if old in down),
         )

@@ -5,7 +5,7 @@ that the reader knows, and the rows must agree in their forms. Any other text is
 """
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from operator import attrgetter
 
@@ -13,15 +13,16 @@ from raftviz.core.analysis.position import HIGHEST_TERM, MOST_ENTRIES, MOST_SERV
 from raftviz.core.analysis.typed_lines import (
     TypedLines,
     counts_up,
-    numbers_in,
     split_lines,
 )
 from raftviz.core.analysis.typed_row import (
-    ENTRY_FORMS,
     EXAMPLE,
     HOLE,
+    MIXED_SEPARATORS,
     TextPiece,
     TypedRow,
+    forms_in,
+    numbers_in,
     read_row,
 )
 from raftviz.system.input_errors import ScriptError
@@ -29,6 +30,12 @@ from raftviz.system.text_rules import without_control_characters
 from raftviz.system.word_lists import listed
 
 HIGHEST_START = 200
+
+COUNTING_ROW = (
+    "The first row is read as the log of S1. If it has the indexes, write “index:” before it."
+)
+BLANK_LINE = "Empty lines are skipped. Write “-” for an empty log."
+DASHED_PAIR = "Two numbers with a dash are read as the terms of two entries, and not as a range."
 
 _LONGEST_TEXT = 20_000
 _LONGEST_LINE = 3_000
@@ -43,7 +50,7 @@ def read_position(text: str) -> Position:
     if not rows:
         raise ScriptError(f"this text has no logs. {EXAMPLE}")
     _check_size(rows)
-    _check_unnamed(rows, lines)
+    doubts = (*_doubts_about_separators(rows), *_doubts_about_unnamed(rows, lines))
     servers = _numbered(rows)
     assumed = _first_index(rows, lines.indexes) - 1
     term_in = _term_reader(rows, assumed)
@@ -53,6 +60,8 @@ def read_position(text: str) -> Position:
     _check_commands(servers, logs, assumed)
     down = frozenset(server for server, row in servers.items() if "down" in row.notes)
     terms = {server: row.notes.get("term", notes.get("term")) for server, row in servers.items()}
+    unread = [piece.text.strip(" \t|,;") for piece in sorted(lines.unread, key=attrgetter("line"))]
+    unread += ["candidate" for row in rows if "candidate" in row.notes]
     return Position(
         {server: (1,) * assumed + log for server, log in logs.items()},
         {server: int(term) for server, term in terms.items() if term},
@@ -60,7 +69,8 @@ def read_position(text: str) -> Position:
         down,
         int(notes["highest"]) if "highest" in notes else None,
         assumed,
-        tuple(piece.text.strip(" \t|,;") for piece in sorted(lines.unread, key=attrgetter("line"))),
+        tuple(dict.fromkeys(unread)),
+        doubts,
     )
 
 
@@ -83,8 +93,7 @@ def _is_too_long(text: str) -> bool:
 def _read_rows(pieces: list[TextPiece]) -> list[TypedRow]:
     """Read all rows with the same form of entries. If no form fits, raise the error of the one that fits longest."""
     errors = []
-    used = (form for form in ENTRY_FORMS[1:] if any(form.search(piece.text) for piece in pieces))
-    for form in (ENTRY_FORMS[0], *used):
+    for form in forms_in(pieces):
         try:
             return [read_row(piece, form) for piece in pieces]
         except ScriptError as error:
@@ -102,7 +111,11 @@ def _joined(rows: list[TypedRow]) -> tuple[list[TypedRow], dict[str, str]]:
     for row in rows:
         if "highest" in row.notes:
             everyone.add(TypedRow(row.piece, notes={"highest": row.notes.pop("highest")}))
-        is_named = bool(row.name) or "leader" in row.notes
+        # Below a name that still lacks its log, only “leader:” begins another server.
+        is_awaited = (
+            heading and not heading.has_log and not re.match(r"(?i)\W*leader.*:", row.piece.text)
+        )
+        is_named = bool(row.name) or ("leader" in row.notes and not is_awaited)
         namesake = next((other for other in servers if row.name and other.key == row.key), None)
         if heading and not is_named and row.piece.line > heading.piece.line:
             heading.add(row)
@@ -120,14 +133,29 @@ def _joined(rows: list[TypedRow]) -> tuple[list[TypedRow], dict[str, str]]:
     return servers, everyone.notes
 
 
-def _check_unnamed(rows: list[TypedRow], lines: TypedLines) -> None:
-    """Refuse rows without names if one of their numbers, or an empty line, can have two meanings."""
+def _doubts_about_separators(rows: list[TypedRow]) -> Iterator[str]:
+    """Yield a remark if dashes can mean ranges. Refuse commas that can separate logs or pairs of numbers."""
+    for row in rows:
+        if len({*row.separators}) > 1:
+            has_pairs = row.separators == ["", ","] * (len(row.entries) // 2 - 1) + [""]
+            if has_pairs or row.numbers != sorted(row.numbers) or not (row.name or rows[1:]):
+                place = max(row.separators.index(""), row.separators.index(",")) + 1
+                raise row.error_at_entry(MIXED_SEPARATORS, place)
+    if {len(row.entries) for row in rows if {"-", "–"} & {*row.separators}} == {2}:
+        yield DASHED_PAIR
+
+
+def _doubts_about_unnamed(rows: list[TypedRow], lines: TypedLines) -> Iterator[str]:
+    """Yield a remark if rows without names can have another meaning. Refuse them if that meaning is likely."""
     if any(row.name for row in rows) or rows[0].piece.line == rows[-1].piece.line:
         return
     advice = "Begin each log with a name, such as “S1:”"
+    is_even = len(rows) % 2 == 0  # Clusters usually have odd sizes.
     if lines.doubt:
-        raise lines.doubt.error(f"this line can be an empty log. {advice}")
-    logs = [[int(entry["term"]) for entry in row.entries] for row in rows]
+        if is_even or lines.doubt.text.strip(" "):
+            raise lines.doubt.error(f"this line can be an empty log. {advice}")
+        yield BLANK_LINE
+    logs = [row.numbers for row in rows]
     first, longest = logs[0], max(map(len, logs))
     followers = [
         log
@@ -136,15 +164,20 @@ def _check_unnamed(rows: list[TypedRow], lines: TypedLines) -> None:
     ]
     is_numbered = all(log[:1] == [number] for number, log in enumerate(followers or logs, 1))
     is_too_wide = lines.indexes is not None and longest > len(numbers_in(lines.indexes.text))
-    if is_too_wide or (is_numbered and longest > 1 and len(rows) > 2):
+    is_bare = followers or all(re.match(r'[\s|"(]*[0-9]', row.piece.text) for row in rows)
+    if is_too_wide or (is_numbered and is_bare and longest > 1 and len(rows) > 2):
         raise rows[0].piece.error(f"the first numbers can be terms or servers. {advice}")
-    if lines.indexes or rows[0].notes or len(first) < max(2, longest) or not counts_up(first):
+    is_marked = rows[0].notes or not all(entry[0].isdigit() for entry in rows[0].entries)
+    if lines.indexes or is_marked or len(first) < 2 or not counts_up(first):
         return
-    # Clusters have odd sizes. In an odd number of rows, only numbers that are unusual for terms are in doubt.
-    if len(rows) % 2 == 0 or not 0 < first[0] < 10:
+    is_shared = first[0] > 1 and any(log[:1] == first[:1] for log in logs[1:])
+    is_unusual = (is_even and len(rows) > 2) or not 0 < first[0] < 10
+    if len(first) == longest and is_unusual and not is_shared:
         raise rows[0].piece.error(
             "this row can be indexes or a log. Write “index:” or “S1:” before it"
         )
+    if len(first) >= min(3, longest):
+        yield COUNTING_ROW
 
 
 def _check_size(rows: list[TypedRow]) -> None:
@@ -159,15 +192,27 @@ def _numbered(rows: list[TypedRow]) -> dict[int, TypedRow]:
     """Give each row its server. Names such as S2 keep their numbers, but if the first is S0, it becomes S1."""
     if ("letter", "l") in (keys := [row.key for row in rows]) and ("letter", "k") not in keys:
         rows[keys.index(("letter", "l"))].notes["leader"] = "L"
-    leader = rows[0] if keys[0][1] in ("", "l") and "leader" in rows[0].notes else None
+    leader = next((row for row in rows if row.key[1] in ("", "l") and "leader" in row.notes), None)
     named = [row for row in rows if row is not leader]
+    numbers = {int(row.key[1]) for row in named if row.key[0] in ("server", "row")}
+    if (
+        leader
+        and len(leader.entries) == 1
+        and (
+            leader.numbers[0] in numbers
+            or (rows[0].name and leader is not rows[0] and not leader.name)
+        )
+    ):
+        raise leader.error_at_entry("this can be a server or a term. Write “S1: 1 1 2 (leader)”")
+    if all(_fits_place(row, server) for server, row in enumerate(rows, 1)):
+        return dict(enumerate(rows, 1))
     for row in named:
         if row.key[0] != named[0].key[0]:
             raise row.piece.error(f"all logs need names of the same kind, or none. {EXAMPLE}")
+    if leader and leader is not rows[0] and not leader.has_log and named[0].name:
+        raise leader.piece.error(f"it is unclear which server is the leader. {EXAMPLE}")
     if not named or named[0].key[0] not in ("server", "row"):
         return dict(enumerate(rows, 1))
-    if leader and len(leader.entries) == 1:
-        raise leader.error_at_entry("this can be a server or a term. Write “S1: 1 1 2 (leader)”")
     by_number = {int(row.key[1]): row for row in named}
     wanted = range(min(1, *by_number), min(1, *by_number) + len(rows))
     free = [number for number in wanted if number not in by_number]
@@ -178,6 +223,16 @@ def _numbered(rows: list[TypedRow]) -> dict[int, TypedRow]:
             f"the log of S{free[0]} is missing. Write “S{free[0]}: -” if it is empty"
         )
     return {server: by_number[number] for server, number in enumerate(wanted, 1)}
+
+
+def _fits_place(row: TypedRow, server: int) -> bool:
+    """Return whether a row has a log, and a name or role that fits a server. “Candidate: 2” is no such row."""
+    kind, name = row.key
+    if kind in ("server", "row"):
+        return row.has_log and int(name) == server
+    return row.has_log and bool(
+        kind or (row.notes.keys() & {"leader", "follower", "candidate"} and row.entries[1:])
+    )
 
 
 def _first_index(rows: list[TypedRow], indexes: TextPiece | None) -> int:
@@ -200,7 +255,7 @@ def _first_index(rows: list[TypedRow], indexes: TextPiece | None) -> int:
             and before.endswith("   ")
         ):
             raise row.error_at_entry(HOLE)
-        if len(row.entries) > len(numbers):
+        if len(row.entries) > len(numbers) and numbers[0] > 1:
             raise row.error_at_entry("this entry has no index in the first row", len(numbers))
     return numbers[0]
 
@@ -297,7 +352,7 @@ def position_text(position: Position) -> str:
     return "\n".join(lines)
 
 
-def unread_text(position: Position) -> str:
-    """Return the sentence that quotes what was not read, or an empty text."""
+def reading_remarks(position: Position) -> str:
+    """Return the sentences about what was not read or can have another meaning, or an empty text."""
     quotes = listed(f"“{without_control_characters(text)}”" for text in position.unread)
-    return f"The answers ignore {quotes}." if quotes else ""
+    return " ".join([f"The answers ignore {quotes}."] * bool(quotes) + [*position.doubts])

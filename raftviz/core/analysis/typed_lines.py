@@ -4,38 +4,44 @@ import csv
 import re
 import unicodedata
 from collections.abc import Iterator
-from itertools import pairwise
+from contextlib import suppress
+from itertools import pairwise, takewhile
 
 import attrs
 
-from raftviz.core.analysis.typed_remarks import is_caption, split_remark
+from raftviz.core.analysis.typed_remarks import can_be_title, is_caption, split_remark
 from raftviz.core.analysis.typed_row import (
     EXAMPLE,
     NUMBER,
     SERVER_WORD,
     TextPiece,
+    numbers_in,
     pattern,
     readable_row,
 )
+from raftviz.system.input_errors import ScriptError
 
 _SIGNS = str.maketrans("│┃、。’“”\ufeff", '||,.\'"" ')
 _RULER = pattern(
-    r"[\s|:+]*(?:--|==|-:?\|)[\s|:+=-]*|[\s|\u2500-\u257f]*─[\s|\u2500-\u257f]*|\s*```\w*\s*|sep=.|\s*[\[\]{}],?\s*"
+    r"[\s|:+]*(?:--|==|-:?\|)[\s|:+=-]*|[\s|\u2500-\u257f]*─[\s|\u2500-\u257f]*|\s*```\w*\s*|[\s*]+|sep=.|\s*[\[\]{}],?\s*"
 )
-_DECORATION = pattern(r"(\*\*|`)([^*`]+)\1")
+_DECORATION = pattern(r"(\*\*|`|(?<![\w*])\*(?!\s))([^*`]+)\1")
+_STARRED_ENTRY = pattern(r"\b(t?[0-9]+)\*(?!\w|\s*:)")
 _BULLET = pattern(
     rf"""\s*(?:[•◦▪‣·*+>] | // | (?:[-–—]|[0-9]+[.)])
-    (?=\s+\(?(?:[a-su-z][0-9]*\b|{SERVER_WORD}|highest|(?:leader|follower)[^|]*:)))\s+"""
+    (?=\s+(?:(?:leader|follower|down|crashed)\ )?[("\[]?
+    (?:[a-su-z][0-9]*\b|{SERVER_WORD}|log|highest|(?:leader|follower)[^|]*:)))\s+"""
 )
 _DASH = pattern(r"\s*[-–—\#]\s+(?=\S)")
 _DASH_AFTER_NAME = pattern(r"^(\s*[a-z][a-z ]*[0-9]*)\ [-–—]\ ")
 
-_GAP = r'[\s|,;:="\[\]]'
+_GAP = r"""[\s|,;:="'.()<>{}\[\]]"""
 _INDEX_WORD = r"(?:(?:log|entry)[ _]?)?(?:index(?:es)?|indices|idx|slot|position)|\#|entry"
 _INDEX_ROW = pattern(
-    rf"{_GAP}*(?:(?P<index>(?:{SERVER_WORD}\s*[/\\]\s*)?(?:{_INDEX_WORD}))|(?P<server>{SERVER_WORD}|name))?"
-    rf"{_GAP}*(?P<numbers>(?:{NUMBER}{_GAP}*)+)"
+    rf"""{_GAP}*(?:(?:{_INDEX_WORD}|(?P<label>{SERVER_WORD}|name|log|terms?))(?:{_GAP}|[/\\])*){{0,4}}
+    (?P<numbers>(?:{NUMBER}(?:{_GAP}|-)*(?:(?:{_INDEX_WORD}){_GAP}*)?)*)"""
 )
+_TITLE = pattern(r"[^|;:]*:(?=\s[^:]*[|/;][^:]*$)")
 _COLUMNS = {
     "name": pattern(rf"{SERVER_WORD}(?:\ id)?|name|id|"),
     "log": pattern(r"(?:log|entries|terms|log\ entries)(?:\ \(.*\))?"),
@@ -68,6 +74,7 @@ def split_lines(text: str) -> TypedLines:
     _remove_captions(found)
     found.pieces = _without_bullets(found.pieces)
     _remove_remarks(found)
+    _remove_titles(found)
     if len(found.pieces) > 1:
         _read_header(found, lines)
     if logs := found.pieces:
@@ -78,10 +85,13 @@ def split_lines(text: str) -> TypedLines:
             line for line in lines[logs[0].line :] if re.fullmatch(r"[ ,;|\t]*[,;|\t] *", line.text)
         ]
         found.doubt = next(iter(blank + cells), None)
-    if len(logs := [line for line in logs if not _has_only_notes(line)]) == 1:
+    logs = [line for line in logs if not _lacks_log(line)]
+    if len(logs) == 1 and not (found.pieces[1:] and all(map(_has_name, found.pieces))):
         at = found.pieces.index(logs[0])
         found.pieces[at : at + 1] = _split_line(logs[0])
         _remove_captions(found)
+        if found.pieces and not found.indexes and (first := _labeled_indexes(found.pieces[0])):
+            _remove_indexes(found, first)
     return found
 
 
@@ -102,23 +112,69 @@ def _plain(line: str) -> str:
 def _remove_captions(found: TypedLines) -> None:
     """Remove the prose above and below the logs."""
     pieces = found.pieces
-    while pieces and is_caption(pieces[0]):
+    while pieces and is_caption(pieces[0]) and not _has_only_logs(pieces[0]):
         found.unread.append(pieces.pop(0))
-    while pieces and is_caption(pieces[-1]):
+    while pieces and is_caption(pieces[-1]) and not _has_only_logs(pieces[-1]):
         found.unread.append(pieces.pop())
 
 
+def _remove_titles(found: TypedLines) -> None:
+    """Remove the words above or before a line that has all logs. There, they cannot be the row of a server."""
+    titles = [*takewhile(_is_title, found.pieces)]
+    rest = found.pieces[len(titles) :]
+    logs = [line for line in rest if not _lacks_log(line)]
+    if len(logs) != 1:
+        return
+    line, start = logs[0], _TITLE.match(logs[0].text)
+    if start and _is_title(title := attrs.evolve(line, text=start[0])):
+        titles.append(title)
+        rest[rest.index(line)] = TextPiece(
+            line.text[start.end() :], line.line, line.column + start.end()
+        )
+    if titles and len([*_split_line(line)]) > 1:
+        found.pieces = rest
+        found.unread += titles
+
+
+def _is_title(piece: TextPiece) -> bool:
+    return can_be_title(piece) and not _labeled_indexes(piece)
+
+
+def _labeled_indexes(piece: TextPiece) -> re.Match[str] | None:
+    numbered = _INDEX_ROW.fullmatch(piece.text)
+    return numbered if re.search(_INDEX_WORD, piece.text, re.IGNORECASE) else None
+
+
 def _remove_remarks(found: TypedLines) -> None:
-    """Remove the prose at the end of each line."""
-    for at, (row, remark) in enumerate(map(split_remark, found.pieces)):
-        found.pieces[at] = row
-        if remark:
-            found.unread.append(TextPiece(remark, row.line))
+    """Remove the prose at the end of each line, and the stars that mark entries."""
+    for at, line in enumerate(found.pieces):
+        text, stars = _STARRED_ENTRY.subn(r"\1 ", line.text)
+        found.pieces[at] = attrs.evolve(line, text=text)
+        row, remark = split_remark(found.pieces[at])
+        if stars:
+            found.unread.append(TextPiece("*", line.line))
+        if remark and not _has_only_logs(found.pieces[at]):
+            found.pieces[at] = row
+            found.unread.append(TextPiece(remark, line.line))
 
 
-def _has_only_notes(line: TextPiece) -> bool:
+def _has_only_logs(line: TextPiece) -> bool:
+    """Return whether each part of a line is a log. Its labels can make such a line look like prose."""
+    with suppress(ScriptError):
+        rows = map(readable_row, _split_line(*_without_bullets([line])))
+        return all(row and row.has_log for row in rows)
+    return False
+
+
+def _has_name(line: TextPiece) -> bool:
     row = readable_row(line)
-    return row is not None and bool(row.notes) and not row.has_log
+    return row is not None and bool(row.name)
+
+
+def _lacks_log(line: TextPiece) -> bool:
+    """Return whether a line has only notes or labels. A name alone stands for an empty log."""
+    row = readable_row(line)
+    return row is not None and not row.has_log and (bool(row.notes) or not row.name)
 
 
 def _without_bullets(pieces: list[TextPiece]) -> list[TextPiece]:
@@ -158,37 +214,66 @@ def _read_header(found: TypedLines, lines: list[TextPiece]) -> None:
     header, *rest = found.pieces
     cells = _cells(header, header)
     columns = [_column_of(cell) for cell in cells]
-    if numbered := _INDEX_ROW.fullmatch(header.text):
-        is_ruled = bool("|" in header.text and _RULER.fullmatch(lines[header.line].text))
-        if numbered["index"] or _numbers_columns(numbered, rest, is_ruled=is_ruled):
-            found.indexes = TextPiece(
-                numbered["numbers"], header.line, numbered.start("numbers") + 1
-            )
-            found.pieces = rest
-    elif columns == ["name", "log"] and not any(row.text.strip("| ")[0].isdigit() for row in rest):
+    numbered = _INDEX_ROW.fullmatch(header.text)
+    is_name_and_log = (
+        {*columns} in ({"name", "log"}, {"name", "term"})
+        and "name" not in columns[1:]
+        and columns.count("term") < 2
+    )
+    if numbered and numbered["numbers"]:
+        below = next(line for line in lines[header.line :] if line.text.strip())
+        is_ruled = bool("|" in header.text and _RULER.fullmatch(below.text))
+        if _labeled_indexes(header) or _numbers_columns(numbered, rest, is_ruled=is_ruled):
+            _remove_indexes(found, numbered)
+    elif (
+        _labeled_indexes(header)
+        and len(cells) < 3
+        and "term" not in columns
+        and all(map(_has_name, rest))
+    ):
+        found.unread.append(found.pieces.pop(0))
+    elif is_name_and_log and not any(re.match(r"[| ]*[0-9]+(?![0-9:])", row.text) for row in rest):
         found.pieces = rest
-    elif len(cells) > 1 and all(columns):
+    elif len({*columns}) > 1 and all(columns) and ("term" in columns or columns.count("log") < 2):
         found.pieces = [_from_columns(row, header, columns) for row in rest]
-    elif len(cells) > 2 and re.fullmatch(f"{_INDEX_WORD}|", cells[0], re.IGNORECASE):
+    elif (
+        len(cells) > 2
+        and re.fullmatch(f"{_INDEX_WORD}|", cells[0], re.IGNORECASE)
+        and not _has_name(header)
+    ):
         _transpose(found, cells[1:])
+
+
+def _remove_indexes(found: TypedLines, numbered: re.Match[str]) -> None:
+    header = found.pieces.pop(0)
+    column = header.column + numbered.start("numbers")
+    found.indexes = TextPiece(numbered["numbers"], header.line, column)
 
 
 def _numbers_columns(numbered: re.Match[str], rows: list[TextPiece], *, is_ruled: bool) -> bool:
     """Return whether a first row of numbers is a header, although it lacks the word “index”."""
-    if not counts_up(numbers_in(numbered["numbers"])):
+    if ":" in numbered["numbers"] or not counts_up(numbers_in(numbered["numbers"])):
         return False
-    if word := numbered["server"]:
-        return not any(re.match(rf"\W*{word}\W*[0-9]", row.text) for row in rows)
-    name = pattern(r'[\s|("]*(?!t[0-9]|highest|max|current|term|the|empty|none)[a-z]')
-    return is_ruled or (
-        any(name.match(row.text) for row in rows)
-        and not any(re.match(r"\W*t?[0-9]", row.text) for row in rows)
+    if word := numbered["label"]:
+        # If another row begins in the same way, the word belongs to a log.
+        start = numbered.string[: numbered.start("numbers")].lower().lstrip().rstrip("([{<")
+        if any(
+            re.match(rf"\W*{re.escape(start)}\W*(?:[0-9]|empty|$)", row.text.lower())
+            for row in rows
+        ):
+            return False
+        if _column_of(word) == "name":
+            return True
+    name = pattern(r'[\s|("\[]*(?!t[0-9]|highest|max|current|term|the|empty|none)[a-z]')
+    followers = [row for row in rows if "leader" not in row.text.lower()]
+    return (
+        is_ruled
+        or (bool(followers) and all(map(_has_name, followers)))
+        or (
+            any(name.match(row.text) for row in rows)
+            and not any(re.match(r"\W*t?[0-9]", row.text) for row in rows)
+        )
     )
-
-
-def numbers_in(text: str) -> list[int]:
-    """Return the numbers in a text."""
-    return [*map(int, re.findall(NUMBER, text))]
 
 
 def counts_up(numbers: list[int]) -> bool:
@@ -229,6 +314,12 @@ def _transpose(found: TypedLines, names: list[str]) -> None:
     ]
 
 
+def _introduces_name(piece: TextPiece) -> bool:
+    """Return whether a piece belongs to the name after it, like “leader” in “leader S1: 1 2”."""
+    row = readable_row(piece) if re.fullmatch(r"\D*\w\s+", piece.text) else None
+    return row is not None and not row.name and not row.has_log
+
+
 def _split_line(line: TextPiece) -> Iterator[TextPiece]:
     """Yield the logs of a single line. Names, one kind of sign, or brackets separate them."""
     text = line.text
@@ -244,13 +335,23 @@ def _split_line(line: TextPiece) -> Iterator[TextPiece]:
     groups = list(re.finditer(r"(?<=[^a-z][\])}])[\s,]*(?=[\[{]|\([0-9)])", text))
     cuts = sorted(signs + names, key=re.Match.start) if signs or names else groups
     if len({sign[0] for sign in signs if re.match(r"\W*[0-9]", text[sign.end() :])}) > 1:
-        raise line.error(f"the logs need equal signs between them. {EXAMPLE}", signs[-1].start())
+        raise line.error(
+            f"the logs need the same separator between them. {EXAMPLE}", signs[-1].start()
+        )
     if cuts is groups and re.fullmatch(r"\W*(?:\([0-9]+, ?[0-9]+\)\W*){2,}", text):
         raise line.error(f"each pair can be a log or an entry. {EXAMPLE}")
     if not cuts and len({*re.findall(r"[0-9](\s+)(?=[0-9])", text)}) > 1:
         raise line.error(f"this line can be one log or several. {EXAMPLE}")
     start = 0
     for end, after in [*(cut.span() for cut in cuts), (len(text), 0)]:
-        if text[start:end].strip():
-            yield TextPiece(text[start:end], line.line, line.column + start)
+        piece = TextPiece(text[start:end], line.line, line.column + start)
+        is_role = (
+            text.startswith("(", end)
+            and re.fullmatch(r"\s*[^\W\d]+ ?[0-9]+ ", piece.text)
+            and _has_name(piece)
+        )
+        if end == after and (is_role or _introduces_name(piece)):
+            continue
+        if piece.text.strip():
+            yield piece
         start = after

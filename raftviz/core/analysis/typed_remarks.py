@@ -22,12 +22,13 @@ _OTHER_WORD = pattern(
 _STATE = pattern(r"\b(?:lead(?!er\ election)|down|crash|dead|term\b|epoch|commit|empty)(?!.*\?$)")
 _CAPTION = pattern(
     r"""(?:exercise|question|problem|task|example|part|case|scenario|figure|table|slide|section|step|time|quiz
-    |exam|homework|assignment|sheet|lab|lecture|week|aufgabe|übung|q)\s?[0-9]"""
+    |exam|homework|assignment|sheet|lab|lecture|week|aufgabe|übung|fig\.?|situation|q)\s?\#?[0-9]"""
 )
 _HEADER = pattern(
     r"^\W*(?:log\ )?(?:ind|idx|slot) | [0-9][\s,]+[0-9]+$ | (?:\b[a-z][0-9]?\s+){2}[a-z][0-9]?$"
 )
-_BEGINNING = pattern(r"(?P<sign>←|<-+|\#|//)|(?<=\s)\(|(?<=\s\s)(?=\w)")
+_NO_TITLE = pattern(r"[|\t] | [0-9][\s,;]+[0-9] | [:=]\W*[0-9]+\W*$ | ^\W*[snpr][0-9]")
+_BEGINNING = pattern(r"(?P<sign>←|<-+|\#|//)|(?<=\s)\((?![0-9]+\))|(?<=\s\s)(?=\w)")
 _WORD = pattern(r"[\u2e80-\u9fff]{1,2}|[^\W\u2e80-\u9fff]+")
 """Chinese and Japanese have no spaces, and about two characters in a word."""
 _WORDS_OF_SENTENCE, _WORDS_OF_REMARK = 5, 3
@@ -49,6 +50,14 @@ def is_caption(piece: TextPiece) -> bool:
         return False
     row, remark = split_remark(piece)
     return not remark and readable_row(row) is None
+
+
+def can_be_title(piece: TextPiece) -> bool:
+    """Return whether a piece has words, but neither logs nor facts. Unlike a caption, it can look like a name."""
+    if _NO_TITLE.search(piece.text.strip()) or not re.search(r"[^\W\d]{2}", piece.text):
+        return False
+    row = readable_row(piece)
+    return row is None or not (row.name or row.notes or row.has_log)
 
 
 def split_remark(piece: TextPiece) -> tuple[TextPiece, str]:

@@ -18,6 +18,7 @@ EXAMPLE = (
 HOLE = (
     "an entry is missing here. Such a log cannot occur, because Raft appends entries without gaps"
 )
+MIXED_SEPARATORS = f"the entries of a log need the same separator between them. {EXAMPLE}"
 SERVER_WORD = r"(?:server|node|peer|replica|process|machine)"
 NUMBER = r"[0-9]{1,9}(?![0-9])"
 
@@ -27,35 +28,46 @@ def pattern(text: str) -> re.Pattern[str]:
     return re.compile(text, re.IGNORECASE | re.VERBOSE)
 
 
+def numbers_in(text: str) -> list[int]:
+    """Return the numbers in a text."""
+    return [*map(int, re.findall(NUMBER, text))]
+
+
 _NAME = pattern(
     rf"""(?:(?:[snpr]|{SERVER_WORD})[ _#-]?(?P<server>{NUMBER})\b
     | (?:f|follower|(?:follower|log)\ ?(?=[0-9]+\s*[:(\[|\t]))(?P<counted>{NUMBER})\b
     | (?:(?:{SERVER_WORD}|follower)\ )?(?P<letter>[a-z])\b\.?
-    | [(\#]?(?P<row>{NUMBER})(?:[.):]\s+(?!\([0-9]+\))|:$|(?=\ \([^()]*\):)))"""
+    | [(\#]?(?P<row>{NUMBER})(?:[.)]\s+(?!\([0-9]+\))|:(?:\s+|$)|(?=\ \([^()]*\):)))"""
 )
 _NOTE = pattern(
     rf"""(?:highest|max\.?|maximum|largest)[ _-]?term\s*(?:is|[=:])?\s*(?P<highest>{NUMBER})
-    | (?:current[ _-]?)?term\s*(?:is|[=:])?\s*(?P<term>{NUMBER})(?![.][0-9])
+    | (?P<own>current[ _-]?|(?:for|of|in|at)\s+)?term\s*(?:is|[=:])?\s*(?P<term>{NUMBER})(?![.][0-9])
     | (?P<leader>leader\b|(?<=\()l(?=[,)]))
     | (?P<down>(?:down|crashed|failed|offline)\b)
     | (?P<follower>follower\b|(?<=\()f(?=[,)]))
+    | (?P<candidate>candidate\b|(?<=\()c(?=[,)]))
     | (?:is|has|the|for|of|in|at)\b"""
 )
-_LOG_LABEL = pattern(r"(?:'s\s)?\s*(?:logs?|entries|terms)\b|(?<=[0-9]\ )term:(?!.*(?:log|\[))")
-_PUNCTUATION = pattern(r"""(?:[\s,;:=|()\[\]{}<>"'←→]|<-|->|\.(?![.0-9]))*""")
-_CLOSED_NOTE = pattern(r"\s*(?:[:;|)\]\[\t]|,?\s*(?:log|entries)\b)")
+_LABEL = pattern(
+    rf"""(?:'s\s)?\s*(?:logs?|entries|terms)\b | {SERVER_WORD}\b
+    | (?:(?<=[0-9]\ )term:(?!.*\[) | term\b(?!\s*(?:is|[=:])?\s*[0-9])) (?!.*(?:log|entries))"""
+)
+_PUNCTUATION = pattern(r"""<-|->|\s+|[,;:=|()\[\]{}<>"'←→]|\.(?![.0-9])""")
 _EMPTY = pattern(r"[-–—∅_](?![0-9>])|(?:empty(?:\slog)?|none)\b")
-_SEPARATOR = pattern(r"""(?:[\s,;|()\[\]<>→"]|->)+""")
-_KNOWN_SEPARATOR = pattern(r'|[,;|→]|->|\],?\[|\),?\(|>,?<|"[,;]?"')
+_SEPARATOR = pattern(r"""(?<=[0-9])[-–](?=t?[0-9])|(?:[\s,;|()\[\]{}<>→"']|->)+""")
+_SIGN = r"(?:[-–,;|→>]|->)?"
+_KNOWN_SEPARATOR = pattern(rf"""{_SIGN} | [\])}}>"'] {_SIGN} [\[({{<"']""")
 _EMPTY_CELL = pattern(r"""([,;|\t])[ "]*\1""")
 
 _TERM = rf"t?(?P<term>{NUMBER})"
 _ASSIGNMENT = r"(?!t\s*=)[a-z]{1,2}\s?(?:←|<-|:=|[+]?=)\s?-?\w+|no-?op"
 _COMMAND = rf"""(?P<command>{_ASSIGNMENT}|"[^"]*"|'[^']*'|(?:set|put|add|del)\ [^,;|()\[\]]+|(?!t[0-9]|term|i[0-9]|idx|index)[a-z][\w-]*)"""
 ENTRY_FORMS = tuple(
-    pattern(form + r"(?![\w:=←-]|\.[0-9.])")
+    pattern(form + r"(?![\w:=←]|-(?!t?[0-9]|>)|\.[0-9.])")
     for form in (
         _TERM,
+        rf"term\ ?(?P<term>{NUMBER})(?![^(]*\)|[ ,]*[0-9])",
+        rf"\(term\ ?(?P<term>{NUMBER})\)",
         rf"{_TERM}[.:/]t?(?P<second>{NUMBER})",
         rf"[(<\[]{_TERM}\s*,\s*t?(?P<second>{NUMBER})[)>\]]",
         rf"{_TERM}(?::\ ?|/){_COMMAND}",
@@ -94,6 +106,13 @@ class TypedRow:
     entries: list[re.Match[str]] = attrs.field(factory=list)
     has_log: bool = False
     """Whether the row has entries, or says that it has none."""
+    separators: list[str] = attrs.field(factory=list)
+    """The signs between the entries, without spaces."""
+
+    @property
+    def numbers(self) -> list[int]:
+        """The first number of each entry."""
+        return [int(entry["term"]) for entry in self.entries]
 
     @property
     def key(self) -> tuple[str, str]:
@@ -114,6 +133,7 @@ class TypedRow:
         self.notes |= other.notes
         if other.has_log:
             self.piece, self.entries, self.has_log = other.piece, other.entries, True
+            self.separators = other.separators
 
     def error_at_entry(self, message: str, place: int = 0) -> ScriptError:
         """Return an error about an entry. The first one has the place 0."""
@@ -134,7 +154,8 @@ class _RowReader:
             self._read_note()
             or self._read_empty()
             or self._skip_own_name()
-            or self._skip_punctuation()
+            or self._take(_LABEL)
+            or self._take(_PUNCTUATION)
         ):
             pass
         if self._at == len(self._text):
@@ -157,14 +178,6 @@ class _RowReader:
             self._at = found.end()
         return found
 
-    def _skip_punctuation(self) -> bool:
-        """Skip one sign."""
-        found = _PUNCTUATION.match(self._text, self._at)
-        if found is None or not found[0]:
-            return False
-        self._at += 2 if found[0].startswith(("<-", "->")) else 1
-        return True
-
     def _read_head(self) -> None:
         while True:
             entry = self._form.match(self._text, self._at)
@@ -173,20 +186,20 @@ class _RowReader:
                 self.row.name = name
             elif entry:
                 return
-            elif self._text.startswith(("[]", "[ ]", "()"), self._at):
+            elif re.match(r"\[\s*\]|\(\)", self._text[self._at :]):
                 self.row.has_log = True
                 self._at += 1
-            elif not (self._take(_LOG_LABEL) or self._read_note() or self._skip_punctuation()):
+            elif not (self._take(_LABEL) or self._read_note() or self._take(_PUNCTUATION)):
                 return
 
     def _read_note(self) -> bool:
         note = self._take(_NOTE)
         if note is None or note.lastgroup is None:
             return note is not None
-        kind, rest = note.lastgroup, self._text[self._at :]
-        if kind in self.row.notes:
+        kind = note.lastgroup
+        if kind in self.row.notes and kind not in ("down", "follower"):
             raise self.row.piece.error(f"a server has only one “{kind}”. {EXAMPLE}", note.start())
-        if kind == "term" and re.match(r"[ ,]*[0-9]", rest) and not _CLOSED_NOTE.match(rest):
+        if kind == "term" and self._can_be_entry(note):
             raise self.row.piece.error(
                 f"“{note[0]}” can be the current term or an entry. Write “S1: 1 1 2 (term 3)”",
                 note.start(),
@@ -195,6 +208,15 @@ class _RowReader:
             raise self.row.piece.error(f"a term is at most {HIGHEST_TERM}", note.start())
         self.row.notes[kind] = note[kind]
         return True
+
+    def _can_be_entry(self, note: re.Match[str]) -> bool:
+        """Return whether “term 3” can begin a log, because no word or gap sets it apart from the next numbers."""
+        following = re.match(r"(?:[ ,]+[0-9]+)+", self._text[self._at :])
+        if following is None or note["own"]:
+            return False
+        first_gap, *gaps = re.findall(r"[ ,]+", following[0])
+        is_apart = first_gap not in (gaps or [" "]) or "=" in note[0] or "leader" in self.row.notes
+        return not is_apart or int(note["term"]) < max(numbers_in(following[0]))
 
     def _skip_own_name(self) -> bool:
         name = _NAME.match(self._text, self._at)
@@ -210,7 +232,7 @@ class _RowReader:
         return True
 
     def _read_entries(self) -> None:
-        entries, separators = self.row.entries, set()
+        entries, separators = self.row.entries, self.row.separators
         while entry := self._take(self._form):
             entries.append(entry)
             # The longest run of signs could include the bracket with which the next entry begins.
@@ -220,11 +242,12 @@ class _RowReader:
             if end is None:
                 break
             separator = re.sub(r"\s", "", self._text[self._at : end])
-            separators.add(separator)
+            separators.append(separator)
             if _EMPTY_CELL.search(self._text, self._at, end):
                 raise self._error(HOLE)
-            if len(separators) > 1 or not _KNOWN_SEPARATOR.fullmatch(separator):
-                raise self._error(f"the entries of a log need equal signs between them. {EXAMPLE}")
+            is_mixed = separator != separators[0] and {separator, separators[0]} != {"", ","}
+            if is_mixed or not _KNOWN_SEPARATOR.fullmatch(separator):
+                raise self._error(MIXED_SEPARATORS)
             self._at = end
         if entries:
             self.row.has_log = True
@@ -239,9 +262,15 @@ def read_row(piece: TextPiece, form: re.Pattern[str]) -> TypedRow:
     return reader.row
 
 
+def forms_in(pieces: list[TextPiece]) -> list[re.Pattern[str]]:
+    """Return the forms of entries that some pieces can have. The first one also fits empty logs."""
+    used = (form for form in ENTRY_FORMS[1:] if any(form.search(piece.text) for piece in pieces))
+    return [ENTRY_FORMS[0], *used]
+
+
 def readable_row(piece: TextPiece) -> TypedRow | None:
     """Return the row in a piece with any form of entries, or None."""
-    for form in ENTRY_FORMS:
+    for form in forms_in([piece]):
         with suppress(ScriptError):
             return read_row(piece, form)
     return None

@@ -5,7 +5,14 @@ from random import Random
 import pytest
 
 from raftviz.core.analysis.position import Position
-from raftviz.core.analysis.position_text import begins_like_position, position_text, read_position
+from raftviz.core.analysis.position_text import (
+    BLANK_LINE,
+    COUNTING_ROW,
+    DASHED_PAIR,
+    begins_like_position,
+    position_text,
+    read_position,
+)
 from raftviz.system.input_errors import ScriptError
 
 
@@ -25,6 +32,19 @@ from raftviz.system.input_errors import ScriptError
         "| Server | 1 | 2 | 3 |\n|---|---|---|---|\n| **S1** | 1 | 1 | 2 |\n| S2 | 1 | 3 | |\n| S3 | | | |",
         "| 1 | 2 | 3 |\n|:-:|:-:|:-:|\n| 1 | 1 | 2 |\n| 1 | 3 | |\n| - | - | - |",
         "(1,1,2), (1,3), ()",
+        "S1: 1, 1 2\nS2: 1 3\nS3:",
+        "1-1-2 | 1-3 | -",
+        "S1: term 1, term 1, term 2\nS2: term 1, term 3\nS3:",
+        "*S1*: {1} {1} {2}\n*S2*: '1', '3'\n*S3*:",
+        "Server S1: 1 1 2 (terms)\nServer S2: 1 3 (terms)\nServer S3:",
+        "Server A: 1 1 2 | Server B: 1 3 | Server C: -",
+        "log=1 1 2; log=1 3; log=[]",
+        "* terms {1} {1} {2}\n* terms {1} {3}\n* terms -",
+        "| node | slot 1 | slot 2 | slot 3 |\n|-|-|-|-|\n| A | 1 | 1 | 2 |\n| B | 1 | 3 | |\n| C | | | |",
+        "1 2 3 log index\n1 1 2\n1 3\n-",
+        "   1 2 3\n1: 1 1 2\n2: 1 3\n3:",
+        "index: 1 2\nS1: 1 1 2\nS2: 1 3\nS3:",
+        "index: 1 2 3 | S1: 1 1 2 | S2: 1 3 | S3:",
         "• S1: 1 1 2\n• S2: 1 3\n• S3: -",
         "- 1 1 2\n- 1 3\n- empty",
         "S1 - 1 1 2\nS2 - 1 3\nS3 - -",
@@ -73,6 +93,11 @@ def test_the_forms_of_exercises_give_the_same_logs(text):
         ("\t现在S1是第2个leader\n\tS1: 1 2\n\tS2: 1", ("现在S1是第2个leader",)),
         ("S1 1 2\nS2 1  (has been slow all day)", ("(has been slow all day)",)),
         ("S1: 1 2 <-- all are committed\nS2: 1", ("<-- all are committed",)),
+        ("Logs\n1,2 | 1", ("Logs",)),
+        ("After the crash\nRound 2\nS1: 1 2, S2: 1", ("After the crash", "Round 2")),
+        ("Figure 8 (c): 1,2 | 1", ("Figure 8 (c):",)),
+        ("S1 (candidate): 1 2\nS2: 1", ("candidate",)),
+        ("S1: 1* 2\nS2: 1*", ("*",)),
         ("# S1: 1 2\n# S2: 1 ← slow", ("← slow",)),
         ("S1: 1 2   (wrote entry 2 in term 2)\nS2: 1", ("(wrote entry 2 in term 2)",)),
     ],
@@ -81,8 +106,32 @@ def test_prose_beside_the_logs_is_listed_as_unread(text, unread):
     assert read_position(text) == Position({1: (1, 2), 2: (1,)}, unread=unread)
 
 
-def test_the_top_row_of_figure_7_names_a_leader_and_its_term():
-    position = read_position("leader for term 8: 1 4\n(a) 1\n(b) 1 4")
+@pytest.mark.parametrize(
+    ("text", "doubts"),
+    [
+        ("1 2 3\n1 1\n1", (COUNTING_ROW,)),
+        ("4 5\n4\n4 4\n4", (COUNTING_ROW,)),
+        ("1 1\n\n1\n1", (BLANK_LINE,)),
+        ("S1: 1-3\nS2: 1", (DASHED_PAIR,)),
+        ("S1: 1 2 3\nS2: 1 1\nS3: 1", ()),
+        ("1 2 3 | 1 1 | 1", ()),
+    ],
+)
+def test_only_text_with_a_second_meaning_gets_a_remark(text, doubts):
+    assert read_position(text).doubts == doubts
+
+
+@pytest.mark.parametrize(
+    "top",
+    [
+        "leader for term 8: 1 4",
+        "leader for term 8 1 4",
+        "leader, term 8 1 4",
+        "1 2\n1 4 leader for term 8",
+    ],
+)
+def test_the_top_row_of_figure_7_names_a_leader_and_its_term(top):
+    position = read_position(f"{top}\n(a) 1\n(b) 1 4")
     assert (position.leaders, position.terms) == ({1}, {1: 8})
 
 
@@ -98,6 +147,13 @@ def test_the_top_row_of_figure_7_names_a_leader_and_its_term():
         ("1 (term 1) | 1 (term 2) | - (down)", "S1: 1 (term 1)\nS2: 1 (term 2)\nS3: - (down)"),
         ("S1 1 (current term 1) S2 1 (leader)", "S1: 1 (term 1)\nS2: 1 (leader)"),
         ("1 (leader) | 1,1", "S1: 1 (leader)\nS2: 1 1"),
+        ("S1: 1\nleader: 1 2\nS3: 1", "S1: 1\nS2: 1 2 (leader)\nS3: 1"),
+        ("S1 term 3  1 2\nS2 currentTerm 2 1", "S1: 1 2 (term 3)\nS2: 1 (term 2)"),
+        ("S1: term 1 | term 2 (term 3)\nS2: term 1", "S1: 1 2 (term 3)\nS2: 1"),
+        ("S1:\n1\nS2:\n1 2 leader", "S1: 1\nS2: 1 2 (leader)"),
+        ("S1 (F): 1, S2 (L): 1 2", "S1: 1\nS2: 1 2 (leader)"),
+        ("1: -\n2: 1", "S1: -\nS2: 1"),
+        ("\tS1\t1\t2\nS2\t1", "S1: 1 2\nS2: 1"),
         ("L: 1 2\nF1: 1", "S1: 1 2 (leader)\nS2: 1"),
         ("S1: 1 2   S1 is leader\nS2: 1", "S1: 1 2 (leader)\nS2: 1"),
         ("L: 1 2\nA: 1", "S1: 1 2 (leader)\nS2: 1"),
@@ -175,10 +231,12 @@ def test_pasted_text_is_a_position_if_its_first_row_is_a_log(text, is_meant):
         ("1\t1\t1\n2\t1\n3\t1", "can be terms or servers"),
         ("Leader 1 2\nFollower 1 1\nFollower 2 1", "can be terms or servers"),
         ("(1,1), (1,2), (2,3)", "each pair can be a log or an entry"),
-        ("1 1 2, 1 1, 1 3", "need equal signs"),
-        ("1;2 | 1;2 | 1", "need equal signs"),
-        ("S1: 1 1 2 (3)\nS2: 1 (3)", "need equal signs"),
-        ('S1,"1,2",3\nS2,"1,1",3', "need equal signs"),
+        ("1 1 2, 1 1, 1 3", "need the same separator"),
+        ("S1: 1 1, 1 2, 2 3", "need the same separator"),
+        ("S1: 1-1 2-1", "need the same separator"),
+        ("1;2 | 1;2 | 1", "need the same separator"),
+        ("S1: 1 1 2 (3)\nS2: 1 (3)", "need the same separator"),
+        ('S1,"1,2",3\nS2,"1,1",3', "need the same separator"),
         ("1 1 2   1 1   1", "can be one log or several"),
         ("S1 term 3 1 2\nS2 term 3 1", "can be the current term or an entry"),
         ("1 2 | 1 | term 3", "this term lacks its log"),

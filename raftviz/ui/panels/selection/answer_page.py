@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from html import escape
 
 from raftviz.core.analysis.answers import EntryFate, PositionAnswers
-from raftviz.core.analysis.position_text import unread_text
+from raftviz.core.analysis.position_text import reading_remarks
 from raftviz.core.explain import answer_text
 from raftviz.core.sim.history import Moment
 from raftviz.raft.sentences import Text, paragraph
@@ -18,9 +18,13 @@ def verdicts(answers: PositionAnswers, moment: Moment) -> tuple[str, str, str]:
     losses = [answer_text.group_name(group) for group in groups if group[0].lost.is_possible]
     if any(group[0].lost.is_possible is None for group in groups):
         losses.append("Others are unknown" if losses else "Unknown")
+    winners = [str(answer_text.winners_text(answers)).removesuffix(".")]
+    winners += [
+        f"S{server}, once it {answers.restarts.verb(server)}" for server in answers.restarts.alone
+    ]
     return (
         answer_text.origin_word(answers.origin).removesuffix("."),
-        str(answer_text.winners_text(answers)).removesuffix("."),
+        "\n".join(winners),
         "\n".join(losses) or ("Unknown" if answers.has_changed_rules else "Nothing"),
     )
 
@@ -48,8 +52,8 @@ def _item(title: str, text: Text, *links: tuple[str, str]) -> str:
 
 def _paragraphs(answers: PositionAnswers, moment: Moment) -> Iterator[str]:
     origin, position = answers.origin, answers.position
-    if position.unread:
-        yield _item("", unread_text(position))
+    if remarks := reading_remarks(position):
+        yield _item("", remarks)
     reason = origin.reason
     if origin.is_possible is False:
         reason = paragraph(reason, "Moves and the answers below take these logs as given.")
@@ -60,7 +64,11 @@ def _paragraphs(answers: PositionAnswers, moment: Moment) -> Iterator[str]:
         kind, words = ("elect", "Show me") if candidacy.can_win else ("server", "Why not?")
         text = answer_text.candidacy_text(candidacy)
         yield _item("", text, (f"{kind}:{candidacy.server}", words))
-    for group in answer_text.fate_groups(answers, moment):
+    for sentence in answers.restarts.sentences():
+        yield _item("", sentence)
+    if unknown := answers.why_fates_are_unknown:
+        yield _item("All entries: unknown", unknown)
+    for group in () if unknown else answer_text.fate_groups(answers, moment):
         # What loses the first entry of a group, or commits the last one, does this to the whole group.
         first, last = group[0], group[-1]
         told, links = last if last.word == "safe" else first, []

@@ -115,6 +115,18 @@ def test_the_verdicts_stand_above_their_reasons(person):
     assert panel(person).verdicts.y() < panel(person).reasons.y()
 
 
+def test_a_crashed_server_can_win_once_it_restarts(person, qtbot):
+    click(person, "S3 crashes")
+    qtbot.waitUntil(lambda: panel(person).found is not None)
+    assert verdicts(person)[1] == "S1\nS3, once it restarts"
+
+
+def test_the_entries_of_impossible_logs_are_called_unknown_once(person, qtbot):
+    paste(person, "1,3 | 2,3 | 1")
+    qtbot.waitUntil(lambda: panel(person).found is not None)
+    assert panel(person).reasons.text().count("unknown") == 1
+
+
 def test_a_whiteboard_shows_its_position_without_marks_in_the_rows(shared_window):
     person = shared_window.open(board(WRITTEN))
     assert panel(person).editor.text.toPlainText().startswith("S1: 1")
