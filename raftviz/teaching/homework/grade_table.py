@@ -21,6 +21,9 @@ _FOR_MOODLE = TableForm.MOODLE, TableForm.MOODLE_FEEDBACK
 _CANVAS_TOTALS = re.compile(r"(?:Current|Final|Override) (?:Score|Points|Grade)")
 """Canvas ignores a column whose title contains these words with these capitals."""
 
+_CANVAS_ID = re.compile(r"(?<=\s)\((\d+)\)\s*$")
+"""Canvas reads this end of a column's title as the id of an assignment."""
+
 
 def as_csv(gradebook: Gradebook, form: TableForm = TableForm.SPREADSHEET) -> bytes:
     """Return the table in UTF-8, with one row for each student who is not ``left_out``."""
@@ -61,7 +64,7 @@ def import_hint(book: Gradebook, form: TableForm) -> str:
     elif form in _FOR_MOODLE:
         hint = f"In Moodle, import this CSV file into the gradebook, and map from and to “{_moodle_column(book)[0]}”."
     else:
-        hint = f"Canvas puts the points into the assignment “{book.title}”, or asks which assignment you mean."
+        hint = f"Canvas puts the points into the assignment “{_canvas_title(book)}”, or asks which assignment you mean."
     if form is TableForm.CANVAS:
         hint += f" Canvas does not scale points, so set the assignment's possible points to {book.possible:g}."
     else:
@@ -94,7 +97,7 @@ def _rows(book: Gradebook, form: TableForm) -> Iterator[list[Cell]]:
                 yield [getattr(student, field), row.name, *said, row.final_total]
         case TableForm.CANVAS:
             # Canvas requires these five columns in this order, but only one id for each student.
-            title = _CANVAS_TOTALS.sub(lambda words: words[0].capitalize(), book.title)
+            title = _canvas_title(book)
             yield ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", title]
             yield ["Points Possible", "", "", "", "", book.possible]
             for row, student in students:
@@ -133,6 +136,11 @@ def _lacks_moodle_ids(book: Gradebook) -> bool:
     return book.roster is not None and not any(
         student.number or student.email or student.login for student in book.roster.students
     )
+
+
+def _canvas_title(book: Gradebook) -> str:
+    title = _CANVAS_TOTALS.sub(lambda words: words[0].capitalize(), book.title)
+    return _CANVAS_ID.sub(r"[\1]", title)
 
 
 def _canvas_ids(book: Gradebook, student: RosterStudent) -> tuple[str, str, str]:

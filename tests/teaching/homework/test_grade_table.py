@@ -106,3 +106,16 @@ def test_a_command_replaces_its_own_table_but_no_other(tmp_path, form):
     out.path.write_bytes(b"id,name,exam\r\n17,Ada,3\r\n")
     with pytest.raises(FileExistsError):
         out.check()
+
+
+@pytest.mark.parametrize(
+    ("title", "heading"),
+    [
+        ("Raft (2026)", "Raft [2026]"),
+        ("Lab (1) (2) ", "Lab (1) [2]"),
+        ("Raft (part 2)", "Raft (part 2)"),
+        ("Raft(2)", "Raft(2)"),
+    ],
+)
+def test_canvas_gets_no_heading_that_ends_like_an_id(title, heading):
+    assert cells(as_csv(attrs.evolve(book(), title=title), TableForm.CANVAS))[0][-1] == heading
