@@ -84,7 +84,7 @@ def kind_of_file(name: InputName | Path) -> DocumentKind:
     if os.path.isdir(name):  # noqa: PTH112 - Path raises errors for invalid names
         return DocumentKind.LOG
     head = _head_of(name)
-    if found := _kind_of(head):
+    if found := kind_of_head(head):
         return found
     is_text = _is_text(head) and not head.startswith(RTF)
     otherwise = DocumentKind.LOG if is_text else DocumentKind.SCENARIO
@@ -95,7 +95,11 @@ def kind_of_file(name: InputName | Path) -> DocumentKind:
 
 def is_assignment_page(name: InputName | Path) -> bool:
     """Return whether a file is the page that students get. The window shows it only as homework."""
-    head = _head_of(name)
+    return begins_assignment_page(_head_of(name))
+
+
+def begins_assignment_page(head: bytes) -> bool:
+    """Return whether a file with this beginning is the page that students get."""
     return _contains_assignment(head.decode(encoding_of(head), "replace").strip())
 
 
@@ -140,7 +144,7 @@ def _head_of(name: InputName | Path) -> bytes:
 
 def is_own_document(head: bytes) -> bool:
     """Return whether a file with this beginning is a scenario, a recording or a page."""
-    kind = _kind_of(head)
+    kind = kind_of_head(head)
     if kind is DocumentKind.RECORDING:
         return _SCHEMA.encode() in head
     return kind in (DocumentKind.SCENARIO, DocumentKind.PAGE)
@@ -158,7 +162,7 @@ def _is_text(head: bytes) -> bool:
     return bool(text.strip()) and "\0" not in text
 
 
-def _kind_of(head: bytes) -> DocumentKind | None:
+def kind_of_head(head: bytes) -> DocumentKind | None:
     """Return what a file with this beginning is. If this is not clear, return None."""
     if head.startswith(b"SQLite format 3\0"):
         return DocumentKind.PROGRESS

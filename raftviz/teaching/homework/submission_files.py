@@ -10,12 +10,14 @@ from functools import partial
 from pathlib import Path, PurePosixPath
 from typing import NamedTuple
 
+from raftviz.files.document_kind import DocumentKind, begins_assignment_page, kind_of_head
 from raftviz.system.archives import MAX_UNPACKED, zip_members
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.packed_files import CHUNK, MAX_RATIO, LimitError
 from raftviz.system.text_rules import for_display
 from raftviz.teaching.homework.changed_points import SUFFIX as CHANGES_SUFFIX
 from raftviz.teaching.homework.gradebook import FileProblem, ProblemCause
+from raftviz.teaching.homework.submission import SUFFIX
 
 MAX_FILES = 20_000
 """The maximum number of files in one folder, with its subfolders, or in one archive."""
@@ -24,6 +26,13 @@ _ZIP_STARTS = (b"PK\x03\x04", b"PK\x05\x06")
 
 _SYSTEM_NAMES = frozenset({"__MACOSX", ".DS_Store", "Thumbs.db", "desktop.ini"})
 """File managers create these files and folders without being asked."""
+
+_MISTAKEN_FILES = {
+    DocumentKind.CLASS_PLAN: "an assignment or a class plan",
+    DocumentKind.PAGE: "a web page",
+    DocumentKind.SCENARIO: "a scenario or a saved run",
+}
+"""Files that students can mistake for their homework."""
 
 
 class FoundFile(NamedTuple):
@@ -37,16 +46,28 @@ class FoundFile(NamedTuple):
         data = b""
         try:
             for chunk in self.chunks:
-                data += chunk
-                if data.startswith(_ZIP_STARTS):
-                    words = "this is a document or an archive, not homework. If it contains homework, unpack it"
+                if not data and (words := _other_file_text(chunk)):
                     return problem(self.name, ProblemCause.OTHER_FILE, words)
+                data += chunk
                 if len(data) > max_size:
                     words = f"this file has more than {max_size:,} bytes, which is too large for homework"
                     return problem(self.name, ProblemCause.LIMIT, words)
         except (OSError, ScriptError) as error:
             return _unreadable(self.name, error)
         return data
+
+
+def _other_file_text(head: bytes) -> str:
+    """If a file with this beginning is clearly no homework, say what it is. Otherwise, return an empty text."""
+    if head.startswith(_ZIP_STARTS):
+        return "this is a document or an archive, not homework. If it contains homework, unpack it"
+    kind = kind_of_head(head)
+    if kind is None or kind not in _MISTAKEN_FILES:
+        return ""
+    what = "the page of an assignment" if begins_assignment_page(head) else _MISTAKEN_FILES[kind]
+    return (
+        f"this is {what}, not a student's answers. Ask for the {SUFFIX} file that “Hand in” saves"
+    )
 
 
 def problem(
