@@ -100,7 +100,9 @@ def test_raftviz_opens_a_page_that_a_browser_saved(browser, page, tmp_path):
     assert len(opened.branch) == len(original.branch) > 0
 
 
-@pytest.mark.parametrize("policy", ["script-src 'none'", "sandbox allow-same-origin"])
+@pytest.mark.parametrize(
+    "policy", ["script-src 'none'", "script-src data:", "sandbox allow-same-origin"]
+)
 @pytest.mark.parametrize("is_copy", [False, True])
 def test_a_page_says_what_to_do_if_its_script_is_blocked(browser, page, tmp_path, policy, is_copy):
     with served(
@@ -108,6 +110,23 @@ def test_a_page_says_what_to_do_if_its_script_is_blocked(browser, page, tmp_path
     ) as address:
         browser.driver.get(address)
     assert "download this file" in browser.find("body").text
+
+
+@pytest.mark.parametrize(
+    "edit",
+    [
+        lambda text: text.replace("\n", "\n  "),
+        lambda text: text.replace("\n  ", "\n\t"),
+        lambda text: text.replace("<script>", "<script>\n"),
+        lambda text: text[: len(text) // 2],
+    ],
+    ids=["indented", "tabs", "line break", "cut"],
+)
+def test_a_page_says_that_its_file_was_changed(browser, page, tmp_path, edit):
+    copy = tmp_path / "edited.html"
+    copy.write_text(edit(page.read_text(encoding="utf-8")), encoding="utf-8")
+    browser.driver.get(copy.as_uri())
+    assert "file was changed" in browser.find("body").text
 
 
 def test_a_page_that_plays_does_not_ask_for_a_download(browser, page):

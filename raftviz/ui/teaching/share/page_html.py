@@ -49,11 +49,14 @@ def page_html(name: str, title: str, *libraries: str, **contents: object) -> byt
     The result is ASCII, so that it stays the same if a web server names another encoding.
     """
     script = "".join(_asset(f"{part}.js") for part in ("common", *libraries, name))
+    check = Template(_asset("change_check.js")).substitute(length=len(script))
     template = _asset("common.html").replace("$body\n", _asset(f"{name}.html"))
     text = Template(template).substitute(
         {key: page_file.packed(content) for key, content in contents.items()},
         title=escape(title),
-        hash=base64.b64encode(hashlib.sha256(script.encode()).digest()).decode(),
+        hash=_policy_hash(script),
+        check=base64.b64encode(check.encode()).decode(),
+        check_hash=_policy_hash(check),
         script=script,
         style=_asset("common.css") + _asset(f"{name}.css"),
     )
@@ -65,6 +68,10 @@ def cover_html(title: str, assignment: object) -> bytes:
     template = Template(_asset("homework_cover.html"))
     text = template.substitute(title=escape(title), assignment=page_file.packed(assignment))
     return text.encode("ascii", "xmlcharrefreplace")
+
+
+def _policy_hash(script: str) -> str:
+    return f"sha256-{base64.b64encode(hashlib.sha256(script.encode()).digest()).decode()}"
 
 
 def _asset(name: str) -> str:

@@ -135,14 +135,18 @@ class TestContents:
         assert block_of(out, "data")["slides"][0]["panes"][0]["violations"]
 
     @pytest.mark.slow
-    def test_the_policy_allows_only_the_script_of_the_page(self, out):
+    def test_the_policy_allows_only_the_scripts_of_the_page(self, out):
         text = write_page(out, whole(crash(), 0, ms(20))).read_text(encoding="utf-8")
         script = re.search("<script>(.*)</script>", text, re.DOTALL)[1]
-        digest = base64.b64encode(hashlib.sha256(script.encode()).digest()).decode()
+        check = base64.b64decode(re.search('src="data:text/javascript;base64,(.*?)"', text)[1])
+        first, second = (
+            base64.b64encode(hashlib.sha256(code).digest()).decode()
+            for code in (script.encode(), check)
+        )
         policy = re.search('Content-Security-Policy" content="(.*?)"', text)[1]
         allowed = [rule for rule in policy.split("; ") if not rule.endswith(" 'none'")]
         assert policy.startswith("default-src 'none'; ")
-        assert allowed == [f"script-src 'sha256-{digest}'"]
+        assert allowed == [f"script-src 'sha256-{first}' 'sha256-{second}'"]
 
     @pytest.mark.slow
     def test_a_symbol_that_changes_in_the_window_changes_in_the_page(self, out, monkeypatch):
