@@ -27,6 +27,9 @@ class AnswerStore {
     if (this.unstored.has(key)) return this.unstored.get(key);
     try {
       const student = JSON.parse(localStorage.getItem(key));
+      for (const [former, current] of Object.entries(data.handIn.formerKeys)) {
+        if (former in student.answers) student.answers[current] ??= student.answers[former];
+      }
       return typeof student.name === "string" && typeof student.id === "string" && student.answers ? student : null;
     } catch {
       return null;

@@ -1,11 +1,13 @@
 """Does the page of an assignment in real browsers, with a finger and the size of a tablet."""
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from selenium.webdriver import Keys
 
+from raftviz.files.page_file import packed
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.page_form import page_variants
 from raftviz.teaching.homework.scoring import score
@@ -17,6 +19,7 @@ from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import SIDEWAYS, UPRIGHT, Tablet
 from tests.browsers.test_copies import served
 from tests.teaching.lessons import point_lessons
+from tests.ui.teaching.share.pages import block_of
 from tests.ui.teaching.share.test_homework_page import OWN_LESSON, write_homework
 
 MARKUP = "<i>Łucja</i></script>"
@@ -316,3 +319,18 @@ def test_only_safari_warns_that_it_deletes_answers(tablet, vendor, warnings):
     tablet.reload()
     tablet.driver.script.unpin(pinned)
     assert len(tablet.texts("#seven-days")) == warnings
+
+
+def test_an_answer_under_the_key_of_an_earlier_release_counts(started, page, assignment, tmp_path):
+    data, copy = block_of(page, "data"), tmp_path / page.name
+    majority = next(item for item in assignment.items if item.title == "Majority")
+    (asked,) = data["handIn"]["items"][majority.id][0]["questions"]
+    data["handIn"]["formerKeys"] = {"former": asked["key"]}
+    text = re.sub('(?<=id="data">)[^<]*', packed(data), page.read_text(encoding="utf-8"))
+    copy.write_text(text, encoding="utf-8")
+    started.open_unused(copy)
+    started.sign_in("Ada", "7")
+    student = {"name": "Ada", "id": "7", "answers": {"former": 0}}
+    started.run("localStorage.setItem(localStorage.key(0), JSON.stringify(arguments[0]))", student)
+    started.reload()
+    assert points(started, assignment) == 1

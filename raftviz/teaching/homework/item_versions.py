@@ -51,7 +51,7 @@ class QuestionVersion:
 
     def means(self, own: str, later: str) -> bool:
         """Return whether a text of this version is known to mean the same as a later text."""
-        return own == later or (own, later) in self.rewordings
+        return own.split() == later.split() or (own, later) in self.rewordings
 
 
 @attrs.frozen
@@ -65,6 +65,13 @@ class ItemVersion:
     work_keys: tuple[str, ...] = ()
     questions: tuple[QuestionVersion, ...] = ()
     tasks: tuple[str, ...] = ()
+    even_frame: str = ""
+    """The frame of the ``evenly_spaced`` text. Versions from earlier releases lack it."""
+
+    def has_frame_of(self, other: "ItemVersion") -> bool:
+        """Return whether two versions replay alike, however an editor has spaced their texts."""
+        even, other_even = (item.even_frame or item.frame for item in (self, other))
+        return self.frame == other.frame or even.split() == other_even.split()
 
 
 @attrs.frozen
@@ -164,7 +171,8 @@ class QuestionChange:
         """Whether an answer can be correct in only one of the versions."""
         old, new = self.old, self.new
         pairs = ((old.choices[at], new.choices[to]) for at, to in self.places.items())
-        return old.answer != new.answer or any(a.condition != b.condition for a, b in pairs)
+        keys = (old.answer, new.answer), *((a.condition, b.condition) for a, b in pairs)
+        return any(before.split() != after.split() for before, after in keys)
 
     @property
     def lacked_key(self) -> bool:
@@ -213,7 +221,7 @@ class ItemChange:
             [*(q.id for q in version.questions), *version.tasks] for version in (old, new)
         )
         sizes = {(len(version.questions), len(version.tasks)) for version in (old, new)}
-        if old.frame != new.frame or len(sizes) > 1:
+        if not old.has_frame_of(new) or len(sizes) > 1:
             return None
         ids = dict(zip(before, after, strict=True))
         if any(id_ != to and (id_ in after or to in before) for id_, to in ids.items()):

@@ -17,7 +17,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
 from raftviz.teaching.homework.submission import FORMAT, SUFFIX, VERSION
 from raftviz.teaching.homework.work_matching import version_of
-from raftviz.teaching.lessons.editions import edition_of
+from raftviz.teaching.lessons.editions import edition_of, evenly_spaced
 from raftviz.teaching.lessons.final_test.numbers import number_of_test
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.progress.evidence import LessonMove
@@ -82,7 +82,9 @@ def _solved(item: AssignmentItem, text: LessonText) -> PageLesson:
     moves = run.current.log.moves
     places = (place for place, move in enumerate(moves) if move.kind == "answer")
     questions = tuple(
-        PageQuestion(part.answer, _key(item, lesson, part.answer.question), place)
+        PageQuestion(
+            part.answer, _key(item, lesson, part.answer.question, evenly_spaced(lesson.data)), place
+        )
         for part, place in zip(answered, places, strict=True)
         if part.answer and part.start.state.number in steps
     )
@@ -90,12 +92,12 @@ def _solved(item: AssignmentItem, text: LessonText) -> PageLesson:
     return PageLesson(text, lesson, steps, questions, blank)
 
 
-def _key(item: AssignmentItem, lesson: Lesson, question: Question) -> str:
+def _key(item: AssignmentItem, lesson: Lesson, question: Question, data: bytes) -> str:
     """If a lesson and one of its steps are both items, they share their first answers, as in the window."""
     meaning = (
         item.id.partition("#")[0],
         number_of_test(lesson.name),
-        edition_of(lesson.data, with_questions=False),
+        edition_of(data, with_questions=False),
         question.id,
         question.question,
         [option.text for option in question.options],
@@ -105,6 +107,7 @@ def _key(item: AssignmentItem, lesson: Lesson, question: Question) -> str:
 
 def hand_in_data(assignment: Assignment, items: Iterable[PageItem]) -> dict[str, object]:
     """Return the JSON object from which ``hand_in.js`` writes a student's file."""
+    items = tuple(items)
     return {
         "head": {
             "format": FORMAT,
@@ -114,11 +117,23 @@ def hand_in_data(assignment: Assignment, items: Iterable[PageItem]) -> dict[str,
             "fingerprint": assignment.fingerprint,
         },
         "suffix": SUFFIX,
+        "formerKeys": dict(pair for page_item in items for pair in _former_keys(page_item)),
         "version": version_of(assignment).text,
         "items": {
             page_item.item.id: [*map(_variant_data, page_item.variants)] for page_item in items
         },
     }
+
+
+def _former_keys(page_item: PageItem) -> Iterator[tuple[str, str]]:
+    """Yield each key that depends on the lesson's spacing in pages of earlier releases, with its current key."""
+    for variant in page_item.variants:
+        for asked in variant.questions:
+            former = _key(
+                page_item.item, variant.lesson, asked.answer.question, variant.lesson.data
+            )
+            if former != asked.key:
+                yield former, asked.key
 
 
 def _variant_data(variant: PageLesson) -> dict[str, object]:

@@ -53,7 +53,9 @@ def _confirmed_score(item: AssignmentItem, submission: Submission, work: FormerW
     result = score_item(item, work.evidence, student_id)
     fault = result.fault
     if seen and not fault and item.kind is not ItemKind.EXERCISE:
-        if seen.edition != (work.version.edition or item.edition(student_id)):
+        # The fingerprint covers each word of a copied lesson. Its edition also depends on spaces.
+        is_copy = item.is_embedded and item.kind is not ItemKind.QUESTION
+        if not is_copy and seen.edition != (work.version.edition or item.edition(student_id)):
             fault = "the student's raftviz has asked other questions"
         elif seen.correct_parts not in (None, *(counts := _former_counts(item, result, work))):
             fault = (

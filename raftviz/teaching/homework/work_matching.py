@@ -20,7 +20,7 @@ from raftviz.teaching.homework.item_versions import (
     read_version,
 )
 from raftviz.teaching.homework.submission import Submission
-from raftviz.teaching.lessons.editions import edition_of, work_keys
+from raftviz.teaching.lessons.editions import edition_of, evenly_spaced, work_keys
 from raftviz.teaching.lessons.pointing import PointQuestion
 from raftviz.teaching.lessons.progress.evidence import Evidence, is_task_id, step_ids
 from raftviz.teaching.lessons.progress.evidence_store import EvidenceStore, FirstTry
@@ -70,17 +70,19 @@ def _item_version(item: AssignmentItem) -> ItemVersion:
     asked = [
         (at, question) for at, step in enumerate(lesson.steps) for question in step.predictions
     ]
-    frame = (
-        edition_of(lesson.data, with_questions=False),
-        *(_form(question) for _, question in asked),
+    forms = [_form(question) for _, question in asked]
+    frame, even_frame = (
+        " ".join((edition_of(data, with_questions=False), *forms))
+        for data in (lesson.data, evenly_spaced(lesson.data))
     )
     return ItemVersion(
         item.id,
         edition_of(lesson.data),
-        " ".join(frame),
+        frame,
         work_keys(lesson),
         tuple(_question_version(question, at) for at, question in asked),
         tuple(id_ for step in lesson.steps for id_ in step_ids(step) if is_task_id(id_)),
+        even_frame,
     )
 
 
@@ -193,15 +195,20 @@ def _before_typo(
 def carry_over(store: ProgressStore, assignment: Assignment) -> None:
     """Let all work on this computer count for this version, too. Call this function before it is shown."""
     current, last = version_of(assignment), read_version(store.opened_version(assignment.id))
-    if last and last.fingerprint == current.fingerprint:
-        return
     formers: Iterable[AssignmentVersion] = former_versions(assignment)
-    if last:
+    if last and last.fingerprint == current.fingerprint:
+        # Other spacing keeps the fingerprint, but can change the edition of a lesson.
+        if {item.edition for item in last.items} == {item.edition for item in current.items}:
+            return
+        formers = [last]
+    elif last:
         formers = [_known(assignment, last.fingerprint, "") or last]
     for former in formers:
         for new in current.items:
             old = former.earlier(new, current)
-            if old and old.work_keys and old != new and (change := ItemChange.of(old, new)):
+            if not old or attrs.evolve(old, even_frame=new.even_frame) == new:
+                continue
+            if old.work_keys and (change := ItemChange.of(old, new)):
                 for evidence in store.all_evidence():
                     _copy_tries(evidence, old, new, change)
     store.set_opened_version(assignment.id, current.text)

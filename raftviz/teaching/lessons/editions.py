@@ -48,6 +48,13 @@ def edition_of(data: bytes, *, with_questions: bool = True) -> str:
     return blake2b(" ".join(words).encode(), digest_size=8).hexdigest()
 
 
+@lru_cache(maxsize=8)
+def evenly_spaced(data: bytes) -> bytes:
+    """Return a lesson without indentation and with single spaces, for a hash that no spacing changes."""
+    lines = decode_text(data, len(data), "lesson").splitlines()
+    return "".join(f"{' '.join(line.split())}\n" for line in lines).encode()
+
+
 def _without_show(watch: re.Match[str]) -> str:
     """Return a ``{watch}`` without its line ``show``, or nothing if it has only this line."""
     rest, found = _SHOW.subn("", watch[2])
