@@ -101,7 +101,8 @@ def time_between(log: ClusterLog, first: CitedLine, last: CitedLine) -> Interval
     clocks_us = 0 if first.server == last.server else log.clock_error_us(first.server, last.server)
     if clocks_us is None:
         return Interval()
-    error_us = log.precision_us + clocks_us
+    # All durations are whole microseconds, so a time with microseconds is exact.
+    error_us = clocks_us + (log.precision_us if log.precision_us > 1 else 0)
     span_us = last.time_us - first.time_us
     longest_us = span_us + error_us
     return Interval(max(0, span_us - error_us), longest_us if longest_us >= 0 else None)

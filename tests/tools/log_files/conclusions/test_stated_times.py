@@ -104,7 +104,7 @@ FOLLOWS = "[INF] JetStream cluster new metadata leader: n2/east"
 def waits_s(tmp_path, texts):
     lines = (f"[7] 2026/01/06 10:{time}.000000 {text}" for time, text in texts.items())
     outages = story_of(tmp_path, "nats", *lines).outages
-    return [round(outage.duration.min_us / 1e6) for outage in outages]
+    return [outage.duration.min_us / 1e6 for outage in outages]
 
 
 @pytest.mark.parametrize("end", [{"05:00": WON}, {"05:00": FOLLOWS}, {"40:00": WON}])
