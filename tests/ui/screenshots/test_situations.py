@@ -32,7 +32,7 @@ pytestmark = pytest.mark.usefixtures("shared_plots")
 _BLOCK_PX = 10
 """Images are compared by the mean colours of blocks, which depend little on the font."""
 
-_DIFFERS, _BLOCKS = 0.10, 0.06
+_DIFFERS, _BLOCKS = 0.10, 0.05
 """The smallest difference in brightness (0 … 1) of a changed block, and the maximum share of changed blocks.
 Other fonts change few blocks. A missing or moved panel changes at least a tenth of the window."""
 
@@ -113,19 +113,20 @@ def test_the_tolerance_distinguishes_different_reference_images() -> None:
 
 
 def changed_share(image: QImage, reference: QImage) -> float:
-    """The share of blocks that differ."""
-    differences = np.abs(blocks_of(image) - blocks_of(reference)).max(axis=2)
-    return float((differences > _DIFFERS).mean())
+    """The share of blocks that differ. The height of the font can move the whole picture by a pixel."""
+    wanted = blocks_of(reference)
+    moved = (blocks_of(image, down) for down in (-1, 0, 1))
+    return min(float((np.abs(blocks - wanted).max(axis=2) > _DIFFERS).mean()) for blocks in moved)
 
 
-def blocks_of(image: QImage) -> np.ndarray:
-    """The mean colour of each block, 0 … 1."""
+def blocks_of(image: QImage, down: int = 0) -> np.ndarray:
+    """The mean colour of each block, 0 … 1, after the image has moved by ``down`` pixels."""
     plain = image.convertToFormat(QImage.Format.Format_RGB888)
     wide, high = plain.width(), plain.height()
     rows = np.frombuffer(plain.constBits(), np.uint8).reshape(high, plain.bytesPerLine())
     pixels = rows[:, : 3 * wide].reshape(high, wide, 3) / 255
     side = _BLOCK_PX
     high, wide = high // side * side, wide // side * side
-    cut = pixels[:high, :wide]
+    cut = np.roll(pixels, down, axis=0)[:high, :wide]
     blocks: np.ndarray = cut.reshape(high // side, side, wide // side, side, 3).mean(axis=(1, 3))
     return blocks
