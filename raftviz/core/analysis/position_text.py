@@ -1,13 +1,17 @@
 """Reads and writes a position as text, in the forms in which exercises print logs.
 
 A wrongly read position would get a right answer to another question. So each line and each word must have a form
-that the reader knows, and the rows must agree in their forms. Any other text is refused, with its place.
+that the reader knows, and the rows must agree in their forms. If only the signs are unusual, the words and numbers
+are read with a remark. Any other text is refused, with its place.
 """
 
 import re
 from collections.abc import Callable, Iterator
 from contextlib import suppress
+from itertools import pairwise
 from operator import attrgetter
+
+import attrs
 
 from raftviz.core.analysis.position import HIGHEST_TERM, MOST_ENTRIES, MOST_SERVERS, Position, Terms
 from raftviz.core.analysis.typed_lines import (
@@ -25,6 +29,7 @@ from raftviz.core.analysis.typed_row import (
     numbers_in,
     read_row,
 )
+from raftviz.core.analysis.typed_words import without_signs
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_rules import without_control_characters
 from raftviz.system.word_lists import listed
@@ -34,17 +39,51 @@ HIGHEST_START = 200
 COUNTING_ROW = (
     "The first row is read as the log of S1. If it has the indexes, write “index:” before it."
 )
-BLANK_LINE = "Empty lines are skipped. Write “-” for an empty log."
+BLANK_LINE = "Lines without entries are skipped. Write “-” for an empty log."
+COUNTING_COLUMN = (
+    "The first number of each row is read as a term. If it names the server, write “S1:” instead."
+)
+UNUSUAL_FORM = (
+    "This text has an unusual form, so check the logs. A number after “term” is read as the current term, "
+    "and each other number in a log as an entry. The usual form is “S1: 1 1 2 (term 3)”."
+)
+ONE_LINE = (
+    "This line can be divided into logs in several ways. To be sure, write one log in each line."
+)
 DASHED_PAIR = "Two numbers with a dash are read as the terms of two entries, and not as a range."
+
+_INDEXES_OR_LOG = "this row can be indexes or a log. Write “index:” or “S1:” before it"
+_EMPTY_ROW = "this line can be an empty log. Begin each log with a name, such as “S1:”"
 
 _LONGEST_TEXT = 20_000
 _LONGEST_LINE = 3_000
 
 
 def read_position(text: str) -> Position:
-    """Return the position in a text. Raises ScriptError with the place of a mistake, and guesses nothing."""
+    """Return the position in a text. Raises ScriptError with the place of a mistake."""
     if _is_too_long(text):
         raise ScriptError(f"this text is too long for a position. {EXAMPLE}")
+    try:
+        position = _read_known_form(text)
+    except ScriptError as error:
+        if error.message not in (HOLE, _INDEXES_OR_LOG, _EMPTY_ROW) and (
+            by_words := _read_words(text)
+        ):
+            return by_words
+        raise
+    # A row with many labels can look like a caption.
+    by_words = _read_words(text) if position.unread else None
+    return by_words if by_words and len(by_words.logs) > len(position.logs) else position
+
+
+def _read_words(text: str) -> Position | None:
+    with suppress(ScriptError):
+        position = _read_known_form(without_signs(text))
+        return attrs.evolve(position, doubts=(UNUSUAL_FORM,))
+    return None
+
+
+def _read_known_form(text: str) -> Position:
     lines = split_lines(text)
     rows, notes = _joined(_read_rows(lines.pieces))
     if not rows:
@@ -147,37 +186,60 @@ def _doubts_about_separators(rows: list[TypedRow]) -> Iterator[str]:
 
 def _doubts_about_unnamed(rows: list[TypedRow], lines: TypedLines) -> Iterator[str]:
     """Yield a remark if rows without names can have another meaning. Refuse them if that meaning is likely."""
-    if any(row.name for row in rows) or rows[0].piece.line == rows[-1].piece.line:
+    if any(row.name for row in rows):
         return
-    advice = "Begin each log with a name, such as “S1:”"
-    is_even = len(rows) % 2 == 0  # Clusters usually have odd sizes.
-    if lines.doubt:
-        if is_even or lines.doubt.text.strip(" "):
-            raise lines.doubt.error(f"this line can be an empty log. {advice}")
-        yield BLANK_LINE
     logs = [row.numbers for row in rows]
     first, longest = logs[0], max(map(len, logs))
+    is_too_wide = lines.indexes is not None and longest > len(numbers_in(lines.indexes.text))
+    if rows[0].piece.line == rows[-1].piece.line:
+        yield from _doubts_about_one_line(rows, lines, is_too_wide=is_too_wide)
+        return
+    if lines.doubt:
+        if lines.doubt.text.strip(" ") and not re.search(r"[\w-]", lines.doubt.text):
+            raise lines.doubt.error(_EMPTY_ROW)
+        yield BLANK_LINE
     followers = [
         log
         for log, row in zip(logs, rows, strict=True)
         if re.search(r"(?i)follower +[0-9]", row.piece.text)
     ]
     is_numbered = all(log[:1] == [number] for number, log in enumerate(followers or logs, 1))
-    is_too_wide = lines.indexes is not None and longest > len(numbers_in(lines.indexes.text))
     is_bare = followers or all(re.match(r'[\s|"(]*[0-9]', row.piece.text) for row in rows)
     if is_too_wide or (is_numbered and is_bare and longest > 1 and len(rows) > 2):
-        raise rows[0].piece.error(f"the first numbers can be terms or servers. {advice}")
+        yield COUNTING_COLUMN
     is_marked = rows[0].notes or not all(entry[0].isdigit() for entry in rows[0].entries)
     if lines.indexes or is_marked or len(first) < 2 or not counts_up(first):
         return
-    is_shared = first[0] > 1 and any(log[:1] == first[:1] for log in logs[1:])
-    is_unusual = (is_even and len(rows) > 2) or not 0 < first[0] < 10
-    if len(first) == longest and is_unusual and not is_shared:
-        raise rows[0].piece.error(
-            "this row can be indexes or a log. Write “index:” or “S1:” before it"
-        )
+    is_even = len(rows) > 2 and len(rows) % 2 == 0  # Clusters usually have odd sizes.
+    if len(first) == longest and (first[0] == 0 or (first[0] == 1 and is_even)):
+        raise rows[0].piece.error(_INDEXES_OR_LOG)
     if len(first) >= min(3, longest):
         yield COUNTING_ROW
+
+
+def _doubts_about_one_line(
+    rows: list[TypedRow], lines: TypedLines, *, is_too_wide: bool
+) -> Iterator[str]:
+    """Yield a remark if a single line without names can have a header, or other borders between its logs."""
+    first, longest = rows[0], max(len(row.entries) for row in rows)
+    labeled = [row for row in rows if re.match(r"(?i)\W*[a-z]{2}", row.piece.text)]
+    has_title = any(piece.line == first.piece.line for piece in lines.unread)
+    has_label = labeled == [first] or (has_title and len(first.entries) >= max(3, longest))
+    if rows[1:] and has_label and not first.notes and counts_up(first.numbers):
+        yield COUNTING_ROW
+    has_bars = any(
+        left.piece.column + len(left.piece.text) < right.piece.column
+        and not {*"[{"} & {*left.piece.text}
+        for left, right in pairwise(rows)
+    )
+    has_falling_terms = any(row.numbers != sorted(row.numbers) for row in rows)
+    has_odd_row = any(not row.has_log or "---" in row.piece.text for row in rows)
+    if (
+        is_too_wide
+        or has_odd_row
+        or (not has_bars and (has_falling_terms or longest == 1 < len(rows)))
+    ):
+        yield ONE_LINE
 
 
 def _check_size(rows: list[TypedRow]) -> None:

@@ -22,10 +22,10 @@ from raftviz.core.analysis.typed_row import (
 from raftviz.system.input_errors import ScriptError
 
 _SIGNS = str.maketrans("│┃、。’“”\ufeff", '||,.\'"" ')
-_RULER = pattern(
+RULER = pattern(
     r"[\s|:+]*(?:--|==|-:?\|)[\s|:+=-]*|[\s|\u2500-\u257f]*─[\s|\u2500-\u257f]*|\s*```\w*\s*|[\s*]+|sep=.|\s*[\[\]{}],?\s*"
 )
-_DECORATION = pattern(r"(\*\*|`|(?<![\w*])\*(?!\s))([^*`]+)\1")
+_DECORATION = pattern(r"((?<![0-9]{2})\*\*|`|(?<![\w*])\*(?!\s))([^*`]+)\1")
 _STARRED_ENTRY = pattern(r"\b(t?[0-9]+)\*(?!\w|\s*:)")
 _BULLET = pattern(
     rf"""\s*(?:[•◦▪‣·*+>] | // | (?:[-–—]|[0-9]+[.)])
@@ -60,7 +60,7 @@ class TypedLines:
     unread: list[TextPiece] = attrs.field(factory=list)
     """The captions and remarks."""
     doubt: TextPiece | None = None
-    """A line without text that can mean an empty log, unless the rows have names."""
+    """A line without entries that can mean an empty log, unless the rows have names."""
 
 
 def split_lines(text: str) -> TypedLines:
@@ -70,7 +70,7 @@ def split_lines(text: str) -> TypedLines:
         lines = [attrs.evolve(line, text=re.sub(r"^\t+", _spaces, line.text)) for line in lines]
     found = TypedLines([line for line in lines if line.text.strip(" \t\xa0,;|")])
     if len(found.pieces) > 1:
-        found.pieces = [line for line in found.pieces if not _RULER.fullmatch(line.text)]
+        found.pieces = [line for line in found.pieces if not RULER.fullmatch(line.text)]
     _remove_captions(found)
     found.pieces = _without_bullets(found.pieces)
     _remove_remarks(found)
@@ -84,7 +84,11 @@ def split_lines(text: str) -> TypedLines:
         cells = [
             line for line in lines[logs[0].line :] if re.fullmatch(r"[ ,;|\t]*[,;|\t] *", line.text)
         ]
-        found.doubt = next(iter(blank + cells), None)
+        dashes = [line for line in lines if line.text.strip() == "--"]
+        labels = [
+            line for line in logs[1:] if re.fullmatch(r"(?i)\W*(?:log|server|terms)\W*", line.text)
+        ]
+        found.doubt = next(iter(cells + blank + dashes + labels), None)
     logs = [line for line in logs if not _lacks_log(line)]
     if len(logs) == 1 and not (found.pieces[1:] and all(map(_has_name, found.pieces))):
         at = found.pieces.index(logs[0])
@@ -179,6 +183,13 @@ def _lacks_log(line: TextPiece) -> bool:
 
 def _without_bullets(pieces: list[TextPiece]) -> list[TextPiece]:
     """Remove bullets, and dashes after names. A dash can also be a missing entry, unless each line has it."""
+    if (
+        len(pieces) > 2
+        and _lacks_log(pieces[0])
+        and all(_DASH.match(row.text) for row in pieces[1:])
+        and not _DASH.match(pieces[0].text)
+    ):
+        return [*_without_bullets(pieces[:1]), *_without_bullets(pieces[1:])]
     if len(pieces) > 1 and all(_DASH_AFTER_NAME.match(piece.text) for piece in pieces):
         return [
             attrs.evolve(piece, text=_DASH_AFTER_NAME.sub(r"\1 : ", piece.text)) for piece in pieces
@@ -222,7 +233,7 @@ def _read_header(found: TypedLines, lines: list[TextPiece]) -> None:
     )
     if numbered and numbered["numbers"]:
         below = next(line for line in lines[header.line :] if line.text.strip())
-        is_ruled = bool("|" in header.text and _RULER.fullmatch(below.text))
+        is_ruled = bool("|" in header.text and RULER.fullmatch(below.text))
         if _labeled_indexes(header) or _numbers_columns(numbered, rest, is_ruled=is_ruled):
             _remove_indexes(found, numbered)
     elif (
@@ -316,7 +327,11 @@ def _transpose(found: TypedLines, names: list[str]) -> None:
 
 def _introduces_name(piece: TextPiece) -> bool:
     """Return whether a piece belongs to the name after it, like “leader” in “leader S1: 1 2”."""
-    row = readable_row(piece) if re.fullmatch(r"\D*\w\s+", piece.text) else None
+    row = (
+        readable_row(piece)
+        if re.fullmatch(r"(?:\D*\w|\W*leader\D*[0-9]+)\s+", piece.text)
+        else None
+    )
     return row is not None and not row.name and not row.has_log
 
 
@@ -340,7 +355,7 @@ def _split_line(line: TextPiece) -> Iterator[TextPiece]:
         )
     if cuts is groups and re.fullmatch(r"\W*(?:\([0-9]+, ?[0-9]+\)\W*){2,}", text):
         raise line.error(f"each pair can be a log or an entry. {EXAMPLE}")
-    if not cuts and len({*re.findall(r"[0-9](\s+)(?=[0-9])", text)}) > 1:
+    if not cuts and len({*re.findall(r"""[0-9]["']?(\s+)(?=["']?[0-9])""", text)}) > 1:
         raise line.error(f"this line can be one log or several. {EXAMPLE}")
     start = 0
     for end, after in [*(cut.span() for cut in cuts), (len(text), 0)]:

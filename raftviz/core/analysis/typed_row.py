@@ -251,7 +251,8 @@ class _RowReader:
             self._at = end
         if entries:
             self.row.has_log = True
-            if self.row.name and _EMPTY_CELL.search(self._text, 0, entries[0].start()):
+            name = self.row.name
+            if name and _EMPTY_CELL.search(self._text, name.start(), entries[0].start()):
                 raise self.row.error_at_entry(HOLE)
 
 
