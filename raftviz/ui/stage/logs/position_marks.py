@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.analysis.answers import Candidacy, PositionAnswers
+from raftviz.core.analysis.answers import Candidacy, PositionAnswers, RestartChances
 from raftviz.core.analysis.position import Tile
 from raftviz.raft.addresses import standard_name
 from raftviz.ui.base.theme.geometry import Box, text_width
@@ -29,6 +29,7 @@ def with_candidacies(table: LogsTable, answers: PositionAnswers, selected: int) 
         return table
     candidacies = {candidacy.server: candidacy for candidacy in answers.candidacies}
     notes = {server: _chance(candidacy) for server, candidacy in candidacies.items()}
+    notes.update(_restart_chances(answers.restarts))
     if asking := candidacies.get(selected):
         logs = {row.server: row.body.log for row in table.rows}
         last = logs[selected].last_index, logs[selected].last_term
@@ -40,6 +41,15 @@ def with_candidacies(table: LogsTable, answers: PositionAnswers, selected: int) 
         for row in table.rows
     )
     return attrs.evolve(table, rows=tuple(rows))
+
+
+def _restart_chances(restarts: RestartChances) -> Iterator[tuple[int, Lines]]:
+    for server in restarts.alone:
+        yield server, ("can win", f"once it {restarts.verb(server)}")
+    for server in restarts.with_others:
+        yield server, ("can win", "if it and others run")
+    for server in restarts.never:
+        yield server, ("cannot win", f"even if it {restarts.verb(server)}")
 
 
 def _chance(candidacy: Candidacy) -> Lines:
@@ -62,10 +72,14 @@ def _chance(candidacy: Candidacy) -> Lines:
 
 
 def fate_pieces(answers: PositionAnswers, grid: LogGrid, selected: Tile) -> Iterator[Piece]:
-    """Yield the fate of each tile, and outlines around the tiles with which a “cannot” argues."""
+    """Yield the fate of each tile, and outlines around the tiles with which a “cannot” argues.
+
+    If all fates are unknown for the same reason, the tiles get no labels.
+    """
     size, labels = max(grid.room.least, round(0.8 * grid.shape.small)), []
     argued = answers.origin.tiles
-    for fate in answers.fates:
+    fates = () if answers.why_fates_are_unknown else answers.fates
+    for fate in fates:
         for server, _ in answers.position.tiles_of(fate.entry):
             if (server, fate.index) == selected:
                 argued = fate.lost.tiles | fate.committed.tiles

@@ -45,7 +45,7 @@ def test_each_row_of_pasted_logs_says_whether_it_can_win(person):
 def test_the_answers_follow_a_move(person, qtbot):
     click(person, "S2 crashes")
     qtbot.waitUntil(lambda: panel(person).found is not None)
-    assert notes(person) == ["cannot win", None, "can win"]
+    assert notes(person) == ["cannot win", "cannot win", "can win"]
 
 
 def test_the_text_stays_as_it_is_typed(person):

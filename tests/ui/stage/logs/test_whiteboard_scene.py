@@ -4,7 +4,8 @@ from itertools import combinations
 
 import pytest
 
-from raftviz.core.analysis.answers import answers_at
+from raftviz.core.analysis.answers import answers_about, answers_at
+from raftviz.core.analysis.position_text import read_position
 from raftviz.core.explain.moves.titles import move_title
 from raftviz.core.explain.subject import NO_SUBJECT
 from raftviz.core.sim.actions import types as acts
@@ -18,7 +19,7 @@ from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.moves.menu import moves_menu
 from raftviz.ui.stage.logs.moves.offers import BoardCommand, MoveOffers, with_buttons
 from raftviz.ui.stage.logs.pieces import CapsuleLook, NoteLook, TextLook
-from raftviz.ui.stage.logs.position_marks import with_candidacies
+from raftviz.ui.stage.logs.position_marks import fate_pieces, with_candidacies
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.words import cell_words
 from raftviz.ui.stage.model.state import stage_state
@@ -302,6 +303,25 @@ def test_short_commands_leave_room_for_a_long_one():
     session = board(f"{COMMITTED}; request pay=1; request c=1; request d=1; request e=1")
     grid = offers_of(session, LogsRoom(836, 600, 18, 18, is_slide=True)).grid
     assert grid.cell(2, 0).w >= text_width("pay=1", grid.shape.small)
+
+
+@pytest.mark.parametrize(
+    ("moves", "lines"),
+    [
+        ("crash S5", ("can win", "once it restarts")),
+        ("crash S2; crash S3; crash S4; crash S5", ("can win", "if it and others run")),
+        (f"{COMMITTED}; crash S5", ("cannot win", "even if it restarts")),
+    ],
+)
+def test_the_row_of_a_crashed_server_says_whether_it_can_win(moves, lines):
+    assert with_answers(board(moves)).rows[4].note.lines == lines
+
+
+@pytest.mark.parametrize(("logs", "has_labels"), [("1,3 | 2,3 | 1", False), ("1 | 1 | 1", True)])
+def test_tiles_have_labels_unless_all_fates_are_unknown(logs, has_labels):
+    answers = result_of(answers_about(read_position(logs)))
+    pieces = fate_pieces(answers, offers_of(board(COMMITTED)).grid, (0, 0))
+    assert any(isinstance(piece.look, CapsuleLook) for piece in pieces) is has_labels
 
 
 def test_a_waiting_message_does_not_hide_who_can_win():
