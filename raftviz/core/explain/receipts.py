@@ -5,13 +5,13 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.clients.client import Client, is_new_attempt
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command, Entry
-from raftviz.raft.messages import ClientResponse
+from raftviz.raft.messages import ClientResponse, NotLeader
 from raftviz.raft.state_machine import (
     INVALID_COMMAND,
     SESSION_EXPIRED,
@@ -57,6 +57,9 @@ class Receipt:
     @property
     def labels(self) -> tuple[str, ...]:
         """The texts for the receipt above its column, the longest first. A broken ticket is torn."""
+        is_count = isinstance(self.machine, SeatsMachine) and self.result.isdigit()
+        if is_count and not self.is_broken:  # An old count must not look like a current value.
+            return f"read: {self.result} booked", f"read: {self.result}"
         if not self.passenger:
             return self.text, self.result
         return (self.passenger + " ✗" * self.is_broken,)
@@ -155,6 +158,21 @@ def _receipts_of(moment: Moment, client: Address) -> Iterator[Receipt]:
     for number in _changes(moment, client):
         if receipt := receipt_in(moment.branch, number):
             yield receipt.broken if receipt.entry and _is_lost(moment, receipt.entry) else receipt
+
+
+def is_rejected(moment: Moment, client: Client) -> bool:
+    """Return whether the server that a client asked last has responded that it is not the leader."""
+    if (operation := client.operation) is None:
+        return False
+    for number in _changes(moment, client.id):
+        record = moment.branch[number]
+        if not isinstance(record.before, Client) or is_new_attempt(record.before, operation):
+            break
+        if isinstance(record.event, Delivered) and record.event.flight.source == operation.asked:
+            message = record.event.flight.message
+            if isinstance(message, NotLeader) and message.serial == operation.command.serial:
+                return True
+    return False
 
 
 def _changes(moment: Moment, client: Address) -> Iterator[int]:

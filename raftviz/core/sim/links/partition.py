@@ -32,6 +32,8 @@ class PartitionSide:
     can_commit: bool
     stopped: frozenset[int] = frozenset()
     """The servers of this side that are crashed or paused."""
+    has_leader: bool = True
+    """Whether a running server leads the highest term among the running servers of this side."""
 
 
 def partition_sides(
@@ -48,8 +50,16 @@ def partition_sides(
             members[min(group)].configuration,
             _can_commit(hosts, network, group, cluster),
             frozenset(server for server in group if not hosts[server].is_up),
+            _has_leader([hosts[server].server for server in group if hosts[server].is_up]),
         )
         for group in separate_groups(tuple(hosts), network)
+    )
+
+
+def _has_leader(servers: Collection[Server]) -> bool:
+    term = max((server.current_term for server in servers), default=0)
+    return any(
+        isinstance(server.role, Leader) and server.current_term == term for server in servers
     )
 
 

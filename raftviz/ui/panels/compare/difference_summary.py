@@ -258,7 +258,9 @@ def _request_text(client: Part | None, naming: Naming) -> str:
     if isinstance(client, Client):
         if client.operation is not None:
             operation = client.operation
-            return f"waits for {naming.name(operation.asked)} to answer “{operation.command.text}”"
+            return (
+                f"sent “{operation.command.text}” to {naming.name(operation.asked)}, no result yet"
+            )
         if client.last_result:
             return f"received “{client.last_result}”"
     return "none"

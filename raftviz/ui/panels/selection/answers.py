@@ -46,7 +46,7 @@ from raftviz.ui.panels.selection.position_editor import PositionEditor
 from raftviz.ui.panels.selection.tables import ValueTable
 from raftviz.ui.stage.widget import Stage
 
-_AFTER_THE_MOVE = "The answer appears when this move has ended."
+_AFTER_THE_MOVE = "raftviz looks for an answer when this move has ended."
 
 _BACK = "Back to the position"
 _SEARCHING = "…"
@@ -129,7 +129,11 @@ class Answers(QWidget):
         self.setVisible(shows_position or entry is not None or self._left is not None)
         waits = ""
         if not is_resting:
-            waits = _AFTER_THE_MOVE if session.is_on_whiteboard else "Pause to get the answer."
+            waits = (
+                _AFTER_THE_MOVE
+                if session.is_on_whiteboard
+                else "Pause to let raftviz look for an answer."
+            )
         # Selection calls this method in each frame, but no text depends on the time between events.
         at = moment.branch, moment.count, moment.secrecy, session.obstacle(Whiteboard)
         shown = at, shows_position, entry, self._left, self.found, self._problem, mistake, waits

@@ -92,8 +92,8 @@ def _unheard_of(state: State) -> str:
 
 def _members(moment: Moment) -> Iterator[SelectionRow]:
     """Yield the rows for the members, unless all servers are voters. If logs disagree, say whose list it is."""
-    members = members_at(moment)
-    configuration, old = members.configuration, members.old_voters
+    configuration = members_at(moment).configuration
+    old = configuration.outgoing
     outside = [
         server for server in moment.history.start.hosts if server not in configuration.members
     ]
@@ -105,10 +105,10 @@ def _members(moment: Moment) -> Iterator[SelectionRow]:
     )
     if not (old or outside or configuration.learners):
         return
-    hosts, own = moment.state.hosts, moment.history.settings.cluster.configuration_of
-    agreeing = [host.id for host in hosts.values() if own(host.server) == configuration]
-    if 0 < len(agreeing) < len(hosts):
-        yield SelectionRow("members as known to", moment.naming.names(agreeing))
     for title, servers in groups:
         if servers:
             yield SelectionRow(title, moment.naming.names(servers))
+    hosts, own = moment.state.hosts, moment.history.settings.cluster.configuration_of
+    agreeing = [host.id for host in hosts.values() if own(host.server) == configuration]
+    if 0 < len(agreeing) < len(hosts):
+        yield SelectionRow("according to", moment.naming.names(agreeing))

@@ -12,6 +12,7 @@ from raftviz.core.explain.event_text import (
 )
 from raftviz.core.explain.field_text import log_size, value_words
 from raftviz.core.explain.majorities.elections import holders_group
+from raftviz.core.explain.receipts import is_rejected
 from raftviz.core.explain.setting_text import setting_rows
 from raftviz.core.explain.unknown_values import UNKNOWN, value_or_unknown
 from raftviz.core.explain.vote_states import VOTE_STATES, Votes, vote_title, votes_for
@@ -27,6 +28,7 @@ from raftviz.core.sim.server_fields import CLIENT_FIELDS, SERVER_FIELDS
 from raftviz.core.sim.units import NEVER, in_ms
 from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions.leader_tasks import LeaderTasks
+from raftviz.raft.log import Entry
 from raftviz.raft.messages import Message
 from raftviz.raft.phrases import entries_text
 from raftviz.raft.sentences import Text, joined, say
@@ -88,11 +90,13 @@ def _inspect_client(moment: Moment, client: Client) -> Inspection:
             SelectionRow("waiting for", f"{in_ms(moment.time_us - operation.invoked_us):.1f} ms"),
         ]
     leader = moment.naming.name(client.leader) if client.leader else NO_VALUE
-    rows.append(_client_row(client, "leader", leader, "known leader"))
+    rows.append(_client_row(client, "leader", leader, "preferred server"))
     if client.every_us:
         rows.append(_client_row(client, "every_us", f"{in_ms(client.every_us):g} ms"))
     last = moment.branch.last_change(client.id, moment.count)
     waits = "waits for a response" if operation else "no current command"
+    if is_rejected(moment, client):
+        waits = "rejected, waits to try again"
     subtitle = "current command unknown" if "operation" in client.unknown else waits
     return Inspection(
         moment.naming.name(client.id), f"client, {subtitle}", tuple(rows), event_text(moment, last)
@@ -177,11 +181,9 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
     if not found or found[0].term != picked.term:
         return None
     entry = found[0]
-    is_known = not any(other.unknown & {"log", "entries"} for other in moment.state.hosts.values())
-    holders = moment.naming.names(holders_group(moment, entry).servers) if is_known else UNKNOWN
     committed = _committed_words(moment, host, picked)
     rows = [
-        SelectionRow("stored on", holders, name="holders", comes_first=True),
+        SelectionRow("stored on", _holders_words(moment, entry), name="holders", comes_first=True),
         SelectionRow("committed", committed, tells_commits=True, comes_first=True),
     ]
     command = entry.command
@@ -192,10 +194,9 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
                 f"{moment.naming.name(command.client)}, serial number {command.serial}",
             )
         )
-    held = host.disk.durable.log
-    durable = index <= held.snapshot_index or held.term_at(index) == picked.term
+    durable = value_or_unknown(host, "durable", _yes(_is_on_disk(host, entry)))
     rows += [
-        SelectionRow("on disk", value_or_unknown(host, "durable", _yes(durable))),
+        SelectionRow(f"on {moment.naming.name(host.id)}'s disk", durable),
         SelectionRow(
             "applied", value_or_unknown(host, "last_applied", _yes(index <= server.last_applied))
         ),
@@ -209,6 +210,27 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
         term=picked.term,
     )
     return Inspection(entry.text_in(moment.naming), place, tuple(rows))
+
+
+def _is_on_disk(host: Host, entry: Entry) -> bool:
+    log = host.disk.durable.log
+    return entry.index <= log.snapshot_index or log.term_at(entry.index) == entry.term
+
+
+def _holders_words(moment: Moment, entry: Entry) -> str:
+    """Return the servers that have an entry, and those of them that have it only in memory."""
+    hosts, names = moment.state.hosts, moment.naming.names
+    if any(host.unknown & {"log", "entries"} for host in hosts.values()):
+        return UNKNOWN
+    holders = holders_group(moment, entry).servers
+    unsaved = [
+        server
+        for server in sorted(holders)
+        if "durable" not in hosts[server].unknown and not _is_on_disk(hosts[server], entry)
+    ]
+    if unsaved and moment.secrecy.shows_saving:
+        return f"{names(holders)} (unsaved on {names(unsaved)})"
+    return names(holders)
 
 
 def _committed_words(moment: Moment, host: Host, picked: selection.PickedEntry) -> str:

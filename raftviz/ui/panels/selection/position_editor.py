@@ -46,7 +46,9 @@ class PositionEditor(QWidget):
         self._is_editing = False
         self.mistake = ""
         """Why the text is no position, or an empty text."""
-        self.text = QPlainTextEdit(tabChangesFocus=True, placeholderText="S1: 1 1 2")
+        self.text = QPlainTextEdit(
+            tabChangesFocus=True, placeholderText="Type logs, such as “S1: 1 1 2”"
+        )
         self.text.setAccessibleName("The terms in each log")
         self.text.setLineWrapMode(QPlainTextEdit.LineWrapMode.NoWrap)
         self._pause = QTimer(self, singleShot=True, interval=_PAUSE_MS)

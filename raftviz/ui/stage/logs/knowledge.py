@@ -2,7 +2,7 @@
 
 from heapq import nsmallest
 
-from raftviz.core.sim.host import CRASHED, Host
+from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.server import Follower, FollowerRead, Leader, Server
@@ -31,7 +31,10 @@ def known_commit(state: StageState, host: Host) -> int | None:
     is_own = host.id == state.moment.secrecy.own_server and "commits" in state.details
     if not (is_own or shows_knowledge(state)) or "commit_index" in host.unknown:
         return None
-    return 0 if host.status is CRASHED else host.server.commit_index
+    if host.status is CRASHED:
+        # A crash erases the commit index, but a snapshot contains only committed entries (§7).
+        return 0 if "entries" in host.unknown else shown_log(host).snapshot_index
+    return host.server.commit_index
 
 
 def shows_values(state: StageState) -> bool:

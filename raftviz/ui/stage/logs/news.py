@@ -93,7 +93,8 @@ def _copies(
                 f"{known}{age}" if is_changed else f"{known}{age}, needs {needed}"
                 for age, (known, needed) in zip(ages, copies, strict=True)
             )
-            yield tally.leader, (f"copies of entry {index}", *counts)
+            title = f"#{index} confirmed by" if copies[1:] else f"copies of entry {index}"
+            yield tally.leader, (title, *counts)
 
 
 def seen_news(state: StageState, you: int) -> dict[int, Lines]:

@@ -70,11 +70,9 @@ def shows_saving(state: StageState, host: Host) -> bool:
 def _state_lines(state: StageState, host: Host) -> Iterator[str]:
     server, around = host.server, state.setting.around
     if host.disk.writes and shows_saving(state, host):
-        has_new_term = server.current_term != host.disk.durable.current_term
-        is_only_term = has_new_term and not server.voted_for and server.log == host.disk.durable.log
-        yield f"{SAVING} its term" if is_only_term else SAVING
+        yield _saving_words(host)
     if "votes" in around.details and is_candidate(host):
-        yield _count_words(host, ElectionRules.at(state.moment))
+        yield from _count_words(host, ElectionRules.at(state.moment))
     if host.is_up:
         yield from read_words(server, state.moment.secrecy)
     elif host.status is PAUSED and host.backlog:
@@ -96,15 +94,33 @@ def _state_lines(state: StageState, host: Host) -> Iterator[str]:
     yield from around.badges[host.id]
 
 
-def _count_words(host: Host, rules: ElectionRules) -> str:
+def _saving_words(host: Host) -> str:
+    """Return what a server is saving. The note can stand below any tile, so it names its object."""
+    server, stored = host.server, host.disk.durable
+    log = server.log
+    if log.snapshot_index > stored.log.last_index:
+        return f"{SAVING} a snapshot"
+    if log.last_index and stored.log.term_at(log.last_index) != log.last_term:
+        return f"{SAVING} up to #{log.last_index}"
+    if log.snapshot_index != stored.log.snapshot_index:
+        return f"{SAVING} a snapshot"
+    if (server.current_term, server.voted_for) != (stored.current_term, stored.voted_for):
+        return f"{SAVING} its {'vote' if server.voted_for else 'term'}"
+    return SAVING
+
+
+def _count_words(host: Host, rules: ElectionRules) -> Lines:
     """Return how many votes a candidate has and how many it needs, according to the members in its log."""
     role, members = votes_of(host.server), rules.cluster.configuration_of(host.server)
     assert role is not None
     noun = "pre-vote" if isinstance(role, PreCandidate) else "vote"
     old, new = members.outgoing, members.voters
     if "votes" in host.unknown:
-        return f"{noun}s unknown"
+        return (f"{noun}s unknown",)
     of_old, of_new = (sum(voter in role.granted for voter in voters) for voters in (old, new))
     if old:
-        return f"old {of_old}/{majority(len(old))}, new {of_new}/{majority(len(new))}"
-    return f"{counted(of_new, noun)}, needs {rules.needed_text(host.server)}"
+        return (
+            f"{counted(of_old, f'old {noun}')}, needs {majority(len(old))}",
+            f"{counted(of_new, f'new {noun}')}, needs {majority(len(new))}",
+        )
+    return (f"{counted(of_new, noun)}, needs {rules.needed_text(host.server)}",)

@@ -3,6 +3,7 @@
 from raftviz.core.explain.harm import Harm
 from raftviz.core.explain.receipts import (
     is_last_receipt_broken,
+    is_rejected,
     last_response,
     receipt_words,
     ticket_holder,
@@ -24,6 +25,7 @@ class ClientState:
     Otherwise ``receipts`` has its last receipt. Broken receipts stay even while it waits. Of two clients whose
     receipts contradict each other, one ``is_later``. A client that ``is_idle`` has a place, but is not drawn.
     If the client acts for a ``passenger``, its receipts are tickets, and its command is this name.
+    A client that ``is_rejected`` by the server waits for its next attempt.
     """
 
     id: Address
@@ -35,11 +37,16 @@ class ClientState:
     is_later: bool = False
     is_idle: bool = False
     passenger: str = ""
+    is_rejected: bool = False
 
     @property
     def wordings(self) -> tuple[tuple[str, ...], ...]:
         """The possible lines of the symbol, from the longest to the shortest."""
         name, command = self.name, self.command
+        if self.is_rejected:
+            who, by = self.passenger or name, f"rejected by {self.asked}"
+            what = who if self.passenger else f"{name}: {command}"
+            return (f"{what} {by}",), (what, by), (what, "must retry"), (who,)
         if self.passenger:
             return self._passenger_wordings
         if len(self.receipts) > 1:
@@ -80,7 +87,7 @@ class ClientState:
     @property
     def words(self) -> str:
         """What the symbol says, such as “Client C1 was told ok: x=1”."""
-        if self.passenger:
+        if self.passenger or self.is_rejected:
             return self.wordings[0][0]
         if self.receipts:
             told = f"Client {self.name} was told {', then '.join(self.receipts)}"
@@ -115,7 +122,14 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
         if len(command) > _LONGEST_COMMAND:
             command = command[: _LONGEST_COMMAND - 1] + "…"
         asked = moment.naming.name(operation.asked)
-        return ClientState(client.id, name, command, asked, passenger=command if passenger else "")
+        return ClientState(
+            client.id,
+            name,
+            command,
+            asked,
+            passenger=command if passenger else "",
+            is_rejected=is_rejected(moment, client),
+        )
     response = last_response(moment, client.id)
     holder = ticket_holder(*response) if response else ""
     if secrecy.shows_only_facts and "commits" not in secrecy.details and not secrecy.hides_terms:

@@ -24,6 +24,16 @@ class Island:
     servers: tuple[int, ...]
     size_words: str
     can_commit: bool | None
+    has_leader: bool = True
+
+    @property
+    def verdicts(self) -> tuple[str, ...]:
+        """The conclusion in words, from the longest wording to the shortest."""
+        if self.can_commit is None:
+            return ()
+        if not self.can_commit:
+            return "cannot commit", "no commit"
+        return ("can commit", "commits") if self.has_leader else ("can elect a leader", "can elect")
 
 
 @frequent_value
@@ -104,14 +114,27 @@ def islands_of(
     for group in groups:
         own = [side for side in sides if side.servers[0] in group]
         best = max(own, key=lambda side: (side.can_commit, len(side.servers)))
-        old, noun = best.members.outgoing, "servers" if all_vote else "members"
-        voters = {*best.members.voters, *old}
         running = {*group}.difference(*(side.stopped for side in own))
-        # During joint consensus, count only the old members if they are the reason for "cannot commit".
-        if not hides_conclusions and not is_quorum(running, Configuration(old)):
-            voters, noun = {*old}, "old members"
-        words = f"{len(voters.intersection(group))} of {len(voters)} {noun}"
-        if voters.intersection(group) - running:
+        voters = {*best.members.voters}
+        if best.members.outgoing:
+            words = _joint_words(best.members, running, hides_conclusions=hides_conclusions)
+        elif voters.intersection(group) - running:
             words = f"{len(voters & running)} of {len(voters)} running"
-        islands.append(Island(group, words, None if hides_conclusions else best.can_commit))
+        else:
+            words = (
+                f"{len(voters & running)} of {len(voters)} {'servers' if all_vote else 'voters'}"
+            )
+        can_commit = None if hides_conclusions else best.can_commit
+        islands.append(Island(group, words, can_commit, best.has_leader))
     return tuple(islands)
+
+
+def _joint_words(members: Configuration, running: set[int], *, hides_conclusions: bool) -> str:
+    """Count the running voters of both lists, or only of the list that is the reason for “cannot commit”."""
+    counts = []
+    for age, voters in (("old", members.outgoing), ("new", members.voters)):
+        count = f"{len(running.intersection(voters))} of {len(voters)} {age}"
+        if not hides_conclusions and not is_quorum(running, Configuration(voters)):
+            return f"{count} voters"
+        counts.append(count)
+    return ", ".join(counts)

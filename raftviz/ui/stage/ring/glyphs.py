@@ -142,8 +142,7 @@ def island(sign: symbol_data.IslandSign, theme: Theme, typeface: Typeface) -> Dr
         words = sign.island.size_words
         text = fitting(words, words.removesuffix(" servers"), bold=True) or words
         yield typeface.around(text, (0, y), sign.font, theme.text, bold=True, most=most)
-        if can_commit is not None:
-            verdicts = ("can commit", "commits") if can_commit else ("cannot commit", "no commit")
+        if verdicts := sign.island.verdicts:
             ink = theme.good if can_commit else theme.muted
             yield typeface.around(fitting(*verdicts), (0, y + step), sign.font, ink)
 

@@ -148,10 +148,7 @@ def groups(sign: GroupsSign, plan: RingLayout) -> Placed:
 def ground(picture: ClusterPicture) -> Iterator[Placed]:
     """Yield the islands, the groups, the links and the badge of bugs."""
     for island in picture.islands:
-        verdict = {None: "", True: ", can commit", False: ", cannot commit"}[
-            island.island.can_commit
-        ]
-        about = island.island.size_words + verdict
+        about = ", ".join((island.island.size_words, *island.island.verdicts[:1]))
         yield _placed(island.box.grown(2, 2), island, partial(glyphs.island, island), about)
     if picture.groups:
         yield groups(picture.groups, picture.plan)

@@ -83,7 +83,7 @@ def test_a_server_says_that_it_is_saving_until_its_entry_is_on_disk():
     wait(world, "S2.last_log_index == 2")
     before = table_at(now(world)).rows[1]
     run(world, 50)
-    assert ("saving" in before.note.lines, before.body.durable) == (True, 1)
+    assert ("saving up to #2" in before.note.lines, before.body.durable) == (True, 1)
     assert table_at(now(world)).rows[1].note is None
 
 

@@ -89,7 +89,7 @@ def adding_s4():
 
 
 def test_the_members_of_the_cluster_name_the_servers_whose_list_they_are():
-    assert SelectionRow("members as known to", "S1") in inspect(now(adding_s4()), None).rows
+    assert SelectionRow("according to", "S1") in inspect(now(adding_s4()), None).rows
 
 
 def test_every_view_takes_the_role_of_a_server_from_its_own_log():

@@ -249,7 +249,10 @@ def test_a_voter_shows_its_old_disk_only_while_it_saves():
         offers_with_disks(f"elect S1 with S2{mishap}").table.rows[1].note
         for mishap in (" but hold write", "")
     ]
-    assert [note.lines[2:] for note in notes] == [("saving", "on disk: term 0, no vote"), ()]
+    assert [note.lines[2:] for note in notes] == [
+        ("saving its vote", "on disk: term 0, no vote"),
+        (),
+    ]
 
 
 def test_a_vote_that_a_crash_has_erased_leaves_its_row():

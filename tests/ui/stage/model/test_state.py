@@ -14,7 +14,7 @@ from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION, Secrecy
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.logs.notes import SAVING, note_of
+from raftviz.ui.stage.logs.notes import note_of
 from raftviz.ui.stage.model.servers import server_state
 from raftviz.ui.stage.model.state import StageState, stage_state
 from tests.core.sim.worlds import a_world, do, led_by, played, run, wait
@@ -128,7 +128,9 @@ def test_unfinished_writes_are_marked_once_commits_are_shown(secrecy: Secrecy, w
     do(world, "timeout S1")
     state = state_of(world, secrecy)
     notes = {host.id: note_of(state, host, ()) for host in world.hosts.values()}
-    assert [server for server, note in notes.items() if note and SAVING in note.lines] == writing
+    assert [
+        server for server, note in notes.items() if note and "saving its vote" in note.lines
+    ] == writing
 
 
 def test_a_crashed_server_shows_the_term_on_its_disk() -> None:

@@ -147,7 +147,7 @@ def test_during_joint_consensus_each_server_shows_whether_it_is_an_old_or_new_vo
     assert not notes_in(person.session.moment)
     person.window.controller.dispatch(ChangeMembers((1, 2, 3, 4, 5)))
     step_until_voters_change(person)
-    assert notes_in(person.session.moment) == {1: ["saving", "old and new member"]}
+    assert notes_in(person.session.moment) == {1: ["saving up to #3", "old and new member"]}
     while (
         len({host.server.log.last_index for host in person.session.moment.state.hosts.values()}) > 1
     ):
@@ -163,7 +163,7 @@ def test_adding_a_single_server_shows_no_joint_consensus(person: Person) -> None
     """Dissertation §4.1: each server needs only a majority of the members in its own log."""
     add(person, 4)
     step_until_voters_change(person)
-    assert notes_in(person.session.moment) == {1: ["saving"]}
+    assert notes_in(person.session.moment) == {1: ["saving up to #3"]}
 
 
 def is_asking(record: Record) -> bool:
@@ -196,7 +196,7 @@ def test_a_candidate_counts_the_votes_of_both_sets_of_members(person: Person) ->
     person.press("K")
     person.click_server(next(server for server in (2, 3) if person.state.hosts[server].is_up))
     person.press("T")
-    assert "old 1/2, new 1/3" in str(notes_in(person.session.moment))
+    assert "'1 old vote, needs 2', '1 new vote, needs 3'" in str(notes_in(person.session.moment))
 
 
 def _knows_joint(person: Person, server: int) -> bool:
@@ -221,7 +221,7 @@ def test_a_leader_with_a_lease_is_marked(person: Person) -> None:
 
 def test_the_sides_of_a_partition_count_only_members(person: Person) -> None:
     person.window.controller.dispatch(Partition(((1, 4, 5),)))
-    assert {"1 of 3 members, cannot commit", "2 of 3 members, can commit"} <= {
+    assert {"1 of 3 voters, cannot commit", "2 of 3 voters, can elect a leader"} <= {
         *texts_of(picture(person))
     }
 
@@ -231,7 +231,7 @@ def test_a_side_without_an_old_majority_shows_its_number_of_old_members(person: 
     person.window.controller.dispatch(ChangeMembers((1, 2, 3, 4, 5)))
     step_until_voters_change(person)
     person.window.controller.dispatch(Partition(((leader, 4, 5),)))
-    assert "1 of 3 old members, cannot commit" in texts_of(picture(person))
+    assert "1 of 3 old voters, cannot commit" in texts_of(picture(person))
 
 
 def test_the_logs_and_the_diagram_show_the_same_roles_on_both_sides_of_a_partition(

@@ -415,8 +415,8 @@ def test_each_side_of_a_partition_shows_the_members_in_its_own_logs() -> None:
     seen = played(SEPARATE_MAJORITIES).world
     shown = picture(seen)
     assert {sign.island.size_words for sign in shown.islands} == {
-        "2 of 3 members",
-        "3 of 5 members",
+        "2 of 3 voters",
+        "3 of 5 voters",
     }
     assert [server.face.role for server in shown.servers[3:]] == ["follower", "follower"]
     assert "learner" not in item_lines(now(seen), seen.time_us, PickedServer(4))
