@@ -25,6 +25,7 @@ class Island:
     size_words: str
     can_commit: bool | None
     has_leader: bool = True
+    short_size_words: str = ""
 
     @property
     def verdicts(self) -> tuple[str, ...]:
@@ -115,26 +116,27 @@ def islands_of(
         own = [side for side in sides if side.servers[0] in group]
         best = max(own, key=lambda side: (side.can_commit, len(side.servers)))
         running = {*group}.difference(*(side.stopped for side in own))
-        voters = {*best.members.voters}
-        if best.members.outgoing:
-            words = _joint_words(best.members, running, hides_conclusions=hides_conclusions)
+        voters = {*best.members.voters, *best.members.outgoing}
+        short = f"{len(voters & running)} of {len(voters)}"
+        if best.members.outgoing and not hides_conclusions:
+            words, short = _joint_words(best.members, running)
         elif voters.intersection(group) - running:
-            words = f"{len(voters & running)} of {len(voters)} running"
+            words = short = f"{short} running"
         else:
-            words = (
-                f"{len(voters & running)} of {len(voters)} {'servers' if all_vote else 'voters'}"
-            )
+            words = f"{short} {'servers' if all_vote else 'voters'}"
         can_commit = None if hides_conclusions else best.can_commit
-        islands.append(Island(group, words, can_commit, best.has_leader))
+        islands.append(Island(group, words, can_commit, best.has_leader, short))
     return tuple(islands)
 
 
-def _joint_words(members: Configuration, running: set[int], *, hides_conclusions: bool) -> str:
-    """Count the running voters of both lists, or only of the list that is the reason for “cannot commit”."""
-    counts = []
+def _joint_words(members: Configuration, running: set[int]) -> tuple[str, str]:
+    """Count the running voters of both lists, or of the one that lacks a majority, in full and in short."""
+    full, short = [], []
     for age, voters in (("old", members.outgoing), ("new", members.voters)):
-        count = f"{len(running.intersection(voters))} of {len(voters)} {age}"
-        if not hides_conclusions and not is_quorum(running, Configuration(voters)):
-            return f"{count} voters"
-        counts.append(count)
-    return ", ".join(counts)
+        count = len(running.intersection(voters))
+        words = f"{count} of {len(voters)} {age}"
+        if not is_quorum(running, Configuration(voters)):
+            return f"{words} voters", words
+        full.append(words)
+        short.append(f"{count} {age}")
+    return ", ".join(full), ", ".join(short)

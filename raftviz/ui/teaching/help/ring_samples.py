@@ -132,7 +132,13 @@ RING_SAMPLES: dict[str, ClusterPicture] = {
     "client:broken": _client(ClientState(-1, "C1", receipts=("ok: x=1",), is_broken=True)),
     "client:waiting": _client(ClientState(-1, "C1", "x=1", "S3")),
     "island": _cluster(
-        islands=(symbols.IslandSign(_ISLAND, Island((), "3 of 5 servers", can_commit=True), _FONT),)
+        islands=(
+            symbols.IslandSign(
+                _ISLAND,
+                Island((), "3 of 5 servers", can_commit=True, short_size_words="3 of 5"),
+                _FONT,
+            ),
+        )
     ),
     "groups": _cluster(
         groups=GroupsSign(_AREAS, (), _FONT, 19), servers=(_server(),), subjects=(PickedServer(3),)
