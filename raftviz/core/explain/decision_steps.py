@@ -6,6 +6,8 @@ An example is “✓ term 2 ≥ 2 · ✗ has voted for S1 → refuses”.
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 
+import attrs
+
 from raftviz.core.explain.decision_replay import DecisionReplay, RuleCall, replay_decision
 from raftviz.core.explain.rule_phrases import RulePhrases, StepPhrase
 from raftviz.core.reference.rulebook import fired
@@ -76,6 +78,16 @@ _RESULTS = {
 
 _ON_THE_WAY = (why.COUNT_COPY, extensions.COUNT_PRE_VOTE, why.STEP_DOWN, why.FOLLOW_LEADER)
 """These reasons are the result of an event only if no other reason follows."""
+
+_READ_CHECKS = ("confirmed_round", "read_is_ready")
+"""A leader repeats these rules after each event. They do not explain a result such as a commit."""
+
+_READ_RESULTS = (
+    extensions.ANSWER_READS,
+    extensions.READ_WITH_LEASE,
+    extensions.CONFIRM_LEADER,
+    extensions.QUEUE_READ,
+)
 
 
 @frequent_value
@@ -163,6 +175,7 @@ def _marked(phrase: StepPhrase) -> str:
 
 def _steps(replay: DecisionReplay, naming: Naming) -> Iterator[DecisionStep]:
     phrases = RulePhrases(replay.server, replay.happened, naming)
+    results = {because.reason for because in replay.because if because.reason.id in _RESULTS}
     for call in replay.calls:
         describe = phrases.of(call.name)
         phrase = correct = describe(call.result, *call.arguments)
@@ -175,6 +188,8 @@ def _steps(replay: DecisionReplay, naming: Naming) -> Iterator[DecisionStep]:
             skipped = StepPhrase("skips this step")
             yield DecisionStep(call.name, phrase or skipped, _marked(correct or skipped))
         elif phrase is not None:
+            if call.name in _READ_CHECKS and results and results.isdisjoint(_READ_RESULTS):
+                phrase = attrs.evolve(phrase, is_detail=True)
             yield DecisionStep(call.name, phrase)
 
 

@@ -144,7 +144,7 @@ class EffectText:
                 return self._say("It learned of the higher <term> {term} from {source}.")
             case MilestoneKind.STEP_DOWN if self._record.has(LEAVE_CLUSTER):
                 return self._say("It is no longer a voting member.")
-            case MilestoneKind.STEP_DOWN if effect.source == self._server.leader_id != 0:
+            case MilestoneKind.STEP_DOWN if effect.source and self._record.has(why.FOLLOW_LEADER):
                 return self._say("It heard from the <leader> {source}.")
             case MilestoneKind.DETOUR if because := self._record.find(why.SEND_TO_LEADER):
                 return because.say("{known_leader}.")
@@ -196,12 +196,11 @@ class EffectText:
         if isinstance(client, Client) and client.operation is not None:
             again = " again," if effect.kind is MilestoneKind.RETRY else ""
             template = "{me} sent {command}" + again + " to {server}."
+            asked = "tried again, and asked" if again else "asked"
             if passenger:
-                template = "{who} asked {server} for a seat" + again.rstrip(",") + "."
+                template = "{who} " + asked + " {server} for a seat."
             if client.waiting:
-                template = (
-                    "{me} asked {server}" + again.rstrip(",") + " for a session, to send {command}."
-                )
+                template = "{me} " + asked + " {server} for a session, to send {command}."
             server = self._names([client.operation.asked])
             return self._say(template, command=command, who=passenger, server=server)
         if self._record.has(SESSION_LOST):
@@ -306,7 +305,8 @@ class EffectText:
     def _copies(self) -> Phrase:
         moment, kind, last = self._moment, self._effect.kind, self._effect.entries[-1]
         servers = holders(last, moment, moment.count)
-        template = "Now {servers} have" if len(servers) > 1 else "Now {servers} has"
+        # The sentence stays below the stage while further copies arrive.
+        template = "By then, {servers} had"
         template += " the last one." if self._effect.entries[1:] else " it."
         members = counted_members(moment.history, moment.state.hosts.values(), self._server)
         uncounted = {server for server in servers if not members.has_vote(server)}
@@ -349,7 +349,8 @@ class EffectText:
         if is_unusual(self._record) or len(servers) < 2 or not last:
             return NOTHING_SAID
         template = (
-            "A <majority> ({servers}) stores {last}[, which is from the current <term> {term}]."
+            "It knows that a <majority> ({servers}) stores {last}"
+            "[, which is from the current <term> {term}]."
         )
         if self._effect.entries[0].index < leader.commit_index:
             template += " This commits the entries before it, too."

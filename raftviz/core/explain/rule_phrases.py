@@ -335,6 +335,8 @@ class RulePhrases:
 
     def retains_suffix(self, result: bool, log: Log, index: int, term: int) -> StepPhrase:
         effect = "keeps later entries" if result else "deletes its log"
+        if not len(log):
+            effect = "has no entries to keep"
         has = "has" if log.term_at(index) == term else "lacks"
         return StepPhrase(f"{has} #{index} of term {term}: {effect}", result)
 
@@ -386,7 +388,11 @@ class RulePhrases:
         self, result: Configuration, current: Configuration, voters: tuple[int, ...]
     ) -> StepPhrase:
         new = self.naming.names(result.voters)
-        return StepPhrase(f"{'joint consensus with' if result.outgoing else 'voters become'} {new}")
+        if result.outgoing:
+            old = self.naming.names(result.outgoing)
+            return StepPhrase(f"joint consensus of old ({old}) and new ({new})")
+        are_same = result.voters == current.voters and not current.outgoing
+        return StepPhrase(f"voters {'stay' if are_same else 'become'} {new}")
 
     def has_caught_up(
         self, result: bool, match_index: int, until: int, duration: int, timeout: int
@@ -408,7 +414,8 @@ class RulePhrases:
         waiting = role.tasks.reads if isinstance(role, Leader) else ()
         number = waiting[0].round if waiting else confirmed[self.server.id]
         servers = [server for server, latest in confirmed.items() if latest >= number]
-        return StepPhrase(_share(servers, members, "confirm it as leader"), result >= number)
+        share = _share(servers, members, "confirm it as leader")
+        return StepPhrase(f"for reads: {share}", result >= number)
 
     def lease_is_valid(self, result: bool, beats: int, until: int) -> StepPhrase:
         if until <= 0:

@@ -29,6 +29,7 @@ from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import duration_words
 from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
+from raftviz.raft.log import Command
 from raftviz.raft.sentences import Phrase, Text, as_phrase, say
 from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
@@ -140,6 +141,10 @@ class Story:
         """The request of each entry, by index and term."""
         self._deletions: dict[int, int] = {}
         """For each request, the first event that has deleted its entry."""
+        self._own_commands: set[Command | None] = set()
+        """A duplicate of these commands can arrive after their response."""
+        self._split_term = 0
+        """The last term whose split vote has a line."""
         self._leaders = WorkingLeaders(milestones.history, milestones.history.start)
         self._leaderless_us: int | None = None
         self._leaderless_terms = 0
@@ -253,6 +258,7 @@ class Story:
         elif kind is MilestoneKind.APPEND and request is not None:
             self._appends[request] += 1
             self._request_of |= {(entry.index, entry.term): request for entry in milestone.entries}
+            self._own_commands |= {entry.command for entry in milestone.entries}
         if isinstance(record.after, Host):
             self._follow_term(milestone, record.after)
             self._follow_deletions(milestone)
@@ -261,6 +267,17 @@ class Story:
         repeats_action = kind is MilestoneKind.OTHER and record.because[0].reason is DECIDED
         if kind in _UNLISTED or repeats_action or (kind in _ON_THE_WAY and request is None):
             return
+        self._list(milestone, record, note)
+
+    def _list(self, milestone: Milestone, record: Record, note: str) -> None:
+        """Give a milestone a line, or add it to the line that it repeats."""
+        if milestone.kind is MilestoneKind.TIE:
+            if self._split_term == self._chapter.terms[-1]:
+                return
+            self._split_term = self._chapter.terms[-1]
+        commands = (entry.command for entry in milestone.entries)
+        if milestone.weight is Weight.BACKGROUND and not self._own_commands.isdisjoint(commands):
+            milestone = attrs.evolve(milestone, weight=Weight.STEP)
         key, items = self._key(milestone, record), self._chapter.items
         amount = len(milestone.entries) if milestone.weight is Weight.BACKGROUND else 1
         if key in items:
@@ -269,8 +286,8 @@ class Story:
         else:
             items[key] = _Item(self._chapter, [milestone], [amount], note)
             self._items.append(items[key])
-            if request is not None:
-                self._items_of[request].append(items[key])
+            if milestone.request is not None:
+                self._items_of[milestone.request].append(items[key])
 
     def _key(self, milestone: Milestone, record: Record) -> Hashable:
         """Return a value that is equal for the milestones of a chapter that share a line.

@@ -191,7 +191,7 @@ def milestone_at(history: History, branch: Branch, number: int) -> Milestone | N
 
 
 def covered_milestones(milestone: Milestone, branch: Branch) -> list[Milestone]:
-    """Return the refusal, candidacy or commit that a more important milestone of the same event covers."""
+    """Return what else the story tells about the event of a milestone, such as a commit."""
     record = branch[milestone.number]
     before, after = record.before, record.after
     if (
@@ -202,6 +202,9 @@ def covered_milestones(milestone: Milestone, branch: Branch) -> list[Milestone]:
         and (entries := newly_committed(branch, milestone.number, before.server, after.server))
     ):
         return [Milestone(milestone.number, MilestoneKind.COMMIT, Weight.DETAIL, entries=entries)]
+    is_of_command = milestone.kind in (MilestoneKind.APPEND, MilestoneKind.COMMIT)
+    if is_of_command and record.has(extensions.APPEND_CONFIGURATION):
+        return [Milestone(milestone.number, MilestoneKind.OTHER, Weight.TURN)]
     kinds = {_BY_REASON.get(because.reason.id) for because in record.because} & {
         MilestoneKind.LOG_BEHIND
     }

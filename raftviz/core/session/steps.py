@@ -79,7 +79,9 @@ def age_us(told: Moment, shown: Moment) -> int:
     if not shown.history.times.is_exact:
         return 0
     has_written = told.count < shown.count and _is_passed_write(shown, told.count)
-    return max(0, shown.time_us - shown.branch.time_at(told.count + has_written))
+    if has_written and shown.time_us == shown.branch.time_at(told.count + 1):
+        return 0  # One step shows an event together with its disk write.
+    return max(0, shown.time_us - shown.branch.time_at(told.count))
 
 
 def _passes_writes(moment: Moment) -> bool:

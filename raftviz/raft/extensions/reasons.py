@@ -25,7 +25,7 @@ LEARNER_TOO_SLOW = Reason(
 APPEND_CONFIGURATION = Reason(
     "configuration_appended",
     "§6, dissertation §4.1",
-    "{me} changed the members to {members}. The new list is in {index:entry}. Each server uses it as "
+    "{me} set the members to {members}. This list is in {index:entry}. Each server uses it as "
     "soon as this entry is in its log.",
     rule="append-configuration",
     notable=True,

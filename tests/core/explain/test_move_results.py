@@ -43,7 +43,10 @@ from tests.core.sim.whiteboards import (
             f"{WRITTEN}; elect S3 with S4 S5; copy S1 -> S3",
             "S1 stepped down as the leader. It learned of the higher term 2",
         ),
-        (COMMITTED, "A majority (S1, S2 and S3) stores x=A, which is from the current term 1."),
+        (
+            COMMITTED,
+            "It knows that a majority (S1, S2 and S3) stores x=A, which is from the current term 1.",
+        ),
         (f"{COMMITTED}; copy S1 -> S2", "S2 learned of the commit of x=A."),
         (f"{WRITTEN}; copy S1 -> S2 but lose response", "The message from S2 was lost"),
         (

@@ -2,13 +2,21 @@
 
 import pytest
 
+from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.outcomes import headline, moment_headline
 from raftviz.core.explain.story import Story
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import last_move
 from raftviz.core.sim.clients.client import RETRY, WAIT_FOR_LEADER
-from raftviz.raft.reasons import REFUSE_VOTE_ALREADY_VOTED, STORE_ENTRIES
+from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
+from raftviz.raft.reasons import (
+    INSTALL,
+    INSTALL_AND_DELETE,
+    LEADER_COMMITS,
+    REFUSE_VOTE_ALREADY_VOTED,
+    STORE_ENTRIES,
+)
 from tests.core.session.stories import ELECTED, played
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, sentence
 
@@ -82,7 +90,7 @@ def test_a_return_to_earlier_members_has_its_own_line():
     session = played(
         ELECTED + "members S1 S2 S3 S4\nrun 100ms\nmembers S1 S2 S3 S4 S5\nrun 200ms\n" * 2
     )
-    assert texts(session).count("S1 changed the members to S1, S2, S3 and S4.") == 2
+    assert texts(session).count("S1 set the members to S1, S2, S3 and S4.") == 2
 
 
 def test_a_split_vote_stands_after_its_candidacies():
@@ -128,7 +136,7 @@ def test_a_commit_tells_equal_commands_apart():
 
 def test_a_server_has_the_entries_in_its_snapshot():
     moves = f"{WRITTEN}; request x=B to S1; copy S1 -> S2 S3; copy S1 -> S2; compact S2"
-    assert "Now S1, S2, S3 and S4 have it" in sentence(board(f"{moves}; copy S1 -> S4 up to 1"))
+    assert "By then, S1, S2, S3 and S4 had it" in sentence(board(f"{moves}; copy S1 -> S4 up to 1"))
 
 
 def test_the_copy_of_a_learner_is_not_counted():
@@ -153,9 +161,69 @@ def test_each_commit_of_a_change_of_the_members_has_a_line():
 
 def test_a_leader_that_leaves_is_no_part_of_the_majority():
     session = board(f"{COMMITTED}; members S2 S3; copy S1 -> S2 S3")
-    assert "A majority (S2 and S3)" in sentence(session)
+    assert "It knows that a majority (S2 and S3)" in sentence(session)
 
 
 def test_a_move_has_a_result_if_a_response_removes_its_sender():
     session = board(f"{COMMITTED}; members S1 S2; copy S1 -> S2 S3")
     assert sentence(session).startswith("S1 committed entry 3.")
+
+
+def decisions(session, *reasons):
+    return [
+        decision_line(moment_after(session.moment, number + 1))
+        for number in range(session.count)
+        if session.branch[number].has(*reasons)
+    ]
+
+
+def joined_by_snapshot():
+    return board(f"{ADDING}; copy S1 -> S2 S3 S4", "4 members=3 snapshot_every=2")
+
+
+def test_the_entries_after_a_snapshot_omit_those_in_it():
+    session = joined_by_snapshot()
+    number = last_move(session.moment).first
+    title = played_title(session.history, session.branch, number, session.count)
+    assert str(title).endswith("its snapshot and then entry 3 to S4")
+
+
+def test_an_empty_log_is_not_deleted():
+    assert "no entries to keep" in decisions(joined_by_snapshot(), INSTALL, INSTALL_AND_DELETE)[0]
+
+
+def test_joint_consensus_names_both_groups():
+    (line,) = decisions(board(f"{COMMITTED}; members S2 S3"), APPEND_CONFIGURATION)
+    assert "old (S1, S2, S3, S4 and S5) and new (S2 and S3)" in line
+
+
+def test_the_check_of_a_lease_does_not_explain_a_commit():
+    session = played(
+        "raft 1\ncluster 3 reads=lease\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nrun 60ms"
+    )
+    assert "confirm it as leader" not in decisions(session, LEADER_COMMITS)[-1]
+
+
+def test_a_retry_does_not_claim_that_the_server_was_asked_before():
+    session = played(
+        "raft 1\ncluster 3 machine=seats\ntimeout S1\nrun 60ms\nrequest book Kim to S2\nrun 40ms"
+    )
+    assert "Kim tried again, and asked S1 for a seat." in texts(session)
+
+
+def test_a_term_has_one_split_vote():
+    session = played("raft 1\ncluster 4\ntimeout S1\ntimeout S2\ntimeout S3\nrun 50ms")
+    assert sum(text.startswith("Split vote") for text in texts(session)) == 1
+
+
+def test_the_commit_of_a_command_does_not_hide_a_change_of_the_members():
+    session = board(f"{COMMITTED}; members S1 S2; request x=B to S1; copy S1 -> S2 S3")
+    assert "S1 set the members to S1 and S2." in texts(session)
+
+
+def test_a_late_duplicate_is_no_background_command():
+    session = played(
+        ELECTED
+        + "request x=1 to S1\nhold ClientRequest C1 -> S1\nrun 700ms\nrelease ClientRequest C1 -> S1\nrun 60ms"
+    )
+    assert texts(session).count("S1 committed x=1.") == 2

@@ -242,7 +242,7 @@ class TestMouse:
         person.click_button("step")
         assert not person.window.caption.age.text()
         person.window.controller.travel(
-            lambda: person.session.advance_to(person.session.time_us + 7_000)
+            lambda: person.session.advance_to(person.session.told_moment.last.time_us + 7_000)
         )
         assert person.window.caption.age.text() == "7 ms ago"
 

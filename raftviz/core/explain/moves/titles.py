@@ -12,6 +12,7 @@ from raftviz.core.sim.actions.possible_moves import missing_indexes
 from raftviz.core.sim.actions.targets import resolve
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History, Moment, State
+from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.reach import Mishap, Reach
 from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions.reasons import DOES_NOT_CAMPAIGN, HAS_NO_VOTE
@@ -42,7 +43,7 @@ _OF_MESSAGE: dict[type, str] = {
 
 
 def played_title(history: History, branch: Branch, number: int, known: int) -> Text:
-    """Return the move in the event ``number``. If it ends within ``known`` events, say what it really did."""
+    """Return the move in the event ``number``, as far as ``known`` events show what it did."""
     event = branch[number].event
     assert isinstance(event, Acted)
     move, played = event.act, None
@@ -116,10 +117,14 @@ def _copy_clauses(
 ) -> Iterator[Text]:
     """Yield a clause for each group of receivers with the same result."""
     after, records = (played.end.state, played.records) if played else (None, [])
-    installing = {record.part for _, record in records if record.has(INSTALL, INSTALL_AND_DELETE)}
+    installed = {
+        record.part: record.after.server.log.snapshot_index
+        for _, record in records
+        if record.has(INSTALL, INSTALL_AND_DELETE) and isinstance(record.after, Host)
+    }
     old, new = (state.hosts[reach.sender].server.log for state in (before, after or before))
     planned = min(reach.up_to, old.last_index)
-    groups: defaultdict[tuple[str, bool, int], list[int]] = defaultdict(list)
+    groups: defaultdict[tuple[str, int, int], list[int]] = defaultdict(list)
     firsts = {}
     for receiver in reach.receivers:
         log = before.hosts[receiver].server.log
@@ -130,11 +135,13 @@ def _copy_clauses(
             has_failed = _needs_snapshot(after.hosts[receiver].server.log, old) or reached < planned
             last = max(planned, min(reached, reach.up_to, new.last_index))
             verb = "tries to copy" if has_failed else verb
-        groups[verb, receiver in installing or _needs_snapshot(log, old), last].append(receiver)
-    for (verb, needs_snapshot, last), receivers in groups.items():
+        snapshot = installed.get(receiver, old.snapshot_index if _needs_snapshot(log, old) else 0)
+        groups[verb, snapshot, last].append(receiver)
+    for (verb, snapshot, last), receivers in groups.items():
         starts = {firsts[receiver] for receiver in receivers}
         entries = old.slice(min(starts), planned) + new.slice_with_compacted(planned + 1, last)
-        if needs_snapshot:
+        if snapshot:
+            entries = tuple(entry for entry in entries if entry.index > snapshot)
             template = (
                 "{verb} its snapshot and then {entries}" if entries else "{verb} its snapshot"
             )

@@ -53,6 +53,8 @@ class HistoryView(View):
         """For each branch, the largest number of events that was displayed."""
         self._unfolded: set[Hashable] = set()
         self._most = MOST_LINES
+        self._board_count: int | None = None
+        """The position on the whiteboard, where the row of a move grows with its events."""
         self._told: list[StoryLine] | None = None
         """The lines from which the rows were made."""
         self._rows: list[Row] = []
@@ -193,8 +195,9 @@ class HistoryView(View):
             self.branch_name.setText(f"Branch “{branch_title(history, moment.branch)}”")
             self.branch_name.setVisible(any(row.kind is Kind.FORK for row in self._marks))
         self.empty.setText(READING if lines is None else EMPTY)
-        if lines is None or lines is not self._told:
-            self._told = lines
+        board_count = moment.count if moment.network.is_whiteboard else None
+        if lines is None or lines is not self._told or board_count != self._board_count:
+            self._told, self._board_count = lines, board_count
             self._rows = history_rows(moment, lines or [], self._moves, self._marks)
         self.explanation.show_session(session)
         if not session.playback.playing:

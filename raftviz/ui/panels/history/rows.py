@@ -118,6 +118,9 @@ def history_rows(
             or history.network_at(moment.branch, line.number).is_whiteboard
         ):
             rows.append(_event_row(line, history.times.number(line.time_us, 0)))
+        elif line.is_result and moves[at].number < moment.count <= line.number:
+            # The move is running, and does not have this result yet.
+            moves[at] = attrs.evolve(moves[at], target=line.number)
         elif line.is_result:
             move = moves[at]
             note, is_violation = f"{move.note} {line.text}", move.is_violation or line.is_violation

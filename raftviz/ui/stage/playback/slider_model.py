@@ -20,6 +20,7 @@ class TermSpan:
     count: int
     term: int
     leaders: tuple[int, ...]
+    had_leader: bool
 
     def text(self, moment: Moment) -> str:
         """Return who leads the term, unless a lesson or an open question hides this at ``moment``."""
@@ -33,7 +34,9 @@ class TermSpan:
             verb = "leads" if len(self.leaders) == 1 else "lead"
             return f"{moment.naming.names(self.leaders)} {verb} term {self.term}"
         # A recording can lack the event in which a server won.
-        return f"term {self.term}" + ("" if moment.history.is_recording else ": no leader")
+        if moment.history.is_recording:
+            return f"term {self.term}"
+        return f"term {self.term}: {'leader gone' if self.had_leader else 'no leader yet'}"
 
 
 class TermIndex(BranchIndex):
@@ -42,6 +45,7 @@ class TermIndex(BranchIndex):
     def __init__(self, history: History, branch: Branch, parent: "TermIndex | None") -> None:
         super().__init__(branch, parent)
         self._spans: list[TermSpan] = parent.spans_until(branch.fork) if parent else []
+        self._led_terms = {span.term for span in self._spans if span.leaders}
         hosts = history.state_at(branch, branch.fork).hosts
         self._ranks = {server: _rank(host) for server, host in hosts.items()}
         self._add_span(branch.fork)
@@ -60,7 +64,9 @@ class TermIndex(BranchIndex):
         leads, term = best = max(self._ranks.values(), default=(False, 0))
         leaders = tuple(server for server, rank in self._ranks.items() if leads and rank == best)
         if not self._spans or (term, leaders) != (self._spans[-1].term, self._spans[-1].leaders):
-            self._spans.append(TermSpan(count, term, leaders))
+            self._spans.append(TermSpan(count, term, leaders, term in self._led_terms))
+        if leaders:
+            self._led_terms.add(term)
 
 
 def _rank(host: Host) -> tuple[bool, int]:

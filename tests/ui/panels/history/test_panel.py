@@ -256,3 +256,13 @@ def test_the_title_of_a_move_follows_its_result(shared_window):
     history(person).show_session(person.session)
     person.window.controller.finish_move()
     assert lines(person)[-1].text == "S1 tries to copy x=1 to S3."
+
+
+@pytest.mark.slow
+def test_a_running_move_does_not_tell_its_later_result(shared_window):
+    session = played(BOARD)
+    person = shared_window.open(session)
+    assert present(person).note == "S1 committed x=1."
+    session.seek_event(present(person).number)
+    history(person).show_session(session)
+    assert (present(person).text, present(person).note) == ("S1 copies x=1 to S2.", "")
