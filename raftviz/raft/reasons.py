@@ -439,7 +439,7 @@ IGNORE_REJECTION = Reason(
 NOTHING_NEW = Reason(
     "nothing_learned",
     "§5.3",
-    "{me} learned nothing new from a response of {other}.",
+    "{me} learned nothing new about the log of {other} from its response.",
     rule="count-copies",
 )
 

@@ -146,7 +146,8 @@ def _joined(rows: list[TypedRow]) -> tuple[list[TypedRow], dict[str, str]]:
     A name can stand above its log, and a sentence such as “S2 is down” can stand apart from it.
     """
     servers: list[TypedRow] = []
-    everyone, heading = TypedRow(TextPiece("", 0)), None
+    everyone = TypedRow(TextPiece("", 0))
+    heading: TypedRow | None = None
     for row in rows:
         if "highest" in row.notes:
             everyone.add(TypedRow(row.piece, notes={"highest": row.notes.pop("highest")}))

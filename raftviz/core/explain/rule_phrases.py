@@ -398,7 +398,9 @@ class RulePhrases:
         self, result: bool, match_index: int, until: int, duration: int, timeout: int
     ) -> StepPhrase:
         time = f", after {counted(duration, 'heartbeat')}" if duration >= timeout else ""
-        return StepPhrase(f"new servers have {match_index} of {until} entries{time}", result)
+        return StepPhrase(
+            f"new servers confirmed up to #{match_index}, need #{until}{time}", result
+        )
 
     def read_index(self, result: int, log: Log, commit_index: int, term: int) -> StepPhrase:
         is_new = log.term_at(commit_index) != term

@@ -1,5 +1,6 @@
 """Rows, islands, clients and *Selection* say only what is true at a pause."""
 
+from raftviz.core.explain.decision_steps import decision_at
 from raftviz.core.explain.receipts import Receipt
 from raftviz.core.session.selection import PickedClient, PickedEntry
 from raftviz.raft.log import Command
@@ -77,3 +78,14 @@ def test_an_island_counts_both_lists_of_voters():
 def test_a_count_of_seats_says_that_it_was_read():
     receipt = Receipt(0, Command("get"), "4", None, is_broken=False, machine=SeatsMachine())
     assert receipt.labels == ("read: 4 booked", "read: 4")
+
+
+def test_an_island_says_that_it_counts_only_running_voters():
+    islands = stage_state(now(after(f"{JOINT}; run 18ms; partition S2; crash S2"))).islands
+    assert {it.servers: it.size_words for it in islands}[2,] == "0 of 3 old running"
+
+
+def test_a_leader_counts_what_new_servers_have_confirmed_and_not_what_they_have():
+    decisions = filter(None, map(decision_at, moments(after(JOINT))))
+    steps = [step for it in decisions for step in it.steps if step.rule == "has_caught_up"]
+    assert steps[0].phrase.text == "new servers confirmed up to #0, need #2"

@@ -250,7 +250,7 @@ def _committed_words(moment: Moment, host: Host, picked: selection.PickedEntry) 
 
 
 def _yes(so: bool) -> str:  # noqa: FBT001 - the value is the only argument
-    return "yes" if so else "not yet"
+    return "yes" if so else "no"
 
 
 def _inspect_vote(moment: Moment, vote: selection.PickedVote) -> Inspection:

@@ -120,10 +120,10 @@ def islands_of(
         short = f"{len(voters & running)} of {len(voters)}"
         if best.members.outgoing and not hides_conclusions:
             words, short = _joint_words(best.members, running)
-        elif voters.intersection(group) - running:
-            words = short = f"{short} running"
         else:
             words = f"{short} {'servers' if all_vote else 'voters'}"
+        if voters.intersection(group) - running:
+            words, short = f"{short if all_vote else words} running", f"{short} running"
         can_commit = None if hides_conclusions else best.can_commit
         islands.append(Island(group, words, can_commit, best.has_leader, short))
     return tuple(islands)
