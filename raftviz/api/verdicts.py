@@ -3,19 +3,25 @@
 from collections.abc import Iterable
 from typing import Any
 
+from raftviz.api.arguments import number_of
 from raftviz.api.errors import Error, as_error
+from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.system.generators import result_of
 from raftviz.tools.search.verdict.judge import judge, typed_changes
 
 
-def verdict(variants: str | Iterable[str] = (), rules: str | Iterable[str] = ()) -> dict[str, Any]:
+def verdict(
+    variants: str | Iterable[str] = (), rules: str | Iterable[str] = (), servers: int | None = None
+) -> dict[str, Any]:
     """Return what ``raftviz verdict --json`` prints: whether Raft with these changes is safe, and why.
 
     ``variants`` are names such as "commit_any_term". ``rules`` are conditions such as "wins: votes >= 3".
+    With ``servers``, the verdict is only about a cluster of this size.
     """
     with as_error(ValueError):
         changes = typed_changes(_texts(variants), _texts(rules))
-    return result_of(judge(changes)).as_json()
+        size = None if servers is None else number_of("servers", servers, 1, MAX_SERVERS)
+    return result_of(judge(changes, size)).as_json()
 
 
 def _texts(given: object) -> list[str]:

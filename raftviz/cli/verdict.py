@@ -7,11 +7,13 @@ import click
 
 from raftviz.cli import option_types, output
 from raftviz.cli.runs import FAILED
+from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.session_file import as_saved
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.generators import result_of
-from raftviz.tools.search.verdict.model import Safety, Verdict
+from raftviz.system.plurals import counted
+from raftviz.tools.search.verdict.model import Safety, SizeAnswer, Verdict
 
 
 @click.command()
@@ -31,6 +33,11 @@ from raftviz.tools.search.verdict.model import Safety, Verdict
     "follows, matches and commits. You can repeat this option.",
 )
 @click.option(
+    "--servers",
+    type=option_types.IntRange(1, MAX_SERVERS),
+    help="Ask only about a cluster with this number of servers.",
+)
+@click.option(
     "--save",
     type=option_types.FILE,
     metavar="RUN.raft",
@@ -38,14 +45,22 @@ from raftviz.tools.search.verdict.model import Safety, Verdict
 )
 @option_types.json_option
 def verdict(
-    variants: tuple[str, ...], rules: tuple[str, ...], save: Path | None, *, json_wanted: bool
+    variants: tuple[str, ...],
+    rules: tuple[str, ...],
+    servers: int | None,
+    save: Path | None,
+    *,
+    json_wanted: bool,
 ) -> None:
     """Tell whether Raft stays safe if you change its rules.
 
     “Unsafe” comes with a short run that ends in harm, and “safe” with an argument or a proof. Otherwise, the
     command says how far it has searched. It also says whether the cluster can get stuck.
 
-    The exit code is 1 if the rules are unsafe, 2 for invalid input, and otherwise 0.
+    The first answer is for fixed members, and for reads through the log. Further answers name the extensions
+    with which the rules are unsafe, or not known to be safe.
+
+    The exit code is 1 if any answer is “unsafe”, 2 for invalid input, and otherwise 0.
     """
     from raftviz.tools.search.verdict.judge import judge, typed_changes  # noqa: PLC0415 - slow to import
 
@@ -53,7 +68,7 @@ def verdict(
     with output.exit_on(ValueError):
         changes = typed_changes(names, rules)
     file = output.checked(OutputFile(save, OutputKind.SESSION)) if save else None
-    result = result_of(judge(changes))
+    result = result_of(judge(changes, servers))
     if file and result.story:
         with output.writing(file) as path:
             write_atomically(path, as_saved(result.story.scenario).encode())
@@ -70,8 +85,31 @@ def verdict(
 
 
 def _print_verdict(result: Verdict) -> None:
-    click.echo(f"{result.headline}\n{result.reason}")
-    if result.story:
-        click.echo()
-        for number, move in enumerate(result.story.moves, 1):
-            click.echo(f"{number:3}. {move.text} {move.in_raft}".rstrip())
+    if result.rounded:
+        click.echo(f"{result.division_note}\n")
+    click.echo(result.headline)
+    for answer in result.answers:
+        click.echo(
+            f"\nIf {answer.extension}: {answer.reason}" if answer.extension else answer.reason
+        )
+        if answer.story:
+            click.echo(f"\nThis run has {counted(answer.story.servers, 'server')}:")
+            for number, move in enumerate(answer.story.moves, 1):
+                click.echo(f"{number:3}. {move.text} {move.in_raft}".rstrip())
+    sizes = [size for size in result.sizes if result.servers in (None, size.quorums.servers)]
+    if sizes:
+        click.echo(f"\nWith fixed members:\nservers  {'safety':9}{'an election':31}a commit")
+        click.echo("\n".join(map(_size_line, sizes)))
+
+
+def _size_line(size: SizeAnswer) -> str:
+    quorums, cells = size.quorums, []
+    for needed in (quorums.votes, quorums.copies):
+        crashes = quorums.crashes_survived(needed)
+        if crashes is None:
+            cells.append("is impossible")
+        else:
+            cells.append(
+                f"needs {needed}, survives {crashes} {'crash' if crashes == 1 else 'crashes'}"
+            )
+    return f"{quorums.servers:7}  {size.safety:9}{cells[0]:31}{cells[1]}"

@@ -4,7 +4,7 @@ from raftviz.raft.log import Log
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Leader
-from raftviz.raft.variants.variant import Liveness, replaces
+from raftviz.raft.variants.variant import Extension, Liveness, replaces
 
 
 @replaces(
@@ -33,7 +33,8 @@ def commit_min_log_len(request: AppendEntriesRequest, log: Log, commit_index: in
     "Half of the servers are enough to commit an entry",
     "commit_quorum",
     safety=False,
-    unsafe_if="the members of the cluster change",
+    unsafe_if=Extension.MEMBERS,
+    counts_like="commits: 2 * copies >= servers and entryTerm == currentTerm",
     lesson="four-servers",
 )
 def even_majority(leader: Leader, configuration: Configuration) -> int:
@@ -80,6 +81,7 @@ def commit_any_term(log: Log, replicated: int, current_term: int, commit_index: 
     safety=False,
     slowdown="how long entries remain uncommitted (as long as one server does not respond)",
     progress=Liveness.STUCK,
+    counts_like="commits: copies == servers and entryTerm == currentTerm",
 )
 def commit_needs_all(leader: Leader, configuration: Configuration) -> int:
     """Correct: a leader commits an entry of its term as soon as a majority of the servers stores it.

@@ -7,7 +7,7 @@ from raftviz.raft.messages import ServerMessage
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Server
 from raftviz.raft.transition import ELECTION, SAME, Timer
-from raftviz.raft.variants.variant import PROGRESS, Liveness, replaces
+from raftviz.raft.variants.variant import PROGRESS, Extension, Liveness, replaces
 
 
 @replaces(
@@ -66,6 +66,7 @@ def votes_counted_not_set(
     "Half of the votes are enough to become the leader",
     "election_safety",
     lesson="four-servers",
+    counts_like="wins: 2 * votes >= servers and (votes > 1 or servers == 1)",
 )
 def half_of_votes_wins(voters: Collection[int], configuration: Configuration) -> bool:
     """Correct: a candidate needs the votes of more than half of the servers, such as 3 of 4.
@@ -227,7 +228,7 @@ def votes_one_by_one(others: tuple[int, ...], answered: frozenset[int]) -> tuple
     PROGRESS,
     safety=False,
     slowdown="how often the cluster changes its leader, although the leader works",
-    unsafe_if="leaders answer reads with a lease",
+    unsafe_if=Extension.LEASES,
     lesson="pre-vote-and-check-quorum",
 )
 def vote_despite_leader(server: Server, heard_recently: bool) -> bool:  # noqa: ARG001, FBT001 - same signature as the rule

@@ -27,12 +27,26 @@ class Liveness(StrEnum):
     UNKNOWN = "unknown"
 
 
+class Extension(StrEnum):
+    """An addition to Figure 2 with which a changed rule can become unsafe. Its value follows the word “if”."""
+
+    MEMBERS = "the members change"
+    FAST_READS = "servers answer reads without the log"
+    """This includes leases."""
+    LEASES = "leaders answer reads with a lease"
+
+
 @value
 class Argument:
-    """Why Raft stays safe with one change, and what this change means for progress."""
+    """Why Raft stays safe with some changes, and what they mean for progress.
+
+    The argument says nothing about the ``excepted`` extensions. Without ``sizes``, it holds for any cluster.
+    """
 
     text: str
-    progress: Liveness
+    progress: Liveness = Liveness.UNKNOWN
+    excepted: frozenset[Extension] = frozenset()
+    sizes: range | None = None
 
 
 @value
@@ -45,7 +59,8 @@ class Variant:
     - ``safety`` is true if the bug violates a safety property of the paper.
     - ``slowdown`` says what becomes worse if the bug slows the cluster down, such as “how long the
       cluster has no leader”.
-    - ``unsafe_if`` is a condition under which the bug breaks safety although ``safety`` is false.
+    - ``unsafe_if`` is an extension with which the bug breaks safety although ``safety`` is false.
+    - ``counts_like`` is a condition for ``wins`` or ``commits`` that decides alike with fixed members.
     - ``progress`` is known for a safe variant, whose docstring has a paragraph “Safe: …”.
     - ``lesson`` is the id of the lesson about the bug.
     - ``needs_state`` is true if ``replacement`` first receives the server and its configuration.
@@ -61,7 +76,8 @@ class Variant:
     safety: bool
     replacement: Replacement
     slowdown: str = ""
-    unsafe_if: str = ""
+    unsafe_if: Extension | None = None
+    counts_like: str = ""
     progress: Liveness = Liveness.UNKNOWN
     lesson: str = ""
     needs_state: bool = False
@@ -116,7 +132,8 @@ class Variant:
     def argument(self) -> Argument | None:
         """Why Raft stays safe with this variant alone, or None if the variant has no such argument."""
         text = self.paragraph("Safe")
-        return Argument(text, self.progress) if text else None
+        excepted = frozenset([self.unsafe_if] if self.unsafe_if else [])
+        return Argument(text, self.progress, excepted) if text else None
 
 
 PROGRESS = "progress"

@@ -4,11 +4,12 @@ from itertools import combinations
 
 import pytest
 
-from raftviz.core.reference.catalogue import CHANGES, CLAUSES, place_of, written_argument
+from raftviz.core.reference.catalogue import CHANGES, CLAUSES, place_of
 from raftviz.core.reference.rulebook import RULES as BOOK
 from raftviz.raft.rules import RULES
 from raftviz.raft.variants import CONDITION_RULES, VARIANTS, variant_named
 from raftviz.raft.variants.alternatives import ALTERNATIVES
+from raftviz.raft.variants.proofs.arguments import written_argument
 from raftviz.raft.variants.variant import Liveness
 from raftviz.teaching.rounds.wrong_rules import WRONG_RULES
 

@@ -5,14 +5,13 @@ import inspect
 import pytest
 
 from raftviz.core.explain.receipts import receipts_at
-from raftviz.core.reference.catalogue import written_argument
-from raftviz.core.reference.catalogue.main_rules import CONDITION_ARGUMENTS
 from raftviz.core.reference.variant_pages import sources_of, story_of
 from raftviz.core.sim.actions.types import EnableVariant
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Leader
 from raftviz.raft.variants import VARIANTS, variant_named
 from raftviz.raft.variants.alternatives import ALTERNATIVES
+from raftviz.raft.variants.proofs.arguments import CONDITION_ARGUMENTS, written_argument
 from tests.core.sim.whiteboards import board, play
 
 BOOKED = "elect S1 with S2; request x=1 to S1; copy S1 -> S2"

@@ -3,12 +3,8 @@
 A change is a string: the name of a variant, or the text of a written condition.
 """
 
-from collections.abc import Collection
-
 from raftviz.core.reference.catalogue import details, main_rules
 from raftviz.core.reference.catalogue.clause import Alternative, Clause, ClauseSection, Slot
-from raftviz.raft.variants import variant_named
-from raftviz.raft.variants.variant import Argument
 
 SECTIONS: tuple[ClauseSection, ...] = (*main_rules.SECTIONS, *details.SECTIONS)
 """The whole catalogue, in reading order."""
@@ -41,24 +37,14 @@ def raft_sentence(change: str) -> str:
     return "" if place is None else place[0].sentence()
 
 
-def written_argument(changes: Collection[str]) -> Argument | None:
-    """Return why Raft is safe with exactly these changes, or None if there is no such argument."""
-    if len(changes) != 1:
-        return None
-    (variant,) = map(variant_named, changes)
-    return main_rules.CONDITION_ARGUMENTS.get(variant.name, variant.argument)
-
-
 __all__ = [
     "CHANGES",
     "CLAUSES",
     "SECTIONS",
     "Alternative",
-    "Argument",
     "Clause",
     "ClauseSection",
     "Slot",
     "place_of",
     "raft_sentence",
-    "written_argument",
 ]

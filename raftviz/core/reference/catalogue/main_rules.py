@@ -1,28 +1,7 @@
 """The clauses of the catalogue that are always visible: the rules on which Raft's safety rests."""
 
 from raftviz.core.reference.catalogue.clause import ClauseSection, clause, slot
-from raftviz.raft.variants.variant import Argument, Liveness
-
-_ON_ALL_SERVERS = "commits: copies > servers / 2 and entryTerm == currentTerm or copies == servers"
-_OF_PREVIOUS_TERM = "commits: copies > servers / 2 and entryTerm >= currentTerm - 1"
-_STILL_REPORTED = "raftviz still reports Commit Quorum, which restates Raft's rule."
-
-CONDITION_ARGUMENTS = {
-    _ON_ALL_SERVERS: Argument(
-        "Every later leader is one of the servers that have confirmed the entry in this term, so no leader "
-        "replaces it (§5.4.2). This holds only for fixed members, because a removed server can lack the entry. "
-        + _STILL_REPORTED,
-        Liveness.UNCHANGED,
-    ),
-    _OF_PREVIOUS_TERM: Argument(
-        "A server without the entry could only win with an entry from a term between the entry's and the "
-        "leader's, as in Figure 8. No such term exists, so every later leader has the entry. "
-        "This assumes fixed members, and fails for entries that are two terms old. "
-        + _STILL_REPORTED,
-        Liveness.UNCHANGED,
-    ),
-}
-"""The arguments for safe conditions that allow more than Raft. Conditions that allow less have a proof."""
+from raftviz.raft.variants.proofs.arguments import OF_PREVIOUS_TERM, ON_ALL_SERVERS
 
 _ELECTIONS = (
     clause(
@@ -140,8 +119,8 @@ _COMMITTING = (
         }, "commits"),
         slot("if the entry is of its own term", {
             "even if the entry is of an earlier term": "commit_any_term",
-            "if the entry's term is its own or exactly one lower": _OF_PREVIOUS_TERM,
-            "if the entry is of its own term or on all servers": _ON_ALL_SERVERS,
+            "if the entry's term is its own or exactly one lower": OF_PREVIOUS_TERM,
+            "if the entry is of its own term or on all servers": ON_ALL_SERVERS,
             "if the leader's last entry is of its own term": "commits: copies > servers / 2 and myLastTerm == currentTerm",
             "if one follower has an entry of the leader's term": "one_copy_of_own_term",
             "if the entry is of its own term, and with it the whole log": "commits_whole_log",

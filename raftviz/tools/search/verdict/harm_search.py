@@ -70,7 +70,9 @@ _LOG_RULES = {"log_is_up_to_date", "entries_match", "leader_commit_index", "quor
 """The rules that rarely need a fault to lose a booking."""
 
 
-def find_harm(changes: Sequence[str]) -> Generator[None, None, ToldStory | SearchLimits]:
+def find_harm(
+    changes: Sequence[str], servers: int | None = None
+) -> Generator[None, None, ToldStory | SearchLimits]:
     """Return the story in which a new cluster with these changes comes to harm, or the limits of the search."""
     starts = {servers: TrialRun.of_new_cluster(changes, servers) for servers in _SIZES}
     searches = {servers: _HarmSearch(start) for servers, start in starts.items()}

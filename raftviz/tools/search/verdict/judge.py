@@ -1,36 +1,27 @@
 """Judge a combination of changed rules, and keep safety apart from progress.
 
 *Unsafe* and *stuck* need a story. *Safe* needs a written argument or a proof, and never follows from a search.
+The first answer is about the Raft of Figure 2. Each extension that its argument excepts gets another answer.
 """
 
-from collections.abc import Callable, Generator, Iterable, Sequence
+from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
+from itertools import chain
 
-from raftviz.core.reference.catalogue import written_argument
+import attrs
+
+from raftviz.core.reference.catalogue import place_of
 from raftviz.raft.variants import CONDITION_RULES, variant_named, with_variant
-from raftviz.raft.variants.variant import Argument
+from raftviz.raft.variants.proofs.arguments import safety_argument
+from raftviz.raft.variants.variant import Argument, Extension
 from raftviz.system.word_lists import listed
-from raftviz.tools.search.verdict.exploration import SearchLimits
+from raftviz.tools.search.verdict import headlines, quorum_stories
 from raftviz.tools.search.verdict.harm_search import find_harm
-from raftviz.tools.search.verdict.model import Liveness, Safety, Verdict
-from raftviz.tools.search.verdict.proof import decides_like_raft, only_refuses_more
+from raftviz.tools.search.verdict.model import Liveness, Safety, Verdict, VerdictAnswer
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import StoryScript, ToldStory, harm_story, stuck_story
 from raftviz.tools.search.verdict.stuck_search import find_stuck
 
 _Changes = tuple[str, ...]
-
-_RAFT = Argument(
-    "These are Raft's own rules, which the paper proves safe (§5.4.3).", Liveness.UNCHANGED
-)
-_LIKE_RAFT = Argument(
-    "The changed rule always decides as Raft's rule does, in a cluster of any size.",
-    Liveness.UNCHANGED,
-)
-_REFUSES_MORE = Argument(
-    "The changed rule never allows more than Raft's rule, in a cluster of any size. A stricter rule "
-    "can make the cluster wait, but it cannot do harm.",
-    Liveness.UNKNOWN,
-)
 
 
 def checked_changes(typed: Iterable[str]) -> _Changes:
@@ -57,84 +48,115 @@ def typed_changes(variants: Iterable[str], rules: Iterable[str]) -> _Changes:
     return checked_changes((*variants, *conditions))
 
 
-def judge(changes: Iterable[str]) -> Generator[None, None, Verdict]:
-    """Return the verdict on these changes, and yield every few milliseconds. Raises ValueError for bad changes."""
+def judge(changes: Iterable[str], servers: int | None = None) -> Generator[None, None, Verdict]:
+    """Return the verdict on these changes, and yield every few milliseconds. Raises ValueError for bad changes.
+
+    With ``servers``, the verdict is about this size alone.
+    """
     checked = checked_changes(changes)
-    if known := stored_verdict(checked):
+    if not servers and (known := stored_verdict(checked)):
         return known
-    # If a change is unsafe by itself, its story often works in the combination, too.
-    plain_first = sorted(checked, key=lambda change: bool(variant_named(change).unsafe_if))
-    singles = (stored_verdict((change,)) for change in plain_first)
-    scripts = [StoryScript.of(single.story) for single in singles if single and single.story]
-    return (yield from calculated_verdict(checked, scripts))
+    scripts = [
+        script for script in _known_scripts(checked) if servers in (None, script.settings.servers)
+    ]
+    return (yield from calculated_verdict(checked, scripts, servers))
+
+
+def _known_scripts(changes: _Changes) -> Iterator[StoryScript]:
+    """Yield the stored stories of the single changes, which often work in a combination, too.
+
+    No search changes the members or uses leases. So add such stories of the other choices in the same clauses.
+    """
+    clauses = [place[0] for place in map(place_of, changes) if place]
+    related = (it.change for clause in clauses for slot in clause.slots for it in slot.alternatives)
+    for change in dict.fromkeys((*changes, *related)):
+        if known := stored_verdict((change,)):
+            answers = known.answers if change in changes else known.extensions
+            yield from (StoryScript.of(answer.story) for answer in answers if answer.story)
 
 
 def calculated_verdict(
-    changes: _Changes, scripts: Sequence[StoryScript] = ()
+    changes: _Changes, scripts: Sequence[StoryScript] = (), servers: int | None = None
 ) -> Generator[None, None, Verdict]:
     """Return the verdict without looking it up. The ``scripts`` are tried before each search."""
-    argument = _argument(changes)
+    sizes = yield from quorum_stories.size_answers(changes)
+    argument = safety_argument(changes, servers)
     yield
     if argument:
-        safety, reason, progress = Safety.SAFE, argument.text, argument.progress
+        basic = VerdictAnswer(Safety.SAFE, headlines.safe_words(argument), argument.text)
     else:
-        harm = yield from _first_story(changes, scripts, harm_story, find_harm)
+        plain = (script for script in scripts if not script.extension)
+        tried = chain(plain, quorum_stories.harm_scripts(changes, servers))
+        known = yield from _first_story(changes, tried, harm_story)
+        harm = known or (yield from find_harm(changes, servers))
         if isinstance(harm, ToldStory):
-            return _unsafe(changes, harm)
-        safety, reason, progress = Safety.UNKNOWN, _limits_sentence(harm), Liveness.UNKNOWN
-    headline = "Safe" if argument else "No harm found"
+            headline = headlines.unsafe_headline(harm.ending, harm.story.servers, sizes)
+            basic = VerdictAnswer(Safety.UNSAFE, headline, harm.reason, harm.story)
+            return Verdict(changes, basic, _progress_without_story(changes), (), sizes, servers)
+        basic = VerdictAnswer(Safety.UNKNOWN, "No harm found", headlines.limits_sentence(harm))
+    extensions = yield from _extension_answers(changes, scripts, argument)
+    progress = argument.progress if argument else Liveness.UNKNOWN
+    verdict = Verdict(changes, basic, progress, extensions, sizes, servers)
+    return (yield from _with_progress(verdict, scripts))
+
+
+def _extension_answers(
+    changes: _Changes, scripts: Sequence[StoryScript], argument: Argument | None
+) -> Generator[None, None, tuple[VerdictAnswer, ...]]:
+    """Return an answer for each extension that the argument excepts. Without one, return those with harm."""
+    answers = []
+    for extension in Extension:
+        if argument and extension not in argument.excepted:
+            continue
+        tried = (script for script in scripts if script.extension is extension)
+        if harm := (yield from _first_story(changes, tried, harm_story)):
+            headline = f"Unsafe if {extension}: {harm.ending}."
+            answers.append(
+                VerdictAnswer(Safety.UNSAFE, headline, harm.reason, harm.story, extension)
+            )
+        elif argument:
+            headline = f"If {extension}, safety is unknown."
+            reason = "raftviz has neither a proof nor a counterexample for that case."
+            answers.append(VerdictAnswer(Safety.UNKNOWN, headline, reason, None, extension))
+    return tuple(answers)
+
+
+def _with_progress(
+    verdict: Verdict, scripts: Sequence[StoryScript]
+) -> Generator[None, None, Verdict]:
+    """Complete the first answer: say whether the cluster can get stuck, or becomes slower."""
+    changes, progress, basic = verdict.changes, verdict.progress, verdict.basic
     if progress in (Liveness.UNKNOWN, Liveness.STUCK):
-        stuck = yield from _first_story(changes, scripts, stuck_story, find_stuck)
+        tried = chain(scripts, quorum_stories.stuck_scripts(changes, verdict.servers))
+        known = yield from _first_story(changes, tried, stuck_story)
+        stuck = known or (yield from find_stuck(changes, verdict.servers))
         if isinstance(stuck, ToldStory):
-            headline += f", but stuck: {stuck.ending}."
-            reason += f" {stuck.reason}"
-            return Verdict(changes, safety, Liveness.STUCK, headline, reason, stuck.story)
+            headline = f"{basic.headline}, but stuck: {stuck.ending}."
+            basic = VerdictAnswer(
+                basic.safety, headline, f"{basic.reason} {stuck.reason}", stuck.story
+            )
+            return attrs.evolve(verdict, basic=basic, progress=Liveness.STUCK)
         progress = _progress_without_story(changes)
-        reason += " The search found no cluster that is stuck."
-    headline += ", but slower." if progress is Liveness.SLOWER else "."
-    return Verdict(changes, safety, progress, headline, reason)
-
-
-def _argument(changes: _Changes) -> Argument | None:
-    if not changes:
-        return _RAFT
-    if written := written_argument(changes):
-        return written
-    if not only_refuses_more(changes):
-        return None
-    return _LIKE_RAFT if decides_like_raft(changes) else _REFUSES_MORE
+        basic = attrs.evolve(
+            basic, reason=f"{basic.reason} The search found no cluster that is stuck."
+        )
+    headline = basic.headline + (", but slower." if progress is Liveness.SLOWER else ".")
+    return attrs.evolve(verdict, basic=attrs.evolve(basic, headline=headline), progress=progress)
 
 
 def _first_story(
     changes: _Changes,
-    scripts: Sequence[StoryScript],
+    scripts: Iterable[StoryScript],
     tell: Callable[[_Changes, StoryScript], ToldStory | None],
-    find: Callable[[_Changes], Generator[None, None, ToldStory | SearchLimits]],
-) -> Generator[None, None, ToldStory | SearchLimits]:
-    """Return the story of the first script that works, or else of a search."""
+) -> Generator[None, None, ToldStory | None]:
+    """Return the story of the first script that works."""
     for script in scripts:
         if told := tell(changes, script):
             return told
         yield
-    return (yield from find(changes))
-
-
-def _unsafe(changes: _Changes, harm: ToldStory) -> Verdict:
-    condition = "" if changes[1:] else variant_named(changes[0]).unsafe_if
-    headline = f"Unsafe{f' if {condition}' if condition else ''}: {harm.ending}."
-    progress = _progress_without_story(changes)
-    return Verdict(changes, Safety.UNSAFE, progress, headline, harm.reason, harm.story)
+    return None
 
 
 def _progress_without_story(changes: _Changes) -> Liveness:
     is_slower = len(changes) == 1 and variant_named(changes[0]).slowdown
     return Liveness.SLOWER if is_slower else Liveness.UNKNOWN
-
-
-def _limits_sentence(limits: SearchLimits) -> str:
-    fewest, most = limits.servers
-    return (
-        f"The search tried {limits.positions:,} positions on the whiteboard, with {fewest} to {most} servers, "
-        f"up to {limits.terms} terms and up to {limits.bookings} bookings. It never changed the members. "
-        "This is no proof of safety."
-    )

@@ -3,6 +3,10 @@
 from enum import StrEnum
 from typing import Any
 
+import attrs
+
+from raftviz.raft.variants.proofs.quorums import Quorums
+from raftviz.raft.variants.variant import Extension
 from raftviz.raft.variants.variant import Liveness as Liveness  # noqa: PLC0414 - a part of a verdict
 from raftviz.system.immutable import value
 
@@ -40,8 +44,30 @@ class HarmStory:
     moves: tuple[StoryMove, ...]
     scenario: str
     """The whole run as the text of a scenario."""
+    servers: int
     is_timed: bool = False
     """Whether the clock runs. The moves are then the actions of the run."""
+
+
+@value
+class VerdictAnswer:
+    """What is known about changed rules with one ``extension``, or else about the Raft of Figure 2."""
+
+    safety: Safety
+    headline: str
+    """Such as “Unsafe: Bob loses his ticket.”"""
+    reason: str
+    """Why the harm happens, why the rules are safe, or how far the search went."""
+    story: HarmStory | None = None
+    extension: Extension | None = None
+
+
+@value
+class SizeAnswer:
+    """Whether other counts of votes and copies are safe for one number of fixed members."""
+
+    quorums: Quorums
+    safety: Safety
 
 
 @value
@@ -50,22 +76,84 @@ class Verdict:
 
     changes: tuple[str, ...]
     """The names of the variants. The name of a written condition is its text."""
-    safety: Safety
+    basic: VerdictAnswer
+    """The answer for fixed members, and for reads through the log."""
     progress: Liveness
-    headline: str
-    """Such as “Unsafe: Bob loses his ticket.”"""
-    reason: str
-    """Why the harm happens, why the rules are safe, or how far the search went."""
-    story: HarmStory | None = None
+    extensions: tuple[VerdictAnswer, ...] = ()
+    """The answers for the extensions with which the rules are less safe, or not known to be as safe."""
+    sizes: tuple[SizeAnswer, ...] = ()
+    """If only the counts of votes and copies have changed, the answers for 1 to 15 servers."""
+    servers: int | None = None
+    """The one size that the user has asked about."""
+    rounded: "Verdict | None" = None
+    """The verdict with whole-number division, if a condition then decides differently."""
+
+    @property
+    def answers(self) -> tuple[VerdictAnswer, ...]:
+        """The basic answer, and then the others."""
+        return self.basic, *self.extensions
+
+    @property
+    def safety(self) -> Safety:
+        """The safety of the worst answer."""
+        found = {answer.safety for answer in self.answers}
+        return next(it for it in (Safety.UNSAFE, Safety.UNKNOWN, Safety.SAFE) if it in found)
+
+    @property
+    def story(self) -> HarmStory | None:
+        """The first story that ends in harm, or else the one in which the cluster is stuck."""
+        unsafe = (answer for answer in self.answers if answer.safety is Safety.UNSAFE)
+        return next(unsafe, self.basic).story
+
+    @property
+    def headline(self) -> str:
+        """The headlines of all answers."""
+        return " ".join(answer.headline for answer in self.answers)
+
+    @property
+    def reason(self) -> str:
+        """The reasons of all answers."""
+        return " ".join(answer.reason for answer in self.answers)
+
+    @property
+    def division_note(self) -> str:
+        """What the user must read first if the kind of division matters, or an empty text."""
+        if self.rounded is None:
+            return ""
+        return (
+            "The kind of division matters. Go, Java and C divide whole numbers, so 5 / 2 is 2. Then the verdict "
+            f"is: “{self.rounded.headline}” The following verdict is for exact division, where 5 / 2 is 2.5."
+        )
 
     def as_json(self) -> dict[str, Any]:
         """Return what ``raftviz verdict --json`` prints. ``moves`` are statements of the scenario language."""
-        moves = self.story.moves if self.story else ()
         return {
             "safety": self.safety.value,
+            "basic_safety": self.basic.safety.value,
             "progress": self.progress.value,
-            "reason": f"{self.headline} {self.reason}",
-            "moves": [move.statement for move in moves],
-            "story": [f"{move.text} {move.in_raft}".strip() for move in moves],
-            "scenario": self.story.scenario if self.story else None,
+            "reason": f"{self.division_note} {self.headline} {self.reason}".strip(),
+            **_story_json(self.story),
+            "extensions": {
+                answer.extension.name.lower(): {
+                    "safety": answer.safety.value,
+                    "reason": f"{answer.headline} {answer.reason}",
+                    **_story_json(answer.story),
+                }
+                for answer in self.extensions
+                if answer.extension
+            },
+            "sizes": [
+                {**attrs.asdict(size.quorums), "safety": size.safety.value} for size in self.sizes
+            ],
+            "whole_number_division": self.rounded.as_json() if self.rounded else None,
         }
+
+
+def _story_json(story: HarmStory | None) -> dict[str, Any]:
+    moves = story.moves if story else ()
+    return {
+        "moves": [move.statement for move in moves],
+        "story": [f"{move.text} {move.in_raft}".strip() for move in moves],
+        "scenario": story.scenario if story else None,
+        "servers": story.servers if story else None,
+    }

@@ -21,13 +21,14 @@ from raftviz.core.scenario.runner import ScenarioRunner
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.targets import leader_of
-from raftviz.core.sim.actions.types import Restart, Whiteboard
+from raftviz.core.sim.actions.types import ChangeMembers, Restart, Whiteboard
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.addresses import names
 from raftviz.raft.state_machine import passenger_of
+from raftviz.raft.variants.variant import Extension
 from raftviz.system.immutable import value
 from raftviz.tools.search.beside_raft import scenario_beside_raft
 from raftviz.tools.search.verdict.model import HarmStory, StoryMove
@@ -47,6 +48,14 @@ class StoryScript:
         """Return the script of a story, to play it with other rules."""
         statements = tuple(move.statement for move in story.moves)
         return cls(parse_scenario(story.setup).settings, statements, story.is_timed)
+
+    @property
+    def extension(self) -> Extension | None:
+        """The extension that the script uses."""
+        if any(statement.split()[0] == ChangeMembers.word for statement in self.statements):
+            return Extension.MEMBERS
+        reads = self.settings.options.reads
+        return {"log": None, "lease": Extension.LEASES}.get(reads, Extension.FAST_READS)
 
     def setup(self, changes: Sequence[str]) -> str:
         """Return the scenario up to the first move."""
@@ -172,7 +181,9 @@ def _told(changed: _Replay, raft: _Replay) -> tuple[HarmStory, str]:
         moves.append(StoryMove(statement, text, _term_of_mover(before, after), after.count, remark))
     setup = script.setup(changed.changes)
     lines = [f"{move.statement}  # {move.text} {move.in_raft}".strip() for move in moves]
-    story = HarmStory(setup, tuple(moves), setup + _text(lines), script.is_timed)
+    story = HarmStory(
+        setup, tuple(moves), setup + _text(lines), script.settings.servers, script.is_timed
+    )
     return story, difference.mistake if difference else ""
 
 

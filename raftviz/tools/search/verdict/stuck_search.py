@@ -39,7 +39,9 @@ _EVENTS_OF_STORY = 200
 """About this number of events is simulated before it is clear that a cluster makes progress."""
 
 
-def find_stuck(changes: Sequence[str]) -> Generator[None, None, ToldStory | SearchLimits]:
+def find_stuck(
+    changes: Sequence[str], servers: int | None = None
+) -> Generator[None, None, ToldStory | SearchLimits]:
     """Return the story after which a new cluster with these changes is stuck, or the limits of the search.
 
     Unless a server stops with an error, the moves end with the turns in which the running servers fail.

@@ -10,7 +10,8 @@ from collections.abc import Collection
 
 import msgspec
 
-from raftviz.core.reference.catalogue import CHANGES, written_argument
+from raftviz.core.reference.catalogue import CHANGES
+from raftviz.raft.variants.proofs.arguments import written_argument
 from raftviz.resources import asset_path
 from raftviz.system.generators import result_of
 from raftviz.tools.search.verdict.exploration import SearchLimits

@@ -16,7 +16,7 @@ def verdict_on(*changes: str) -> Verdict:
 
 @pytest.fixture
 def without_search_for_harm(monkeypatch: pytest.MonkeyPatch) -> None:
-    def fail(_: object) -> NoReturn:
+    def fail(*_: object) -> NoReturn:
         pytest.fail("the verdict has waited for a search")
 
     monkeypatch.setattr(judging, "find_harm", fail)
@@ -24,7 +24,7 @@ def without_search_for_harm(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def fruitless_searches(monkeypatch: pytest.MonkeyPatch) -> None:
-    def search(_: object):
+    def search(*_: object):
         yield
         return SearchLimits((3, 6), 5, 4, 1234)
 

@@ -4,8 +4,12 @@ import pytest
 
 from raftviz.raft.variants import variant_named
 from raftviz.raft.variants.conditions import CONDITION_RULES, WrittenCondition
-from raftviz.tools.search.verdict.proof import FACTS, decides_like_raft, only_refuses_more
+from raftviz.raft.variants.proofs.stricter_rules import FACTS, only_allows_more, only_refuses_more
 from tests.tools.search.verdict.mutations import mutations, shows_harm, small_values
+
+
+def decides_like_raft(changes):
+    return only_refuses_more(changes) and only_allows_more(changes)
 
 
 @pytest.mark.parametrize(

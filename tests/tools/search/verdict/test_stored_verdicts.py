@@ -2,8 +2,9 @@
 
 import pytest
 
-from raftviz.core.reference.catalogue import CHANGES, place_of, written_argument
+from raftviz.core.reference.catalogue import CHANGES, place_of
 from raftviz.raft.variants import VARIANTS
+from raftviz.raft.variants.proofs.arguments import written_argument
 from raftviz.tools.search.verdict.model import Liveness, Safety
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import StoryScript, harm_story, open_story

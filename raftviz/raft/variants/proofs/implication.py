@@ -8,8 +8,7 @@ from collections.abc import Iterable
 from fractions import Fraction
 from itertools import pairwise
 
-from raftviz.system.immutable import value
-from raftviz.tools.search.verdict.inequalities import (
+from raftviz.raft.variants.proofs.inequalities import (
     ONE,
     Inequality,
     Polynomial,
@@ -18,6 +17,7 @@ from raftviz.tools.search.verdict.inequalities import (
     is_refuted,
     multiplied,
 )
+from raftviz.system.immutable import value
 
 _MOST_CASES = 600
 _UNIT: Polynomial = {ONE: Fraction(1)}
