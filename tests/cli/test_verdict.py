@@ -82,3 +82,19 @@ def test_bad_input_gets_one_message_and_exits_with_2(words: tuple[str, ...], nam
 def test_bad_input_in_python_raises_an_error_of_raftviz(arguments: dict[str, object]) -> None:
     with pytest.raises(raftviz.Error):
         raftviz.verdict(**arguments)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("servers", "safety", "code"), [(5, "safe", 0), (7, "unsafe", 1)])
+def test_a_verdict_can_be_about_one_size(servers: int, safety: str, code: int) -> None:
+    result = command("verdict", "--rule", "wins: votes >= 3", "--servers", str(servers), "--json")
+    printed = json.loads(result.stdout)
+    assert (printed["basic_safety"], result.exit_code) == (safety, code)
+    assert printed == raftviz.verdict(rules="wins: votes >= 3", servers=servers)
+
+
+@pytest.mark.parametrize("servers", [0, 1000, "five"])
+def test_an_impossible_size_is_refused(servers: object) -> None:
+    assert command("verdict", "--servers", str(servers)).exit_code == 2
+    with pytest.raises(raftviz.Error, match="servers"):
+        raftviz.verdict(servers=servers)

@@ -61,6 +61,11 @@ _GROUPS_MEET = (
 )
 
 
+def extension_of(change: str) -> Extension | None:
+    """Return the extension to which a change belongs, or None if it changes the Raft of Figure 2."""
+    return _EXTENSION_OF_RULE.get(variant_named(change).rule)
+
+
 def written_argument(changes: Sequence[str]) -> Argument | None:
     """Return the argument that was written for exactly these changes, if there is one."""
     if len(changes) != 1:
@@ -80,7 +85,7 @@ def safety_argument(changes: tuple[str, ...], servers: int | None = None) -> Arg
     if written := written_argument(changes):
         return written
     for change in changes:
-        if variant_named(change).rule in _EXTENSION_OF_RULE:
+        if extension_of(change):
             others = safety_argument(tuple(other for other in changes if other != change), servers)
             return others and _with_extension_rule(others, variant_named(change))
     progress = Liveness.UNCHANGED if only_allows_more(changes, servers) else Liveness.UNKNOWN

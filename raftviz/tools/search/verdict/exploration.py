@@ -10,7 +10,7 @@ hide a story, but it cannot invent one.
 
 from collections.abc import Iterator, Sequence
 from heapq import heappop, heappush
-from itertools import combinations, count
+from itertools import count
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.links.reach import Mishap
@@ -33,6 +33,8 @@ class SearchPass:
     bookings: int
     faults: int
     steps: int
+    has_pipeline: bool = False
+    """Whether a leader sends each entry in a request of its own, without waiting for the last response."""
 
 
 @value
@@ -187,8 +189,8 @@ class Exploration:
     ) -> list[tuple[int, ...]]:
         """Return the groups with some but not all of these servers, one for each choice of shapes."""
         shapes = self._shapes_in(position)
-        groups: dict[tuple[int, ...], tuple[int, ...]] = {}
-        for size in range(len(servers)):
-            for group in combinations(servers, size):
-                groups.setdefault(tuple(sorted(shapes[server - 1] for server in group)), group)
-        return [*groups.values()]
+        groups: dict[tuple[int, ...], tuple[int, ...]] = {(): ()}
+        for server in servers:
+            for chosen, group in [*groups.items()]:
+                groups.setdefault(tuple(sorted((*chosen, shapes[server - 1]))), (*group, server))
+        return sorted(groups.values(), key=lambda group: (len(group), group))[:-1]

@@ -14,6 +14,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.world import World
 from raftviz.raft.rules import RULES, Rules
+from raftviz.raft.variants import rules_with
 from raftviz.tools.search.verdict.board import Board, BoardPosition
 from raftviz.tools.search.verdict.exploration import (
     Exploration,
@@ -24,6 +25,7 @@ from raftviz.tools.search.verdict.exploration import (
     limits_of,
     others_of,
 )
+from raftviz.tools.search.verdict.larger_clusters import with_size
 from raftviz.tools.search.verdict.server_rows import suggests_harm
 from raftviz.tools.search.verdict.story import ToldStory, harm_story
 from raftviz.tools.search.verdict.trial_run import TrialRun, changed_rules, shortened
@@ -48,6 +50,9 @@ PASSES = (
     SearchPass(5, terms=3, bookings=2, faults=0, steps=10_000),
     SearchPass(5, terms=3, bookings=3, faults=0, steps=50_000),
     SearchPass(6, terms=3, bookings=2, faults=0, steps=30_000),
+    # Several requests in flight
+    SearchPass(3, terms=1, bookings=3, faults=1, steps=3_000, has_pipeline=True),
+    SearchPass(3, terms=2, bookings=4, faults=1, steps=15_000, has_pipeline=True),
     # Several faults
     SearchPass(3, terms=2, bookings=2, faults=3, steps=60_000),
 )
@@ -73,14 +78,31 @@ _LOG_RULES = {"log_is_up_to_date", "entries_match", "leader_commit_index", "quor
 def find_harm(
     changes: Sequence[str], servers: int | None = None
 ) -> Generator[None, None, ToldStory | SearchLimits]:
-    """Return the story in which a new cluster with these changes comes to harm, or the limits of the search."""
-    starts = {servers: TrialRun.of_new_cluster(changes, servers) for servers in _SIZES}
-    searches = {servers: _HarmSearch(start) for servers, start in starts.items()}
-    for limits in _ordered_passes(starts[_SIZES[0]].world.cluster.rules):
-        run = yield from searches[limits.servers].searching(limits)
-        if run and (told := harm_story(changes, run.script)):
-            return told
-    return limits_of(PASSES, sum(search.positions for search in searches.values()))
+    """Return the story in which a new cluster with these changes comes to harm, or the limits of the search.
+
+    With ``servers``, the story has this size.
+    """
+    passes = tried = _ordered_passes(rules_with(tuple(changes)))
+    if servers:
+        passes = [attrs.evolve(limits, servers=servers) for limits in passes]
+        # A small cluster is searched more deeply, and its story often works in a larger one.
+        both = (limits for pair in zip(tried, passes, strict=True) for limits in pair)
+        tried = [
+            it for it in dict.fromkeys(both) if it.servers in (min(servers, _SIZES[0]), servers)
+        ]
+    searches: dict[tuple[int, bool], _HarmSearch] = {}
+    for limits in tried:
+        if (cluster := (limits.servers, limits.has_pipeline)) not in searches:
+            start = TrialRun.of_new_cluster(
+                changes, limits.servers, has_pipeline=limits.has_pipeline
+            )
+            searches[cluster] = _HarmSearch(start)
+        run = yield from searches[cluster].searching(limits)
+        for script in with_size(run.script, servers) if run else ():
+            if told := harm_story(changes, script):
+                return told
+    counted = (search for (size, _), search in searches.items() if servers in (None, size))
+    return limits_of(passes, sum(search.positions for search in counted))
 
 
 def _ordered_passes(rules: Rules) -> list[SearchPass]:

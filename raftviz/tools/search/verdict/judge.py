@@ -11,11 +11,13 @@ import attrs
 
 from raftviz.core.reference.catalogue import place_of
 from raftviz.raft.variants import CONDITION_RULES, variant_named, with_variant
-from raftviz.raft.variants.proofs.arguments import safety_argument
+from raftviz.raft.variants.proofs.arguments import extension_of, safety_argument
 from raftviz.raft.variants.variant import Argument, Extension
 from raftviz.system.word_lists import listed
 from raftviz.tools.search.verdict import headlines, quorum_stories
+from raftviz.tools.search.verdict.exploration import SearchLimits
 from raftviz.tools.search.verdict.harm_search import find_harm
+from raftviz.tools.search.verdict.larger_clusters import with_size
 from raftviz.tools.search.verdict.model import Liveness, Safety, Verdict, VerdictAnswer
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import StoryScript, ToldStory, harm_story, stuck_story
@@ -56,9 +58,7 @@ def judge(changes: Iterable[str], servers: int | None = None) -> Generator[None,
     checked = checked_changes(changes)
     if not servers and (known := stored_verdict(checked)):
         return known
-    scripts = [
-        script for script in _known_scripts(checked) if servers in (None, script.settings.servers)
-    ]
+    scripts = [sized for script in _known_scripts(checked) for sized in with_size(script, servers)]
     return (yield from calculated_verdict(checked, scripts, servers))
 
 
@@ -85,23 +85,37 @@ def calculated_verdict(
     if argument:
         basic = VerdictAnswer(Safety.SAFE, headlines.safe_words(argument), argument.text)
     else:
-        plain = (script for script in scripts if not script.extension)
-        tried = chain(plain, quorum_stories.harm_scripts(changes, servers))
-        known = yield from _first_story(changes, tried, harm_story)
-        harm = known or (yield from find_harm(changes, servers))
+        harm = yield from _basic_harm(changes, scripts, servers)
         if isinstance(harm, ToldStory):
             headline = headlines.unsafe_headline(harm.ending, harm.story.servers, sizes)
             basic = VerdictAnswer(Safety.UNSAFE, headline, harm.reason, harm.story)
             return Verdict(changes, basic, _progress_without_story(changes), (), sizes, servers)
         basic = VerdictAnswer(Safety.UNKNOWN, "No harm found", headlines.limits_sentence(harm))
-    extensions = yield from _extension_answers(changes, scripts, argument)
+    extensions = yield from _extension_answers(changes, scripts, argument, servers)
     progress = argument.progress if argument else Liveness.UNKNOWN
     verdict = Verdict(changes, basic, progress, extensions, sizes, servers)
     return (yield from _with_progress(verdict, scripts))
 
 
+def _basic_harm(
+    changes: _Changes, scripts: Sequence[StoryScript], servers: int | None
+) -> Generator[None, None, ToldStory | SearchLimits]:
+    """Return a story that needs no extension, or the limits of the search."""
+    plain = (script for script in scripts if not script.extension)
+    tried = chain(plain, quorum_stories.harm_scripts(changes, servers))
+    if known := (yield from _first_story(changes, tried, harm_story)):
+        return known
+    found = yield from find_harm([it for it in changes if not extension_of(it)], servers)
+    if isinstance(found, SearchLimits):
+        return found
+    return harm_story(changes, StoryScript.of(found.story)) or found
+
+
 def _extension_answers(
-    changes: _Changes, scripts: Sequence[StoryScript], argument: Argument | None
+    changes: _Changes,
+    scripts: Sequence[StoryScript],
+    argument: Argument | None,
+    servers: int | None,
 ) -> Generator[None, None, tuple[VerdictAnswer, ...]]:
     """Return an answer for each extension that the argument excepts. Without one, return those with harm."""
     answers = []
@@ -109,7 +123,14 @@ def _extension_answers(
         if argument and extension not in argument.excepted:
             continue
         tried = (script for script in scripts if script.extension is extension)
-        if harm := (yield from _first_story(changes, tried, harm_story)):
+        harm: ToldStory | SearchLimits | None = yield from _first_story(changes, tried, harm_story)
+        if (
+            not harm
+            and extension is Extension.FAST_READS
+            and extension in map(extension_of, changes)
+        ):
+            harm = yield from find_harm(changes, servers)
+        if isinstance(harm, ToldStory):
             headline = f"Unsafe if {extension}: {harm.ending}."
             answers.append(
                 VerdictAnswer(Safety.UNSAFE, headline, harm.reason, harm.story, extension)
@@ -136,7 +157,7 @@ def _with_progress(
                 basic.safety, headline, f"{basic.reason} {stuck.reason}", stuck.story
             )
             return attrs.evolve(verdict, basic=basic, progress=Liveness.STUCK)
-        progress = _progress_without_story(changes)
+        progress = Liveness.UNKNOWN
         basic = attrs.evolve(
             basic, reason=f"{basic.reason} The search found no cluster that is stuck."
         )

@@ -28,11 +28,13 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.addresses import names
 from raftviz.raft.state_machine import passenger_of
+from raftviz.raft.variants import variant_named
 from raftviz.raft.variants.variant import Extension
 from raftviz.system.immutable import value
 from raftviz.tools.search.beside_raft import scenario_beside_raft
 from raftviz.tools.search.verdict.model import HarmStory, StoryMove
 from raftviz.tools.search.verdict.raft_difference import raft_difference
+from raftviz.tools.search.verdict.stuck_cause import last_refusal
 
 
 @value
@@ -91,7 +93,9 @@ def harm_story(changes: Sequence[str], script: StoryScript) -> ToldStory | None:
     if changed.harm is None or changed.has_skipped or (raft := _Replay(script, ())).harm:
         return None
     story, mistake = _told(changed, raft)
-    reason = f"{mistake or _titles(changes)} This violates {changed.harm.violated.title}."
+    reason = f"{mistake or _blame(changes, script)} This violates {changed.harm.violated.title}."
+    if script.settings.options.pipeline > 1:
+        reason += " In this run, a leader sends further requests before it has a response, as Figure 2 allows."
     return ToldStory(story, changed.harm.clause, reason)
 
 
@@ -102,12 +106,17 @@ def stuck_story(changes: Sequence[str], script: StoryScript) -> ToldStory | None
         return None
     if (raft := _Replay(script, ())).obstacle():
         return None
+    has_condition = any(variant_named(change).condition for change in changes)
+    cause = (
+        (last_refusal(changed.moments[-1]) or last_refusal(changed.now)) if has_condition else ""
+    )
     hosts = changed.moments[-1].state.hosts.values()
     down = [host.id for host in hosts if not host.is_up]
     if down and not changed.obstacle(restarted=down):
         ending += f" while {names(down)} {'are' if down[1:] else 'is'} down"
     story, _ = _told(changed, raft)
-    return ToldStory(story, ending, "With Raft's rules, the same cluster makes progress.")
+    reason = f"{cause} With Raft's rules, the same cluster makes progress."
+    return ToldStory(story, ending, reason.lstrip())
 
 
 class _Replay:
@@ -129,10 +138,15 @@ class _Replay:
             runner = ScenarioRunner(attrs.evolve(scenario, statements=(statement,)), world)
             runner.play()
             self.has_skipped |= bool(runner.notes)
-            self.moments.append(Moment(history, world.branch, len(world.branch), world.time_us))
+            self.moments.append(self.now)
             if harm := visible_harm(self.moments[-1], self._checker.violations):
                 self.harm = harm
                 break
+
+    @property
+    def now(self) -> Moment:
+        """The moment after the last simulated event."""
+        return Moment(self._world.history, *self._world.place, self._world.time_us)
 
     @property
     def stopped(self) -> frozenset[int]:
@@ -194,8 +208,14 @@ def _term_of_mover(before: Moment, after: Moment) -> int:
     return next(terms, max(host.server.current_term for host in after.state.hosts.values()))
 
 
-def _titles(changes: Sequence[str]) -> str:
-    return " ".join(f"{title_of(change)}." for change in changes)
+def _blame(changes: Sequence[str], script: StoryScript) -> str:
+    """Return the titles of the changes that the harm of a script needs."""
+    needed = [*changes]
+    for change in changes:
+        others = [other for other in needed if other != change]
+        if others and _Replay(script, others).harm:
+            needed = others
+    return " ".join(f"{title_of(change)}." for change in needed)
 
 
 def _text(lines: Sequence[str]) -> str:

@@ -7,6 +7,8 @@ starts the clock, because a move on the whiteboard drops some requests that a he
 
 from collections.abc import Generator, Iterator, Sequence
 
+import attrs
+
 from raftviz.core.sim.actions import types as acts
 from raftviz.raft.quorum import majority
 from raftviz.tools.search.verdict.board import Board, BoardPosition
@@ -47,7 +49,8 @@ def find_stuck(
     Unless a server stops with an error, the moves end with the turns in which the running servers fail.
     """
     positions = 0
-    for limits in PASSES:
+    passes = [*dict.fromkeys(attrs.evolve(it, servers=servers or it.servers) for it in PASSES)]
+    for limits in passes:
         start = TrialRun.of_new_cluster(changes, limits.servers)
         board = Board(start.world, ())
         for paths in Exploration(board, limits).paths():
@@ -60,7 +63,7 @@ def find_stuck(
                     yield
                 yield
             yield
-    return limits_of(PASSES, positions)
+    return limits_of(passes, positions)
 
 
 def _suspicions(board: Board, path: BoardPath) -> Iterator[Moves]:

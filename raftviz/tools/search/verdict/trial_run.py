@@ -66,10 +66,15 @@ class TrialRun:
         return cls(session.moment, session.checker, session.violations)
 
     @classmethod
-    def of_new_cluster(cls, changes: Sequence[str], servers: int) -> "TrialRun":
+    def of_new_cluster(
+        cls, changes: Sequence[str], servers: int, *, has_pipeline: bool = False
+    ) -> "TrialRun":
         """Return the run of a new cluster on the whiteboard."""
         variants = tuple(changes)
-        settings = Settings(servers=servers, options=_options_for(variants), variants=variants)
+        options = _options_for(variants)
+        if has_pipeline:
+            options = attrs.evolve(options, pipeline=2, max_entries=1)
+        settings = Settings(servers=servers, options=options, variants=variants)
         session = Session.of_settings(settings)
         play_moves(session, [acts.Whiteboard(is_on=True)])
         return cls.of(session)

@@ -44,6 +44,7 @@ MUST_FIND = (
     ("stale_term_accepted", 3, LOST),
     ("unconditional_truncate", 3, LOST),
     ("log_not_persisted", 3, LOST),
+    ("last_term_compared", 3, LOST),  # This harm needs a pipeline.
     ("count_next_index", 3, LOST),
     ("vote_not_persisted", 3, TWO_LEADERS),
     ("corrupt_state_ignored", 3, TWO_LEADERS),
