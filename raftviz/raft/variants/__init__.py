@@ -86,7 +86,7 @@ def variant_named(name: str) -> Variant:
     """
     rule, colon, condition = name.partition(":")
     if colon:
-        return Variant.of_condition(WrittenCondition.parse(rule.strip().lower(), condition.strip()))
+        return Variant.of_condition(WrittenCondition.parse(rule.strip(), condition.strip()))
     variants = VARIANTS | ALTERNATIVES
     check_name("variant", name, variants)
     return variants[name]

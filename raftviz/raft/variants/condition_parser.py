@@ -4,14 +4,14 @@ All names in such a condition stand for whole numbers, and all calculations are 
 """
 
 import ast
-import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from fractions import Fraction
 from functools import lru_cache
 from itertools import pairwise
-from operator import itemgetter, neg, not_
+from operator import itemgetter, mod, neg, not_
 from typing import Any
 
+from raftviz.raft.variants.condition_spelling import respelled
 from raftviz.system import condition_syntax as syntax
 from raftviz.system.condition_syntax import ARITHMETIC, COMPARISONS, PartError
 from raftviz.system.input_errors import ScriptError, did_you_mean
@@ -23,6 +23,21 @@ Values = tuple[int, ...]
 _MOST_DIGITS = 9
 """The maximum number of digits of a number, before and after its decimal point."""
 
+MAJORITY = "servers // 2 + 1"
+"""What the name ``majority`` stands for, in the rules that have the name ``servers``."""
+
+_FUNCTIONS: Mapping[str, Callable[..., Any]] = {"min": min, "max": max, "abs": abs, "int": int}
+"""The functions of a checked tree. The others are replaced by arithmetic."""
+
+_FUNCTION_NAMES = (*_FUNCTIONS, "floor", "ceil", "float")
+_OPERATORS: Mapping[type, Callable[..., Any]] = {
+    **ARITHMETIC,
+    ast.Div: Fraction,
+    ast.Mod: mod,
+    ast.Not: not_,
+    ast.USub: neg,
+}
+
 
 def parse_rule_condition(typed: str, names: Sequence[str]) -> tuple[str, ast.expr]:
     """Return the usual spelling of a condition, and its tree without fractions and pairs.
@@ -30,17 +45,20 @@ def parse_rule_condition(typed: str, names: Sequence[str]) -> tuple[str, ast.exp
     Raises ScriptError. Its ``column`` is the position of the mistake in ``typed``.
     """
     syntax.check_length(typed)
-    spellings = {word.lower(): word for word in (*syntax.KEYWORDS, *names)}
-    text = syntax.with_usual_spelling(typed, lambda word: spellings.get(word.lower(), word))
-    for other, usual in syntax.OTHER_OPERATORS:
-        text = re.sub(other, usual, text)
-    text = " ".join(text.split())
+    text = respelled(typed, (*syntax.KEYWORDS, *_FUNCTION_NAMES, *_with_majority(names)))
+    # Python can read “a ? b : c” as “a if b else c”. The first two parts change places afterwards.
+    has_question = "?" in text and "else" not in text
+    if has_question:
+        text = text.replace("?", " if ").replace(":", " else ")
     try:
         tree = syntax.syntax_tree(text)
     except syntax.SYNTAX_ERRORS as error:
         offset = (getattr(error, "offset", 0) or len(text)) - 1
         raise _located("cannot read the condition", typed, text, offset, names) from error
     syntax.check_size(tree)
+    for node in ast.walk(tree):
+        if has_question and isinstance(node, ast.IfExp):
+            node.test, node.body = node.body, node.test
     try:
         checked = _truth(tree, names)
     except PartError as error:
@@ -48,6 +66,10 @@ def parse_rule_condition(typed: str, names: Sequence[str]) -> tuple[str, ast.exp
     text = syntax.text_of(tree).replace("True", "true").replace("False", "false")
     syntax.check_length(text)  # a saved run contains this text, and it can have more spaces
     return text, checked
+
+
+def _with_majority(names: Sequence[str]) -> Sequence[str]:
+    return (*names, "majority") if "servers" in names else names
 
 
 def _located(cause: str, typed: str, text: str, offset: int, names: Sequence[str]) -> ScriptError:
@@ -71,6 +93,8 @@ def _truth(node: ast.expr, names: Sequence[str]) -> ast.expr:
             return ast.BoolOp(node.op, [_truth(part, names) for part in node.values])
         case ast.UnaryOp(op=ast.Not()):
             return ast.UnaryOp(node.op, _truth(node.operand, names))
+        case ast.IfExp(test, body, other):
+            return ast.IfExp(_truth(test, names), _truth(body, names), _truth(other, names))
         case ast.Compare() if all(type(relation) in COMPARISONS for relation in node.ops):
             return _comparison(node, names)
         case ast.Compare():
@@ -97,8 +121,12 @@ def _number(node: ast.expr, names: Sequence[str]) -> ast.expr:
     match node:
         case ast.Name(id=name) if name in names:
             return node
+        case ast.Name(id="majority") if "servers" in names:
+            return syntax.syntax_tree(MAJORITY)
         case ast.Name(id=name):
-            raise PartError(f"unknown name “{name}”" + did_you_mean(name, names), node)
+            raise PartError(
+                f"unknown name “{name}”" + did_you_mean(name, _with_majority(names)), node
+            )
         case ast.Constant(value=bool()) | ast.Compare() | ast.BoolOp() | ast.UnaryOp(op=ast.Not()):
             raise syntax.not_a_number(node)
         case ast.Constant(value=int() | float() as number):
@@ -106,11 +134,48 @@ def _number(node: ast.expr, names: Sequence[str]) -> ast.expr:
                 raise PartError(f"this number has more than {_MOST_DIGITS} digits", node)
             above, below = map(ast.Constant, Fraction(str(number)).as_integer_ratio())
             return above if below.value == 1 else ast.BinOp(above, ast.Div(), below)
+        case ast.IfExp(test, body, other):
+            return ast.IfExp(_truth(test, names), _number(body, names), _number(other, names))
+        case ast.Call(ast.Name(name), _, []) if name in _FUNCTION_NAMES:
+            return _call(name, node, names)
+    return _calculation(node, names)
+
+
+def _calculation(node: ast.expr, names: Sequence[str]) -> ast.expr:
+    """Return the checked tree of an arithmetic operator and its operands."""
+    match node:
         case ast.UnaryOp(op=ast.USub()):
             return ast.UnaryOp(node.op, _number(node.operand, names))
-        case ast.BinOp() if type(node.op) in ARITHMETIC:
-            return ast.BinOp(_number(node.left, names), node.op, _number(node.right, names))
+        case ast.BinOp(_, ast.FloorDiv(), ast.Name("majority") as comment):
+            raise PartError("“//” divides. To begin a comment, write “#”", comment)
+        case ast.BinOp(left, ast.RShift(), ast.Constant(1)):
+            return ast.BinOp(_number(left, names), ast.FloorDiv(), ast.Constant(2))
+        case ast.BinOp() if type(node.op) in _OPERATORS:
+            left, right = _number(node.left, names), _number(node.right, names)
+            if isinstance(node.op, ast.Mod) and not (
+                isinstance(right, ast.Constant) and right.value
+            ):
+                raise PartError(
+                    "“%” needs a constant whole number above 0, as in “% 2”", node.right
+                )
+            return ast.BinOp(left, node.op, right)
     raise syntax.not_allowed(node)
+
+
+def _call(name: str, node: ast.Call, names: Sequence[str]) -> ast.expr:
+    """Return the checked tree of a function's result."""
+    numbers, takes_several = [_number(part, names) for part in node.args], name in ("min", "max")
+    if not numbers or takes_several != (len(numbers) > 1):
+        wanted = "at least two numbers" if takes_several else "one number"
+        raise PartError(f"“{name}” needs {wanted}", node)
+    match name:
+        case "float":
+            return numbers[0]
+        case "floor":
+            return ast.BinOp(numbers[0], ast.FloorDiv(), ast.Constant(1))
+        case "ceil":
+            return ast.UnaryOp(ast.USub(), ast.BinOp(numbers[0], ast.FloorDiv(), ast.Constant(-1)))
+    return ast.Call(node.func, numbers, [])
 
 
 def evaluator(tree: ast.expr, names: Sequence[str]) -> Callable[[Values], bool]:
@@ -127,25 +192,29 @@ def evaluator(tree: ast.expr, names: Sequence[str]) -> Callable[[Values], bool]:
     return holds
 
 
+def _function_of(node: ast.UnaryOp | ast.BinOp | ast.Call) -> Callable[..., Any]:
+    if isinstance(node, ast.Call):
+        return _FUNCTIONS[syntax.text_of(node.func)]
+    return _OPERATORS[type(node.op)]
+
+
 def _compiled(node: ast.expr, names: Sequence[str]) -> Callable[[Values], Any]:
     """Return a function that calculates the value of a checked part."""
-    parts = [
-        _compiled(part, names) for part in ast.iter_child_nodes(node) if isinstance(part, ast.expr)
-    ]
+    children = node.args if isinstance(node, ast.Call) else ast.iter_child_nodes(node)
+    parts = [_compiled(part, names) for part in children if isinstance(part, ast.expr)]
     match node:
         case ast.Name():
             return itemgetter(names.index(node.id))
         case ast.Constant(value=constant):
             return lambda _: constant
+        case ast.IfExp():
+            return lambda values: parts[1 if parts[0](values) else 2](values)
         case ast.BoolOp():
             combine = all if isinstance(node.op, ast.And) else any
             return lambda values: combine(part(values) for part in parts)
-        case ast.UnaryOp():
-            negate = not_ if isinstance(node.op, ast.Not) else neg
-            return lambda values: negate(parts[0](values))
-        case ast.BinOp():
-            calculate = Fraction if isinstance(node.op, ast.Div) else ARITHMETIC[type(node.op)]
-            return lambda values: calculate(parts[0](values), parts[1](values))
+        case ast.UnaryOp() | ast.BinOp() | ast.Call():
+            calculate = _function_of(node)
+            return lambda values: calculate(*[part(values) for part in parts])
     assert isinstance(node, ast.Compare)
     links = [
         (COMPARISONS[type(op)], *pair) for op, pair in zip(node.ops, pairwise(parts), strict=True)

@@ -13,6 +13,7 @@ from raftviz.raft.quorum import Configuration
 from raftviz.raft.rules import ChangedRule
 from raftviz.raft.server import Server
 from raftviz.raft.variants.condition_parser import Values, evaluator, parse_rule_condition
+from raftviz.raft.variants.condition_spelling import usual_name
 from raftviz.system.immutable import value
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.word_lists import listed
@@ -167,8 +168,9 @@ CONDITION_RULES: Mapping[str, ConditionRule] = {
 class WrittenCondition:
     """A condition for the rule ``CONDITION_RULES[rule]``, with the usual spelling.
 
-    ``tree`` contains only ``and``, ``or``, ``not``, comparisons, ``+ - * / //``, the rule's names, whole
-    numbers, True and False. ``/`` is exact. ``holds`` receives a value for each name of the rule.
+    ``tree`` contains only ``and``, ``or``, ``not``, comparisons, ``if … else``, ``+ - * / // %``, ``min``,
+    ``max``, ``abs``, ``int``, the rule's names, whole numbers, True and False. ``/`` is exact. ``holds``
+    receives a value for each name of the rule.
     """
 
     rule: str
@@ -179,6 +181,7 @@ class WrittenCondition:
     @classmethod
     def parse(cls, rule: str, typed: str) -> "WrittenCondition":
         """Parse a condition for a rule. Raises ScriptError, whose ``column`` is a position in ``typed``."""
+        rule = usual_name(rule, CONDITION_RULES)
         if rule not in CONDITION_RULES:
             rules = listed(tuple(CONDITION_RULES), "or")
             raise ScriptError(f"unknown rule “{rule}”. You can write a condition for {rules}")

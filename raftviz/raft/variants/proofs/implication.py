@@ -6,12 +6,15 @@ The proof assumes the opposite, splits it into cases, and refutes the inequaliti
 import ast
 from collections.abc import Iterable
 from fractions import Fraction
+from functools import partial, reduce
 from itertools import pairwise
+from math import lcm
 
 from raftviz.raft.variants.proofs.inequalities import (
     ONE,
     Inequality,
     Polynomial,
+    Product,
     added,
     at_most_zero,
     is_refuted,
@@ -19,7 +22,11 @@ from raftviz.raft.variants.proofs.inequalities import (
 )
 from raftviz.system.immutable import value
 
+_Ratio = tuple[Polynomial, Polynomial]
+"""A number as a numerator and a denominator. The denominator is positive."""
+
 _MOST_CASES = 600
+_MOST_FORMULAS = 2000
 _UNIT: Polynomial = {ONE: Fraction(1)}
 _SERVERS: Polynomial = {("servers",): Fraction(1)}
 """The only unknown by which a proof can divide, because it is always positive."""
@@ -52,7 +59,7 @@ def implies(premises: Iterable[ast.expr], conclusion: ast.expr) -> bool:
     try:
         opposite = [proof.formula(premise, holds=True) for premise in premises]
         opposite.append(proof.formula(conclusion, holds=False))
-        return proof.refutes(proof.definitions, opposite)
+        return proof.refutes([], [*proof.definitions, *opposite])
     except _BeyondTheMethodError:
         return False
 
@@ -61,9 +68,10 @@ class _Proof:
     """Translates conditions into inequalities, and counts the cases that it examines."""
 
     def __init__(self) -> None:
-        self.definitions: list[Inequality] = []
-        """The bounds of the unknowns that stand for the results of ``//``."""
-        self._cases = 0
+        self.definitions: list[Inequality | _Group] = []
+        """What is true of the unknowns that stand for results, such as those of ``//`` and ``min``."""
+        self._floors: dict[frozenset[tuple[Product, Fraction]], Polynomial] = {}
+        self._cases = self._formulas = 0
 
     def refutes(self, known: list[Inequality], formulas: list[Inequality | _Group]) -> bool:
         """Return whether it is proven that the inequalities and the formulas cannot all hold."""
@@ -88,6 +96,9 @@ class _Proof:
 
     def formula(self, node: ast.expr, *, holds: bool) -> Inequality | _Group:
         """Return the formula which says that a condition holds, or that it does not hold."""
+        self._formulas += 1
+        if self._formulas > _MOST_FORMULAS:
+            raise _BeyondTheMethodError
         match node:
             case ast.Constant(bool(is_true)):
                 return _Group(is_true == holds, ())
@@ -96,6 +107,9 @@ class _Proof:
             case ast.BoolOp(operator, operands):
                 parts = tuple(self.formula(operand, holds=holds) for operand in operands)
                 return _Group(isinstance(operator, ast.And) == holds, parts)
+            case ast.IfExp(test, body, other):
+                outcomes = (self.formula(part, holds=holds) for part in (body, other))
+                return _by_cases(self._true_and_false(test), outcomes)
             case ast.Compare(first, operators, others):
                 relations = [type(op) if holds else _OPPOSITES[type(op)] for op in operators]
                 pairs = zip(pairwise([first, *others]), relations, strict=True)
@@ -106,15 +120,12 @@ class _Proof:
         self, left: ast.expr, right: ast.expr, relation: type[ast.cmpop]
     ) -> Inequality | _Group:
         excess, _ = self._fraction(ast.BinOp(left, ast.Sub(), right))
-        is_strict = relation in (ast.Lt, ast.Gt, ast.NotEq)
-        below = at_most_zero(excess, is_strict=is_strict)
-        above = at_most_zero(added({}, excess, -1), is_strict=is_strict)
-        if relation in (ast.Eq, ast.NotEq):
-            return _Group(relation is ast.Eq, (below, above))
-        return below if relation in (ast.Lt, ast.LtE) else above
+        return _compared_with_zero(excess, relation)
 
-    def _fraction(self, node: ast.expr) -> tuple[Polynomial, Polynomial]:
-        """Return a number as a numerator and a denominator. The denominator is positive."""
+    def _true_and_false(self, test: ast.expr) -> list[Inequality | _Group]:
+        return [self.formula(test, holds=holds) for holds in (True, False)]
+
+    def _fraction(self, node: ast.expr) -> _Ratio:
         match node:
             case ast.Constant(int(number)):
                 return added({}, _UNIT, number), _UNIT
@@ -124,14 +135,49 @@ class _Proof:
                 return self._fraction(ast.BinOp(ast.Constant(0), ast.Sub(), operand))
             case ast.BinOp(left, operator, right):
                 return self._calculated(self._fraction(left), operator, self._fraction(right))
+            case ast.IfExp(test, body, other):
+                cases = self._true_and_false(test)
+                return self._chosen(cases, self._fraction(body), self._fraction(other))
+            case ast.Call(ast.Name(name), arguments):
+                return self._called(name, [self._fraction(part) for part in arguments])
         raise _BeyondTheMethodError
 
-    def _calculated(
-        self,
-        left: tuple[Polynomial, Polynomial],
-        operator: ast.operator,
-        right: tuple[Polynomial, Polynomial],
-    ) -> tuple[Polynomial, Polynomial]:
+    def _called(self, name: str, numbers: list[_Ratio]) -> _Ratio:
+        if name in ("min", "max"):
+            return reduce(partial(self._extreme, name), numbers)
+        (number,) = numbers
+        if name == "abs":
+            return self._by_sign(number, number, _negated(number))
+        down, negated_up = (
+            self._calculated(part, ast.FloorDiv(), (_UNIT, _UNIT))
+            for part in (number, _negated(number))
+        )
+        return self._by_sign(number, down, _negated(negated_up))
+
+    def _extreme(self, name: str, first: _Ratio, second: _Ratio) -> _Ratio:
+        excess = self._calculated(first, ast.Sub(), second)
+        return self._by_sign(excess if name == "max" else _negated(excess), first, second)
+
+    def _by_sign(self, number: _Ratio, usual: _Ratio, if_negative: _Ratio) -> _Ratio:
+        if number[0].keys() <= {ONE}:
+            return usual if number[0].get(ONE, 0) >= 0 else if_negative
+        cases = [_compared_with_zero(number[0], relation) for relation in (ast.GtE, ast.Lt)]
+        return self._chosen(cases, usual, if_negative)
+
+    def _chosen(self, cases: list[Inequality | _Group], first: _Ratio, second: _Ratio) -> _Ratio:
+        """Return a number that is ``first`` in the first case, and ``second`` in the opposite case."""
+        numerators = multiplied(first[0], second[1]), multiplied(second[0], first[1])
+        # Each unknown is a whole number, so it counts fractions of this size.
+        scale = lcm(*(amount.denominator for part in numerators for amount in part.values()))
+        chosen: Polynomial = {(f"choice {len(self.definitions)}",): Fraction(1, scale)}
+        outcomes = (_compared_with_zero(added(chosen, part, -1), ast.Eq) for part in numerators)
+        self.definitions.append(_by_cases(cases, outcomes))
+        return chosen, multiplied(first[1], second[1])
+
+    def _calculated(self, left: _Ratio, operator: ast.operator, right: _Ratio) -> _Ratio:
+        if isinstance(operator, ast.Mod):
+            times = self._calculated(left, ast.FloorDiv(), right)
+            return self._calculated(left, ast.Sub(), self._calculated(times, ast.Mult(), right))
         denominator = multiplied(left[1], right[1])
         if isinstance(operator, ast.Mult):
             return multiplied(left[0], right[0]), denominator
@@ -149,8 +195,33 @@ class _Proof:
         """Return an unknown that stands for the number, rounded down."""
         if number.keys() <= {ONE}:
             return added({}, _UNIT, number.get(ONE, Fraction()) // 1)
+        key = frozenset(number.items())
+        if key in self._floors:
+            return self._floors[key]
         floor: Polynomial = {(f"floor {len(self.definitions)}",): Fraction(1)}
         self.definitions.append(at_most_zero(added(floor, number, -1)))
         above = added(floor, _UNIT)
         self.definitions.append(at_most_zero(added(number, above, -1), is_strict=True))
+        self._floors[key] = floor
         return floor
+
+
+def _negated(number: _Ratio) -> _Ratio:
+    return added({}, number[0], -1), number[1]
+
+
+def _compared_with_zero(number: Polynomial, relation: type[ast.cmpop]) -> Inequality | _Group:
+    is_strict = relation in (ast.Lt, ast.Gt, ast.NotEq)
+    below = at_most_zero(number, is_strict=is_strict)
+    above = at_most_zero(added({}, number, -1), is_strict=is_strict)
+    if relation in (ast.Eq, ast.NotEq):
+        return _Group(relation is ast.Eq, (below, above))
+    return below if relation in (ast.Lt, ast.LtE) else above
+
+
+def _by_cases(
+    cases: Iterable[Inequality | _Group], outcomes: Iterable[Inequality | _Group]
+) -> _Group:
+    """Return the formula which says that one of the cases holds, together with its outcome."""
+    pairs = (_Group(needs_all=True, parts=pair) for pair in zip(cases, outcomes, strict=True))
+    return _Group(needs_all=False, parts=tuple(pairs))
