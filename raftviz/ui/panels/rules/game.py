@@ -6,7 +6,7 @@ from functools import partial
 from PySide6.QtCore import QObject
 
 from raftviz.tools.search.verdict.level import Level
-from raftviz.tools.search.verdict.model import Safety, Verdict
+from raftviz.tools.search.verdict.model import Safety, VerdictAnswer
 from raftviz.tools.search.verdict.story import story_beside_raft
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
@@ -23,18 +23,18 @@ class RuleGame(QObject):
         """The goal above the stage. It exists after the first ``start``."""
 
     @staticmethod
-    def can_start(verdict: Verdict) -> bool:
-        """Return whether moves on the whiteboard are known that do harm with the changes of a verdict."""
-        story = verdict.story
-        return verdict.safety is Safety.UNSAFE and story is not None and not story.is_timed
+    def can_start(answer: VerdictAnswer) -> bool:
+        """Return whether moves on the whiteboard are known that do harm with the changes of an answer."""
+        story = answer.story
+        return answer.safety is Safety.UNSAFE and story is not None and not story.is_timed
 
     def is_solved(self, changes: Iterable[str]) -> bool:
         """Return whether the user has ever done harm with exactly these changes."""
         return _level_name(changes) in self._context.preferences.solved_rules
 
-    def start(self, verdict: Verdict) -> None:
-        """Open a whiteboard with the changes of a verdict, for which ``can_start`` holds."""
-        story = verdict.story
+    def start(self, answer: VerdictAnswer) -> None:
+        """Open a whiteboard with the changes of an answer, for which ``can_start`` holds."""
+        story = answer.story
         assert story is not None
 
         def begin() -> None:
@@ -51,12 +51,12 @@ class RuleGame(QObject):
         if not self.is_solved(changes):
             self._context.preferences.solved_rules += (_level_name(changes),)
 
-    def beside_raft(self, verdict: Verdict) -> None:
-        """Open the story of a verdict beside the same actions with Raft's rules."""
-        assert verdict.story is not None
+    def beside_raft(self, answer: VerdictAnswer) -> None:
+        """Open the story of an answer beside the same actions with Raft's rules."""
+        assert answer.story is not None
         back = partial(setattr, self._context.session.comparing, "opened_from", "rules")
         self._context.get(SessionOpener).open_text(
-            story_beside_raft(verdict.story), "the story", back
+            story_beside_raft(answer.story), "the story", back
         )
 
 

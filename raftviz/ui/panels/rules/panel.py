@@ -32,6 +32,7 @@ from raftviz.ui.panels.rules.game import RuleGame
 from raftviz.ui.panels.rules.runs import RunButtons
 from raftviz.ui.panels.rules.searches import SearchStrip
 from raftviz.ui.panels.rules.sheet import RuleSheet
+from raftviz.ui.panels.rules.size_strip import SizeStrip
 from raftviz.ui.panels.rules.verdict_card import VerdictCard
 
 EMPTY = (
@@ -56,6 +57,11 @@ class RulesView(View):
         self.changes: Changes = ()
         self.verdict: Verdict | None = None
         """The verdict on ``changes``. It is None while it is calculated or hidden."""
+        self._is_rounded = False
+        """Whether the user has asked about whole-number division."""
+        self._size: int | None = None
+        self._size_verdict: Verdict | None = None
+        """The verdict on the size that the user has chosen in the strip."""
         self.rule: Rule | None = None
         """The rule of the rule book that the page shows instead of the verdict."""
         self._code: tuple[Callable[..., object], ...] = ()
@@ -87,9 +93,28 @@ class RulesView(View):
         )
         links = self.code_link, self.random_link, self.exhaustive_link, self.buttons.apply
         self._links = FlowRow(*links)
-        self.card = VerdictCard(self.searches, self.buttons, self._uses, self._links)
+        self.sizes = SizeStrip()
+        self.sizes.chosen.connect(self._choose_size)
+        self.card = VerdictCard(self.searches, self.buttons, self._uses, self._links, self.sizes)
+        self.card.evidence.chosen.connect(self._show)
+        self.card.division_button.clicked.connect(self._toggle_division)
         self.card.close_button.clicked.connect(self._close)
         self.card.article.anchorClicked.connect(self._follow)
+
+    @property
+    def shown_verdict(self) -> Verdict | None:
+        """The verdict for the chosen size and kind of division, or None while it is calculated or hidden."""
+        return self._size_verdict if self._size else self._general_verdict
+
+    @property
+    def _general_verdict(self) -> Verdict | None:
+        return self.verdict.rounded if self.verdict and self._is_rounded else self.verdict
+
+    @property
+    def _shown_changes(self) -> Changes:
+        """The changes with the chosen kind of division."""
+        general = self._general_verdict
+        return general.changes if general and self._is_rounded else self.changes
 
     # Follow the window
 
@@ -125,7 +150,9 @@ class RulesView(View):
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""
-        self._theme = self.card.story.picture.theme = self.card.story.moves.theme = theme
+        story, ring = self.card.evidence.story, self.card.evidence.ring
+        self._theme = story.picture.theme = story.moves.theme = theme
+        ring.theme = self.sizes.theme = theme
         for part in (self.sheet, self.card.bar, self.searches.bar):
             part.set_theme(theme)
         self._show()
@@ -174,7 +201,7 @@ class RulesView(View):
         """Start the random or the exhaustive search for the changes."""
         if not (self._hidden or self.sheet.has_error):
             self.rule = None
-            self.searches.begin(self.changes, exhaustive=exhaustive)
+            self.searches.begin(self._shown_changes, exhaustive=exhaustive)
             self._show()
 
     def toggle_code(self) -> None:
@@ -186,17 +213,30 @@ class RulesView(View):
 
     def _replace(self, changes: Changes) -> None:
         self.sheet.close_fields()
-        self._shows_code = False
+        self._shows_code, self._is_rounded, self._size = False, False, None
         self._choose(changes)
 
     def _choose(self, changes: Changes) -> None:
         if changes != self.changes or self.sheet.has_error:
-            self.verdict = None
-            self.searches.clear()
+            self._discard_verdict()
         self.changes, self.rule = changes, None
         self._shows_code = self._shows_code and bool(changes)
         self._judge()
         self._context.update_actions()
+
+    def _discard_verdict(self) -> None:
+        self.verdict, self._is_rounded, self._size = None, False, None
+        self.searches.clear()
+
+    def _choose_size(self, size: int | None) -> None:
+        self._size, self._size_verdict, self._shows_code = size, None, False
+        self._judge()
+
+    def _toggle_division(self) -> None:
+        self._is_rounded = not self._is_rounded
+        self.searches.clear()
+        general = self._general_verdict
+        self._choose_size(self._size if general and general.sizes else None)
 
     def _judge(self) -> None:
         """Show the stored verdict, or begin to calculate one."""
@@ -204,16 +244,20 @@ class RulesView(View):
         self.sheet.show_changes(self.changes)
         self._hidden = self._why_hidden(self.changes)
         if self._hidden:
-            self.verdict = None
-            self.searches.clear()
+            self._discard_verdict()
         elif self.changes and not self.sheet.has_error and self.verdict is None:
             self.verdict = stored_verdict(self.changes)
             if self.verdict is None and self._context.is_panel_shown("rules"):
                 self._judging.begin(self._calculate())
+        elif self._size and self._size_verdict is None:
+            self._judging.begin(self._calculate())
         self._show()
 
     def _calculate(self) -> Generator[None, None, None]:
-        self.verdict = yield from judge(self.changes)
+        if self._size:
+            self._size_verdict = yield from judge(self._shown_changes, self._size)
+        else:
+            self.verdict = yield from judge(self.changes)
         self._show()
 
     # Show the state
@@ -225,25 +269,32 @@ class RulesView(View):
         is_asked = bool(self._hidden) and bool(secrecy.shows_only_facts or secrecy.viewpoint)
         rule = None if is_asked else self.rule
         is_judged = bool(self.changes) and not (rule or self._hidden or has_error)
+        verdict, general = (
+            (self.shown_verdict, self._general_verdict) if is_judged else (None, None)
+        )
+        card.show_division(verdict, is_rounded=is_judged and self._is_rounded)
         self._show_words(rule)
         write: Callable[[int], str] | None = None
         if rule is not None:
             html = rule_html(rule, self._code, self.changes, self._theme)
             write = lambda _: html  # noqa: E731 - the same text for each width
         elif is_judged and self._shows_code:
-            write = partial(changes_html, self.changes, self._theme)
-        card.show_body(self.verdict if is_judged else None, write)
-        card.bar.setVisible(is_judged and self.verdict is None)
+            write = partial(changes_html, self._shown_changes, self._theme)
+        card.show_body(verdict, write)
+        card.bar.setVisible(is_judged and verdict is None)
+        self.sizes.show_sizes(general.sizes if general and not write else (), self._size)
         self.sheet.setHidden(is_asked)
         self.searches.setVisible(bool(self.searches.told.text()) and rule is None)
-        self.buttons.show_verdict(self.changes, self.verdict, self._server)
+        self.buttons.show_answer(
+            self._shown_changes, card.evidence.answer, self._size, self._server
+        )
         self._uses.setVisible(rule is not None)
         for widget in (self.buttons, self.random_link, self.exhaustive_link):
             widget.setVisible(is_judged)
         self.code_link.setText("Back to the verdict" if write else "Code")
         self.code_link.setVisible(is_judged or bool(rule and self.changes))
         can_act = not (session.obstacle(EnableVariant) or session.moment.hides_bug or is_asked)
-        differs = any(actions_for(self.changes, session.moment, self._server))
+        differs = any(actions_for(self._shown_changes, session.moment, self._server))
         self.buttons.apply.setVisible(can_act and differs and not (rule or has_error))
         for row in (self.buttons, self._links):
             row.updateGeometry()  # Otherwise, the row would get its height only after a frame.
@@ -258,11 +309,11 @@ class RulesView(View):
             self.card.show_text(NO_VERDICT, "Correct your condition first.")
         elif not self.changes:
             self.card.show_text("Change a rule", EMPTY)
-        elif self.verdict is None:
+        elif self.shown_verdict is None:
             self.card.show_text("Searching for harm…", "")
         else:
             note = left_out_text(self.changes, self._context.session.session.moment)
-            self.card.show_verdict(self.verdict, note)
+            self.card.show_verdict(self.shown_verdict, note)
 
     def _follow(self, url: QUrl) -> None:
         link = url.toString()

@@ -10,7 +10,8 @@ from PySide6.QtWidgets import QMenu, QPushButton
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.files.startup_document import FIRST_CLUSTER
-from raftviz.tools.search.verdict.model import Verdict
+from raftviz.system.plurals import counted
+from raftviz.tools.search.verdict.model import VerdictAnswer
 from raftviz.tools.search.verdict.story import open_story
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
@@ -35,25 +36,37 @@ class RunButtons(FlowRow):
         super().__init__(self.play, self.game, self.beside, self.cluster)
         self._context, self._opener = context, context.get(SessionOpener)
         self._changes: Changes = ()
-        self._verdict: Verdict | None = None
+        self._answer: VerdictAnswer | None = None
+        self._cluster_size: int | None = None
         self._server: int | None = None
         self.apply = link_button("", self._choose_servers)
         set_style_property(self.play, "primary", "true")
 
-    def _opening(self, text: str, run: Callable[[Verdict], object]) -> QPushButton:
+    def _opening(self, text: str, run: Callable[[VerdictAnswer], object]) -> QPushButton:
         def open_run() -> None:
-            if self._verdict is not None:
-                self._leave_lesson(text, partial(run, self._verdict))
+            if self._answer is not None:
+                self._leave_lesson(text, partial(run, self._answer))
 
         return push_button(text, open_run)
 
-    def show_verdict(self, changes: Changes, verdict: Verdict | None, server: int | None) -> None:
-        """Show the buttons that can do something. If ``server`` is given, ``apply`` changes only this server."""
-        self._changes, self._verdict, self._server = changes, verdict, server
+    def show_answer(
+        self, changes: Changes, answer: VerdictAnswer | None, size: int | None, server: int | None
+    ) -> None:
+        """Show the buttons for the story of an ``answer``, and for a cluster of the chosen ``size``.
+
+        If ``server`` is given, ``apply`` changes only this server.
+        """
+        self._changes, self._answer, self._cluster_size, self._server = (
+            changes,
+            answer,
+            size,
+            server,
+        )
         for button in (self.play, self.beside):
-            button.setVisible(verdict is not None and verdict.story is not None)
-        self.game.setVisible(verdict is not None and RuleGame.can_start(verdict))
-        self.cluster.setText(f"Run a cluster with {'these rules' if changes[1:] else 'this rule'}")
+            button.setVisible(answer is not None)
+        self.game.setVisible(answer is not None and RuleGame.can_start(answer))
+        cluster = counted(size, "server") if size else "a cluster"
+        self.cluster.setText(f"Run {cluster} with {'these rules' if changes[1:] else 'this rule'}")
         naming = self._context.session.naming
         target = f"only on {naming.name(server)}" if server else "in the open run ▾"
         self.apply.setText(literal(f"Use {target}"))
@@ -66,15 +79,17 @@ class RunButtons(FlowRow):
 
         self._opener.leave_lesson_to("open this run", button, go_on)
 
-    def _play(self, verdict: Verdict) -> None:
-        assert verdict.story is not None
-        self._opener.play(open_story(verdict.story))
+    def _play(self, answer: VerdictAnswer) -> None:
+        assert answer.story is not None
+        self._opener.play(open_story(answer.story))
 
     def _run_cluster(self) -> None:
-        """Start a cluster with the clock. It has the size and the options with which the changes do harm."""
+        """Start a cluster with the clock. It has the chosen size, or else the size and options of the story."""
         settings = attrs.evolve(FIRST_CLUSTER, variants=self._changes)
-        if self._verdict is not None and self._verdict.story is not None:
-            told = parse_scenario(self._verdict.story.scenario).settings
+        if self._cluster_size:
+            settings = attrs.evolve(settings, servers=self._cluster_size)
+        elif self._answer is not None and self._answer.story is not None:
+            told = parse_scenario(self._answer.story.scenario).settings
             settings = attrs.evolve(
                 settings, servers=told.servers, members=told.members, options=told.options
             )

@@ -29,11 +29,13 @@ from raftviz.ui.stage.logs.series import LogsSeries, still_table
 _BAR, _GAP, _PADDING = 3, 6, 2
 """In pixels: the width of a term's bar, the space between terms, and above and below a text."""
 
-_LEAST_PX = 215
+LEAST_PICTURE_PX = 215
 """The least height of the picture. If the card is low, the moves scroll instead."""
 
 _HEADINGS_PX, _MOST_ROW_PX = 70, 84
 """The heights of the headings and of a row in a large picture."""
+
+_LEAST_ROW_PX = 24
 
 _KEYS = (Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_Home, Qt.Key.Key_End)
 
@@ -51,6 +53,13 @@ class StoryPicture(QWidget):
         """Show the rows after the move with this index."""
         self.shown = at
         self.update()
+
+    @guarded(default=QSize())
+    def minimumSizeHint(self) -> QSize:
+        """Ask for the height at which each server has a row."""
+        rows = max((len(table.rows) for table in self.tables), default=0)
+        height = (_HEADINGS_PX + _LEAST_ROW_PX * rows) * Style.of(self.theme, self.font()).unit
+        return QSize(1, max(LEAST_PICTURE_PX, ceil(height)))
 
     @guarded
     def paintEvent(self, _: QPaintEvent) -> None:
@@ -163,6 +172,11 @@ class StoryView(QWidget):
         self.moves.currentRowChanged.connect(self.picture.show_move)
         column_layout(self, (self.picture, 1), self.moves, margins=0, spacing=10)
 
+    @guarded(default=QSize())
+    def sizeHint(self) -> QSize:
+        """Ask for little room, so that the moves scroll before the whole card does."""
+        return self.minimumSizeHint()
+
     def show_story(self, story: HarmStory) -> None:
         """Play a story with the real algorithm, and show its end."""
         if story is self._story:
@@ -172,5 +186,5 @@ class StoryView(QWidget):
             run.seek_event(move.end - 1)
             tables.append(still_table(run))
         self.picture.tables = tables
-        self.picture.setMinimumHeight(_LEAST_PX)
+        self.picture.updateGeometry()
         self.moves.show_moves(story.moves)

@@ -24,7 +24,7 @@ def person(qtbot):
 @pytest.fixture
 def game(person):
     game = RuleGame(person.window.context)
-    game.start(unsafe())
+    game.start(unsafe().basic)
     return game
 
 
@@ -46,7 +46,7 @@ def test_a_level_begins_on_an_empty_whiteboard_with_its_goal(person, game):
 
 def test_a_level_does_not_replace_an_unsaved_run_without_a_copy(person):
     person.window.controller.dispatch(acts.Elect(1))
-    RuleGame(person.window.context).start(unsafe())
+    RuleGame(person.window.context).start(unsafe().basic)
     assert (person.is_asked(), person.session.moment.variants) == (True, ())
     person.answer("cancel")
 
@@ -78,13 +78,13 @@ def test_the_page_ticks_the_chosen_rule_when_it_is_solved(person, game):
 
 
 def test_closing_beside_raft_returns_to_the_page(person):
-    RuleGame(person.window.context).beside_raft(unsafe())
+    RuleGame(person.window.context).beside_raft(unsafe().basic)
     person.press("Esc")
     assert person.window.context.is_panel_shown("rules")
 
 
 def test_the_heading_beside_raft_names_the_rule_once(person):
-    RuleGame(person.window.context).beside_raft(unsafe())
+    RuleGame(person.window.context).beside_raft(unsafe().basic)
     (difference,) = difference_groups(*sides(person))["Network"]
     assert difference.sentence(Sides("a", "b")).endswith("”, and the right side with Raft's rules")
 
@@ -123,7 +123,7 @@ def notes(person):
 
 
 def test_beside_raft_a_step_is_one_move_on_both_sides(person):
-    RuleGame(person.window.context).beside_raft(unsafe())
+    RuleGame(person.window.context).beside_raft(unsafe().basic)
     for _ in range(3):
         person.window.controller.step()
     person.window.controller.step_back()
@@ -132,7 +132,7 @@ def test_beside_raft_a_step_is_one_move_on_both_sides(person):
 
 
 def test_beside_raft_only_the_changed_rule_does_harm(person):
-    RuleGame(person.window.context).beside_raft(unsafe())
+    RuleGame(person.window.context).beside_raft(unsafe().basic)
     for _ in range(7):
         person.window.controller.step()
     left, right = map(person.window.controller.comparing.beside.cursor, (Side.LEFT, Side.RIGHT))

@@ -15,7 +15,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.variants import CONDITION_RULES, VARIANTS, variant_named
-from raftviz.tools.search.verdict.model import Liveness, Safety, Verdict
+from raftviz.tools.search.verdict.model import Liveness, Safety, Verdict, VerdictAnswer
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme, contrast
 from raftviz.ui.base.widgets.python_code import colored
@@ -55,7 +55,8 @@ def judged(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, ...]]:
     def judge(changes):
         asked.append(changes)
         yield
-        return Verdict(changes, Safety.UNKNOWN, Liveness.UNKNOWN, "No harm found.", str(changes))
+        answer = VerdictAnswer(Safety.UNKNOWN, "No harm found.", str(changes))
+        return Verdict(changes, answer, Liveness.UNKNOWN)
 
     monkeypatch.setattr(panel, "judge", judge)
     return asked
@@ -235,14 +236,14 @@ class TestConditions:
         view = page(person)
         write(person, "wins", "votes >= 1")
         qtbot.waitUntil(lambda: view.verdict is not None)
-        assert view.card.headline.text().startswith("Unsafe")
-        assert view.card.story.isVisible()
+        assert view.card.answers[0].headline.text().startswith("Unsafe")
+        assert view.card.evidence.story.isVisible()
 
 
 class TestStory:
     def test_the_picture_follows_the_selected_move(self, person: Person) -> None:
         choose(person, UNSAFE)
-        story = page(person).card.story
+        story = page(person).card.evidence.story
         assert story.picture.tables[story.picture.shown].harm.tiles
         QTest.keyClick(story.moves, Qt.Key.Key_Home)
         assert story.picture.shown == 0
@@ -250,7 +251,7 @@ class TestStory:
 
     def test_the_list_says_where_raft_decides_otherwise(self, person: Person) -> None:
         choose(person, UNSAFE)
-        moves = page(person).card.story.moves
+        moves = page(person).card.evidence.story.moves
         assert sum("Raft" in moves.item(at).text() for at in range(moves.count())) == 1
 
     @pytest.mark.slow

@@ -140,7 +140,7 @@ def test_a_search_without_a_violation_does_not_reassure(person, fake_search) -> 
     click(page(person).random_link)
     report(person, fake_search, SearchFinding(found=False, variant="none", says="No violation."))
     assert view(person).told.text() == f"No violation. {NO_PROOF}"
-    assert page(person).card.headline.text().startswith("Unsafe")
+    assert page(person).card.answers[0].headline.text().startswith("Unsafe")
     assert not view(person).open_button.isVisible()
     assert not person.window.command_actions["open-found"].isEnabled()
 

@@ -1,0 +1,89 @@
+"""What supports a verdict: the story of each answer, and the two groups of a safe size."""
+
+from functools import partial
+from itertools import zip_longest
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QWidget
+
+from raftviz.raft.variants.proofs.quorums import Quorums
+from raftviz.raft.variants.variant import Extension
+from raftviz.system.plurals import counted
+from raftviz.tools.search.verdict.model import Safety, Verdict, VerdictAnswer
+from raftviz.ui.base.widgets.buttons import option_button
+from raftviz.ui.base.widgets.flow_row import FlowRow
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.panels.rules.quorum_ring import QuorumRing
+from raftviz.ui.panels.rules.story import StoryView
+
+Evidence = Quorums | VerdictAnswer
+
+
+def evidence_for(verdict: Verdict) -> list[Evidence]:
+    """Return the groups of the size that a verdict is about, then the answers with harm, then the stuck one."""
+    safe = (size.quorums for size in verdict.sizes if size.safety is Safety.SAFE)
+    groups = (it for it in safe if it.servers == verdict.servers and all(it.farthest_groups()))
+    answers = sorted(verdict.answers, key=lambda answer: answer.safety is not Safety.UNSAFE)
+    return [*groups, *(answer for answer in answers if answer.story)]
+
+
+def _title(evidence: Evidence) -> str:
+    if isinstance(evidence, Quorums):
+        return "Why it is safe"
+    if evidence.safety is not Safety.UNSAFE:
+        return "How it gets stuck"
+    return f"The harm if {evidence.extension}" if evidence.extension else "The harm"
+
+
+class EvidenceView(QWidget):
+    """Shows one story or the groups. If a verdict has several of them, ``tabs`` choose."""
+
+    chosen = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._evidence: list[Evidence] = []
+        self.answer: VerdictAnswer | None = None
+        """The answer whose story is shown."""
+        self.tabs = [
+            option_button("", partial(self._choose, at)) for at in range(2 + len(Extension))
+        ]
+        for tab in self.tabs:
+            tab.setCheckable(True)
+            tab.setProperty("small", "true")
+        self._tab_row, self.caption = FlowRow(*self.tabs), text_label(tone="strong")
+        self.story, self.ring = StoryView(), QuorumRing()
+        pictures = (self.story, 1), (self.ring, 1)
+        column_layout(self, self._tab_row, self.caption, *pictures, margins=0, spacing=4)
+
+    def show_evidence(self, evidence: list[Evidence]) -> None:
+        """Offer this evidence, and show the first. If it is the same as before, the user's choice stays."""
+        if evidence == self._evidence:
+            return
+        self._evidence, self.answer = evidence, None
+        for tab, title in zip_longest(self.tabs, map(_title, evidence)):
+            tab.setText(title or "")
+            tab.setVisible(bool(title))
+        self._tab_row.setVisible(len(evidence) > 1)
+        if evidence:
+            self._show(0)
+
+    def _choose(self, at: int) -> None:
+        self._show(at)
+        self.chosen.emit()
+
+    def _show(self, at: int) -> None:
+        evidence, self.answer = self._evidence[at], None
+        if isinstance(evidence, Quorums):
+            self.ring.show_quorums(evidence)
+            self.caption.setText(self.ring.accessibleName())
+        elif story := evidence.story:
+            self.answer = evidence
+            self.story.show_story(story)
+            size = counted(story.servers, "server")
+            self.caption.setText(f"{_title(evidence)}, in a run with {size}:")
+        for tab in self.tabs:
+            tab.setChecked(tab is self.tabs[at])
+        self.story.setVisible(self.answer is not None)
+        self.ring.setVisible(self.answer is None)
