@@ -30,8 +30,9 @@ def last_index_off_by_one(log: Log) -> tuple[int, int]:
     the candidate's log seems to be shorter. If all logs are equal and not empty, no server can win
     an election.
 
-    Safe: a candidate only understates its log, so each winner would also win in Raft. But servers with
-    equal logs that are not empty refuse each other, and elect no leader.
+    Safe: a candidate only understates its log, so each winner would also win in Raft. But a log that equals
+    the voter's log seems to be one entry shorter. So servers with the same entries refuse each other, and
+    elect no leader.
     """
     return max(log.last_index - 1, 0), log.last_term
 
@@ -140,8 +141,8 @@ def single_node_no_win(granted: frozenset[int], configuration: Configuration) ->
     Effect: the cluster makes no progress. The single server remains a candidate forever, and its
     clients receive no response.
 
-    Safe: a winner still needs the votes of a majority. Larger clusters work as before, but a single server
-    never elects itself.
+    Safe: a winner still needs the votes of a majority. Larger clusters work as before. But a single server
+    receives no response, so it never counts its own vote.
     """
     return False
 
@@ -203,7 +204,7 @@ def same_timeout_again() -> Timer:
     PROGRESS,
     safety=False,
     slowdown="how long the cluster has no leader while one server does not respond",
-    progress=Liveness.SLOWER,
+    progress=Liveness.STUCK,
     lesson="a-leader-falls",
 )
 def votes_one_by_one(others: tuple[int, ...], answered: frozenset[int]) -> tuple[int, ...]:
@@ -215,8 +216,8 @@ def votes_one_by_one(others: tuple[int, ...], answered: frozenset[int]) -> tuple
     Effect: the cluster makes no progress. If the first server has crashed, its response never
     arrives. So the candidate never sends the other requests, although it could win a majority.
 
-    Safe: this only delays requests, as the network can, and a winner still needs a majority. But one server
-    that does not respond can block every election.
+    Safe: this only delays requests, as the network can, and a winner still needs a majority. But if the
+    first server is down, each candidate waits for its response, and never asks the others.
     """
     return tuple(other for other in others if other not in answered)[:1]
 
@@ -250,7 +251,7 @@ def vote_despite_leader(server: Server, heard_recently: bool) -> bool:  # noqa: 
     "A leader needs responses from only one follower",
     "leader_keeps_a_majority",
     safety=False,
-    progress=Liveness.SLOWER,
+    progress=Liveness.STUCK,
     lesson="pre-vote-and-check-quorum",
 )
 def one_follower_is_enough(heard: Collection[int], configuration: Configuration) -> bool:
@@ -262,8 +263,9 @@ def one_follower_is_enough(heard: Collection[int], configuration: Configuration)
     Effect: Leader Keeps a Majority is violated. In a cluster of five servers, a leader that reaches
     only one follower remains the leader. Its clients wait for responses that never arrive.
 
-    Safe: a leader without a majority cannot commit or confirm a read, whether it steps down or not. Its
-    clients only wait longer.
+    Safe: a leader without a majority cannot commit or confirm a read, whether it steps down or not. But
+    with CheckQuorum, its last follower ignores all candidates while the heartbeats arrive. If the other
+    servers need the vote of this follower, they cannot elect a new leader.
     """
     return len(heard) > 1 or len(configuration.voters) == 1
 

@@ -110,8 +110,9 @@ def boundary_term_lost(log: Log, first: int) -> int:
     Effect: the cluster makes no progress. The follower compares 0 with the correct term of this entry,
     and rejects each of these requests.
 
-    Safe: no entry has the term 0, so a follower accepts no request that it would reject in Raft. But a
-    follower that needs the entry after the leader's snapshot never gets it.
+    Safe: no entry has the term 0, so a follower accepts no request that it would reject in Raft. But the
+    leader sends 0 as the term of the last entry in its snapshot. So a follower rejects the next entry again
+    and again.
     """
     return 0 if first - 1 == log.snapshot_index else RULES.prev_log_term(log, first)
 
@@ -135,8 +136,8 @@ def vote_never_reset(voted_for: int, current_term: int, new_term: int) -> int:  
     Effect: the cluster makes no progress. All servers have voted for the first leader. After this
     leader crashes, they still reject all other candidates, even in later terms.
 
-    Safe: a server still votes for at most one candidate in a term, and only refuses more. But after the
-    first election, other candidates cannot get a majority.
+    Safe: a server still votes for at most one candidate in a term, and only refuses more. But a server that
+    has voted once refuses all other candidates in later terms, so they cannot get a majority.
     """
     return voted_for
 

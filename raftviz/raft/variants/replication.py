@@ -28,7 +28,8 @@ def next_index_is_len(log: Log) -> int:
     the leader just sends one entry too many.
 
     Safe: nextIndex is only a guess, and followers keep the entries that match. But a leader with an empty
-    log stops with an error, so a new cluster commits nothing.
+    log tries to send entry 0, which does not exist. It stops with an error, so a new cluster commits
+    nothing.
     """
     return log.last_index
 
@@ -174,7 +175,8 @@ def conflict_term_of_leader(log: Log, index: int, leader_term: int) -> tuple[int
     again.
 
     Safe: a rejection only decides which entries the leader sends next, and the follower checks each
-    request. But a follower with a conflicting entry is never repaired.
+    request. But the leader does not learn how far to go back, and repeats the same request. So a follower
+    with a conflicting entry is never repaired.
     """
     return index, leader_term
 
@@ -186,7 +188,7 @@ def conflict_term_of_leader(log: Log, index: int, leader_term: int) -> tuple[int
     PROGRESS,
     safety=False,
     slowdown="how often the leader changes while one follower does not respond",
-    progress=Liveness.SLOWER,
+    progress=Liveness.STUCK,
     lesson="terms-and-heartbeats",
 )
 def heartbeats_one_by_one(leader: Leader, others: tuple[int, ...]) -> tuple[int, ...]:
@@ -198,8 +200,10 @@ def heartbeats_one_by_one(leader: Leader, others: tuple[int, ...]) -> tuple[int,
     Effect: the cluster makes no progress. If one follower does not respond, the next followers
     receive no heartbeats. They elect a new leader, but the same happens to the new leader.
 
-    Safe: this only delays heartbeats, as the network can. But one follower that does not respond causes one
-    election after another.
+    Safe: this only delays heartbeats, as the network can. But while one follower is down, the next
+    followers get no heartbeats, and lost entries are not sent to them again. Without PreVote, this causes
+    one election after another. With PreVote, a follower that lacks an entry cannot start an election, so it
+    never gets the entry.
     """
     for place, follower in enumerate(others, 1):
         if leader.flow[follower].in_flight:

@@ -11,7 +11,7 @@ from raftviz.raft.rules import RULES
 from raftviz.raft.server import Leader
 from raftviz.raft.variants import VARIANTS, variant_named
 from raftviz.raft.variants.alternatives import ALTERNATIVES
-from raftviz.raft.variants.proofs.arguments import CONDITION_ARGUMENTS, written_argument
+from raftviz.raft.variants.proofs.arguments import CONDITION_ARGUMENTS
 from tests.core.sim.whiteboards import board, play
 
 BOOKED = "elect S1 with S2; request x=1 to S1; copy S1 -> S2"
@@ -136,9 +136,9 @@ def test_committing_an_old_entry_below_a_confirmed_new_one_is_no_violation(other
 
 
 @pytest.mark.parametrize("change", [*CONDITION_ARGUMENTS, "term_not_saved_alone"])
-def test_the_argument_for_a_safe_change_names_the_property_that_is_still_reported(change):
-    (title,) = reported(OLD_ENTRY, change)
-    assert f"still reports {title}" in written_argument((change,)).text
+def test_a_safe_change_violates_only_the_property_that_restates_rafts_rule(change):
+    title = "Commit Quorum" if change in CONDITION_ARGUMENTS else "Write Before Sending"
+    assert reported(OLD_ENTRY, change) == {title}
 
 
 @pytest.mark.parametrize("change", ["vote_never_saved", "log_never_saved"])

@@ -2,7 +2,7 @@
 
 from raftviz.raft.rules import must_persist
 from raftviz.raft.server import Persistent, Server
-from raftviz.raft.variants.variant import Liveness, alternative
+from raftviz.raft.variants.variant import Extension, Liveness, alternative
 
 # ruff: noqa: ARG001 - each function has the signature of its rule
 
@@ -31,13 +31,14 @@ def saves_only_for_new_term(before: Server, after: Server) -> bool:
     return after.current_term != before.current_term
 
 
-@alternative("must_persist", "Figure 2, §5.1", Liveness.UNCHANGED)
+@alternative("must_persist", "Figure 2, §5.1", Liveness.STUCK, unsafe_if=Extension.LEASES)
 def term_not_saved_alone(before: Server, after: Server) -> bool:
     """A server saves a new term only together with a vote or an entry.
 
-    Safe: each vote and each new entry is still saved with the current term, and elections and commits
-    count only these. If a crash erases a term in which the server has promised neither, it is as if the
-    messages of this term had been lost. raftviz still reports Write Before Sending, which restates Raft's rule.
+    Safe: each vote and each new entry is still saved with the current term, and elections and commits count
+    only these. But a restart can take a follower back to an earlier term. An old leader can then replace an
+    uncommitted entry that the follower has confirmed to the new leader. The new leader never sends a
+    confirmed entry again, so it cannot repair this follower.
     """
     is_same_log = after.log is before.log and after.snapshot is before.snapshot
     return must_persist(before, after) and not (is_same_log and after.voted_for == 0)

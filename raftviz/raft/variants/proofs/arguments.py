@@ -31,12 +31,13 @@ CONDITION_ARGUMENTS = {
         Liveness.UNCHANGED,
         _MEMBERS,
     ),
+    # This also holds if the members change. A change still needs a committed entry of the leader's own term, so
+    # the members of a later winner without the entry differ by at most one change, and the majorities overlap.
     OF_PREVIOUS_TERM: Argument(
         "A leader may commit an entry of the previous term if a majority stores it. A server without the entry "
         "could only win with an entry from a term in between, as in Figure 8. No such term exists, so every "
         "later leader has the entry.",
         Liveness.UNCHANGED,
-        _MEMBERS,
     ),
 }
 """The arguments for safe conditions that allow more than Raft. They also hold for stricter conditions."""
@@ -130,7 +131,8 @@ def _by_implication(changes: Sequence[str], servers: int | None) -> Argument | N
     for change, argument in CONDITION_ARGUMENTS.items():
         argued = variant_named(change).condition
         if own and argued and implies_condition(own, argued, servers):
-            return attrs.evolve(argument, sizes=sizes)
+            excepted = argument.excepted | _MEMBERS if servers else argument.excepted
+            return attrs.evolve(argument, excepted=excepted, sizes=sizes)
     return None
 
 

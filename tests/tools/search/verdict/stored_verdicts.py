@@ -11,7 +11,7 @@ from collections.abc import Collection
 import msgspec
 
 from raftviz.core.reference.catalogue import CHANGES
-from raftviz.raft.variants.proofs.arguments import written_argument
+from raftviz.raft.variants.proofs.arguments import extension_of
 from raftviz.resources import asset_path
 from raftviz.system.generators import result_of
 from raftviz.tools.search.verdict.exploration import SearchLimits
@@ -20,22 +20,20 @@ from raftviz.tools.search.verdict.judge import calculated_verdict
 from raftviz.tools.search.verdict.model import Safety, Verdict
 from raftviz.tools.search.verdict.stored import FILE_NAME, stored_verdict
 from raftviz.tools.search.verdict.story import StoryScript
-from tests.tools.search.verdict.written_scripts import WRITTEN_SCRIPTS
+from tests.tools.search.verdict.written_scripts import written_scripts
 
 
 def needs_long_search(change: str) -> bool:
     """Return whether a stored verdict rests on a search for harm that has found nothing."""
     known = stored_verdict((change,))
-    return known is not None and known.safety is Safety.UNKNOWN and not written_argument((change,))
+    return known is not None and known.basic.safety is Safety.UNKNOWN
 
 
 def calculated_again(change: str, *, searches: bool) -> Verdict:
-    """Return the verdict on an alternative. Unless it ``searches``, it begins with the stored story."""
-    known, scripts = stored_verdict((change,)), []
-    if change in WRITTEN_SCRIPTS:
-        scripts.append(WRITTEN_SCRIPTS[change])
-    elif known and known.story and not searches:
-        scripts.append(StoryScript.of(known.story))
+    """Return the verdict on an alternative. Unless it ``searches``, it begins with the stored stories."""
+    known, scripts = stored_verdict((change,)), written_scripts(change)
+    if known and not scripts and not searches:
+        scripts = [StoryScript.of(answer.story) for answer in known.answers if answer.story]
     return result_of(calculated_verdict((change,), scripts))
 
 
@@ -47,7 +45,7 @@ def main(searched: Collection[str]) -> None:
             verdict = stored_verdict((change,))
         else:
             verdict = calculated_again(change, searches=change in searched)
-        if change in searched and verdict.safety is Safety.SAFE:
+        if change in searched and verdict.basic.safety is Safety.SAFE and not extension_of(change):
             found = result_of(find_harm((change,)))
             assert isinstance(found, SearchLimits), f"{change} is called safe, but: {found}"
         verdicts.append(verdict)

@@ -7,7 +7,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.tools.search.verdict.story import harm_story, open_story, stuck_story
-from tests.tools.search.verdict.written_scripts import WRITTEN_SCRIPTS, script_of
+from tests.tools.search.verdict.written_scripts import script_of, written_scripts
 
 LONGER_LOG = ("up_to_date: lastLogIndex >= myLastIndex",)
 
@@ -104,7 +104,7 @@ def test_harm_after_a_wiped_disk_does_not_count() -> None:
     ],
 )
 def test_each_kind_of_harm_is_named(change: str, ending: str) -> None:
-    assert harm_story((change,), WRITTEN_SCRIPTS[change]).ending == ending
+    assert harm_story((change,), written_scripts(change)[0]).ending == ending
 
 
 def test_a_cluster_that_only_fails_one_election_is_not_stuck() -> None:

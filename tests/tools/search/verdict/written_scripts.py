@@ -4,6 +4,7 @@ The search on the whiteboard does not try these things. Each text has the settin
 """
 
 from raftviz.core.scenario.parser import parse_scenario
+from raftviz.raft.variants.proofs.arguments import ON_ALL_SERVERS
 from raftviz.tools.search.verdict.story import StoryScript
 
 
@@ -39,16 +40,17 @@ _ON_THE_WHITEBOARD = {
         copy S1 -> S2
         request get to S2
         copy S1 -> S3""",
-    "checks_first_entry_only": f"""3
+    "checks_first_entry_only": f"""3 skip_terms=off
         {_ANN_HAS_A_TICKET}
         request book Cy to S1
-        variant-on next_index_starts_at_one
-        elect S2 with S3
-        request book Bob to S2
-        copy S2 -> S1
-        elect S1 with S3
-        request book Dan to S1
-        copy S1 -> S3""",
+        {_BOB_BOOKS_AT_S2}
+        elect S3 with S2
+        copy S3 -> S1 but hold response
+        duplicate AppendEntriesResponse S1 -> S3
+        release AppendEntriesResponse S1 -> S3
+        request book Dan to S3
+        copy S3 -> S1
+        copy S3 -> S1""",
     "no_sessions": """3
         elect S1 with S2
         copy S1 -> S2
@@ -171,9 +173,38 @@ _ON_THE_WHITEBOARD = {
         copy S1 -> S2
         copy S1 -> S4
         {_BOB_BOOKS_AT_S2}""",
+    ON_ALL_SERVERS: """3
+        elect S1 with S2
+        request book Ann to S1
+        copy S1 -> S2 S3
+        request book Bob to S1
+        members S1 S2
+        elect S3 with S1 S2
+        request book Eve to S3
+        elect S1 with S2
+        copy S1 -> S2
+        copy S3 -> S2
+        elect S3 with S2
+        request book Dan to S3
+        copy S3 -> S2""",
 }
 
 _WITH_THE_CLOCK = {
+    "term_not_saved_alone": """3 reads=lease latency=2ms no_op=off
+        partition S3
+        timeout S1
+        run 20ms
+        partition S2
+        run 145ms
+        partition S1
+        crash S3
+        restart S3
+        timeout S2
+        run 15ms
+        request book Ann to S2
+        run 18ms
+        request get to S1
+        run 10ms""",
     "lease_never_ends": """3 reads=lease
         timeout S1
         run 120ms
@@ -208,6 +239,19 @@ _WITH_THE_CLOCK = {
 }
 
 _STUCK = {
+    "term_not_saved_alone": """5
+        elect S1 with S2 S3 S4 S5
+        request book Ann to S1
+        copy S1 -> S2
+        elect S5 with S2 S3 S4
+        request book Bob to S5
+        elect S2 with S3 S4
+        copy S2 -> S1
+        crash S1
+        restart S1
+        copy S5 -> S1
+        crash S4
+        crash S5""",
     "single_node_no_win": """1
         elect S1""",
     "boundary_term_lost": """3
@@ -232,7 +276,46 @@ _STUCK = {
         elect S1 with S2""",
 }
 
-WRITTEN_SCRIPTS = {
-    change: script_of(text, is_timed=change in _WITH_THE_CLOCK)
-    for change, text in (_ON_THE_WHITEBOARD | _WITH_THE_CLOCK | _STUCK).items()
+_STUCK_WITH_THE_CLOCK = {
+    "votes_one_by_one": """3
+        crash S1
+        timeout S2
+        run 100ms
+        timeout S3
+        run 100ms""",
+    "heartbeats_one_by_one": """3 pre_vote=on
+        crash S1
+        timeout S2
+        run 120ms
+        partition S3
+        request book Ann to S2
+        run 40ms
+        heal
+        run 200ms""",
+    "term_of_response_ignored": """3 pre_vote=on
+        timeout S1
+        run 120ms
+        partition S1
+        run 500ms
+        crash S2
+        heal
+        request book Ann to S1
+        run 100ms""",
+    "one_follower_is_enough": """5 pre_vote=on check_quorum=on
+        timeout S1
+        run 120ms
+        crash S5
+        cut S1 <-> S3
+        cut S1 <-> S4
+        run 350ms
+        request book Ann to S1""",
 }
+
+
+def written_scripts(change: str) -> list[StoryScript]:
+    """Return the scripts for a change: first those that end in harm, then those in which it is stuck."""
+    return [
+        script_of(texts[change], is_timed=texts in (_WITH_THE_CLOCK, _STUCK_WITH_THE_CLOCK))
+        for texts in (_ON_THE_WHITEBOARD, _WITH_THE_CLOCK, _STUCK, _STUCK_WITH_THE_CLOCK)
+        if change in texts
+    ]
