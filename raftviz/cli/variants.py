@@ -4,10 +4,9 @@ from typing import Any
 
 import click
 
-from raftviz.cli.option_types import json_option
+from raftviz.cli.option_types import json_option, typed_name
 from raftviz.cli.output import exit_on, print_json
-from raftviz.raft.variants import VARIANTS, Variant
-from raftviz.system.input_errors import check_name
+from raftviz.raft.variants import CONDITION_RULES, VARIANTS, Variant, variant_named
 
 # Import the descriptions of the bugs only when this command runs, because the import takes time.
 # ruff: noqa: PLC0415
@@ -19,20 +18,22 @@ from raftviz.system.input_errors import check_name
 def variants(name: str | None, *, json_wanted: bool) -> None:
     """List the bugs that you can enable in the Raft algorithm, or describe one of them.
 
-    NAME is the name of a bug. To enable the bug in a scenario, use the
-    option --variant of the command “run”.
+    NAME is the name of a bug, or any other change that the command “verdict”
+    accepts. To enable it in a scenario, use the option --variant of the
+    command “run”.
     """
     from raftviz.core.reference.source_code import SourceMissingError
     from raftviz.core.reference.variant_pages import falls_words, groups
 
+    chosen = [*VARIANTS.values()]
     if name is not None:
         with exit_on(ValueError):
-            check_name("variant", name, VARIANTS)
+            chosen = [variant_named(name if ":" in name else typed_name(name))]
     with exit_on(SourceMissingError):
         if json_wanted:
-            print_json([_as_json(VARIANTS[listed]) for listed in ([name] if name else VARIANTS)])
+            print_json([_as_json(variant) for variant in chosen])
         elif name is not None:
-            click.echo(_page_text(VARIANTS[name]))
+            click.echo(_page_text(chosen[0]))
         else:
             for title, members in groups().items():
                 click.echo(f"{title}:")
@@ -42,40 +43,67 @@ def variants(name: str | None, *, json_wanted: bool) -> None:
 
 
 def _as_json(variant: Variant) -> dict[str, Any]:
+    from raftviz.core.explain.bug_text import title_of
     from raftviz.core.reference.catalogue import raft_sentence
-    from raftviz.core.reference.variant_pages import safety_verdict, sources_of, story_of
+    from raftviz.core.reference.variant_pages import sources_of, story_of
 
     correct, mistake, effect = story_of(variant)
-    right, wrong = sources_of(variant)
+    if condition := variant.condition:
+        right, wrong, effect = CONDITION_RULES[condition.rule].raft, condition.text, ""
+    else:
+        right, wrong = (source.text for source in sources_of(variant))
+    breaks_safety, verdict = _judgement(variant)
     return {
-        **{key: getattr(variant, key) for key in ("name", "title", "rule", "section", "safety")},
+        "name": variant.name,
+        "title": title_of(variant.name),
+        "rule": variant.rule,
+        "section": variant.section,
+        "safety": breaks_safety,
         "correct": correct,
         "article": raft_sentence(variant.name),
         "mistake": mistake,
         "then": effect,
-        "verdict": safety_verdict(variant),
-        "falls": variant.violates,
+        "verdict": verdict,
+        "falls": variant.violates or None,
         "suffers": variant.slowdown or None,
         "lesson": variant.lesson or None,
-        "right": right.text,
-        "wrong": wrong.text,
+        "right": right,
+        "wrong": wrong,
     }
 
 
-def _page_text(variant: Variant) -> str:
-    from raftviz.core.reference.variant_pages import safety_verdict, sources_of, story_of
+def _judgement(variant: Variant) -> tuple[bool | None, str]:
+    """Return whether a variant breaks the safety of Figure 2, or None if that is unknown, and the verdict."""
+    from raftviz.core.reference.variant_pages import safety_verdict
 
-    correct, mistake, effect = story_of(variant)
-    right, wrong = sources_of(variant)
+    if variant.name in VARIANTS:
+        return variant.safety, safety_verdict(variant)
+    from raftviz.tools.search.verdict.model import Safety
+    from raftviz.tools.search.verdict.stored import stored_verdict
+
+    if known := stored_verdict((variant.name,)):
+        return {Safety.UNSAFE: True, Safety.SAFE: False}.get(known.basic.safety), known.headline
+    return None, "To find out whether Raft is safe with this change, use the command “verdict”."
+
+
+def _page_text(variant: Variant) -> str:
+    from raftviz.core.reference.variant_pages import sources_of
+
+    facts, is_bug = _as_json(variant), variant.name in VARIANTS
     parts = [
-        f"{variant.name}: {variant.title} ({variant.section})",
-        safety_verdict(variant),
-        f"Rule: {correct}",
-        f"Mistake: {mistake}",
-        f"Effect: {effect}",
+        f"{variant.name}: {facts['title']} ({variant.section})",
+        facts["verdict"],
+        f"Rule: {facts['correct']}",
+        f"{'Mistake' if is_bug else 'Change'}: {facts['mistake']}",
     ]
+    if facts["then"]:
+        parts.append(f"Effect: {facts['then']}")
     if variant.slowdown:
         parts.append(f"What gets worse: {variant.slowdown}.")
-    for title, source in (("Correct code", right), ("Code with the bug", wrong)):
-        parts.append(f"{title}, {source.path}, line {source.line}:\n\n{source.text.rstrip()}")
+    if variant.condition is None:
+        titles = (
+            ("Correct code", "Code with the bug") if is_bug else ("Raft's code", "Changed code")
+        )
+        for title, source in zip(titles, sources_of(variant), strict=True):
+            parts.append(f"{title}, {source.path}, line {source.line}:\n\n{source.text.rstrip()}")
     return "\n\n".join(parts)

@@ -164,6 +164,11 @@ def test_the_command_run_accepts_a_condition(tmp_path: Path) -> None:
     )
 
 
+def test_a_search_reads_conditions_in_any_spelling() -> None:
+    goal = SearchGoal.of("follows: term>1+current_term;+up-to-date: true")
+    assert goal.variants == ("follows: term > 1 + currentTerm", "up_to_date: true")
+
+
 def test_a_plus_sign_in_a_condition_does_not_separate_variants() -> None:
     goal = SearchGoal.of("no_sessions+wins: votes+3>=servers+commits: 1+copies>2+no_log_check")
     assert goal.variants == ("no_sessions", FEW_VOTES, "commits: 1 + copies > 2", "no_log_check")

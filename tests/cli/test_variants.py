@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from raftviz.core.reference.catalogue import CHANGES
 from raftviz.raft.variants import VARIANTS
 from tests.cli.test_run import raftviz
 
@@ -27,6 +28,21 @@ def test_the_json_list_describes_every_variant() -> None:
     assert [row["name"] for row in result] == [*VARIANTS]
     assert all(row["right"] and row["wrong"] and row["falls"] for row in result)
     assert [row["safety"] for row in result] == [v.safety for v in VARIANTS.values()]
+
+
+@pytest.mark.slow
+def test_each_change_of_the_catalogue_has_a_description() -> None:
+    for change in CHANGES:
+        assert raftviz("variants", change).output.startswith(f"{change}: ")
+
+
+@pytest.mark.parametrize(
+    ("name", "breaks_safety"),
+    [("Many_Votes", True), ("always_saves", False), ("wins: votes>7", None)],
+)
+def test_a_description_says_only_what_is_known_about_safety(name, breaks_safety) -> None:
+    (row,) = json.loads(raftviz("variants", name, "--json").output)
+    assert row["safety"] is breaks_safety
 
 
 def test_an_unknown_variant_is_rejected_with_a_suggestion() -> None:

@@ -13,13 +13,34 @@ def title_of(name: str) -> str:
     """Return the title of a variant. If raftviz does not know the variant, return its name."""
     from raftviz.raft.variants import known_variant  # noqa: PLC0415 - slow to import, and rarely needed
 
+    if listed := _catalogue_words(name):
+        return listed[0]
     variant = known_variant(name)
     return name if variant is None else variant.title
 
 
-def short_titles(on: tuple[str, ...]) -> str:
-    """Return the titles of variants for a small place. A written condition has only its text."""
-    return "; ".join(name if ":" in name else title_of(name) for name in on)
+def _catalogue_words(name: str) -> tuple[str, str] | None:
+    """Return the sentence and its changed words, if the catalogue offers this condition as a choice."""
+    from raftviz.core.reference.catalogue import CHANGES, place_of  # noqa: PLC0415 - slow to import, and rarely needed
+
+    if ":" not in name or name not in CHANGES or not (place := place_of(name)):
+        return None
+    clause, slot = place
+    return clause.sentence((name,)).removesuffix("."), slot.wording_with((name,))
+
+
+def short_titles(on: tuple[str, ...], longest: int) -> str:
+    """Return the titles of variants in at most ``longest`` characters. A typed condition has only its text."""
+    return elided("; ".join(_short_title(name, longest // len(on)) for name in on), longest)
+
+
+def _short_title(name: str, room: int) -> str:
+    if not (listed := _catalogue_words(name)):
+        return name if ":" in name else title_of(name)
+    sentence, changed = listed
+    # The beginning of the sentence is the same as in Raft, so the changed words must not be cut off.
+    up_to_change = sentence[: sentence.rindex(changed)] + changed
+    return sentence if len(sentence) <= room or len(up_to_change) < room else f"… {changed}"
 
 
 def _noun(on: tuple[str, ...]) -> str:
@@ -43,12 +64,12 @@ def badge_words(on: tuple[str, ...], *, are_named: bool) -> tuple[str, ...]:
     number = counted(len(on), noun) + (" enabled" if noun == "bug" else "")
     if not are_named or (noun == "bug" and len(on) > 1):
         return (number,)
-    titles = short_titles(on)
-    whole = f"{noun.capitalize()}{'' if len(on) == 1 else 's'}: {titles}"
-    # Unlike a title, a condition needs no word that says what it is.
-    short = titles if titles == "; ".join(on) else whole
-    shorter = (elided(short, longest) for longest in _LONGEST_BADGES)
-    return (*dict.fromkeys([elided(whole, _LONGEST_BADGES[0]), *shorter]), number)
+    label = f"{noun.capitalize()}{'' if len(on) == 1 else 's'}: "
+    whole = label + short_titles(on, _LONGEST_BADGES[0] - len(label))
+    # A condition needs its room more than a word that says what it is.
+    label = "" if all(":" in name for name in on) else label
+    shorter = (label + short_titles(on, longest - len(label)) for longest in _LONGEST_BADGES)
+    return (*dict.fromkeys([whole, *shorter]), number)
 
 
 def culprit_words(moment: Moment, violation: Violation) -> str:

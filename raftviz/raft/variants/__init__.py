@@ -15,6 +15,7 @@ from raftviz.raft.variants import persistence as remembering
 from raftviz.raft.variants import reads as reading
 from raftviz.raft.variants import replication as replicating
 from raftviz.raft.variants.alternatives import ALTERNATIVES
+from raftviz.raft.variants.condition_spelling import usual_name
 from raftviz.raft.variants.conditions import CONDITION_RULES, WrittenCondition
 from raftviz.raft.variants.variant import PROGRESS, Variant, rules_of
 from raftviz.system.input_errors import check_name
@@ -100,6 +101,14 @@ def known_variant(name: str) -> Variant | None:
         return None
 
 
+def begins_variant(text: str) -> bool:
+    """Return whether a text is the name of a variant, or begins with a rule and a colon."""
+    rule, colon, _ = text.partition(":")
+    if colon:
+        return usual_name(rule, CONDITION_RULES) in CONDITION_RULES
+    return text in VARIANTS or text in ALTERNATIVES
+
+
 def variant_rules(*names: str) -> Rules:
     """Return the rules of the algorithm with these bugs. Without names, return the correct rules.
 
@@ -141,6 +150,7 @@ __all__ = [
     "VARIANTS",
     "Variant",
     "WrittenCondition",
+    "begins_variant",
     "known_variant",
     "rules_with",
     "variant_named",

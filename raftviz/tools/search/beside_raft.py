@@ -16,7 +16,7 @@ from raftviz.core.sim.history import BranchLabel, Moment
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import instant_text
 from raftviz.core.sim.world import World, new_history
-from raftviz.system.text_rules import LONGEST_NAME, elided
+from raftviz.system.text_rules import LONGEST_NAME
 
 RAFT = "Raft"
 """The name of the branch with Raft's rules."""
@@ -74,7 +74,7 @@ def scenario_beside_raft(end: Moment) -> str:
             perform(world, act)
             world.finish_move()
     end_us = max(end.time_us + delay_us, *(world.time_us for world in worlds))
-    name = free_name(elided(short_titles(end.variants), LONGEST_NAME), {RAFT})
+    name = free_name(short_titles(end.variants, LONGEST_NAME), {RAFT})
     return paired_scenario(
         "Beside Raft", settings, steps, end_us, (BranchLabel(name), BranchLabel(RAFT))
     )

@@ -4,7 +4,6 @@ A plan contains the settings of a cluster, and actions with their times. The sam
 the same events. The goal of a search is to violate a property while a bug is enabled.
 """
 
-import re
 from collections.abc import Mapping
 from copy import copy
 
@@ -26,7 +25,13 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
-from raftviz.raft.variants import VARIANTS, known_variant, variant_named, variant_rules
+from raftviz.raft.variants import (
+    VARIANTS,
+    begins_variant,
+    known_variant,
+    variant_named,
+    variant_rules,
+)
 from raftviz.raft.variants.variant import Replacement
 from raftviz.system.immutable import value
 from raftviz.system.input_errors import check_name
@@ -37,8 +42,6 @@ NO_VARIANT = "none"
 VARIANT_SEPARATOR = "+"
 """The separator between the names of several bugs, as in ``no_log_check+no_sessions``."""
 
-_BETWEEN_VARIANTS = re.compile(r"\+(?=\s*\w+\s*:|\w+_)")
-"""Matches the separator, but no plus sign in a written condition. No name in a condition contains ``_``."""
 
 ANY_PROPERTY = "any"
 """The name that means “any property” in the goal of a search."""
@@ -105,9 +108,16 @@ class SearchGoal:
     @property
     def variants(self) -> tuple[str, ...]:
         """The names of the bugs that are enabled during the search."""
-        if ":" in self.variant:
-            return tuple(_BETWEEN_VARIANTS.split(self.variant))
-        return () if self.variant == NO_VARIANT else tuple(self.variant.split(VARIANT_SEPARATOR))
+        if self.variant == NO_VARIANT:
+            return ()
+        names: list[str] = []
+        for part in self.variant.split(VARIANT_SEPARATOR):
+            # In a written condition, the separator can also be a plus sign.
+            if names and ":" in names[-1] and not begins_variant(part):
+                names[-1] += VARIANT_SEPARATOR + part
+            else:
+                names.append(part)
+        return tuple(names)
 
     @property
     def has_snapshots(self) -> bool:

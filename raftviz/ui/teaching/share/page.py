@@ -12,6 +12,7 @@ from typing import Any
 import attrs
 from PySide6.QtGui import QFont
 
+from raftviz.core.explain.bug_text import title_of
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.pages.page_builder import violation_page
 from raftviz.core.explain.point import point_at
@@ -357,7 +358,7 @@ def _violation_cards(stretch: Stretch, secrecy: Secrecy) -> Iterator[dict[str, A
 def _bugs(moment: Moment) -> Iterator[tuple[str, ...]]:
     """Yield the title of each enabled bug that no lesson hides, the correct behavior, the mistake and its effect."""
     for variant in filter(None, map(known_variant, moment.named_variants)):
-        yield variant.title, *story_of(variant)
+        yield title_of(variant.name), *story_of(variant)
 
 
 def _passage(passage: RunPassage, run: SharedRun, stretch: Stretch) -> dict[str, object]:

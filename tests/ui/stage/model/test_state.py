@@ -210,10 +210,15 @@ def badge_of(*changes: str) -> tuple[str, ...]:
 
 
 def test_the_badge_names_a_written_condition_by_its_text() -> None:
-    assert badge_of("wins: votes >= 2")[:2] == (
-        "Changed rule: wins: votes >= 2",
-        "wins: votes >= 2",
+    assert badge_of("wins: votes >= 4")[:2] == (
+        "Changed rule: wins: votes >= 4",
+        "wins: votes >= 4",
     )
+
+
+def test_the_badge_keeps_the_words_of_a_choice_at_each_length() -> None:
+    *texts, _ = badge_of("up_to_date: lastLogIndex >= myLastIndex")
+    assert all(text.endswith("is at least as long") for text in texts)
 
 
 def test_the_badge_shortens_a_long_condition() -> None:
