@@ -1,7 +1,10 @@
 """Describe the enabled bugs with their titles, because their names are made for files and commands."""
 
 from raftviz.core.properties.properties import Violation
-from raftviz.core.sim.history import Moment
+from raftviz.core.sim.actions.variants import VariantAction
+from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import Moment, Record
+from raftviz.raft.reasons import Explanation
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import elided
 
@@ -27,6 +30,18 @@ def _catalogue_words(name: str) -> tuple[str, str] | None:
         return None
     clause, slot = place
     return clause.sentence((name,)).removesuffix("."), slot.wording_with((name,))
+
+
+def titled_reasons(record: Record) -> tuple[Explanation, ...]:
+    """Return the reasons of an event. The record has the formula of a chosen change, and these have its words."""
+    if not (isinstance(record.event, Acted) and isinstance(record.event.act, VariantAction)):
+        return record.because
+    listed = _catalogue_words(record.event.act.variant)
+    title = {"why": listed[0]} if listed else {}
+    return tuple(
+        Explanation(because.reason, {**because.values, **title}, because.naming)
+        for because in record.because
+    )
 
 
 def short_titles(on: tuple[str, ...], longest: int) -> str:

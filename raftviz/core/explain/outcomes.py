@@ -8,7 +8,7 @@ from collections.abc import Iterable
 import attrs
 
 from raftviz.core.explain.action_text import naming_targets
-from raftviz.core.explain.bug_text import culprit_words
+from raftviz.core.explain.bug_text import culprit_words, titled_reasons
 from raftviz.core.explain.clauses import join_clauses
 from raftviz.core.explain.conflicts import violation_since
 from raftviz.core.explain.event_text import event_sentence
@@ -316,7 +316,7 @@ def _unknown_commit(moment: Moment, record: Record) -> Headline | None:
 
 def _main_reason(record: Record) -> Explanation:
     if len(record.because) == 1:
-        return record.because[0]
+        return titled_reasons(record)[0]
     return min(
         _without_minor(record.because),
         key=lambda explanation: _RANK.get(explanation.reason, len(_RANK)),

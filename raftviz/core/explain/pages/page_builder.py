@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from raftviz.core.explain.bug_text import bug_sentence
+from raftviz.core.explain.bug_text import bug_sentence, titled_reasons
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.event_causes import causes_of
 from raftviz.core.explain.causes.setting_causes import setting_causes
@@ -58,7 +58,7 @@ def _event_page(
         came,
         about,
         (
-            *(page.ReasonText.of(because) for because in record.because),
+            *(page.ReasonText.of(because) for because in titled_reasons(record)),
             *_lost_entries(causality, number, record),
         ),
         tuple(_causes(causality, moment, number, record)),

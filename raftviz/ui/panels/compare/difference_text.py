@@ -8,6 +8,7 @@ from raftviz.core.compare.event_differences import Comparison, Side
 from raftviz.core.compare.root_cause import CauseKind, CauseLink, cause_chain, counterpart_flight
 from raftviz.core.compare.state_differences import RULES, differing_fields, value_of
 from raftviz.core.explain.action_text import ACTION_LABEL, act_sentence, event_words
+from raftviz.core.explain.bug_text import titled_reasons
 from raftviz.core.explain.event_text import event_sentence, field_name, lost_words, message_words
 from raftviz.core.explain.field_text import field_words, value_words, whose_words
 from raftviz.core.explain.hidden_ideas import LATER_LESSON, shown_text
@@ -178,7 +179,9 @@ def _said(comparison: Comparison, index: int, kind: Side, record: Record | None)
 def _reasons(left: Record | None, right: Record | None, sides: Sides) -> Text:
     """Return the explanations of an event. If they differ between the branches, return both."""
     here, there = (
-        joined(" ", (because.phrase for because in record.because)) if record is not None else ""
+        joined(" ", (because.phrase for because in titled_reasons(record)))
+        if record is not None
+        else ""
         for record in (left, right)
     )
     if left is None or right is None or str(here) == str(there):

@@ -3,6 +3,7 @@
 import numpy as np
 
 from raftviz.core.explain.action_text import event_words
+from raftviz.core.explain.bug_text import titled_reasons
 from raftviz.core.explain.event_text import flight_title, flight_words
 from raftviz.core.explain.unknown_values import value_or_unknown
 from raftviz.core.sim.actions.types import MessageAction
@@ -198,7 +199,7 @@ def mark_words(index: TimelineIndex, mark: ActionMark) -> Text:
 def mark_tip(index: TimelineIndex, mark: ActionMark) -> Text:
     """Return the tooltip of an action: what happened, when, and the effect on a server."""
     record = index.branch[mark.event]
-    reasons = [because.phrase for because in record.because]
+    reasons = [because.phrase for because in titled_reasons(record)]
     when = index.history.times.when("at", record.time_us)
     return joined("\n", [Phrase((mark_words(index, mark), when)), *reasons])
 
