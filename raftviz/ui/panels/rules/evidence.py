@@ -30,7 +30,7 @@ def evidence_for(verdict: Verdict) -> list[Evidence]:
 
 def _title(evidence: Evidence) -> str:
     if isinstance(evidence, Quorums):
-        return "Why it is safe"
+        return "How the groups overlap"
     if evidence.safety is not Safety.UNSAFE:
         return "How it gets stuck"
     return f"The harm if {evidence.extension}" if evidence.extension else "The harm"

@@ -40,8 +40,8 @@ class QuorumRing(QWidget):
             f"{listed(map(moment.naming.name, shared))}."
         )
         groups = (
-            ServerGroup(committing, f"{len(committing)} can commit", 1),
-            ServerGroup(electing, f"{len(electing)} can elect", 2),
+            ServerGroup(committing, f"commit with {len(committing)}", 1),
+            ServerGroup(electing, f"elect with {len(electing)}", 2),
         )
         argument = Argument(groups, shared[0], Phrase((words,)))
         self.frame = still_frame(moment, (), SentenceSubject(actors=shared, argument=argument))

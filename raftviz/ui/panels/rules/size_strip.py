@@ -19,9 +19,7 @@ from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 
 _ROWS = ("servers", "safe?", "elections", "commits")
 _MARKS = {Safety.SAFE: "✓", Safety.UNSAFE: "✗", Safety.UNKNOWN: "?"}
-_KEY = (
-    "The members are fixed. The last two rows show how many crashes elections and commits survive."
-)
+_KEY = "The members are fixed. The last two rows count the crashes survived."
 
 
 class SizeButton(OptionButton):
@@ -88,7 +86,7 @@ class SizeStrip(QWidget):
         for servers, button in enumerate(self.buttons):
             self._group.addButton(button, servers)
         self._group.idToggled.connect(lambda size, is_on: is_on and self.chosen.emit(size or None))
-        names = column_layout(None, *(text_label(row, wraps=False) for row in _ROWS), spacing=1)
+        names = column_layout(None, *(text_label(row, wraps=False) for row in _ROWS), spacing=3)
         table = row_layout(None, names, 6, *((button, 1) for button in self.buttons), spacing=0)
         column_layout(self, table, self._key, margins=(0, 0, 0, 2), spacing=2)
 

@@ -35,7 +35,8 @@ LEAST_PICTURE_PX = 215
 _HEADINGS_PX, _MOST_ROW_PX = 70, 84
 """The heights of the headings and of a row in a large picture."""
 
-_LEAST_ROW_PX = 24
+_LEAST_ROW_PX, _LEAST_LINES = 24, 7
+"""If a row of the picture or the list of moves would be lower than this, the whole card scrolls."""
 
 _KEYS = (Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_Home, Qt.Key.Key_End)
 
@@ -146,6 +147,10 @@ class MoveList(QListWidget):
     @guarded(default=QSize())
     def sizeHint(self) -> QSize:
         return QSize(1, sum(map(self.sizeHintForRow, range(self.count()))) + _PADDING)
+
+    @guarded(default=QSize())
+    def minimumSizeHint(self) -> QSize:
+        return self.sizeHint().boundedTo(QSize(1, _LEAST_LINES * self.fontMetrics().height()))
 
     @guarded
     def updateGeometries(self) -> None:
