@@ -15,6 +15,7 @@ from raftviz.raft.variants.proofs.arguments import extension_of, safety_argument
 from raftviz.raft.variants.variant import Argument, Extension
 from raftviz.system.word_lists import listed
 from raftviz.tools.search.verdict import headlines, quorum_stories
+from raftviz.tools.search.verdict.division import rounded_changes
 from raftviz.tools.search.verdict.exploration import SearchLimits
 from raftviz.tools.search.verdict.harm_search import find_harm
 from raftviz.tools.search.verdict.larger_clusters import with_size
@@ -56,6 +57,14 @@ def judge(changes: Iterable[str], servers: int | None = None) -> Generator[None,
     With ``servers``, the verdict is about this size alone.
     """
     checked = checked_changes(changes)
+    verdict = yield from _exact_verdict(checked, servers)
+    if rounded := rounded_changes(checked, servers):
+        other = yield from _exact_verdict(checked_changes(rounded), servers)
+        return attrs.evolve(verdict, rounded=other)
+    return verdict
+
+
+def _exact_verdict(checked: _Changes, servers: int | None) -> Generator[None, None, Verdict]:
     if not servers and (known := stored_verdict(checked)):
         return known
     scripts = [sized for script in _known_scripts(checked) for sized in with_size(script, servers)]

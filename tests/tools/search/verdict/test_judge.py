@@ -159,3 +159,11 @@ def test_the_story_for_one_size_has_this_size(change: str, servers: int) -> None
 )
 def test_a_stuck_condition_says_what_it_refuses(change: str, cause: str) -> None:
     assert cause in verdict_on(change).basic.reason
+
+
+@pytest.mark.slow
+def test_a_verdict_first_says_that_whole_number_division_decides_differently() -> None:
+    verdict = verdict_on("wins: votes >= (servers+1)/2")
+    assert (verdict.safety, verdict.rounded.safety) == (Safety.SAFE, Safety.UNSAFE)
+    assert verdict.rounded.headline in verdict.division_note
+    assert verdict.as_json()["reason"].startswith(verdict.division_note)
