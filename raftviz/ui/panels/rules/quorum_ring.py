@@ -1,4 +1,4 @@
-"""A ring with a group that can commit and a group that can elect, which shows why a size is safe."""
+"""A ring with a group that can commit, and a group that can elect."""
 
 import attrs
 from PySide6.QtGui import QPainter, QPaintEvent
