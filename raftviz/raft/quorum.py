@@ -100,6 +100,13 @@ def is_quorum(servers: Collection[int], configuration: Configuration) -> bool:
     return True
 
 
+def has_voters(servers: Collection[int], configuration: Configuration, needed: int | None) -> bool:
+    """Return whether ``servers`` include the ``needed`` number of voters. None stands for a majority."""
+    if needed is None:
+        return is_quorum(servers, configuration)
+    return len({*servers}.intersection(configuration.voters)) >= needed
+
+
 def majorities_overlap(configuration: Configuration, other: Configuration) -> bool:
     """Return whether each majority in one configuration shares a server with each majority in the other.
 

@@ -15,7 +15,7 @@ from raftviz.core.explain.receipts import Receipt, receipt_for, receipt_in, rece
 from raftviz.core.explain.violation_notes import violation_note
 from raftviz.core.properties import properties
 from raftviz.core.properties.linearizability import key_of_command
-from raftviz.core.properties.properties import Violation
+from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.moves import last_move, moves_until, rests
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import Moment
@@ -39,7 +39,7 @@ _ABOUT_COMMITS = properties.COMMIT_QUORUM, properties.CORRECT_RESPONSES
 
 def harm_at(moment: Moment, violations: Sequence[Violation]) -> Harm:
     """Return what is red at a moment. ``violations`` are in the order of their events."""
-    past = [violation for violation in violations if violation.event < moment.count]
+    past = [violation for violation in harmful(violations) if violation.event < moment.count]
     if not past:
         return NO_HARM
     shown, harm = _shown_violation(moment, past)
@@ -56,6 +56,7 @@ def violation_since(
 ) -> Violation | None:
     """Return the violation that a sentence about the events from ``first`` on tells: the one that is red."""
     own = [violation for violation in violations if first <= violation.event < moment.count]
+    own = harmful(own) or own
     return _shown_violation(moment, own)[0] if own[1:] else next(iter(own), None)
 
 

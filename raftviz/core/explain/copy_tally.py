@@ -3,6 +3,7 @@
 from raftviz.core.sim.commit_history import Committed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Log
 from raftviz.raft.quorum import majority
@@ -18,6 +19,7 @@ class CopyTally:
 
     ``groups`` has the ``match_index`` of each voter. During joint consensus, it has two items: the old
     voters and the new voters. If ``has_bug`` is True, the leader may not follow the rules of Raft.
+    ``needed`` is the number of copies that safely replaces the majority, or 0.
     """
 
     leader: int
@@ -26,10 +28,14 @@ class CopyTally:
     first: int
     groups: tuple[tuple[int, ...], ...]
     has_bug: bool = False
+    needed: int = 0
 
     def copies(self, index: int) -> list[tuple[int, int]]:
         """Return for each group how many copies of an entry the leader knows of, and how many it needs."""
-        return [(sum(at >= index for at in group), majority(len(group))) for group in self.groups]
+        return [
+            (sum(at >= index for at in group), self.needed or majority(len(group)))
+            for group in self.groups
+        ]
 
     def is_old(self, index: int) -> bool:
         """Return whether an entry is from an earlier term, so that its copies do not count (§5.4.2)."""
@@ -49,7 +55,7 @@ class CopyTally:
         if self.is_old(index):
             template = (
                 "{name} {rule} commit {index:entry} by counting copies: it is[ from <term> {old}], not "
-                "{term}. First, a majority must confirm an entry of <term> {term}"
+                "{term}. First, {quorum} must confirm an entry of <term> {term}"
             )
             template += "." if self.log.last_term == self.term else ", and {name} has none yet."
         elif len(copies) > 1:
@@ -69,6 +75,7 @@ class CopyTally:
             new=copies[-1][0],
             copies=counted(copies[0][0], "copy"),
             needs=needs,
+            quorum=counted(self.needed, "server") if self.needed else "a majority",
             needed=" and ".join(str(needed) for _, needed in copies),
         )
 
@@ -94,6 +101,10 @@ def tally_of(moment: Moment, committed: Committed, leader: Host) -> CopyTally | 
         for voters in (members.outgoing, members.voters)
         if voters
     ]
+    if quorums := quorums_at(moment):
+        return CopyTally(
+            leader.id, server.current_term, log, first + 1, tuple(groups), needed=quorums.copies
+        )
     has_bug = bool(variants or history.own_rules) or moment.network.is_overruled
     return CopyTally(leader.id, server.current_term, log, first + 1, tuple(groups), has_bug)
 

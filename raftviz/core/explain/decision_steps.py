@@ -13,6 +13,7 @@ from raftviz.core.explain.rule_phrases import RulePhrases, StepPhrase
 from raftviz.core.reference.rulebook import fired
 from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.proven_rules import proof_at
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions import reasons as extensions
@@ -113,6 +114,8 @@ class Decision:
 
     steps: tuple[DecisionStep, ...]
     result: str
+    is_safe: bool = False
+    """Whether the changed rules are proven safe for the run. Then a step that differs from Raft is not red."""
 
     @property
     def main_steps(self) -> list[DecisionStep]:
@@ -144,7 +147,8 @@ def decision_at(moment: Moment) -> Decision | None:
         return None
     steps = tuple(_without_repeats(_steps(replay, moment.naming)))
     result = _result(replay.because, moment.naming)
-    return Decision(steps, result) if steps else None
+    is_safe = proof_at(moment.history, moment.branch, moment.count) is not None
+    return Decision(steps, result, is_safe) if steps else None
 
 
 def decision_line(moment: Moment) -> str:

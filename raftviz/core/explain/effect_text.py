@@ -12,6 +12,7 @@ from raftviz.core.sim.events import Delivered, TimedOut
 from raftviz.core.sim.fault_reasons import DECIDED, PANIC
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host, Status
+from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.core.sim.split_vote import split_votes
 from raftviz.core.sim.units import duration_words
 from raftviz.raft import reasons as why
@@ -38,8 +39,10 @@ _SECTIONS = {
 }
 
 
-def is_unusual(record: Record) -> bool:
+def is_unusual(record: Record, moment: Moment) -> bool:
     """Return whether an event's reasons say more than its effects, such as what a bug did."""
+    if record.has(why.LEADER_COMMITS) and not record.has(PANIC) and quorums_at(moment):
+        return False
     return record.has(DECIDED, PANIC, why.DELETE_ENTRIES, why.INSTALL_AND_DELETE) or any(
         because.reason in (why.WIN_ELECTION, why.LEADER_COMMITS, why.STORE_ENTRIES)
         and because.template in (because.reason.exception, because.reason.alone)
@@ -108,7 +111,7 @@ class EffectText:
             case MilestoneKind.APPEND:
                 return self._say("{me} appended {entries} to its log.")
             # The server has not “stored” the entries yet: it is still writing them to its disk.
-            case MilestoneKind.MAJORITY if self._concludes:
+            case MilestoneKind.MAJORITY if self._concludes and not quorums_at(self._moment):
                 return self._say(
                     "{me} copied {entries}[, so {it_has} reached a <majority>].",
                     it_has="they have" if effect.entries[1:] else "it has",
@@ -262,13 +265,22 @@ class EffectText:
             votes=needing("roles", counted(len({*members.voters, *members.outgoing}), "vote")),
         )
 
+    @property
+    def _event_moment(self) -> Moment:
+        return Moment(
+            self._moment.history, self._moment.branch, self._effect.number + 1, self._record.time_us
+        )
+
     def _voters(self) -> Phrase:
         members = self._members_of(self._server)
         voters = {*filter(members.has_vote, self._servers_in(why.WIN_ELECTION, "granted"))}
         if not voters:
             return NOTHING_SAID
         template = "It got {votes}"
-        template += ", a majority." if self._concludes and is_quorum(voters, members) else "."
+        if self._concludes and (quorums := quorums_at(self._event_moment)):
+            template += f", and needed {quorums.votes}."
+        else:
+            template += ", a majority." if self._concludes and is_quorum(voters, members) else "."
         if not members.has_vote(self._server.id):
             template += " Its own <vote> does not count."
         return paragraph(say(template, votes=self._votes_of(voters)), self.late_votes)
@@ -312,7 +324,12 @@ class EffectText:
         uncounted = {server for server in servers if not members.has_vote(server)}
         # A leader does not count the copies of an entry from an earlier term (§5.4.2).
         is_counted = last.term == self._effect.term and "commit_needs_all" not in moment.variants
-        if self._concludes and is_counted and not has_condition(moment.variants, "commits"):
+        quorums = quorums_at(moment)
+        if (
+            self._concludes
+            and is_counted
+            and (quorums or not has_condition(moment.variants, "commits"))
+        ):
             if kind is MilestoneKind.FIRST_COPY:
                 template += " A <commit> needs {majority}"
                 template += ", not counting {uncounted}." if uncounted else "."
@@ -321,7 +338,7 @@ class EffectText:
         return say(
             template,
             servers=self._names(servers),
-            majority=majority_text(members),
+            majority=str(quorums.copies) if quorums else majority_text(members),
             uncounted=self._names(uncounted),
         )
 
@@ -346,7 +363,14 @@ class EffectText:
             old, new = self._members_of(before.server), self._members_of(leader)
             servers = frozenset({*filter(old.has_vote, servers), *filter(new.has_vote, servers)})
         last = leader.log.slice_with_compacted(leader.commit_index, leader.commit_index)
-        if is_unusual(self._record) or len(servers) < 2 or not last:
+        if servers and last and (quorums := quorums_at(self._event_moment)):
+            return self._say(
+                "It knows that {last} is on {servers}, and a <commit> needs {copies}.",
+                last=entries_words(last),
+                servers=self._names(servers),
+                copies=counted(quorums.copies, "copy"),
+            )
+        if is_unusual(self._record, self._event_moment) or len(servers) < 2 or not last:
             return NOTHING_SAID
         template = (
             "It knows that a <majority> ({servers}) stores {last}"

@@ -69,8 +69,9 @@ def count_votes(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Caus
     me, term = values.me, values.term
     began = lookup.last_change("role", me, lookup.number) if lookup.number else -1
     votes = sorted((_vote(lookup, me, voter, began), voter) for voter in values.servers("granted"))
-    needed = lookup.majority_text()
-    needs = "in Raft, it would need" if lookup.has_condition("wins") else "{me} needs"
+    own = lookup.safe_count("wins")
+    needed = own or lookup.majority_text()
+    needs = "in Raft, it would need" if lookup.has_condition("wins") and not own else "{me} needs"
     for count, (event, voter) in enumerate(votes, 1):
         who = "itself" if voter == me else lookup.naming.mention(me)
         received = say(

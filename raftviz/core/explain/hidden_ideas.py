@@ -53,12 +53,12 @@ def _without_client_names(phrase: Phrase, *, begins_sentence: bool = True) -> Ph
 
 def _without_hidden_ideas(told: Headline, moment: Moment) -> Headline:
     secrecy, phrase = moment.secrecy, told.phrase
-    if told.violation is not None:
+    if told.violation is not None and (told.is_violation or not secrecy.shows_terms):
         title = secrecy.property_name(told.violation.property.title)
         account = told.violation.account
         account = account if secrecy.shows_terms else _whole_without_terms(account)
         account = NOTHING_SAID if _has_hidden_subject(account, moment) else account
-        if account and (secrecy.precedes_raft or secrecy.is_slide):
+        if account and (secrecy.precedes_raft or secrecy.is_slide or not told.is_violation):
             return attrs.evolve(told, phrase=account)
         account, culprit = (
             account or as_phrase(told.violation.cause),

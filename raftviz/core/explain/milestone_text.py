@@ -41,7 +41,11 @@ def band_sentence(milestone: Milestone, moment: Moment) -> Text:
             is_told = milestone.is_own or record.has(why.LEADER_COMMITS)
         case _:
             is_told = milestone.is_own
-    return milestone_words(milestone, moment).whole if is_told and not is_unusual(record) else ""
+    return (
+        milestone_words(milestone, moment).whole
+        if is_told and not is_unusual(record, moment)
+        else ""
+    )
 
 
 def _restart(number: int, moment: Moment) -> Text:

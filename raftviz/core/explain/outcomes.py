@@ -77,8 +77,8 @@ class Headline:
 
     @property
     def is_violation(self) -> bool:
-        """Whether the sentence is about a violated property."""
-        return self.violation is not None
+        """Whether the sentence is about a violated property, and not only about a safe difference from Raft."""
+        return self.violation is not None and not self.violation.is_difference
 
 
 def outcome(record: Record, naming: Naming) -> Phrase:
@@ -242,6 +242,11 @@ def explained_count(moment: Moment) -> int:
 def _event_headline(moment: Moment, violations: Iterable[Violation]) -> Headline:
     violation = violation_since(moment.count - 1, moment, violations)
     if violation and not moment.secrecy.shows_only_facts:
+        if violation.is_difference:
+            sentence = say(
+                "{heading}: {account}", heading=violation.heading, account=violation.account
+            )
+            return Headline(sentence, "", violation)
         title, culprit = violation.property.title, culprit_words(moment, violation)
         return Headline(violation_sentence(title, violation.account, culprit), "", violation)
     if moment.last is not None:

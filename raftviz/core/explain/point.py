@@ -26,7 +26,7 @@ from raftviz.core.explain.subject import (
     harm_subject,
     subject_of,
 )
-from raftviz.core.properties.properties import Violation
+from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind
@@ -143,7 +143,9 @@ def _true_points(
     for number in _events(moment, milestones, violations, context):
         explained = moment_after(moment, number + 1)
         point, milestone = event_point(explained, violations), milestones.at(moment.branch, number)
-        is_wanted = point.headline.is_violation or (context.is_named and number == context.event)
+        is_wanted = point.headline.violation is not None or (
+            context.is_named and number == context.event
+        )
         if not is_wanted:
             record = moment.branch[number]
             is_write = isinstance(record.event, Wrote) and not record.event.failed
@@ -234,6 +236,7 @@ def _caption_point(
     caption: Text, moment: Moment, explained: Moment, violations: Sequence[Violation]
 ) -> StagePoint:
     """Return the point of a given text. An author's plain words are taken to be about the explained event."""
+    violations = harmful(violations)
     told = Headline(caption, "", violations[-1] if violations else None)
     subject = subject_of(explained)
     if violations:

@@ -364,7 +364,7 @@ class Story:
                 key, self._text(milestone, moment)
             )
             note = f"{total:,} times" if total > 1 else note
-        number, is_violation = milestone.number, milestone.kind is MilestoneKind.VIOLATION
+        number, is_violation = milestone.number, milestone.weight is Weight.VIOLATION
         time_us, term = self.branch[number].time_us, item.chapter.terms[0]
         is_result = milestone.kind in _RESULTS
         return StoryLine(
@@ -385,12 +385,14 @@ class Story:
             return fact_sentence(record, milestone, moment)
         if milestone.kind is MilestoneKind.VIOLATION:
             violations = self.milestones.checker.violations_at(self.branch, milestone.number + 1)
-            titles = dict.fromkeys(
-                violation.property.title
+            sentences = dict.fromkeys(
+                f"{violation.heading}."
+                if violation.is_difference
+                else f"{violation.property.title} was violated."
                 for violation in violations
                 if violation.event == milestone.number
             )
-            return " ".join(f"{title} was violated." for title in titles)
+            return " ".join(sentences)
         if line := milestone_words(milestone, moment).sentence:
             return line
         if milestone.kind is not MilestoneKind.ACTION:

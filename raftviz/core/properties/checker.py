@@ -16,12 +16,19 @@ from raftviz.core.properties.check_table import CLIENT_CHECKS, checks_for
 from raftviz.core.properties.client_operations import note_if_checkable
 from raftviz.core.properties.clients import note_request
 from raftviz.core.properties.event_changes import note_changes
-from raftviz.core.properties.properties import BY_NAME, FIGURE_3, Property, Violation
+from raftviz.core.properties.properties import (
+    BY_NAME,
+    FIGURE_3,
+    RESTATED_RULES,
+    Property,
+    Violation,
+)
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered, Noted
 from raftviz.core.sim.history import Branch, History, Record
-from raftviz.core.sim.host import Host
+from raftviz.core.sim.host import Host, servers_with_lost_data
 from raftviz.core.sim.links.network import Network
+from raftviz.core.sim.proven_rules import proof_at
 
 
 class Checker:
@@ -143,6 +150,7 @@ class Checker:
                 broken.earlier if broken.earlier < number else -1,
                 broken.index,
                 broken.assumption,
+                is_difference=raft_property in RESTATED_RULES and _is_proven_safe(facts, number),
             )
             if self._blame is not None:
                 violation = self._blame.explained(violation, facts.branch)
@@ -188,6 +196,11 @@ class Checker:
             facts = BranchFacts(self.history, branch, parent, hosts, network)
             self._facts_by_branch[branch.number] = facts
         return facts
+
+
+def _is_proven_safe(facts: BranchFacts, number: int) -> bool:
+    proof = proof_at(facts.history, facts.branch, number + 1)
+    return proof is not None and not servers_with_lost_data(facts.hosts.values())
 
 
 def _new_blame(history: History) -> Blame:

@@ -10,10 +10,11 @@ import attrs
 
 from raftviz.core.properties.check_context import Breach, CheckContext, log_holds
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.proven_rules import checked_quorums
 from raftviz.raft import messages
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.log import Log
-from raftviz.raft.quorum import Configuration, is_quorum, majority, majority_text
+from raftviz.raft.quorum import Configuration, has_voters, is_quorum, majority, majority_text
 from raftviz.raft.sentences import Text, paragraph, say
 from raftviz.raft.server import Leader, Persistent, Server
 from raftviz.system.plurals import counted
@@ -26,7 +27,8 @@ def commit_quorum(context: CheckContext) -> Breach | None:
 
     When a leader increases its commit index, the entry at the new index is on the disks of a majority of
     the voting members. The leader counts itself only if its own disk has the entry. The entry is from the
-    current term, or a majority has confirmed a later entry from this term.
+    current term, or a majority has confirmed a later entry from this term. Written conditions that are
+    proven safe for the run can need fewer copies, here and in ``durable_commits``.
     """
     leader = context.new
     if not isinstance(leader.role, Leader):
@@ -56,13 +58,16 @@ def commit_quorum(context: CheckContext) -> Breach | None:
     for configuration in used:
         if is_quorum(holders, configuration):
             return None
+    needed = _fewer_copies(context)
+    if has_voters(holders, used[0], needed):
+        return None
     return Breach(
         say(
-            "{leader} <committed> {index:entry}, but {copies}. A <majority> is {majority}.",
+            "{leader} <committed> {index:entry}, but {copies}. {needed}.",
             leader=context.naming.mention(leader.id),
             index=index,
             copies=_copies_text(holders, context.naming),
-            majority=_majority_words(used[0]),
+            needed=_needed_words(used[0], needed),
         ),
         frozenset({leader.id, *holders}),
         context.entry_event(index, term),
@@ -85,6 +90,20 @@ def _copies_text(holders: list[int], naming: Naming) -> Text:
         holders=naming.mentions(holders),
         verb="has" if len(holders) == 1 else "have",
     )
+
+
+def _fewer_copies(context: CheckContext) -> int | None:
+    """Return the number of copies that are safely enough in this run, if it is less than a majority."""
+    facts = context.facts
+    quorums = checked_quorums(facts.history, facts.branch, context.number + 1)
+    usual = majority(len(facts.initial_configuration.voters))
+    return quorums.fewest_copies if quorums and quorums.fewest_copies < usual else None
+
+
+def _needed_words(configuration: Configuration, copies: int | None) -> Text:
+    if copies:
+        return f"The changed rule needs {counted(copies, 'copy')}"
+    return say("A <majority> is {majority}", majority=_majority_words(configuration))
 
 
 def _majority_words(configuration: Configuration) -> Text:
@@ -116,18 +135,19 @@ def durable_commits(context: CheckContext) -> Breach | None:
     holders = context.holders(index, term)
     hosts = context.facts.hosts
     used = [context.configuration_of(hosts[holder].server) for holder in holders]
-    if any(is_quorum(holders, configuration) for configuration in used):
+    needed = _fewer_copies(context)
+    if any(has_voters(holders, configuration, needed) for configuration in used):
         return None
     me = context.new.id
     return Breach(
         say(
             "The disk of {me} lost {index:entry}, although {server} knew that this entry was "
-            "<committed>. Now {copies}. A <majority> is {majority}.",
+            "<committed>. Now {copies}. {needed}.",
             me=context.naming.mention(me),
             index=index,
             server=context.naming.mention(known.server),
             copies=_copies_text(holders, context.naming),
-            majority=_majority_words(context.configuration_of(context.new)),
+            needed=_needed_words(context.configuration_of(context.new), needed),
         ),
         frozenset({me, known.server, *holders}),
         known.event,

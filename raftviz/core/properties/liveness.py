@@ -27,6 +27,7 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.partition import can_lead
+from raftviz.core.sim.proven_rules import checked_quorums
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
@@ -73,7 +74,7 @@ def check_liveness(world: World, election_timeouts: int = ELECTION_TIMEOUTS) -> 
     If less than a majority of the members is running, the cluster is not checked, because Raft does
     not guarantee progress in this case. Without no-op entries, a new leader cannot commit entries
     from earlier terms until it receives a command (§5.4.2, §8). In this case, the check sends one
-    more command.
+    more command. With other quorums that are proven safe, the larger one replaces the majority.
 
     The time limit follows from the current settings of the servers (``max_election_us``). If no server
     that could win may start an election, the cluster is not checked.
@@ -144,22 +145,24 @@ def _with_usual_settings(world: World) -> World:
 
 
 def _can_have_leader(world: World, running: list[int]) -> bool:
-    """Return whether one of the ``running`` servers leads a majority, or can win an election."""
+    """Return whether one of the ``running`` servers leads a quorum, or can win an election."""
     servers = [world.hosts[server].server for server in running]
     leader = leader_of(world.hosts)
+    quorums = checked_quorums(world.history, world.branch, len(world.branch))
+    needed = max(quorums.votes, quorums.copies) if quorums else None
     return (
-        leader is not None and can_lead(leader.server, servers, world.cluster.configuration)
-    ) or any(_can_win(world, server, servers) for server in servers)
+        leader is not None and can_lead(leader.server, servers, world.cluster.configuration, needed)
+    ) or any(_can_win(world, server, servers, needed) for server in servers)
 
 
-def _can_win(world: World, candidate: Server, servers: list[Server]) -> bool:
-    """Return whether ``candidate`` may start an election, and a majority would vote for it (§5.4.1)."""
+def _can_win(world: World, candidate: Server, servers: list[Server], needed: int | None) -> bool:
+    """Return whether ``candidate`` may start an election, and a quorum would vote for it (§5.4.1)."""
     last = candidate.log.last_index, candidate.log.last_term
     voters = [server for server in servers if log_is_up_to_date(server.log, *last)]
     return (
         settings_of(world.settings, world.network, candidate.id).options.campaign
         and RULES.may_start_election(candidate, world.cluster.configuration_of(candidate))
-        and can_lead(candidate, voters, world.cluster.configuration)
+        and can_lead(candidate, voters, world.cluster.configuration, needed)
     )
 
 

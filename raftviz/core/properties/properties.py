@@ -5,6 +5,7 @@ lists all checks.
 """
 
 import builtins
+from collections.abc import Iterable
 
 import attrs
 
@@ -206,6 +207,16 @@ BY_NAME = {raft_property.name: raft_property for raft_property in PROPERTIES}
 FIGURE_3 = PROPERTIES[:5]
 """The five properties from Figure 3 of the paper, in the same order."""
 
+RESTATED_RULES = (
+    COMMIT_QUORUM,
+    DURABLE_COMMITS,
+    MONOTONIC_TERM,
+    WRITE_BEFORE_SENDING,
+    LEADER_KEEPS_A_MAJORITY,
+    SUCCESSOR_HAS_ALL_ENTRIES,
+)
+"""The properties that only restate a rule of Raft. Other rules can violate them and still be safe."""
+
 OVER_TIME = (TIMELY_REPLICATION, BOUNDED_MESSAGES, LIVENESS)
 """The properties that are checked over a period of time. A single event cannot violate them."""
 
@@ -227,6 +238,8 @@ class Violation:
     that the violation is about, or 0. If the violation can depend on a broken assumption of Raft,
     ``assumption`` describes it. ``cause`` has the sentences of ``account`` about the cause. If only
     built-in bugs can be the cause, ``bugs`` has their names instead, because a lesson can hide them.
+    ``is_difference`` marks a difference from Raft that is no harm: the property is one of the
+    ``RESTATED_RULES``, and the changed rules are proven safe for the run.
     """
 
     property: Property
@@ -240,8 +253,24 @@ class Violation:
     assumption: BrokenAssumption | None = None
     cause: str = attrs.field(default="", eq=False)
     bugs: tuple[str, ...] = attrs.field(default=(), eq=False)
+    is_difference: bool = attrs.field(default=False, eq=False)
+
+    @builtins.property
+    def heading(self) -> str:
+        """What the window calls this violation."""
+        title = self.property.title
+        return (
+            f"A safe difference from Raft ({title})"
+            if self.is_difference
+            else f"{title} is violated"
+        )
 
     @builtins.property
     def explanation(self) -> str:
         """The text of ``account``, which says how the property is violated."""
         return str(self.account)
+
+
+def harmful(violations: Iterable[Violation]) -> list[Violation]:
+    """Return the violations that are more than a safe difference from Raft. Only these are red."""
+    return [violation for violation in violations if not violation.is_difference]

@@ -155,12 +155,16 @@ class Milestones:
         )
 
     def _violations(self, branch: Branch, count: int) -> list[Milestone]:
+        """Return the first violation of each property. A safe difference from Raft has less weight."""
         events = {
-            violation.property: violation.event
+            (violation.property, violation.is_difference): violation.event
             for violation in reversed(self.checker.violations_at(branch, count))
         }
+        harms = {event for (_, is_difference), event in events.items() if not is_difference}
         return [
-            Milestone(event, MilestoneKind.VIOLATION, Weight.VIOLATION)
+            Milestone(
+                event, MilestoneKind.VIOLATION, Weight.VIOLATION if event in harms else Weight.TURN
+            )
             for event in events.values()
             if event >= 0
         ]

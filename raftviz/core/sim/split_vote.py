@@ -3,9 +3,10 @@
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Network
+from raftviz.core.sim.proven_rules import proof_at
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
-from raftviz.raft.quorum import is_quorum
+from raftviz.raft.quorum import has_voters
 from raftviz.raft.rules import log_is_up_to_date
 from raftviz.raft.server import Candidate, Leader, Server
 
@@ -42,11 +43,15 @@ def split_votes(history: History, branch: Branch, count: int) -> dict[int, int]:
         [server for server in current if server.id in votes],
         history.settings.cluster,
     )
+    proof = proof_at(history, branch, count)
+    needed = proof.quorums.votes if proof and proof.quorums else None
     could_win = any(
-        is_quorum(_willing_voters(candidate, hosts, network), cluster.configuration_of(candidate))
+        has_voters(
+            _willing_voters(candidate, hosts, network), cluster.configuration_of(candidate), needed
+        )
         for candidate in candidates
     )
-    if not could_win or _has_winner(hosts, term, cluster):
+    if not could_win or _has_winner(hosts, term, cluster, needed):
         return {}
     for candidate in candidates:
         possible = set(votes[candidate.id])
@@ -57,7 +62,7 @@ def split_votes(history: History, branch: Branch, count: int) -> dict[int, int]:
                     return {}
             elif not vote and host.is_up and not network.is_cut(candidate.id, host.id):
                 possible.add(host.id)
-        if is_quorum(possible, cluster.configuration_of(candidate)):
+        if has_voters(possible, cluster.configuration_of(candidate), needed):
             return {}
     asked = _asked_servers(branch, count, term, [host for host in hosts if host.id in votes])
     if asked and not any(host.is_up for host in hosts if host.id in asked):
@@ -93,11 +98,11 @@ def _willing_voters(candidate: Server, hosts: list[Host], network: Network) -> s
     }
 
 
-def _has_winner(hosts: list[Host], term: int, cluster: Cluster) -> bool:
-    """Return whether a majority has voted for one server, which may have crashed or missed the votes."""
+def _has_winner(hosts: list[Host], term: int, cluster: Cluster, needed: int | None) -> bool:
+    """Return whether a quorum has voted for one server, which may have crashed or missed the votes."""
     servers = [host.server for host in hosts if host.server.current_term == term]
     for candidate in servers:
         voters = {voter.id for voter in servers if voter.voted_for == candidate.id}
-        if is_quorum(voters, cluster.configuration_of(candidate)):
+        if has_voters(voters, cluster.configuration_of(candidate), needed):
             return True
     return False

@@ -103,6 +103,7 @@ class ViewUpdater(QObject):
                 [
                     (v.time_us, sorted(v.servers), secrecy.property_name(v.property.title))
                     for v in violations
+                    if not v.is_difference
                 ]
             )
         window.timeline.set_bookmarks(session.known_bookmarks)

@@ -11,6 +11,7 @@ from raftviz.core.sim.events import Delivered, Event, Lost
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.proven_rules import proof_at
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.quorum import majority_text
 from raftviz.raft.reasons import Explanation
@@ -92,6 +93,13 @@ class CauseLookup:
         """Return whether the server of the event follows a written condition for this rule."""
         network = self.past.history.network_at(self.past.branch, self.number)
         return has_condition(network.variants_of(self.record.part), rule)
+
+    def safe_count(self, rule: str) -> str:
+        """Return the count that safely replaces the majority for ``wins`` or ``commits``, or an empty text."""
+        proof = proof_at(self.past.history, self.past.branch, self.number)
+        if proof is None or proof.quorums is None:
+            return ""
+        return str(proof.quorums.votes if rule == "wins" else proof.quorums.copies)
 
     def majority_text(self, index: int = 0) -> str:
         """Return as text how many servers are a majority, such as “3”.

@@ -40,9 +40,10 @@ def acknowledgements(
     The events are in the order of their times.
     """
     heard = sorted((lookup.entry_acknowledged_at(me, holder, index), holder) for holder in holders)
-    needed = lookup.majority_text(index)
+    own = lookup.safe_count("commits")
+    needed = own or lookup.majority_text(index)
     servers = "server" if needed == "1" else "servers"
-    commit = "in Raft, a commit" if lookup.has_condition("commits") else "a commit"
+    commit = "in Raft, a commit" if lookup.has_condition("commits") and not own else "a commit"
     unconfirmed = False
     for count, (event, holder) in enumerate(heard, 1):
         if holder == me:

@@ -18,6 +18,7 @@ from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, shown_log
+from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.core.sim.units import NEVER
 from raftviz.raft import reasons as why
 from raftviz.raft.log import Entry
@@ -144,7 +145,7 @@ def shown_majorities(moment: Moment) -> Argument | None:
 
     Of more than two such groups, it returns the oldest and the newest one.
     """
-    if not ("majorities" in moment.secrecy.details and may_argue(moment)):
+    if not ("majorities" in moment.secrecy.details and may_argue(moment)) or quorums_at(moment):
         return None
     entry, name = _last_majority_entry(moment), moment.naming.mention
     found = [holders_group(moment, entry)] if entry else []

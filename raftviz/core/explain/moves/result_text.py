@@ -74,7 +74,9 @@ class _MoveTeller:
         if isinstance(move.act, acts.Whiteboard):
             template = _NO_CLOCK if moment.secrecy.hides_moves else YOU_PLAY
             yield MoveResult(move.first, paragraph(say(template), self._waiting_messages()))
-        yield from (MoveResult(number) for number, record in move.records if is_unusual(record))
+        yield from (
+            MoveResult(number) for number, record in move.records if is_unusual(record, moment)
+        )
         if moment.history.is_bug_hunt:
             yield from map(self._told, self._of_leaders(MilestoneKind.WIN, MilestoneKind.COMMIT))
         has_hidden_bug = moment.history.is_bug_hunt and moment.variants

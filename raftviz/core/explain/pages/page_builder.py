@@ -86,7 +86,7 @@ def _violations_at(
     for place, violation in enumerate(violations):
         if violation.event == number and _is_on(moment, violation):
             yield page.PageLink(
-                f"{violation.property.title} is violated",
+                violation.heading,
                 violation.account,
                 selection.PickedViolation(place),
             )
@@ -131,11 +131,12 @@ def violation_page(
 ) -> page.ExplanationPage:
     """Build the explanation page of a violated property."""
     kind = violation.property
+    verb = "Found" if violation.is_difference else "Violated"
     sections = tuple(kind.section.split(", "))
     return page.ExplanationPage(
         picked,
-        f"{kind.title} is violated",
-        f"Violated{moment.history.times.when('at', violation.time_us)}",
+        violation.heading,
+        f"{verb}{moment.history.times.when('at', violation.time_us)}",
         (
             page.ReasonText(violation.account),
             page.ReasonText(kind.meaning, sections=sections),
@@ -153,6 +154,10 @@ def _enabled_bugs(moment: Moment, violation: Violation) -> Iterator[page.ReasonT
     then = Moment(moment.history, moment.branch, violation.event, violation.time_us)
     if sentence := bug_sentence(then):
         yield page.ReasonText(sentence)
+    if violation.is_difference:
+        yield page.ReasonText(
+            "This property only restates a rule of Raft. The changed rules are proven safe for this cluster."
+        )
 
 
 def _contradiction(moment: Moment, violation: Violation) -> Iterator[page.PageLink]:

@@ -6,6 +6,7 @@ sides can therefore use different configurations.
 
 from collections.abc import Collection, Mapping
 from functools import lru_cache
+from typing import TYPE_CHECKING
 
 import attrs
 
@@ -14,10 +15,13 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Link, LinkQuality, Network
 from raftviz.core.sim.members import Members, members_of
 from raftviz.raft.cluster import Cluster
-from raftviz.raft.quorum import Configuration, is_quorum
+from raftviz.raft.quorum import Configuration, has_voters, majority
 from raftviz.raft.rules import log_is_up_to_date
 from raftviz.raft.server import Leader, Server
 from raftviz.system.immutable import value
+
+if TYPE_CHECKING:
+    from raftviz.core.sim.run_proof import RunQuorums
 
 
 @value
@@ -37,18 +41,22 @@ class PartitionSide:
 
 
 def partition_sides(
-    hosts: Mapping[int, Host], network: Network, cluster: Cluster
+    hosts: Mapping[int, Host],
+    network: Network,
+    cluster: Cluster,
+    quorums: "RunQuorums | None" = None,
 ) -> tuple[PartitionSide, ...]:
     """Return the sides of a partition. The result is empty if the network is not partitioned.
 
-    ``cluster`` contains the members of the cluster at the start, and its current options.
+    ``cluster`` contains the members of the cluster at the start, and its current options. ``quorums``
+    replace the majorities.
     """
     members = side_members(hosts, network, cluster.configuration)
     return tuple(
         PartitionSide(
             tuple(sorted(group)),
             members[min(group)].configuration,
-            _can_commit(hosts, network, group, cluster),
+            _can_commit(hosts, network, group, cluster, quorums),
             frozenset(server for server in group if not hosts[server].is_up),
             _has_leader([hosts[server].server for server in group if hosts[server].is_up]),
         )
@@ -119,7 +127,11 @@ def _is_connected(network: Network, server: int, other: int) -> bool:
 
 
 def _can_commit(
-    hosts: Mapping[int, Host], network: Network, servers: Collection[int], cluster: Cluster
+    hosts: Mapping[int, Host],
+    network: Network,
+    servers: Collection[int],
+    cluster: Cluster,
+    quorums: "RunQuorums | None",
 ) -> bool:
     """Return whether these servers can elect a leader and commit entries without other servers.
 
@@ -129,6 +141,17 @@ def _can_commit(
     running = [hosts[server].server for server in servers if hosts[server].is_up]
     own = {server: _with_own_options(cluster, network, server) for server in hosts}
     heard = _heard_leaders(hosts, network, running, own)
+
+    def needed(server: Server) -> int | None:
+        if quorums is None:
+            return None
+        is_newest = all(other.current_term <= server.current_term for other in running)
+        if not (is_newest and isinstance(server.role, Leader)):
+            return max(quorums.votes, quorums.copies)
+        if own[server.id].options.check_quorum:
+            return max(quorums.copies, majority(len(cluster.configuration.voters)))
+        return quorums.copies
+
     return any(
         can_lead(
             candidate,
@@ -139,6 +162,7 @@ def _can_commit(
                 and _may_vote(own[other.id], other, heard[other.id] - {candidate.id})
             ],
             cluster.configuration,
+            needed(candidate),
         )
         for candidate in running
         if cluster.configuration_of(candidate).has_vote(candidate.id)
@@ -189,8 +213,10 @@ def _heard_leaders(
     }
 
 
-def can_lead(leader: Server, connected: Collection[Server], initial: Configuration) -> bool:
-    """Return whether ``leader`` can get a majority with the votes of the ``connected`` servers.
+def can_lead(
+    leader: Server, connected: Collection[Server], initial: Configuration, needed: int | None = None
+) -> bool:
+    """Return whether ``leader`` can get a majority, or the ``needed`` votes, from the ``connected`` servers.
 
     If the members changed, some servers can still have an old configuration. A server whose log is
     more up-to-date than the log of ``leader`` does not vote for ``leader`` (§5.4.1).
@@ -202,4 +228,4 @@ def can_lead(leader: Server, connected: Collection[Server], initial: Configurati
         if (other.log.configuration or initial) == members
         or log_is_up_to_date(other.log, leader.log.last_index, leader.log.last_term)
     }
-    return is_quorum(followers, members)
+    return has_voters(followers, members, needed)

@@ -16,6 +16,7 @@ from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.entries import safety_argument
 from raftviz.core.explain.point import StagePoint
+from raftviz.core.properties.properties import harmful
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.moves import last_move, rests
 from raftviz.core.session.selection import (
@@ -497,7 +498,7 @@ class SessionController(SessionSelector):
 
     def _say_violation(self) -> None:
         beside = self.comparing.beside
-        violations = beside.all_violations if beside else self.session.violations
+        violations = harmful(beside.all_violations if beside else self.session.violations)
         has_author = self.caption or (self.session.spoilers.of_lesson and self.session.is_at_rest)
         if violations and not has_author and not self.session.moment.secrecy.precedes_raft:
             last = sorted(violations, key=lambda violation: violation.time_us)[-1]

@@ -173,10 +173,11 @@ def violation_text(violation: Violation, branch: str) -> Text:
     """
     title, when = violation.property.title, ms_text(violation.time_us)
     return say(
-        "{title} is violated in {branch} at {when} ms: {explanation} {title} means: {statement}",
+        "{heading} in {branch} at {when} ms: {explanation} {title} means: {statement}",
         title=title,
         branch=branch,
         when=when,
+        heading=violation.heading,
         explanation=violation.account,
         statement=violation.property.meaning,
     )

@@ -21,7 +21,7 @@ from raftviz.core.compare.leaderless_time import LeaderlessTime, differ_visibly,
 from raftviz.core.compare.root_cause import cause_of_field
 from raftviz.core.explain.branch_titles import action_words, branch_title
 from raftviz.core.explain.hidden_ideas import shown_text
-from raftviz.core.properties.properties import Violation
+from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.linked_cursors import BOTH_SIDES, LinkedCursors
 from raftviz.core.session.selection import Picked
@@ -213,7 +213,7 @@ class CompareView(QWidget):
         passed = beside.passed_differences
         is_asking = left.secrecy.shows_only_facts or right.secrecy.shows_only_facts
         groups = {} if is_asking else difference_groups(left, right)
-        broken = [beside.cursor(kind).violations for kind in BOTH_SIDES]
+        broken = [harmful(beside.cursor(kind).violations) for kind in BOTH_SIDES]
         violated = tuple(found[-1].property.title if found else "" for found in broken)
         text = summary(left, right, groups, sides, violated, have_diverged=passed > 0)
         has_same_moves = bool(beside.move_times)
@@ -276,7 +276,9 @@ class CompareView(QWidget):
         ]
         self.violation.setText(shown_text(joined("\n", texts), beside.session.moment))
         self.violation.setVisible(bool(texts))
-        set_style_property(self._band, "broken", "true" if beside.all_violations else "false")
+        set_style_property(
+            self._band, "broken", "true" if harmful(beside.all_violations) else "false"
+        )
 
     def _names(self, beside: LinkedCursors) -> Sides:
         left, right = (
@@ -350,7 +352,7 @@ def _violation_to_explain(cursor: HistoryCursor) -> Violation | None:
     If there is none, return the first violation of a recording, which shows users what to look for.
     """
     if cursor.violations:
-        return cursor.violations[-1]
+        return (harmful(cursor.violations) or cursor.violations)[-1]
     if not cursor.is_recording or cursor.moment.secrecy.shows_only_facts:
         return None
     return next(iter(cursor.checker.violations_at(cursor.branch, cursor.moment.known_count)), None)

@@ -26,7 +26,7 @@ def rule_html(moment: Moment, theme: Theme) -> str:
     if decision is None or moment.last is None or not (deciding := deciding_rule(moment.last)):
         return ""
     used = (deciding, *fired(moment.last))
-    lines = [_step_html(step, used, theme) for step in decision.steps]
+    lines = [_step_html(step, used, theme, is_safe=decision.is_safe) for step in decision.steps]
     if decision.result:
         lines.append(f"<b>{ARROW}{escape(decision.result)}</b>")
     rule = RULES[deciding]
@@ -34,12 +34,12 @@ def rule_html(moment: Moment, theme: Theme) -> str:
     return f'{"<br>".join(lines)}</p><p style="margin: 3px 0">{with_words(rule.text)} {link}'
 
 
-def _step_html(step: DecisionStep, used: tuple[str, ...], theme: Theme) -> str:
+def _step_html(step: DecisionStep, used: tuple[str, ...], theme: Theme, *, is_safe: bool) -> str:
     phrase, note = step.phrase, ""
     text = escape(phrase.text)
     color = theme.muted if phrase.is_detail else theme.text
     if step.correct:
-        color, text = theme.broken, f"<b>{CHANGED}{text}</b>"
+        color, text = theme.text if is_safe else theme.broken, f"<b>{CHANGED}{text}</b>"
         note = f"<br>Raft: {escape(step.correct)}"
     elif phrase.holds is False and not phrase.is_detail:
         text = f"<b>{text}</b>"

@@ -8,8 +8,9 @@ from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.members import members_at
+from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.raft.addresses import Naming
-from raftviz.raft.quorum import is_quorum
+from raftviz.raft.quorum import has_voters
 from raftviz.raft.sentences import Text, joined, needing, say
 from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
@@ -24,8 +25,10 @@ def inspect_cluster(moment: Moment, marked: Sequence[Bookmark]) -> Inspection:
     leaders = [host for host in up if isinstance(host.server.role, Leader)]
     no_leader = UNKNOWN if any("role" in host.unknown for host in hosts) else "none"
     says_why = no_leader != UNKNOWN and not moment.secrecy.hides_conclusions
-    if says_why and not is_quorum([h.id for h in up], members_at(moment).configuration):
-        no_leader = "none, because no majority is running"
+    votes = quorums.votes if (quorums := quorums_at(moment)) else None
+    if says_why and not has_voters([h.id for h in up], members_at(moment).configuration, votes):
+        reason = f"an election needs {votes} running servers" if votes else "no majority is running"
+        no_leader = f"none, because {reason}"
     terms = [h.server.current_term for h in hosts if "current_term" not in h.unknown]
     untold = recording is not None and "seed" in recording.untold
     rows = [

@@ -82,7 +82,7 @@ class DecisionLine(QWidget):
             )
             if sum(widths) <= width:
                 assert decision is not None
-                is_wrong = any(step.correct for step in decision.steps)
+                is_wrong = not decision.is_safe and any(step.correct for step in decision.steps)
                 set_style_property(self._labels[1], "tone", "broken" if is_wrong else "")
                 for label, font, text in zip(self._labels, fonts, texts, strict=True):
                     label.setFont(font)

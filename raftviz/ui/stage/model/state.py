@@ -20,6 +20,7 @@ from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.links.partition import partition_sides
 from raftviz.core.sim.members import cluster_at
+from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.viewpoint import as_seen
 from raftviz.system.immutable import value
@@ -193,7 +194,7 @@ def _servers(moment: Moment, cluster: State, around: Surroundings) -> tuple[Serv
 def _islands(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[Island, ...]:
     if not setting.groups:
         return ()
-    sides = partition_sides(cluster.hosts, setting.network, cluster_at(moment))
+    sides = partition_sides(cluster.hosts, setting.network, cluster_at(moment), quorums_at(moment))
     is_hidden = moment.secrecy.hides_conclusions or "commits" not in setting.around.details
     return islands_of(setting.groups, sides, hides_conclusions=is_hidden)
 

@@ -14,7 +14,7 @@ from raftviz.core.explain.hidden_ideas import shown_headline
 from raftviz.core.explain.outcomes import moment_headline
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.milestone_index import READ_AT_ONCE, moment_after
-from raftviz.core.session.milestones import Milestone, MilestoneKind, Weight
+from raftviz.core.session.milestones import Milestone, Weight
 from raftviz.ui.base.qt.accessibility import announce
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.menu_keys import keep_keys
@@ -199,7 +199,7 @@ class TimeSlider(QWidget):
             self._paint_terms(p, top)
             p.setPen(Qt.PenStyle.NoPen)
             for x, mark in self.marks():
-                is_harm = mark.kind is MilestoneKind.VIOLATION
+                is_harm = mark.weight is Weight.VIOLATION
                 p.setBrush(QColor(theme.broken if is_harm else theme.text))
                 p.drawPath(shape_path("diamond", x, max(radius, top - radius), 0.8 * radius))
             x = self._x_after(moment.count) if self._move_ends else self.x_of(moment.time_us)

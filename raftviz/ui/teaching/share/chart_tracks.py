@@ -137,7 +137,7 @@ def _timeline(
             secrecy.property_name(violation.property.title),
         )
         for violation in stretch.violations
-        if violation.event >= max([stretch.start.count, *asked])
+        if violation.event >= max([stretch.start.count, *asked]) and not violation.is_difference
     ]
     pills, words = placed_labels(index, picture, style, violations, terms=secrecy.shows_terms)
 
