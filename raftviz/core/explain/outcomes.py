@@ -28,8 +28,10 @@ from raftviz.core.sim.actions.moves import Whiteboard
 from raftviz.core.sim.actions.types import Cut, Restore
 from raftviz.core.sim.all_reasons import ALL_REASONS
 from raftviz.core.sim.events import Acted, Delivered, Lost
+from raftviz.core.sim.fault_reasons import PARTITION
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.core.sim.secrecy import Viewpoint
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.viewpoint import asked_flight
@@ -42,6 +44,7 @@ from raftviz.raft.sentences import ENTRY_NUMBER, Phrase, Text, about_entries, as
 from raftviz.raft.server import Follower
 from raftviz.raft.state_machine import command_words
 from raftviz.system.immutable import value
+from raftviz.system.plurals import counted
 
 _MINOR = {
     why.COUNT_COPY,
@@ -296,6 +299,16 @@ def milestone_headline(moment: Moment, milestone: Milestone | None) -> Headline:
 def event_headline(moment: Moment) -> Headline:
     """Return the sentence about the reasons of the last event before a moment."""
     record = moment.branch[moment.count - 1]
+    parted = record.find(PARTITION)
+    if parted and parted.template != PARTITION.exception and (quorums := quorums_at(moment)):
+        sentence = say(
+            "The network is partitioned[, and a group needs {votes} to elect a <leader> and {copies} to <commit>].",
+            votes=counted(quorums.votes, "server"),
+            copies=quorums.copies,
+        )
+        return Headline(
+            "The network is partitioned." if moment.secrecy.hides_conclusions else sentence, ""
+        )
     return _unknown_commit(moment, record) or headline(record, moment.naming)
 
 

@@ -22,6 +22,7 @@ from raftviz.core.sim.commit_history import CommitHistory, Committed
 from raftviz.core.sim.events import Acted, Delivered, Event, Lost
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, Network
+from raftviz.core.sim.run_proof import RunProof
 from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
@@ -136,6 +137,8 @@ class Branch:
         self.begins_us: int = time_us if parent is None else parent.begins_us
         """The time before the first event. It is not 0 if older events were deleted."""
         self.hidden = False
+        self.latest_proof: tuple[int, RunProof | None] | None = None
+        """The cache of ``find_proof``, with the number of events up to the last action that it covers."""
         self._records: list[Record] = []
         self._times: list[int] = []
         self._by_part: dict[Address, array[int]] = defaultdict(partial(array, "q"))

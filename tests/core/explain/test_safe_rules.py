@@ -83,6 +83,12 @@ def test_the_sentence_about_a_commit_names_the_copies_of_the_rule() -> None:
     assert "needs 2 copies" in event_point(now(world), ()).headline.sentence
 
 
+def test_the_sentence_about_a_partition_names_both_quorums() -> None:
+    world, _ = after(variants=FLEXIBLE)
+    do(world, "partition S1 S2")
+    assert "4 servers to elect a leader and 2" in event_point(now(world), ()).headline.sentence
+
+
 def test_liveness_expects_no_leader_without_enough_voters() -> None:
     assert check_liveness(after("crash S1", "crash S2", variants=FLEXIBLE)[0]) is None
 

@@ -6,7 +6,6 @@ sides can therefore use different configurations.
 
 from collections.abc import Collection, Mapping
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 import attrs
 
@@ -14,14 +13,12 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Link, LinkQuality, Network
 from raftviz.core.sim.members import Members, members_of
+from raftviz.core.sim.run_proof import RunQuorums
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.quorum import Configuration, has_voters, majority
 from raftviz.raft.rules import log_is_up_to_date
 from raftviz.raft.server import Leader, Server
 from raftviz.system.immutable import value
-
-if TYPE_CHECKING:
-    from raftviz.core.sim.run_proof import RunQuorums
 
 
 @value
@@ -44,7 +41,7 @@ def partition_sides(
     hosts: Mapping[int, Host],
     network: Network,
     cluster: Cluster,
-    quorums: "RunQuorums | None" = None,
+    quorums: RunQuorums | None = None,
 ) -> tuple[PartitionSide, ...]:
     """Return the sides of a partition. The result is empty if the network is not partitioned.
 
@@ -131,7 +128,7 @@ def _can_commit(
     network: Network,
     servers: Collection[int],
     cluster: Cluster,
-    quorums: "RunQuorums | None",
+    quorums: RunQuorums | None,
 ) -> bool:
     """Return whether these servers can elect a leader and commit entries without other servers.
 
