@@ -30,15 +30,15 @@ OWN_RULE = Reason(
 BREAK_RULE = Reason(
     "variant_enabled",
     "",
-    "This bug is now enabled: {why}.",
-    exception="This bug is now enabled on {me}: {why}.",
+    "This change is now enabled: {why}.",
+    exception="This change is now enabled on {me}: {why}.",
     notable=True,
 )
 MEND_RULE = Reason(
     "variant_disabled",
     "",
-    "This bug is now disabled: {why}.",
-    exception="This bug is now disabled on {me}: {why}.",
+    "This change is now disabled: {why}.",
+    exception="This change is now disabled on {me}: {why}.",
     notable=True,
 )
 

@@ -111,7 +111,7 @@ def _basic_harm(
 ) -> Generator[None, None, ToldStory | SearchLimits]:
     """Return a story that needs no extension, or the limits of the search."""
     plain = (script for script in scripts if not script.extension)
-    tried = chain(plain, quorum_stories.harm_scripts(changes, servers))
+    tried = chain(quorum_stories.harm_scripts(changes, servers), plain)
     if known := (yield from _first_story(changes, tried, harm_story)):
         return known
     found = yield from find_harm([it for it in changes if not extension_of(it)], servers)
@@ -157,7 +157,7 @@ def _with_progress(
     """Complete the first answer: say whether the cluster can get stuck, or becomes slower."""
     changes, progress, basic = verdict.changes, verdict.progress, verdict.basic
     if progress in (Liveness.UNKNOWN, Liveness.STUCK):
-        tried = chain(scripts, quorum_stories.stuck_scripts(changes, verdict.servers))
+        tried = chain(quorum_stories.stuck_scripts(changes, verdict.servers), scripts)
         known = yield from _first_story(changes, tried, stuck_story)
         stuck = known or (yield from find_stuck(changes, verdict.servers))
         if isinstance(stuck, ToldStory):

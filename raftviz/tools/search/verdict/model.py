@@ -10,6 +10,12 @@ from raftviz.raft.variants.variant import Extension
 from raftviz.raft.variants.variant import Liveness as Liveness  # noqa: PLC0414 - a part of a verdict
 from raftviz.system.immutable import value
 
+_JSON_KEYS = {
+    Extension.MEMBERS: "members",
+    Extension.FAST_READS: "fast_reads",
+    Extension.LEASES: "leases",
+}
+
 
 class Safety(StrEnum):
     """Whether changed rules can do harm. A search that ends without harm gives ``UNKNOWN``."""
@@ -134,7 +140,7 @@ class Verdict:
             "reason": f"{self.division_note} {self.headline} {self.reason}".strip(),
             **_story_json(self.story),
             "extensions": {
-                answer.extension.name.lower(): {
+                _JSON_KEYS[answer.extension]: {
                     "safety": answer.safety.value,
                     "reason": f"{answer.headline} {answer.reason}",
                     **_story_json(answer.story),

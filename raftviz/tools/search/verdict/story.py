@@ -115,8 +115,8 @@ def stuck_story(changes: Sequence[str], script: StoryScript) -> ToldStory | None
     if down and not changed.obstacle(restarted=down):
         ending += f" while {names(down)} {'are' if down[1:] else 'is'} down"
     story, _ = _told(changed, raft)
-    reason = f"{cause} With Raft's rules, the same cluster makes progress."
-    return ToldStory(story, ending, reason.lstrip())
+    reason = "With Raft's rules, the same cluster makes progress."
+    return ToldStory(story, ending, f"Why it is stuck: {cause} {reason}" if cause else reason)
 
 
 class _Replay:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from raftviz.core.explain.bug_text import title_of
 from raftviz.core.reference.catalogue import CHANGES, Clause, place_of
 from raftviz.core.sim.actions.variants import DisableVariant, EnableVariant, VariantAction
 from raftviz.core.sim.history import Moment
@@ -41,7 +42,7 @@ def changes_of(moment: Moment, server: int | None) -> Changes:
 def left_out_text(changes: Changes, moment: Moment) -> str:
     """If these are the changes of the run, name those that are missing because they change the same rule."""
     known = filter(None, map(known_variant, moment.named_variants))
-    titles = [f"“{variant.title}”" for variant in known if variant.name not in changes]
+    titles = [f"“{title_of(variant.name)}”" for variant in known if variant.name not in changes]
     if not titles or changes != changes_of(moment, None):
         return ""
     return (

@@ -6,6 +6,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from raftviz.raft.variants import CONDITION_RULES, Variant, WrittenCondition
+from raftviz.raft.variants.condition_parser import MAJORITY
 from raftviz.system.input_errors import ScriptError
 from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
 from raftviz.ui.base.widgets.labels import LinkLabel, text_label
@@ -31,7 +32,8 @@ class ConditionField(QWidget):
         self.error = text_label(tone="broken")
         self.names = LinkLabel(wordWrap=True)
         self.names.setProperty("tone", "muted")
-        lines = (f"<b>{name}</b>: {escape(meaning)}" for name, meaning in known.names.items())
+        names = {**known.names, "majority": MAJORITY} if "servers" in known.names else known.names
+        lines = (f"<b>{name}</b>: {escape(meaning)}" for name, meaning in names.items())
         self.names.show_html("<br>".join(lines))
         column_layout(self, self.line, self.error, self.names, margins=(0, 4, 0, 2), spacing=4)
         self.setFocusProxy(self.line)

@@ -8,12 +8,13 @@ from functools import partial
 
 from PySide6.QtCore import QUrl, Signal
 
+from raftviz.core.explain.bug_text import title_of
 from raftviz.core.reference.catalogue import CLAUSES, place_of
 from raftviz.core.reference.rulebook import RULES, Rule
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.raft import rules as functions
-from raftviz.raft.variants import known_variant, variant_named
+from raftviz.raft.variants import known_variant
 from raftviz.tools.search.verdict.judge import judge
 from raftviz.tools.search.verdict.model import Verdict
 from raftviz.tools.search.verdict.stored import stored_verdict
@@ -303,7 +304,7 @@ class RulesView(View):
         if rule is not None:
             self.card.show_text("The rule in Raft", "", rule.section)
         elif self._hidden:
-            titles = " ".join(f"{variant_named(change).title}." for change in self.changes)
+            titles = " ".join(f"{title_of(change)}." for change in self.changes)
             self.card.show_text(NO_VERDICT, self._hidden, titles)
         elif self.sheet.has_error:
             self.card.show_text(NO_VERDICT, "Correct your condition first.")

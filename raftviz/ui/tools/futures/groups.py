@@ -4,8 +4,10 @@ from collections.abc import Iterator, Sequence
 from enum import Enum, auto
 
 from raftviz.core.explain.hidden_ideas import shown_text
-from raftviz.core.properties.properties import PROPERTIES
+from raftviz.core.properties.properties import PROPERTIES, RESTATED_RULES, Property
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import servers_with_lost_data
+from raftviz.core.sim.proven_rules import proof_at
 from raftviz.core.sim.units import US_PER_MS, ms_words
 from raftviz.raft.sentences import say
 from raftviz.system.immutable import value
@@ -34,6 +36,7 @@ class SectionKind(Enum):
     CONDITION = auto()
     FATE = auto()
     VIOLATIONS = auto()
+    DIFFERENCES = auto()
     OLD_LEADER = auto()
     LEADERS = auto()
     TERMS = auto()
@@ -80,6 +83,16 @@ class Section:
     groups: tuple[Group, ...]
 
 
+def only_differs(checked: Property, summaries: Sequence[Summary], moment: Moment) -> bool:
+    """Return whether a violation in the futures of one branch is a safe difference from Raft."""
+    return (
+        checked in RESTATED_RULES
+        and len(summaries) == 1
+        and proof_at(moment.history, moment.branch, moment.count) is not None
+        and not servers_with_lost_data(moment.state.hosts.values())
+    )
+
+
 def hides_violations(moment: Moment) -> bool:
     """Return whether the violations in futures would reveal a bug that a lesson hides."""
     return moment.history.is_bug_hunt or bool(moment.history.hidden_variants)
@@ -104,6 +117,7 @@ def sections_of(
         SectionKind.FATE: question.followed
         and f"Does {followed_words(question.followed, moment)} survive?",
         SectionKind.VIOLATIONS: "Which property is violated?",
+        SectionKind.DIFFERENCES: "Where do these safe rules differ from Raft?",
         SectionKind.OLD_LEADER: "Is the present leader lost?",
         SectionKind.LEADERS: "Which server is elected next?",
         SectionKind.TERMS: "How many terms does it take?",
@@ -172,7 +186,12 @@ def _asked_rows(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Row]:
         found = [summary.violations.get(checked.name) for summary in summaries]
         if any(found):
             title = moment.secrecy.property_name(checked.title)
-            yield _Row(SectionKind.VIOLATIONS, title, f"{title} is violated", found, checked.name)
+            if only_differs(checked, summaries, moment):
+                yield _Row(SectionKind.DIFFERENCES, title, f"{title} differs", found, checked.name)
+            else:
+                yield _Row(
+                    SectionKind.VIOLATIONS, title, f"{title} is violated", found, checked.name
+                )
 
 
 def _leader_rows(

@@ -12,7 +12,12 @@ from raftviz.tools.futures.outcome import Fate
 from raftviz.tools.futures.report import NO_VIOLATION, omitted_sentence
 from raftviz.tools.futures.share import Share
 from raftviz.tools.futures.summary import HistogramBin, Summary
-from raftviz.ui.tools.futures.groups import followed_words, hides_violations, histograms_of
+from raftviz.ui.tools.futures.groups import (
+    followed_words,
+    hides_violations,
+    histograms_of,
+    only_differs,
+)
 from raftviz.ui.tools.futures.inquiry import Inquiry, Origin
 
 WITHIN_UNCERTAINTY = "The difference is within the uncertainty."
@@ -114,7 +119,7 @@ def _asked(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Measure]:
         yield f"commit {followed_words(question.followed, moment)}", shares
     for checked in () if hides_violations(moment) else PROPERTIES:
         found = [summary.violations.get(checked.name) for summary in summaries]
-        if any(found):
+        if any(found) and not only_differs(checked, summaries, moment):
             title = "a guarantee" if moment.secrecy.hides_terms else checked.title
             pairs = zip(found, summaries, strict=True)
             yield (

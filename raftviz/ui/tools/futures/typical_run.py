@@ -29,7 +29,7 @@ def open_run(inquiry: Inquiry, run: TypicalRun, branch: Branch | None = None) ->
 def _decisive_event(session: Session, run: TypicalRun, first: int) -> int | None:
     """Return the event in which the outcome of a run appears, or None if only its end shows it."""
     branch = session.branch
-    if run.topic is SectionKind.VIOLATIONS:
+    if run.topic in (SectionKind.VIOLATIONS, SectionKind.DIFFERENCES):
         found = session.checker.violations_at(branch, len(branch))
         numbers = (violation.event for violation in found if violation.property.name == run.sought)
         return next((number for number in numbers if number >= first), None)

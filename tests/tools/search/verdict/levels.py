@@ -5,7 +5,7 @@ import msgspec
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.cluster import Options
 from raftviz.resources import asset_path
-from raftviz.tools.search.verdict.model import Liveness, Safety, Verdict
+from raftviz.tools.search.verdict.model import Liveness, Safety, Verdict, VerdictAnswer
 from raftviz.tools.search.verdict.stored import FILE_NAME
 from raftviz.tools.search.verdict.story import StoryScript, harm_story
 
@@ -19,7 +19,8 @@ LOST_TICKET = (
 def unsafe(change="no_log_check", moves=LOST_TICKET, servers=3):
     settings = Settings(servers, options=Options(no_op=False, machine="seats"))
     told = harm_story([change], StoryScript(settings, tuple(moves.split("; "))))
-    return Verdict((change,), Safety.UNSAFE, Liveness.UNKNOWN, told.ending, told.reason, told.story)
+    answer = VerdictAnswer(Safety.UNSAFE, told.ending, told.reason, told.story)
+    return Verdict((change,), answer, Liveness.UNKNOWN)
 
 
 def stored_stories():

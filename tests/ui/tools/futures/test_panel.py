@@ -267,6 +267,14 @@ def test_a_click_on_a_violated_property_shows_the_violation(shared_window) -> No
     assert bars(view, SectionKind.VIOLATIONS)
 
 
+def test_a_safe_rule_only_differs_from_raft(shared_window) -> None:
+    moves = "timeout S1\nrun 100ms\npartition S1 S2\nrequest x=1 to S1\n"
+    _, view = opened(shared_window, session_of(f"cluster 4\nvariant even_majority\n{moves}"))
+    simulate(view)
+    assert "Commit Quorum" in bars(view, SectionKind.DIFFERENCES)
+    assert not view.results.sections[SectionKind.VIOLATIONS].isVisible()
+
+
 def test_the_violations_of_a_hidden_bug_are_not_shown(shared_window) -> None:
     session = session_of(FORGOTTEN_VOTE)
     session.history.hidden_variants = frozenset({"vote_not_persisted"})
