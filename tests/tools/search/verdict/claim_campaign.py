@@ -23,6 +23,7 @@ from raftviz.core.sim.actions.apply import perform, play_move
 from raftviz.core.sim.actions.possible_moves import next_command
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import Host
 from raftviz.core.sim.keyed_random import KeyedRandom
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.settings import Settings
@@ -119,12 +120,13 @@ def is_excepted(change: str, run: PlanRunner) -> bool:
     """Return whether a run uses an extension with which the verdict calls the change unsafe."""
     events = (record.event for record in run.world.branch.records())
     actions = [event.act for event in events if isinstance(event, Acted)]
+    hosts = (it.after for it in run.world.branch.records() if isinstance(it.after, Host))
     modes = {run.history.settings.options.reads}
     modes |= {action.value for action in actions if isinstance(action, acts.SetOption)}
     used = {
         Extension.LEASES: "lease" in modes,
         Extension.FAST_READS: modes & {"lease", "index"},
-        Extension.MEMBERS: any(host.server.log.configurations for host in run.world.hosts.values()),
+        Extension.MEMBERS: any(host.server.log.configurations for host in hosts),
     }
     answers = stored_verdict((change,)).extensions
     return any(used[answer.extension] for answer in answers if answer.safety is Safety.UNSAFE)

@@ -29,6 +29,10 @@ def test_each_kind_of_run_can_find_harm(simulate, change, seed):
     assert campaign.does_harm(simulate(change, seed))
 
 
+def test_a_change_of_members_counts_even_if_a_later_leader_has_deleted_it():
+    assert campaign.is_excepted("even_majority", campaign.moves_with_members("even_majority", 16))
+
+
 @pytest.mark.slow
 def test_the_campaign_finds_the_minority_that_blocks_a_rule():
     assert [*campaign.blocking_minorities("votes_one_by_one", 0)] == [(1,)]

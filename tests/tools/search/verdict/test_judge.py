@@ -120,7 +120,7 @@ def test_a_bug_in_an_extension_does_not_hide_the_harm_of_another_change() -> Non
     ("condition", "servers"),
     [
         ("copies >= servers", None),
-        ("2 * copies > servers and currentTerm - entryTerm < 2", None),
+        ("copies > 2 and currentTerm - entryTerm < 2", 5),
         ("copies == 5 or (copies >= 3 and entryTerm == currentTerm)", 5),
     ],
 )
@@ -167,3 +167,8 @@ def test_a_verdict_first_says_that_whole_number_division_decides_differently() -
     assert (verdict.safety, verdict.rounded.safety) == (Safety.SAFE, Safety.UNSAFE)
     assert verdict.rounded.headline in verdict.division_note
     assert verdict.as_json()["reason"].startswith(verdict.division_note)
+
+
+def test_another_spelling_of_the_previous_term_is_safe_with_all_extensions():
+    verdict = verdict_on("commits: 2 * copies > servers and currentTerm - entryTerm < 2")
+    assert verdict.safety is Safety.SAFE
