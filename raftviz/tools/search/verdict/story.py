@@ -29,8 +29,9 @@ from raftviz.core.sim.world import World, new_history
 from raftviz.raft.addresses import names
 from raftviz.raft.state_machine import passenger_of
 from raftviz.raft.variants import variant_named
-from raftviz.raft.variants.variant import Extension
+from raftviz.raft.variants.variant import Extension, Liveness
 from raftviz.system.immutable import value
+from raftviz.system.word_lists import listed
 from raftviz.tools.search.beside_raft import scenario_beside_raft
 from raftviz.tools.search.verdict.model import HarmStory, StoryMove
 from raftviz.tools.search.verdict.raft_difference import raft_difference
@@ -114,6 +115,14 @@ def stuck_story(changes: Sequence[str], script: StoryScript) -> ToldStory | None
     down = [host.id for host in hosts if not host.is_up]
     if down and not changed.obstacle(restarted=down):
         ending += f" while {names(down)} {'are' if down[1:] else 'is'} down"
+    options = script.settings.options
+    used = {"PreVote": options.pre_vote, "CheckQuorum": options.check_quorum}
+    if needed := listed(title for title, is_on in used.items() if is_on):
+        ending = f"with {needed}, {ending}"
+    if changes[1:] and not cause:
+        # A single variant explains this in its argument.
+        known = (it for it in changes if variant_named(it).progress is Liveness.STUCK)
+        cause = " ".join(f"{title_of(change)}." for change in known)
     story, _ = _told(changed, raft)
     reason = "With Raft's rules, the same cluster makes progress."
     return ToldStory(story, ending, f"Why it is stuck: {cause} {reason}" if cause else reason)

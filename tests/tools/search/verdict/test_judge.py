@@ -172,3 +172,7 @@ def test_a_verdict_first_says_that_whole_number_division_decides_differently() -
 def test_another_spelling_of_the_previous_term_is_safe_with_all_extensions():
     verdict = verdict_on("commits: 2 * copies > servers and currentTerm - entryTerm < 2")
     assert verdict.safety is Safety.SAFE
+
+
+def test_a_stuck_headline_names_the_option_that_its_story_needs() -> None:
+    assert "with PreVote" in verdict_on("term_of_response_ignored").headline
