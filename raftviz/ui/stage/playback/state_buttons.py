@@ -40,8 +40,12 @@ class SteadyButton(QToolButton):
 
     @guarded(default=QSize())
     def sizeHint(self) -> QSize:
-        measure = self.fontMetrics().horizontalAdvance
-        return super().sizeHint() + QSize(max(0, measure(self.longest) - measure(self.text())), 0)
+        # Measure as QToolButton does. Other methods round differently.
+        longest, current = (
+            self.fontMetrics().size(Qt.TextFlag.TextShowMnemonic, text).width()
+            for text in (self.longest, self.text())
+        )
+        return super().sizeHint() + QSize(max(0, longest - current), 0)
 
 
 class SpeedButton(SteadyButton):
