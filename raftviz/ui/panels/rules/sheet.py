@@ -122,4 +122,7 @@ class RuleSheet(QFrame):
 
     def _scroll_to(self, widget: QWidget) -> None:
         """Scroll after Qt has arranged the sections that have just appeared."""
-        QTimer.singleShot(30, self, lambda: self._area.ensureWidgetVisible(widget, 0, 40))
+        timer = QTimer(self, singleShot=True, interval=30)
+        timer.timeout.connect(lambda: self._area.ensureWidgetVisible(widget, 0, 40))
+        timer.timeout.connect(timer.deleteLater)
+        timer.start()
