@@ -35,8 +35,8 @@ def saves_only_for_new_term(before: Server, after: Server) -> bool:
 def term_not_saved_alone(before: Server, after: Server) -> bool:
     """A server saves a new term only together with a vote or an entry.
 
-    Safe: each vote and each new entry is still saved with the current term, and elections and commits count
-    only these. But a restart can take a follower back to an earlier term. An old leader can then replace an
+    Safe: a server still saves each vote and each new entry, so no election and no commit
+    is undone. But a restart can take a follower back to an earlier term. An old leader can then replace an
     uncommitted entry that the follower has confirmed to the new leader. The new leader never sends a
     confirmed entry again, so it cannot repair this follower.
     """

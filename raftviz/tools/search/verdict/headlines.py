@@ -14,6 +14,13 @@ _WITHOUT = {
     Extension.LEASES: "without leases",
 }
 
+MEANINGS = {
+    Extension.MEMBERS: "In this run, servers join or leave the cluster.",
+    Extension.FAST_READS: "As an option, Raft answers reads without appending an entry.",
+    Extension.LEASES: "Leases are an option of Raft: for a short time, a leader answers reads without asking others.",
+}
+"""What each extension is, for a reader who knows only Figure 2."""
+
 
 def sizes_words(sizes: Iterable[int]) -> str:
     """Return ascending sizes in words, such as “1 to 3, 5 or 7 servers”."""

@@ -60,7 +60,10 @@ def judge(changes: Iterable[str], servers: int | None = None) -> Generator[None,
     verdict = yield from _exact_verdict(checked, servers)
     if rounded := rounded_changes(checked, servers):
         other = yield from _exact_verdict(checked_changes(rounded), servers)
-        return attrs.evolve(verdict, rounded=other)
+        headline = f"With exact division (5 / 2 = 2.5): {verdict.basic.headline}"
+        return attrs.evolve(
+            verdict, basic=attrs.evolve(verdict.basic, headline=headline), rounded=other
+        )
     return verdict
 
 
@@ -141,9 +144,8 @@ def _extension_answers(
             harm = yield from find_harm(changes, servers)
         if isinstance(harm, ToldStory):
             headline = f"Unsafe if {extension}: {harm.ending}."
-            answers.append(
-                VerdictAnswer(Safety.UNSAFE, headline, harm.reason, harm.story, extension)
-            )
+            reason = f"{headlines.MEANINGS[extension]} {harm.reason}"
+            answers.append(VerdictAnswer(Safety.UNSAFE, headline, reason, harm.story, extension))
         elif argument:
             headline = f"If {extension}, safety is unknown."
             reason = "raftviz has neither a proof nor a counterexample for that case."

@@ -127,8 +127,8 @@ class Verdict:
         if self.rounded is None:
             return ""
         return (
-            "The kind of division matters. Go, Java and C divide whole numbers, so 5 / 2 is 2. Then the verdict "
-            f"is: “{self.rounded.headline}” The following verdict is for exact division, where 5 / 2 is 2.5."
+            "Your condition has two meanings. With whole-number division, as in Go, Java and C (5 / 2 = 2): "
+            + self.rounded.headline
         )
 
     def as_json(self) -> dict[str, Any]:

@@ -116,7 +116,11 @@ def stuck_story(changes: Sequence[str], script: StoryScript) -> ToldStory | None
     if down and not changed.obstacle(restarted=down):
         ending += f" while {names(down)} {'are' if down[1:] else 'is'} down"
     options = script.settings.options
-    used = {"PreVote": options.pre_vote, "CheckQuorum": options.check_quorum}
+    used = {
+        f"{len(hosts)} servers": bool(down[1:]),
+        "PreVote": options.pre_vote,
+        "CheckQuorum": options.check_quorum,
+    }
     if needed := listed(title for title, is_on in used.items() if is_on):
         ending = f"with {needed}, {ending}"
     if changes[1:] and not cause:

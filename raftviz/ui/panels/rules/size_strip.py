@@ -85,7 +85,9 @@ class SizeStrip(QWidget):
         self._group, self._key = QButtonGroup(self), text_label(tone="muted")
         for servers, button in enumerate(self.buttons):
             self._group.addButton(button, servers)
-        self._group.idToggled.connect(lambda size, is_on: is_on and self.chosen.emit(size or None))
+        self._group.idToggled.connect(
+            lambda size, is_on: self.chosen.emit(size or None) if is_on else None
+        )
         names = column_layout(None, *(text_label(row, wraps=False) for row in _ROWS), spacing=3)
         table = row_layout(None, names, 6, *((button, 1) for button in self.buttons), spacing=0)
         column_layout(self, table, self._key, margins=(0, 0, 0, 2), spacing=2)

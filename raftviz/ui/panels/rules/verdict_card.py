@@ -93,7 +93,11 @@ class VerdictCard(QFrame):
         if verdict.progress is not Liveness.STUCK:
             tones[Safety.SAFE] = "good"
         facts = f"Safety: {_SAFETY[basic.safety]} · Progress: {_PROGRESS[verdict.progress]}"
-        first = basic.headline, f"{basic.reason} {note}".strip(), facts, tones.get(basic.safety, "")
+        tone = tones.get(basic.safety, "")
+        if verdict.extensions or verdict.rounded:
+            # A green “proven” would seem to be about the other answers, too.
+            facts, tone = "", tone if basic.safety is Safety.UNSAFE else ""
+        first = basic.headline, f"{basic.reason} {note}".strip(), facts, tone
         others = (
             (it.headline, it.reason, "", tones.get(it.safety, "")) for it in verdict.extensions
         )
