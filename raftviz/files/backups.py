@@ -13,8 +13,9 @@ import uuid
 from io import BufferedWriter
 from pathlib import Path
 
+import attrs
+
 from raftviz.system.atomic_write import write_atomically
-from raftviz.system.immutable import value
 from raftviz.system.platforms.files import lock
 from raftviz.system.plurals import counted
 
@@ -113,7 +114,7 @@ class SessionBackup:
             self._folder.rmdir()
 
 
-@value
+@attrs.frozen
 class UnsavedSession:
     """The backup of a session that is not open in any window."""
 

@@ -34,7 +34,6 @@ from raftviz.core.sim.history import Branch, BranchLabel, History, Record
 from raftviz.core.sim.lineage import lineage_of
 from raftviz.core.sim.next_event_time import NextEventTime
 from raftviz.core.sim.units import instant_text
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.system.text_file import MAX_SIZE
@@ -77,7 +76,7 @@ class BranchOutline:
         return int(time_us)
 
 
-@value
+@attrs.frozen
 class Outline:
     """The contents of a session's file, except the actions. ``lines`` are the branches."""
 

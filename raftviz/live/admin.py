@@ -19,11 +19,10 @@ from raftviz.live.folder import Folder
 from raftviz.live.message_format import AdminRequest, FrameReader, InvalidDataError, frame
 from raftviz.raft.addresses import name
 from raftviz.raft.phrases import members_words
-from raftviz.system.immutable import value
 from raftviz.system.platforms.sockets import local_socket
 
 
-@value
+@attrs.frozen
 class ServerStatus:
     """The status of one server, whether it runs or not.
 

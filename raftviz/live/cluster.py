@@ -7,6 +7,8 @@ import time
 from pathlib import Path
 from typing import BinaryIO
 
+import attrs
+
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.links.network import Network
@@ -20,7 +22,6 @@ from raftviz.raft.addresses import name
 from raftviz.raft.quorum import majority
 from raftviz.raft.server import Persistent
 from raftviz.resources import PACKAGE_FOLDER
-from raftviz.system.immutable import value
 from raftviz.system.platforms.pausing import PauseSwitch, own_group
 from raftviz.system.platforms.python_command import python_command
 
@@ -35,7 +36,7 @@ class ClusterError(Exception):
     """The cluster could not start. The message says why."""
 
 
-@value
+@attrs.frozen
 class StoppedServer:
     """A server whose process has ended, although this program has not stopped it.
 

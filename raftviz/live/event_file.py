@@ -28,7 +28,6 @@ from raftviz.raft.log import Entry, Log
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Persistent, Server, Snapshot
 from raftviz.raft.state_machine import Replica
-from raftviz.system.immutable import value
 from raftviz.system.platforms.files import BINARY
 
 STARTED, RECEIVED, COMMANDS, TIMEOUT, WROTE, BATCH, ACTED, LOST, CLOSED, KILLED, CHECKED, LATE = (
@@ -150,7 +149,7 @@ def _server_of(file: str) -> int:
     return int(file.split("-")[1])
 
 
-@value
+@attrs.frozen
 class DiskState:
     """The state that a server has read from its disk. The fields are those of ``Persistent``."""
 

@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, BinaryIO
 
+import attrs
 import msgspec
 
 from raftviz.core.recordings.settings import decode_settings, encode_settings
@@ -23,7 +24,6 @@ from raftviz.live.database import DatabaseError, check_sqlite, create_database
 from raftviz.raft.addresses import standard_name
 from raftviz.raft.server import Persistent
 from raftviz.system.atomic_write import write_atomically
-from raftviz.system.immutable import value
 from raftviz.system.platforms.files import BINARY, lock, sync_file, sync_folder
 from raftviz.system.platforms.open_files import is_limit
 from raftviz.system.sqlite_connection import is_locked
@@ -48,7 +48,7 @@ class FolderError(Exception):
     """The folder of a cluster cannot be used or created. The message says why."""
 
 
-@value
+@attrs.frozen
 class ServerAddress:
     """The port at which a server waits for connections, and the id of its process."""
 
@@ -56,7 +56,7 @@ class ServerAddress:
     pid: int
 
 
-@value
+@attrs.frozen
 class LinkState:
     """Whether the user has cut a link, and the shortest and longest delay that messages get on it."""
 
@@ -64,7 +64,7 @@ class LinkState:
     delay_us: tuple[int, int]
 
 
-@value
+@attrs.frozen
 class Folder:
     """The folder of a cluster. ``token`` is a secret that programs need to connect to the servers."""
 

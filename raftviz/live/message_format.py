@@ -13,12 +13,12 @@ from itertools import count
 from operator import attrgetter
 from typing import Any
 
+import attrs
 import msgspec
 
 from raftviz.raft import messages
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.quorum import Configuration
-from raftviz.system.immutable import value
 
 PROTOCOL = 1
 """The version of this format. Servers reject connections from processes with another version."""
@@ -48,7 +48,7 @@ class InvalidDataError(Exception):
     """A process received data that no correct process sends."""
 
 
-@value
+@attrs.frozen
 class Greeting:
     """The first frames on a connection. With them, both processes prove that they know the token of the cluster.
 
@@ -90,7 +90,7 @@ def _proof(token: str, text: str) -> str:
     return hmac.new(token.encode(), text.encode(), hashlib.sha256).hexdigest()
 
 
-@value
+@attrs.frozen
 class AdminRequest:
     """A request to one server that is not a command for the state machine, such as ``status``."""
 
@@ -98,7 +98,7 @@ class AdminRequest:
     arguments: dict[str, Any]
 
 
-@value
+@attrs.frozen
 class AdminResponse:
     """The response to an ``AdminRequest``. If the server could not perform it, ``error`` says why."""
 

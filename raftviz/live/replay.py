@@ -44,7 +44,6 @@ from raftviz.raft.messages import ClientRequest, Message, NotLeader, Outgoing
 from raftviz.raft.reasons import Explanation, Reason
 from raftviz.raft.server import Persistent, server_after_restart
 from raftviz.raft.transition import Transition, split_messages
-from raftviz.system.immutable import value
 
 LAG_US = 100_000
 """The history ends this long before the present, so that the events of all servers are known."""
@@ -62,7 +61,7 @@ _MOST_GIVEN_UP = 10_000
 _NOT_LOST = "The clocks of the servers disagree. This message was not lost."
 
 
-@value
+@attrs.frozen
 class HistoryBeginning:
     """The start of a recorded history: the time ``begins_us``, and the first event of each server."""
 

@@ -7,8 +7,9 @@ describes. The functions ``name`` and ``names`` are for simulations, whose serve
 
 from collections.abc import Iterable, Mapping
 
+import attrs
+
 from raftviz.raft.sentences import NAME, Idea, Mention, Phrase, enumerated
-from raftviz.system.immutable import value
 from raftviz.system.word_lists import listed
 
 Address = int
@@ -26,7 +27,7 @@ def standard_name(address: Address) -> str:
     return f"C{-address}" if address < 0 else "none"
 
 
-@value
+@attrs.frozen
 class Naming:
     """The names of the servers and clients of one run.
 

@@ -10,7 +10,6 @@ from raftviz.raft.quorum import Configuration
 from raftviz.raft.rules import RULES, ChangedRule, Rules
 from raftviz.raft.server import Follower, Server
 from raftviz.raft.state_machine import MACHINES, Replica
-from raftviz.system.immutable import value
 
 _Result = TypeVar("_Result")
 
@@ -18,7 +17,7 @@ READS = ("log", "index", "lease", "local")
 """The possible values of the option ``reads``, which says how servers answer read requests."""
 
 
-@value
+@attrs.frozen
 class Options:
     """The options of a cluster: choices that the paper leaves open, and extensions of Raft.
 
@@ -102,7 +101,7 @@ def _knows_of_new_members(server: Server) -> bool:
     return incoming is not None and incoming.configuration is not None
 
 
-@value
+@attrs.frozen
 class Cluster:
     """The settings of a cluster: its first members, its options, and the rules that its servers follow.
 

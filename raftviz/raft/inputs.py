@@ -1,11 +1,13 @@
 """The inputs of the Raft algorithm: received messages, expired timers and finished disk writes."""
 
+import attrs
+
 from raftviz.raft.addresses import Address
 from raftviz.raft.messages import Message
-from raftviz.system.immutable import frequent_value, value
+from raftviz.system.immutable import frequent_value
 
 
-@value
+@attrs.frozen
 class Received:
     """The server received ``message`` from ``sender``.
 
@@ -18,7 +20,7 @@ class Received:
     heard_recently: bool = False
 
 
-@value
+@attrs.frozen
 class TimerFired:
     """The server's timer expired: the server must start an election or send heartbeats.
 
@@ -28,7 +30,7 @@ class TimerFired:
     early: bool = False
 
 
-@value
+@attrs.frozen
 class ResendDue:
     """A candidate or leader has waited long enough for responses. It must send its requests again (§5.1)."""
 
@@ -44,19 +46,19 @@ class Persisted:
     last_index: int
 
 
-@value
+@attrs.frozen
 class BatchDue:
     """The leader has collected commands for long enough. It must now send them to the followers."""
 
 
-@value
+@attrs.frozen
 class ApplyDue:
     """A slow state machine is ready. The server must now apply the committed entries up to ``through``."""
 
     through: int
 
 
-@value
+@attrs.frozen
 class Compact:
     """The server must replace old log entries by a snapshot now (§7).
 
@@ -66,7 +68,7 @@ class Compact:
     through: int | None = None
 
 
-@value
+@attrs.frozen
 class ChangeMembers:
     """A user changes the members of the cluster (§6).
 
@@ -76,14 +78,14 @@ class ChangeMembers:
     voters: tuple[int, ...]
 
 
-@value
+@attrs.frozen
 class ChangeLearners:
     """A user chooses the servers that receive the log and stay without a vote."""
 
     learners: tuple[int, ...]
 
 
-@value
+@attrs.frozen
 class TransferLeadership:
     """A user asks the leader to make another server the leader (dissertation §3.10)."""
 

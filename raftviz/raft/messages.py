@@ -6,13 +6,15 @@ The simulated network stores the sender and the receiver of each message: see ``
 
 from typing import get_args
 
+import attrs
+
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.quorum import Configuration
-from raftviz.system.immutable import frequent_value, value
+from raftviz.system.immutable import frequent_value
 
 
-@value
+@attrs.frozen
 class RequestVoteRequest:
     """A candidate requests a vote (Figure 2, RequestVote RPC).
 
@@ -26,7 +28,7 @@ class RequestVoteRequest:
     leadership_transfer: bool = False
 
 
-@value
+@attrs.frozen
 class RequestVoteResponse:
     """The response to a vote request. If ``term`` is higher, the candidate becomes a follower."""
 
@@ -34,7 +36,7 @@ class RequestVoteResponse:
     vote_granted: bool
 
 
-@value
+@attrs.frozen
 class PreVoteRequest:
     """Before an election, a server asks whether it would get a vote in the next term (dissertation §9.6).
 
@@ -47,7 +49,7 @@ class PreVoteRequest:
     last_log_term: int
 
 
-@value
+@attrs.frozen
 class PreVoteResponse:
     """The response to a PreVote request: whether the sender would vote for the other server.
 
@@ -106,7 +108,7 @@ class AppendEntriesResponse:
     round: int = 0
 
 
-@value
+@attrs.frozen
 class InstallSnapshotRequest:
     """A leader sends a part of its snapshot to a follower that lacks old entries (Figure 13).
 
@@ -125,7 +127,7 @@ class InstallSnapshotRequest:
     configuration: Configuration | None = None
 
 
-@value
+@attrs.frozen
 class InstallSnapshotResponse:
     """The response to a part of a snapshot.
 
@@ -139,7 +141,7 @@ class InstallSnapshotResponse:
     installed: bool
 
 
-@value
+@attrs.frozen
 class TimeoutNowRequest:
     """A leader asks another server to start an election at once (dissertation §3.10)."""
 
@@ -147,7 +149,7 @@ class TimeoutNowRequest:
     leader_id: int
 
 
-@value
+@attrs.frozen
 class ReadIndexRequest:
     """A follower asks the leader which entries are committed, to answer a read request (dissertation §6.4).
 
@@ -159,7 +161,7 @@ class ReadIndexRequest:
     command: Command
 
 
-@value
+@attrs.frozen
 class ReadIndexResponse:
     """The leader tells a follower which entry it must apply before it answers a read request.
 
@@ -171,7 +173,7 @@ class ReadIndexResponse:
     read_index: int
 
 
-@value
+@attrs.frozen
 class ClientRequest:
     """A client asks a server to execute ``command`` (§8)."""
 
@@ -186,7 +188,7 @@ class ClientResponse:
     result: str
 
 
-@value
+@attrs.frozen
 class NotLeader:
     """The response to a client whose request arrived at a server that is not the leader.
 

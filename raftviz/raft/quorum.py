@@ -6,11 +6,12 @@ While the members of the cluster change, a majority of the old and of the new me
 
 from collections.abc import Collection, Mapping
 
+import attrs
+
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class Configuration:
     """The members of the cluster.
 

@@ -7,6 +7,8 @@ raftviz replaces one of these functions.
 from collections.abc import Callable, Collection, Mapping
 from typing import Any
 
+import attrs
+
 from raftviz.raft.extensions import rules as extensions
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import (
@@ -19,7 +21,6 @@ from raftviz.raft.quorum import Configuration, is_quorum, quorum_index
 from raftviz.raft.server import Candidate, Leader, Persistent, Server
 from raftviz.raft.state_machine import Replica
 from raftviz.raft.transition import ELECTION, KEEP, Timer
-from raftviz.system.immutable import value
 
 
 def accepts_term(current_term: int, message_term: int) -> bool:
@@ -384,7 +385,7 @@ def first_write(stored: Persistent, changed: Persistent) -> Persistent:  # noqa:
     return changed
 
 
-@value
+@attrs.frozen
 class ChangedRule:
     """A rule that decides by a written condition, or that needs more than its usual arguments.
 
@@ -400,7 +401,7 @@ class ChangedRule:
         return self.decide(*arguments)
 
 
-@value
+@attrs.frozen
 class Rules:
     """The rules that the Raft algorithm follows. Each enabled bug replaces one rule by a wrong version."""
 

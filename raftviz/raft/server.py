@@ -12,10 +12,10 @@ from raftviz.raft.extensions.leader_tasks import NO_TASKS, LeaderTasks
 from raftviz.raft.log import Command, Log
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.state_machine import Replica
-from raftviz.system.immutable import Replaceable, frequent_value, replace, value
+from raftviz.system.immutable import Replaceable, frequent_value, replace
 
 
-@value
+@attrs.frozen
 class Snapshot:
     """A snapshot of the state machine. It replaces the log up to ``last_included_index`` (§7).
 
@@ -29,7 +29,7 @@ class Snapshot:
     configuration: Configuration | None = None
 
 
-@value
+@attrs.frozen
 class PartialSnapshot:
     """The parts of a snapshot that a follower has received so far (§7, Figure 13).
 
@@ -54,7 +54,7 @@ class FollowerRead:
     index: int | None = None
 
 
-@value
+@attrs.frozen
 class Follower:
     """The role of a follower.
 
@@ -67,7 +67,7 @@ class Follower:
     reads: tuple[FollowerRead, ...] = ()
 
 
-@value
+@attrs.frozen
 class PreCandidate:
     """The role of a server that asks whether it could win an election (dissertation §9.6).
 
@@ -79,7 +79,7 @@ class PreCandidate:
     refused: frozenset[int] = frozenset()
 
 
-@value
+@attrs.frozen
 class Candidate:
     """The role of a candidate.
 
@@ -91,7 +91,7 @@ class Candidate:
     refused: frozenset[int] = frozenset()
 
 
-@value
+@attrs.frozen
 class Transfer:
     """The progress of a leader that sends its snapshot to a follower in parts (§7, Figure 13).
 

@@ -14,7 +14,6 @@ import attrs
 
 from raftviz.raft.large_map import MutableMap, with_item, with_last_item, without_item
 from raftviz.raft.log import Command
-from raftviz.system.immutable import value
 from raftviz.system.text_rules import for_display
 
 
@@ -67,7 +66,7 @@ def session_limit(text: str) -> int:
     return int(limit) if limit.isascii() and limit.isdigit() and len(limit) < 20 else 0
 
 
-@value
+@attrs.frozen
 class KeyValueMachine:
     """A map from keys to values.
 
@@ -115,7 +114,7 @@ class KeyValueMachine:
         return self.execute(text)[1] != INVALID_COMMAND
 
 
-@value
+@attrs.frozen
 class CounterMachine:
     """A counter. “+3” and “-1” change the counter, and “get” reads it."""
 
@@ -151,7 +150,7 @@ class CounterMachine:
         return text[:1] in "+-" and digits.isascii() and digits.isdigit() and len(text) < 20
 
 
-@value
+@attrs.frozen
 class LockMachine:
     """A lock. “lock C1” acquires the lock for C1 if it is free, and “unlock C1” releases it."""
 
@@ -188,7 +187,7 @@ class LockMachine:
         return self.execute(text)[1] != INVALID_COMMAND
 
 
-@value
+@attrs.frozen
 class SeatsMachine:
     """The seats of a flight. “book Ann” gives Ann the next free seat, and “get” counts the booked seats."""
 
@@ -280,7 +279,7 @@ class ApplyFailed(Exception):  # noqa: N818 - an event, not an error
         self.replica = replica
 
 
-@value
+@attrs.frozen
 class Replica:
     """A server's copy of the state machine, and the last command of each client.
 

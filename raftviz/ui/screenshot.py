@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import attrs
 from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QPixmap
 from PySide6.QtWidgets import QApplication
@@ -11,7 +12,6 @@ from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.startup_document import open_document
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.catalog import find_lesson, read_with_pictures
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -30,7 +30,7 @@ _ROUNDS = 3
 """Before a screenshot, Qt must process events this many times to finish the layout."""
 
 
-@value
+@attrs.frozen
 class ScreenshotOptions:
     """The options for a screenshot.
 

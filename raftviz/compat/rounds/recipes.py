@@ -3,16 +3,17 @@
 from collections.abc import Callable
 from functools import partial
 
+import attrs
+
 from raftviz.compat.rounds import elections as votes
 from raftviz.compat.rounds import replication as logs
 from raftviz.compat.rounds.round_builder import RoundBuilder
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import Case, OpenDecision
-from raftviz.system.immutable import value
 from raftviz.teaching.rounds.situation import UnfitError
 
 
-@value
+@attrs.frozen
 class ClockRecipe:
     """Prepares a situation in which Raft's answer has the reason ``case``, for these sizes of the cluster."""
 
@@ -28,7 +29,7 @@ class ClockRecipe:
         return decision
 
 
-@value
+@attrs.frozen
 class TopicRecipes:
     """In ``acts``, the server must do something, such as vote. In ``holds_back``, it must not.
 

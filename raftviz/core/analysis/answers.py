@@ -23,7 +23,6 @@ from raftviz.raft.addresses import STANDARD_NAMING, standard_name
 from raftviz.raft.sentences import Text, paragraph, say
 from raftviz.raft.server import Persistent, Server
 from raftviz.system.generators import result_of
-from raftviz.system.immutable import value
 
 ASSUMPTIONS = (
     "The answers assume the rules of Figure 2, fixed members, and disks that keep their data. In the future, "
@@ -39,7 +38,7 @@ _HARMLESS_RULES = frozenset({
 FateWord = Literal["safe", "open", "doomed", "unknown"]
 
 
-@value
+@attrs.frozen
 class Candidacy:
     """If a running server asks alone in a new term, it gets the votes of the ``voters``, including its own.
 
@@ -60,7 +59,7 @@ class Candidacy:
     by_changed_rule: bool
 
 
-@value
+@attrs.frozen
 class RestartChances:
     """The servers that are down and can win: if they restart ``alone``, only ``with_others``, or ``never``."""
 
@@ -87,7 +86,7 @@ class RestartChances:
                 yield say(template, server=STANDARD_NAMING.mention(server), verb=self.verb(server))
 
 
-@value
+@attrs.frozen
 class EntryFate:
     """What can become of the entry at an ``index``. It ``is_imagined`` if the position cannot occur."""
 
@@ -109,7 +108,7 @@ class EntryFate:
         return "open" if self.lost.is_possible and self.committed.is_possible else "unknown"
 
 
-@value
+@attrs.frozen
 class PositionAnswers:
     """The answers about a position, whose logs lack their first ``skipped`` entries.
 

@@ -12,16 +12,17 @@ from collections import defaultdict, deque
 from collections.abc import Callable, Iterator, Sequence
 from itertools import combinations
 
+import attrs
+
 from raftviz.core.analysis.log_sets import LogForm, LogSet, LogSets, members
 from raftviz.core.analysis.position import Logs
 from raftviz.core.analysis.reigns import Reign
-from raftviz.system.immutable import value
 
 Demand = tuple[LogSet, ...]
 """The allowed logs of each server. In this module, the first server has the place 0."""
 
 
-@value
+@attrs.frozen
 class Era:
     """The terms from ``first`` to ``last``, in which the ``absent`` servers take no part.
 
@@ -37,7 +38,7 @@ class Era:
     are_alike: bool = True
 
 
-@value
+@attrs.frozen
 class PlannedReign:
     """A reign after which its leader has the log with the number ``end``, and all logs meet a demand."""
 

@@ -2,6 +2,8 @@
 
 from collections.abc import Callable, Collection
 
+import attrs
+
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.server_cluster import with_rules
 from raftviz.raft.cluster import Cluster
@@ -9,10 +11,9 @@ from raftviz.raft.election import is_up_to_date
 from raftviz.raft.quorum import majority, majority_text
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Candidate, Server
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class ElectionRules:
     """The rules of each server, as far as they decide an election."""
 

@@ -30,7 +30,6 @@ from raftviz.core.analysis.step_limit import OutOfStepsError, StepLimit
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.sentences import enumerated, say
-from raftviz.system.immutable import value
 
 IN_FLIGHT = Possibility(
     None, "This can depend on messages, votes or disk writes that are still on their way."
@@ -44,7 +43,7 @@ _NEVER_WINS = (
 _Wanted = Callable[[Terms], bool]
 
 
-@value
+@attrs.frozen
 class Circumstances:
     """What a running cluster has besides its position.
 
@@ -59,7 +58,7 @@ class Circumstances:
     is_cut: Callable[[int, int], bool] = lambda _source, _target: False
 
 
-@value
+@attrs.frozen
 class _Prelude:
     """The rest of the ``reigns`` that have begun, with their copies still open.
 

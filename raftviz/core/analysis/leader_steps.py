@@ -2,13 +2,14 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
+import attrs
+
 from raftviz.core.analysis.fates import Circumstances
 from raftviz.core.analysis.position import Position, Terms, has, voters_for
 from raftviz.core.analysis.reigns import Reign
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class LeaderSteps:
     """What one leader needs and does, in this order. ``copies`` has the last index that each follower receives."""
 

@@ -10,7 +10,6 @@ from typing import Any
 import attrs
 
 from raftviz.raft.addresses import standard_name
-from raftviz.system.immutable import value
 
 MOST_SERVERS, MOST_ENTRIES, HIGHEST_TERM = 15, 40, 999
 """The limits of a position."""
@@ -56,7 +55,7 @@ def is_majority(servers: Iterable[int], logs: Logs) -> bool:
     return 2 * len(set(servers)) > len(logs)
 
 
-@value
+@attrs.frozen
 class Position:
     """Logs, and what else an exercise says: some current ``terms``, the ``leaders``, and who is ``down``.
 

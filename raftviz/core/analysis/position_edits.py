@@ -6,7 +6,6 @@ import attrs
 
 from raftviz.core.analysis.position import Position
 from raftviz.raft.addresses import standard_name
-from raftviz.system.immutable import value
 
 
 class PositionPart(Enum):
@@ -20,7 +19,7 @@ class PositionPart(Enum):
     ADDED = "Add a server"
 
 
-@value
+@attrs.frozen
 class PositionEdit:
     """A change of a server. For an entry or a current term, the user types a ``term``, or None to remove it."""
 

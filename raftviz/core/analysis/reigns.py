@@ -16,10 +16,9 @@ import attrs
 
 from raftviz.core.analysis.position import Logs, Tile, after_copy, is_majority, voters_for
 from raftviz.raft.sentences import Text
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class Reign:
     """What the leader of a term does. ``copies`` has the last index that each follower receives.
 
@@ -57,7 +56,7 @@ def logs_after(logs: Logs, reigns: Iterable[Reign]) -> Logs | None:
     return logs
 
 
-@value
+@attrs.frozen
 class Possibility:
     """Whether something can happen, or None if this is unknown.
 

@@ -9,7 +9,6 @@ from contextlib import suppress
 import attrs
 
 from raftviz.core.analysis.position import HIGHEST_TERM
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import ScriptError
 
 EXAMPLE = (
@@ -82,7 +81,7 @@ ENTRY_FORMS = tuple(
 """The ways to write an entry: its term alone, with a second number, or with its command."""
 
 
-@value
+@attrs.frozen
 class TextPiece:
     """A part of the typed text, and the place at which it begins."""
 

@@ -16,7 +16,6 @@ import attrs
 from raftviz.core.compare.event_equality import is_counterpart, is_equivalent
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import value
 
 _CHUNK = 4_096
 """The number of events to read at once from each branch."""
@@ -36,7 +35,7 @@ _COUNTERPART = 1
 """The weight of a pair of events that correspond to each other but have different content."""
 
 
-@value
+@attrs.frozen
 class ComparedBranch:
     """A branch that is compared with another branch, and the history that contains the branch."""
 
@@ -65,7 +64,7 @@ class Side(IntFlag):
 _LEFT, _RIGHT = int(Side.LEFT), int(Side.RIGHT)
 
 
-@value
+@attrs.frozen
 class Difference:
     """An event that happened in only one branch, or with different content in the other branch.
 

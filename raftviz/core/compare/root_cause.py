@@ -8,6 +8,8 @@ action of the user in only one branch, or different settings.
 from collections.abc import Iterator
 from enum import Enum
 
+import attrs
+
 from raftviz.core.compare.event_differences import Comparison, Side
 from raftviz.core.compare.event_equality import are_counterpart_flights
 from raftviz.core.compare.state_differences import SETTINGS, StateField, differing_fields, value_of
@@ -16,7 +18,6 @@ from raftviz.core.sim.events import Acted, Applied, Delivered, Lost, TimedOut, W
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, NETWORK, Part, Record
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import value
 
 
 class CauseKind(Enum):
@@ -40,7 +41,7 @@ class CauseKind(Enum):
     """
 
 
-@value
+@attrs.frozen
 class CauseLink:
     """The cause of a difference. ``to`` is the index of the earlier difference that caused it.
 

@@ -31,7 +31,7 @@ from raftviz.raft.messages import VOTE_REQUESTS, Message
 from raftviz.raft.reasons import Explanation
 from raftviz.raft.rules import RULES, ChangedRule, Rules
 from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
-from raftviz.system.immutable import frequent_value, value
+from raftviz.system.immutable import frequent_value
 
 if TYPE_CHECKING:
     from raftviz.raft.variants import Variant
@@ -65,7 +65,7 @@ class RuleCall:
     values: Mapping[str, int] | None = None
 
 
-@value
+@attrs.frozen
 class DecisionReplay:
     """The rules that ``server`` used in an event, in order, and the reasons for what it did.
 

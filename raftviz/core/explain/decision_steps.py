@@ -18,7 +18,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.reasons import Explanation
-from raftviz.system.immutable import frequent_value, value
+from raftviz.system.immutable import frequent_value
 
 SEPARATOR, ARROW, CHANGED = " · ", "→ ", "unlike Raft: "
 MARKS = {True: "✓ ", False: "✗ ", None: ""}
@@ -108,7 +108,7 @@ class DecisionStep:
         return (CHANGED if self.correct else "") + _marked(self.phrase)
 
 
-@value
+@attrs.frozen
 class Decision:
     """The steps that a server took in an event, and their ``result``, such as “refuses”, or ""."""
 

@@ -24,7 +24,6 @@ from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Entry
 from raftviz.raft.server import Candidate, Follower, Leader
-from raftviz.system.immutable import value
 
 _ONLY_MILESTONES = frozenset({
     MilestoneKind.ACTION, MilestoneKind.TIE, MilestoneKind.LOG_BEHIND,
@@ -39,7 +38,7 @@ _SHARED = (MilestoneKind.VOTE, MilestoneKind.COPY, MilestoneKind.OVERWRITE, Mile
 """The kinds of effects that a request can have on several servers."""
 
 
-@value
+@attrs.frozen
 class Effect:
     """What the event ``number`` did to ``servers``, or to a client. Then ``term`` is 0.
 

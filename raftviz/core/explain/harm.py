@@ -1,13 +1,14 @@
 """The harm of a violation: what was promised, and what contradicts it. Only harm is drawn red."""
 
+import attrs
+
 from raftviz.core.explain.receipts import Receipt
-from raftviz.system.immutable import value
 
 Place = tuple[int, int]
 """A server, and an index in its log."""
 
 
-@value
+@attrs.frozen
 class Harm:
     """The things on the stage that contradict each other.
 

@@ -43,7 +43,6 @@ from raftviz.raft.reasons import Explanation
 from raftviz.raft.sentences import ENTRY_NUMBER, Phrase, Text, about_entries, as_phrase, say
 from raftviz.raft.server import Follower
 from raftviz.raft.state_machine import command_words
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 
 _MINOR = {
@@ -64,7 +63,7 @@ _RANK = {reason: rank for rank, reason in enumerate(ALL_REASONS)}
 """The importance of each reason. The most important reason has the lowest number."""
 
 
-@value
+@attrs.frozen
 class Headline:
     """A sentence about an event. ``section`` is a section of the paper, or "" if there is none."""
 

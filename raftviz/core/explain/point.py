@@ -40,7 +40,6 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.sentences import Mention, Phrase, Text, paragraph, say
-from raftviz.system.immutable import value
 
 _MOST_MILESTONES = 12
 """If none of this number of the latest milestones is still true, the point describes the state."""
@@ -55,7 +54,7 @@ _MOST_CAUSES = 3
 """The number of events from a request to the arrival of its response, including a disk write."""
 
 
-@value
+@attrs.frozen
 class StagePoint:
     """The sentence below the stage, and the things that the stage marks for it."""
 

@@ -19,7 +19,6 @@ from raftviz.raft.state_machine import (
     SeatsMachine,
     passenger_of,
 )
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 
@@ -30,7 +29,7 @@ _MOST_ENTRIES = 500
 """The entry of a receipt is searched among this number of the last entries."""
 
 
-@value
+@attrs.frozen
 class Receipt:
     """The response that a client got in the event ``number``. A fast read has no ``entry``.
 

@@ -6,6 +6,8 @@ compares the values, so it stays true if a bug changes this result.
 
 from collections.abc import Callable, Collection, Mapping
 
+import attrs
+
 from raftviz.raft.addresses import Naming
 from raftviz.raft.inputs import ChangeLearners, ChangeMembers, Input, Received
 from raftviz.raft.log import Command, Entry, Log
@@ -19,7 +21,7 @@ from raftviz.raft.quorum import Configuration, majority_text
 from raftviz.raft.server import Candidate, Leader, Persistent, Server
 from raftviz.raft.state_machine import SESSION_EXPIRED, Replica, command_words
 from raftviz.raft.transition import Timer
-from raftviz.system.immutable import frequent_value, value
+from raftviz.system.immutable import frequent_value
 from raftviz.system.plurals import counted
 
 
@@ -70,7 +72,7 @@ def _timer(timer: Timer) -> StepPhrase:
 
 
 # ruff: noqa: ARG002, D102, FBT001 - each method has the name and the parameters of a rule
-@value
+@attrs.frozen
 class RulePhrases:
     """The phrases for one event. ``server`` is the state before it, and ``happened`` is its input.
 

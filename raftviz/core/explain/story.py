@@ -31,7 +31,6 @@ from raftviz.core.sim.units import duration_words
 from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
 from raftviz.raft.log import Command
 from raftviz.raft.sentences import Phrase, Text, as_phrase, say
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 
 MOST_LINES = 150
@@ -69,7 +68,7 @@ _ON_THE_WAY = frozenset(
 )
 
 
-@value
+@attrs.frozen
 class StoryLine:
     """A line of the story. It leads to the event ``number``. A heading leads to the start of its term."""
 

@@ -8,13 +8,14 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from enum import Enum
 
+import attrs
+
 from raftviz.core.explain.receipts import Receipt, receipt_in, receipts_at
 from raftviz.core.properties import properties
 from raftviz.core.properties.properties import Property, Violation
 from raftviz.core.sim.history import Moment
 from raftviz.raft.log import Entry
 from raftviz.raft.state_machine import passenger_of
-from raftviz.system.immutable import value
 
 _PRONOUNS = {
     **dict.fromkeys(("Ann", "Eve", "Fay"), "her"),
@@ -42,7 +43,7 @@ class HarmKind(Enum):
     DIFFERENT_COMMANDS = "Make two servers apply different commands at one index."
 
 
-@value
+@attrs.frozen
 class VisibleHarm:
     """What has gone wrong, as a clause such as “Bob loses his ticket”, and the property that this violates."""
 

@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from typing import Literal
 
+import attrs
+
 from raftviz.core.session.selection import PickedVote
 from raftviz.core.sim.history import State
 from raftviz.core.sim.host import Host, Status
@@ -11,7 +13,6 @@ from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.sentences import Phrase, say
 from raftviz.raft.server import Candidate, PreCandidate, Server
-from raftviz.system.immutable import value
 
 Vote = tuple[Address, Address, int]
 """A vote: the candidate, the voter and the term. For a pre-vote, the term is ``_PRE_VOTE``."""
@@ -65,7 +66,7 @@ def votes_for(server: Server, cluster: Cluster) -> tuple[PickedVote, ...]:
     return tuple([PickedVote(server.id, voter, term, is_pre_vote) for voter in voters])
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class Votes:
     """The votes that are in flight at one moment, and the state of all servers.
 

@@ -17,7 +17,6 @@ from raftviz.raft.quorum import Configuration
 from raftviz.raft.sentences import Text
 from raftviz.raft.server import Leader, Server
 from raftviz.raft.state_machine import Replica
-from raftviz.system.immutable import value
 
 STATE_FIELDS = frozenset({"machine", "language", "last_applied", "log"})
 """The fields of a server that the checks of its state machine need. Some recordings do not contain
@@ -25,7 +24,7 @@ these fields.
 """
 
 
-@value
+@attrs.frozen
 class Breach:
     """The description of a violation.
 

@@ -3,6 +3,8 @@
 from collections.abc import Callable
 from functools import cache
 
+import attrs
+
 from raftviz.core.properties import clients as client
 from raftviz.core.properties import durability as disk
 from raftviz.core.properties import event_changes as changes
@@ -17,10 +19,9 @@ from raftviz.core.properties.check_context import STATE_FIELDS, Breach, Check
 from raftviz.core.properties.client_operations import linearizability
 from raftviz.core.properties.properties import Property
 from raftviz.core.sim.history import Record
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class CheckRow:
     """A check of a property.
 

@@ -25,7 +25,6 @@ from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientResponse
 from raftviz.raft.sentences import Phrase, joined, paragraph, say
 from raftviz.raft.state_machine import SESSION_EXPIRED, command_words, session_limit
-from raftviz.system.immutable import value
 
 # Read client operations from event records
 
@@ -57,7 +56,7 @@ def received_result(record: Record) -> str | None:
 # Check whether the operations are linearizable
 
 
-@value
+@attrs.frozen
 class CheckedResponse:
     """The result of checking a response.
 

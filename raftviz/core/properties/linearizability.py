@@ -36,7 +36,6 @@ from raftviz.core.properties.order_search import (
 )
 from raftviz.raft.addresses import Address
 from raftviz.raft.state_machine import MACHINES
-from raftviz.system.immutable import value
 
 LONGEST_WAIT = 100
 """If an operation has no response after this number of other requests and responses, the check
@@ -57,7 +56,7 @@ class ResponseVerdict(Enum):
     UNKNOWN = "too many open operations to check"
 
 
-@value
+@attrs.frozen
 class KeyCheck:
     """The state of the check for the operations on one key.
 

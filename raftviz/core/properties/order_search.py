@@ -17,9 +17,10 @@ These rules keep the number of possible states small:
 from collections.abc import Mapping
 from functools import lru_cache
 
+import attrs
+
 from raftviz.raft.addresses import Address
 from raftviz.raft.state_machine import INVALID_COMMAND, MACHINES
-from raftviz.system.immutable import value
 
 MOST_STEPS = 100_000
 """The maximum number of steps to check one response. This limits the check to about 0.1 seconds."""
@@ -33,7 +34,7 @@ LONGEST_ORDER = 6
 """The maximum number of operations that the explanation of a violation lists."""
 
 
-@value
+@attrs.frozen
 class Call:
     """The request for an operation. ``event`` is the number of the event in which the client sent it."""
 
@@ -42,7 +43,7 @@ class Call:
     event: int
 
 
-@value
+@attrs.frozen
 class Return:
     """The end of an operation. If ``result`` is None, the operation may have happened or not."""
 

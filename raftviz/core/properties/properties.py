@@ -10,10 +10,9 @@ from collections.abc import Iterable
 import attrs
 
 from raftviz.raft.sentences import Phrase, as_phrase, say
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class Property:
     """A property that Raft guarantees. ``meaning`` describes the property for students.
 
@@ -221,7 +220,7 @@ OVER_TIME = (TIMELY_REPLICATION, BOUNDED_MESSAGES, LIVENESS)
 """The properties that are checked over a period of time. A single event cannot violate them."""
 
 
-@value
+@attrs.frozen
 class BrokenAssumption:
     """Something that Raft assumes, such as “stable storage”, and a clause that says how the run breaks it."""
 
@@ -229,7 +228,7 @@ class BrokenAssumption:
     cause: str
 
 
-@value
+@attrs.frozen
 class Violation:
     """A violation of a property, with its event and its servers.
 

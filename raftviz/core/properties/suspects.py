@@ -12,7 +12,6 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.settings import Settings
-from raftviz.system.immutable import value
 
 LOCAL_READS = (
     "the setting reads=local, with which a server answers reads without asking other servers"
@@ -31,7 +30,7 @@ Actions = dict[int, acts.Action]
 """The actions of a run that had an effect, by the numbers of their events."""
 
 
-@value
+@attrs.frozen
 class Suspect:
     """A possible cause of a violation, and how to remove it from a run.
 

@@ -8,11 +8,12 @@ import re
 from collections.abc import Callable
 from functools import cache
 
-from raftviz.system.immutable import value
+import attrs
+
 from raftviz.system.plurals import plural
 
 
-@value
+@attrs.frozen
 class GlossaryEntry:
     """A word of the glossary, with its meaning and a section of the paper that explains it.
 

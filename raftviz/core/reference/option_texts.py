@@ -1,13 +1,14 @@
 """The titles and descriptions of the cluster's options that you can change during a run."""
 
+import attrs
+
 from raftviz.core.scenario.cluster_grammar import SETTINGS
-from raftviz.system.immutable import value
 
 MEANINGS = {setting.key: setting.meaning for setting in SETTINGS}
 """The description of each setting, by its name in scenarios."""
 
 
-@value
+@attrs.frozen
 class OptionText:
     """A title and a description for an option of the cluster, or for one of its possible values.
 

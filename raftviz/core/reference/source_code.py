@@ -6,10 +6,10 @@ from collections.abc import Callable
 from textwrap import dedent
 from typing import Any
 
-from raftviz.system.immutable import value
+import attrs
 
 
-@value
+@attrs.frozen
 class Source:
     """The source code of a function or class.
 

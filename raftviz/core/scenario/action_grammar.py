@@ -44,13 +44,12 @@ from raftviz.core.sim.server_settings import (
 from raftviz.core.sim.units import duration_text, ms_words, span_words
 from raftviz.raft.addresses import Naming, standard_name
 from raftviz.raft.state_machine import command_words
-from raftviz.system.immutable import value
 from raftviz.system.plain_text import QUOTES
 from raftviz.system.plurals import ordinal
 from raftviz.system.word_lists import listed
 
 
-@value
+@attrs.frozen
 class FieldSyntax:
     """How people write the value of a field.
 
@@ -432,7 +431,7 @@ row.
 """
 
 
-@value
+@attrs.frozen
 class ActionPart:
     """A part of an action: one field, or several fields that people write together.
 

@@ -20,7 +20,6 @@ from raftviz.raft.cluster import READS, Options
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.server import Persistent
 from raftviz.raft.state_machine import MACHINES
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import did_you_mean
 from raftviz.system.plurals import counted
 
@@ -30,7 +29,7 @@ _LONGEST_LOG = 1_500
 """If a ``server`` line has more characters than this, the log continues in another line."""
 
 
-@value
+@attrs.frozen
 class Setting:
     """A setting that a ``cluster`` line can contain, such as ``seed=7``.
 

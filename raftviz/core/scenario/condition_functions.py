@@ -29,7 +29,6 @@ from raftviz.core.sim.units import in_ms
 from raftviz.raft.cluster import READS
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.variants import VARIANTS
-from raftviz.system.immutable import value
 
 
 def _status_is(status: Status) -> Callable[[StateView, Host | None], Value]:
@@ -165,7 +164,7 @@ def _option(scene: StateView, option: Value) -> Value:
     return value
 
 
-@value
+@attrs.frozen
 class Function:
     """A function that conditions can call, such as ``crashed(S1)``, with a description.
 

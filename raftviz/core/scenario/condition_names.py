@@ -3,6 +3,8 @@
 from collections.abc import Callable
 from weakref import WeakKeyDictionary
 
+import attrs
+
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.client_operations import ResponseReader
 from raftviz.core.properties.properties import PROPERTIES
@@ -21,7 +23,6 @@ from raftviz.core.sim.state_view import Evaluate, StateView, Value
 from raftviz.core.sim.units import in_ms
 from raftviz.raft.quorum import Configuration, majority
 from raftviz.raft.server import Candidate, Follower, Leader
-from raftviz.system.immutable import value
 
 
 def _leaders(scene: StateView) -> list[Host]:
@@ -101,7 +102,7 @@ def is_violated(scene: StateView, name: Value) -> Value:
     return checker.is_violated(str(name), branch, scene.since, count)
 
 
-@value
+@attrs.frozen
 class Name:
     """A name that conditions can use, such as ``leader``, with the type of its value and a description.
 

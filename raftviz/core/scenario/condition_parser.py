@@ -26,13 +26,12 @@ from raftviz.core.sim.state_view import Evaluate, StateView, Value
 from raftviz.raft.state_machine import standard_command
 from raftviz.system import condition_syntax as syntax
 from raftviz.system.condition_syntax import ARITHMETIC, COMPARISONS, not_allowed, text_of
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plain_text import DASHES, QUOTES, plain
 from raftviz.system.plurals import counted
 
 
-@value
+@attrs.frozen
 class Condition:
     """A condition, and the text from which it was parsed."""
 
@@ -58,7 +57,7 @@ class Condition:
         return Condition(f"not ({self.text})", lambda scene: not self.evaluate(scene))
 
 
-@value
+@attrs.frozen
 class Variable:
     """What the name ``it`` stands for in a condition: a server, a log entry or a message."""
 

@@ -10,10 +10,11 @@ import struct
 from collections.abc import Iterator
 from hashlib import blake2b, sha256
 
+import attrs
+
 from raftviz.core.scenario.trace_text import server_text, trace_lines
 from raftviz.core.sim.events import Acted, Applied, Delivered, Lost, Noted, TimedOut, Woke, Wrote
 from raftviz.core.sim.history import Branch, History, Record
-from raftviz.system.immutable import value
 
 _KINDS: dict[type, int] = {
     kind: number
@@ -24,7 +25,7 @@ _AT_A_TIME = 250
 """The number of events to read at a time, so that the window stays responsive."""
 
 
-@value
+@attrs.frozen
 class FingerprintMark:
     """The fingerprint (a hash) of the first ``events`` events of a branch."""
 

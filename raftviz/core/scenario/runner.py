@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator
 
+import attrs
+
 from raftviz.core.scenario import syntax_tree
 from raftviz.core.scenario.fingerprint import Fingerprint
 from raftviz.core.scenario.statement_grammar import FIRST_BRANCH
@@ -14,7 +16,6 @@ from raftviz.core.sim.history import Branch, History, Moment
 from raftviz.core.sim.server_settings import heartbeat_warning
 from raftviz.core.sim.units import duration_text, instant_text
 from raftviz.core.sim.world import Watcher, World, new_history
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 
@@ -39,7 +40,7 @@ Running this many events takes about five milliseconds.
 """
 
 
-@value
+@attrs.frozen
 class Failure:
     """Why a statement failed: the line number, the simulated time in µs and an explanation.
 
@@ -51,7 +52,7 @@ class Failure:
     sentence: str
 
 
-@value
+@attrs.frozen
 class IneffectiveAction:
     """An action in a scenario that had no effect: the line number, and the reason."""
 

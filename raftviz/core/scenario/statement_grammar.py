@@ -17,7 +17,6 @@ from raftviz.core.sim.branch_statistics import BranchStatisticsCache
 from raftviz.core.sim.server_settings import heartbeat_warning
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S, instant_text
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import did_you_mean
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import name_fault, without_control_characters
@@ -95,7 +94,7 @@ class ScenarioDraft:
         self.statements[self.described] = syntax_tree.NumberedStatement(statement, line)
 
 
-@value
+@attrs.frozen
 class StatementForm:
     """The syntax of a kind of line, with a description, an example and the function that parses it.
 

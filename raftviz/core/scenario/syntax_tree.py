@@ -1,12 +1,13 @@
 """The syntax tree of a ``.raft`` file: a class for each kind of statement."""
 
+import attrs
+
 from raftviz.core.scenario.condition_parser import Condition
 from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.settings import Settings
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class ActionStatement:
     """Perform an action, such as ``crash leader``.
 
@@ -18,7 +19,7 @@ class ActionStatement:
     name: str = ""
 
 
-@value
+@attrs.frozen
 class RunUntilTime:
     """Run the cluster until this time in µs, including all events at this time.
 
@@ -30,21 +31,21 @@ class RunUntilTime:
     after: int | None = None
 
 
-@value
+@attrs.frozen
 class RunFor:
     """Run the cluster for this duration in µs."""
 
     duration_us: int
 
 
-@value
+@attrs.frozen
 class RunEvents:
     """Run the cluster until this number of events has happened."""
 
     events: int
 
 
-@value
+@attrs.frozen
 class RunUntilCondition:
     """Run the cluster until a condition is true.
 
@@ -55,14 +56,14 @@ class RunUntilCondition:
     within_us: int
 
 
-@value
+@attrs.frozen
 class Expect:
     """Check whether a condition is true. If it is false, the scenario fails."""
 
     condition: Condition
 
 
-@value
+@attrs.frozen
 class BookmarkStatement:
     """Add a bookmark at the current position, with an optional note."""
 
@@ -70,7 +71,7 @@ class BookmarkStatement:
     note: str = ""
 
 
-@value
+@attrs.frozen
 class BranchPosition:
     """A position in a branch: the branch's name and a time."""
 
@@ -78,7 +79,7 @@ class BranchPosition:
     at: RunUntilTime
 
 
-@value
+@attrs.frozen
 class OpenBranch:
     """Start a new branch at a bookmark or at a position in another branch.
 
@@ -93,7 +94,7 @@ class OpenBranch:
     color: int | None = None
 
 
-@value
+@attrs.frozen
 class Trace:
     """Check that the first ``events`` events of the branch are the same as when the session was saved.
 
@@ -118,7 +119,7 @@ Statement = (
 )
 
 
-@value
+@attrs.frozen
 class NumberedStatement:
     """A statement and its line number."""
 
@@ -126,7 +127,7 @@ class NumberedStatement:
     line: int
 
 
-@value
+@attrs.frozen
 class ScenarioWarning:
     """A probable mistake in a scenario that can still run: the line number, and a sentence.
 
@@ -138,7 +139,7 @@ class ScenarioWarning:
     is_mistake: bool = True
 
 
-@value
+@attrs.frozen
 class SavedCursor:
     """The branch and the time that the window showed when the session was saved.
 
@@ -153,7 +154,7 @@ class SavedCursor:
     is_right: bool = False
 
 
-@value
+@attrs.frozen
 class Scenario:
     """The content of a ``.raft`` file.
 

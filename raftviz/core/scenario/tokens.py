@@ -3,6 +3,8 @@
 import re
 from collections.abc import Iterable
 
+import attrs
+
 from raftviz.core.scenario import typed_text
 from raftviz.core.scenario.variant_codes import variant_of
 from raftviz.core.sim.actions.action import ROLES, MessageSelector, Target
@@ -10,7 +12,6 @@ from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.core.sim.units import US_PER_S, duration_text
 from raftviz.raft.state_machine import MACHINES, commands_text, standard_command
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plain_text import QUOTES, plain
 from raftviz.system.plurals import counted
@@ -67,7 +68,7 @@ MESSAGE_KINDS = tuple(KIND_WORDS)
 """The names of message types in the language. ``message`` means any type."""
 
 
-@value
+@attrs.frozen
 class Token:
     """A word or a quoted text, and the column (from 1) where it begins.
 

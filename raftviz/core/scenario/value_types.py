@@ -4,11 +4,12 @@ The parser uses the types to find comparisons that can never be true, such as ``
 "Leader"``.
 """
 
-from raftviz.system.immutable import value
+import attrs
+
 from raftviz.system.word_lists import listed
 
 
-@value
+@attrs.frozen
 class ValueType:
     """The type of a value in a condition. ``noun`` describes the possible values.
 

@@ -2,13 +2,14 @@
 
 from collections.abc import Sequence
 
+import attrs
+
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.lineage import divergence, lineage_of
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class Bookmark:
     """A bookmark with its name, its note and its position.
 

@@ -11,7 +11,6 @@ import attrs
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.lineage import Lineage, lineage_of
-from raftviz.system.immutable import value
 
 
 def end_us(branch: Branch) -> int:
@@ -19,7 +18,7 @@ def end_us(branch: Branch) -> int:
     return max(branch.time_at(len(branch)), branch.forked_us)
 
 
-@value
+@attrs.frozen
 class BranchTrack:
     """The line that shows a branch.
 
@@ -41,7 +40,7 @@ shows the part.
 """
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class BranchTree:
     """The lines that show all branches, from top to bottom.
 

@@ -9,6 +9,8 @@ import re
 from collections.abc import Callable, Generator, Iterator
 from typing import TYPE_CHECKING
 
+import attrs
+
 from raftviz.core.scenario.typed_text import TypedTextError, duration_us, keyword, whole_number
 from raftviz.core.session import selection
 from raftviz.core.session.history_cursor import MAX_EVENTS_A_TICK
@@ -23,7 +25,6 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.time_display import DAY_US, SINCE_START, TimeDisplay
 from raftviz.core.sim.units import US_PER_S
 from raftviz.raft.server import Leader
-from raftviz.system.immutable import value
 
 if TYPE_CHECKING:
     from raftviz.core.scenario.condition_parser import Condition
@@ -37,7 +38,7 @@ The parameters are the index of the event in its branch, and the event itself.
 """
 
 
-@value
+@attrs.frozen
 class EventFilter:
     """A kind of event to which users can jump, such as a commit.
 
@@ -154,14 +155,14 @@ LONGEST_US = 24 * 3600 * US_PER_S
 """The latest time that users can type: one day after the start."""
 
 
-@value
+@attrs.frozen
 class EventPosition:
     """The position directly after an event. Users type the number of the event, such as ``#412``."""
 
     number: int
 
 
-@value
+@attrs.frozen
 class TimePosition:
     """The position at this simulated time, in µs."""
 

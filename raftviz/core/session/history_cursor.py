@@ -9,6 +9,8 @@ import time
 from collections.abc import Callable, Mapping
 from typing import Any
 
+import attrs
+
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestone_index import Milestones, moment_after
@@ -21,7 +23,6 @@ from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.whiteboard import REST_US
 from raftviz.core.sim.world import World
-from raftviz.system.immutable import value
 
 MAX_EVENTS_A_TICK = 3_000
 """The maximum number of events simulated in one frame, so that the window stays responsive.
@@ -36,7 +37,7 @@ _SEARCH_S = 1.0
 """The maximum time in seconds to search for an event if the cluster uses the user's own rules."""
 
 
-@value
+@attrs.frozen
 class SimultaneousEvents:
     """The position of an event among all events that happen at the same time.
 

@@ -2,15 +2,16 @@
 
 from collections.abc import Iterator
 
+import attrs
+
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.types import Action, Whiteboard
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, Moment, Record, State
 from raftviz.core.sim.whiteboard import is_at_rest
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class PlayedMove:
     """The action in the event ``first``, and its effects up to the moment ``end``."""
 

@@ -2,32 +2,33 @@
 
 from collections.abc import Collection
 
+import attrs
+
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class PickedServer:
     """A selected server, by its number."""
 
     id: int
 
 
-@value
+@attrs.frozen
 class PickedMessage:
     """A selected message, by its id. The message is in flight, or was lost a moment ago."""
 
     flight_id: int
 
 
-@value
+@attrs.frozen
 class PickedClient:
     """A selected client, by its address. The address of the client C1 is -1."""
 
     id: Address
 
 
-@value
+@attrs.frozen
 class PickedLink:
     """A selected link between two servers. ``source`` is the server with the lower number."""
 
@@ -35,7 +36,7 @@ class PickedLink:
     target: int
 
 
-@value
+@attrs.frozen
 class PickedEntry:
     """A selected log entry of a server, by its index and term."""
 
@@ -44,7 +45,7 @@ class PickedEntry:
     term: int
 
 
-@value
+@attrs.frozen
 class PickedVote:
     """A selected vote of a server for or against a candidate.
 
@@ -57,21 +58,21 @@ class PickedVote:
     is_pre_vote: bool = False
 
 
-@value
+@attrs.frozen
 class PickedEvent:
     """An event of the current branch, by its number."""
 
     number: int
 
 
-@value
+@attrs.frozen
 class PickedViolation:
     """A violation of a property, by its position in the list of all violations."""
 
     place: int
 
 
-@value
+@attrs.frozen
 class PickedField:
     """A field of a server or a client, such as ``commit_index``.
 

@@ -23,7 +23,6 @@ from raftviz.core.sim.actions.types import Action, Crash, ExchangeMove, Request,
 from raftviz.core.sim.history import Branch, BranchLabel, History, Moment, Record
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
-from raftviz.system.immutable import value
 
 RECORDING = "a recording cannot be changed"
 """The error message for actions and edits in a recording."""
@@ -39,7 +38,7 @@ MAX_EVENTS_OF_A_LESSON = 50_000
 """The maximum number of events that a lesson simulates at once. This takes about one second."""
 
 
-@value
+@attrs.frozen
 class LiveState:
     """Which state of a real cluster the window shows.
 

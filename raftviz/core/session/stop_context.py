@@ -1,9 +1,9 @@
 """What a lesson knows about a position at which raftviz stops by itself."""
 
-from raftviz.system.immutable import value
+import attrs
 
 
-@value
+@attrs.frozen
 class StopContext:
     """Guides the choice of a resting point. ``event`` and ``since`` are numbers of events."""
 

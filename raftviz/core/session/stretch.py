@@ -2,15 +2,16 @@
 
 from collections.abc import Iterator
 
+import attrs
+
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Branch, History, Moment
 from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy
-from raftviz.system.immutable import value
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class Stretch:
     """The events between ``start`` and ``end``. Both positions are in the same branch of ``cursor``."""
 

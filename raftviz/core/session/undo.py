@@ -2,8 +2,9 @@
 
 from collections.abc import Callable
 
+import attrs
+
 from raftviz.core.sim.history import Branch
-from raftviz.system.immutable import value
 from raftviz.system.text_rules import LONGEST_NAME, name_fault
 
 LONGEST_NOTE = 2_000
@@ -14,7 +15,7 @@ class EditError(ValueError):
     """Raised if an edit is impossible. The message says why."""
 
 
-@value
+@attrs.frozen
 class Cursor:
     """A position in a history: after the first ``count`` events of ``branch``, at a time in µs."""
 
@@ -23,7 +24,7 @@ class Cursor:
     time_us: float
 
 
-@value
+@attrs.frozen
 class Edit:
     """A change by the user that can be undone and redone. ``title`` is its name in the *Edit* menu."""
 

@@ -12,15 +12,16 @@ from bisect import bisect_left
 from collections.abc import Iterable
 from operator import attrgetter
 
+import attrs
+
 from raftviz.core.sim.host import Host
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.server import Leader
-from raftviz.system.immutable import value
 
 _event, _index = attrgetter("event"), attrgetter("index")
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class _Commit:
     """In event number ``event``, the entries of ``log`` up to ``index`` were committed.
 

@@ -2,7 +2,7 @@
 
 from typing import Literal, get_args
 
-from raftviz.system.immutable import value
+import attrs
 
 Detail = Literal[
     "other_servers", "roles", "timers", "heartbeats", "bugs",
@@ -49,7 +49,7 @@ NAMED_LEVELS = dict(zip(("basic", "normal", "full"), LEVELS, strict=True))
 """The levels by the names that the option ``--detail`` uses."""
 
 
-@value
+@attrs.frozen
 class DetailChange:
     """The details that a lesson, a step or a slide adds to the user's level, and those that it removes."""
 

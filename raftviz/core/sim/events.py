@@ -1,9 +1,11 @@
 """The types of events in the history, such as ``Delivered``, ``Lost`` and ``TimedOut``."""
 
+import attrs
+
 from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import frequent_value, value
+from raftviz.system.immutable import frequent_value
 
 
 @frequent_value
@@ -17,7 +19,7 @@ class Delivered:
     waits: bool = False
 
 
-@value
+@attrs.frozen
 class Lost:
     """A message was lost, for example because its link was cut or the receiver had crashed.
 
@@ -29,14 +31,14 @@ class Lost:
     why: str
 
 
-@value
+@attrs.frozen
 class TimedOut:
     """A timer expired: the heartbeat timer of a leader, or the election timer of another server."""
 
     server: int
 
 
-@value
+@attrs.frozen
 class Wrote:
     """A server finished a disk write. If ``failed`` is True, the write failed and is repeated."""
 
@@ -44,21 +46,21 @@ class Wrote:
     failed: bool = False
 
 
-@value
+@attrs.frozen
 class Applied:
     """The slow state machine of a server applied entries that the server had committed earlier."""
 
     server: int
 
 
-@value
+@attrs.frozen
 class Woke:
     """A client sent or repeated a request, or a leader sent a batch of commands."""
 
     address: Address
 
 
-@value
+@attrs.frozen
 class Acted:
     """A user, a lesson or a script performed an action.
 
@@ -69,7 +71,7 @@ class Acted:
     note: str = ""
 
 
-@value
+@attrs.frozen
 class Noted:
     """A server or client changed, but not because of a message, a timer or its disk.
 

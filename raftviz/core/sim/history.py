@@ -28,7 +28,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.raft.addresses import STANDARD_NAMING, Address, Naming
 from raftviz.raft.reasons import Explanation, Reason
-from raftviz.system.immutable import frequent_value, value
+from raftviz.system.immutable import frequent_value
 
 Part = Host | Client | Network
 """A part of the cluster that one event can change: a host, a client or the network."""
@@ -93,7 +93,7 @@ class Record:
             flying.pop(ended, None)
 
 
-@value
+@attrs.frozen
 class State:
     """The complete state of the cluster at one position of a branch."""
 
@@ -366,7 +366,7 @@ class Branch:
         return self.fork, self.parent.flights(self.fork) if self.parent is not None else {}
 
 
-@value
+@attrs.frozen
 class Recording:
     """Additional information about a history that was read from a recording.
 
@@ -547,7 +547,7 @@ def _parts_after(parts: _Parts, branch: Branch, count: int) -> _Parts:
     return hosts, clients, network, flying
 
 
-@value
+@attrs.frozen
 class Moment:
     """A point in the history: a number of events in a branch, and a simulated time.
 

@@ -4,12 +4,13 @@ The point of divergence consists of an event count and a time, because two branc
 the same event at different times.
 """
 
+import attrs
+
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.units import NEVER
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class LineageSegment:
     """A part of a branch's history. It ends after ``count`` events, at the time ``end_us``."""
 
@@ -40,7 +41,7 @@ def lineage_of(branch: Branch) -> Lineage:
     return tuple(reversed(stretches))
 
 
-@value
+@attrs.frozen
 class Divergence:
     """The point where two branches diverge: after ``count`` common events, at ``time_us``."""
 

@@ -18,13 +18,12 @@ from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.extensions.rules import lease_is_valid
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Follower, Leader, Server, role_name
-from raftviz.system.immutable import value
 
 ClusterRole = Literal["follower", "pre-candidate", "candidate", "leader", "learner", "not a member"]
 """The role of a server in the cluster. Learners and servers that are not members do not vote."""
 
 
-@value
+@attrs.frozen
 class Members:
     """The members of the cluster.
 

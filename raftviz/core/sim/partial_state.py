@@ -5,11 +5,13 @@ field must first check ``unknown``. Simulations use ``Host``, ``Client`` and oth
 this check, which are faster.
 """
 
+import attrs
+
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.raft.log import Command
-from raftviz.system.immutable import NOTHING, frequent_value, value
+from raftviz.system.immutable import NOTHING, frequent_value
 
 UNKNOWN_COMMAND = Command("?")
 """The command of a log entry whose command is not in the recording.
@@ -69,7 +71,7 @@ class PartlyKnownClient(Client):
     unknown: frozenset[str] = NOTHING
 
 
-@value
+@attrs.frozen
 class PartlyKnownNetwork(Network):
     """A network from a recording that does not contain the quality of the links."""
 

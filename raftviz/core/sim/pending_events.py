@@ -8,11 +8,12 @@ from collections.abc import Iterator
 from enum import IntEnum
 from operator import itemgetter
 
+import attrs
+
 from raftviz.core.sim.history import State
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import value
 
 
 class PendingEventKind(IntEnum):
@@ -30,7 +31,7 @@ class PendingEventKind(IntEnum):
 WRITE, ARRIVAL, TIMER, BATCH, CLIENT, APPLY = PendingEventKind
 
 
-@value
+@attrs.frozen
 class PendingEvent:
     """An event that can happen next.
 

@@ -1,10 +1,11 @@
 """What is proven about the changed rules of a run."""
 
+import attrs
+
 from raftviz.core.sim.host import Host
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class RunQuorums:
     """The ``votes`` that elect, and the ``copies`` that commit. Earlier commits had ``fewest_copies`` or more."""
 
@@ -13,7 +14,7 @@ class RunQuorums:
     fewest_copies: int
 
 
-@value
+@attrs.frozen
 class RunProof:
     """The changed rules are safe in a run. It has ``quorums`` if they differ from majorities.
 

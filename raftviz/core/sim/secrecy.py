@@ -16,10 +16,9 @@ import attrs
 
 from raftviz.core.sim.details import FACT_DETAILS, USUAL_DETAILS, Details
 from raftviz.core.sim.units import NEVER
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class Viewpoint:
     """A student decides for ``server`` about a message, and sees only this server and this message.
 
@@ -31,7 +30,7 @@ class Viewpoint:
     decision: str = ""
 
 
-@value
+@attrs.frozen
 class Secrecy:
     """What the window, the projector, pages and handouts omit. The owner is ``SpoilerGuard``."""
 

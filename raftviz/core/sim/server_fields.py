@@ -17,10 +17,9 @@ from raftviz.core.sim.units import NEVER, in_ms
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.server import FollowerRead, Persistent, role_name
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class PartField:
     """A field of a server, a client or the network.
 

@@ -14,7 +14,6 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S, ms, ms_words, span_words
 from raftviz.raft.addresses import name
 from raftviz.raft.cluster import Options
-from raftviz.system.immutable import value
 
 SHORTEST_TIMER_US = ms(1)
 """The shortest election timeout or heartbeat interval that an action can set."""
@@ -29,7 +28,7 @@ BROADCASTS_PER_TIMEOUT = 2
 """The shortest election timeout must be at least this many broadcast times. Otherwise, raftviz warns."""
 
 
-@value
+@attrs.frozen
 class ServerSettings:
     """The settings of one server. All times are in µs, and ranges include both ends.
 
@@ -76,7 +75,7 @@ def with_timers(settings: Settings, own: ServerSettings) -> Settings:
 # Describe settings
 
 
-@value
+@attrs.frozen
 class _Wording:
     """How texts describe a setting. ``clause`` contains a field for the value."""
 
@@ -111,7 +110,7 @@ def setting_words(setting: str, new: Any) -> str:
     return f"{title} {new}" if new else f"no {title}"
 
 
-@value
+@attrs.frozen
 class SettingDifference:
     """One way in which a server differs from the values for all servers.
 

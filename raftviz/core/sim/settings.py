@@ -10,7 +10,6 @@ from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Persistent
-from raftviz.system.immutable import value
 
 MAX_SERVERS = 51
 """The maximum number of servers in a cluster. Most clusters have five or seven."""
@@ -21,7 +20,7 @@ def _first_servers(count: int) -> Configuration:
     return Configuration(tuple(range(1, count + 1)))
 
 
-@value
+@attrs.frozen
 class Settings:
     """The settings of a cluster. All times are in µs, and ranges include both ends.
 

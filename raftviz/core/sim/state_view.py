@@ -3,12 +3,13 @@
 from collections.abc import Callable
 from typing import Protocol
 
+import attrs
+
 from raftviz.core.sim.actions.action import ActionContext
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.settings import Settings
-from raftviz.system.immutable import value
 
 
 class StateView(ActionContext, Protocol):
@@ -41,7 +42,7 @@ class StateView(ActionContext, Protocol):
     """
 
 
-@value
+@attrs.frozen
 class StoredEntry:
     """An entry that the log of a server contains, or once contained."""
 

@@ -1,7 +1,8 @@
 """Write the times of a history: as ms since its start, or as the time of day in logs."""
 
+import attrs
+
 from raftviz.core.sim.units import US_PER_MS, US_PER_S, ms_text
-from raftviz.system.immutable import value
 
 DAY_US = 86_400 * US_PER_S
 
@@ -26,7 +27,7 @@ def clock_text(time_us: int, precision_us: int) -> str:
     return text if precision_us < 60 * US_PER_S else text[:-3]
 
 
-@value
+@attrs.frozen
 class TimeDisplay:
     """How the times of a history are shown.
 

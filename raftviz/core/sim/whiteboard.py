@@ -12,6 +12,8 @@ with the clock:
 
 from collections.abc import Iterable
 
+import attrs
+
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History, Part, State
@@ -23,7 +25,7 @@ from raftviz.core.sim.pending_events import pending_events
 from raftviz.core.sim.units import NEVER, ms
 from raftviz.raft.extensions.reasons import RESEND_LOST_ENTRIES
 from raftviz.raft.reasons import Because
-from raftviz.system.immutable import replace, value
+from raftviz.system.immutable import replace
 
 MESSAGE_US = ms(20)
 """The simulated time of each message. It only gives pictures and files an order of the events."""
@@ -40,7 +42,7 @@ def is_at_rest(state: State) -> bool:
     return all(event.due_us >= NEVER for event in pending_events(state))
 
 
-@value
+@attrs.frozen
 class RunningMove:
     """The move that began with the event ``first``. It changes what the simulator would do by itself."""
 

@@ -6,10 +6,9 @@ import attrs
 
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class PendingRead:
     """A read request that the leader answers later (dissertation §6.4).
 
@@ -24,7 +23,7 @@ class PendingRead:
     round: int
 
 
-@value
+@attrs.frozen
 class LeadershipTransfer:
     """A leadership transfer: the leader wants the server ``target`` to take over (dissertation §3.10).
 
@@ -39,7 +38,7 @@ class LeadershipTransfer:
     held: tuple[Command, ...] = ()
 
 
-@value
+@attrs.frozen
 class MembersChange:
     """A membership change, after which the servers in ``voters`` can vote (dissertation §4.2.1).
 
@@ -54,7 +53,7 @@ class MembersChange:
     began: int
 
 
-@value
+@attrs.frozen
 class LeaderTasks:
     """What a leader must remember for extensions of Raft, such as leases and membership changes.
 

@@ -14,7 +14,6 @@ from raftviz.raft.rules import ChangedRule
 from raftviz.raft.server import Server
 from raftviz.raft.variants.condition_parser import Values, evaluator, parse_rule_condition
 from raftviz.raft.variants.condition_spelling import usual_name
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.word_lists import listed
 
@@ -67,7 +66,7 @@ def _commits(
     return known
 
 
-@value
+@attrs.frozen
 class ConditionRule:
     """A decision of Raft for which a user can write a condition.
 
@@ -164,7 +163,7 @@ CONDITION_RULES: Mapping[str, ConditionRule] = {
 """The rules for which a user can write a condition, by name."""
 
 
-@value
+@attrs.frozen
 class WrittenCondition:
     """A condition for the rule ``CONDITION_RULES[rule]``, with the usual spelling.
 

@@ -9,7 +9,6 @@ import attrs
 
 from raftviz.raft.rules import RULES, ChangedRule, Rules
 from raftviz.raft.variants.conditions import CONDITION_RULES, WrittenCondition
-from raftviz.system.immutable import value
 
 Replacement = Callable[..., Any]
 """The type of a function that contains a bug and replaces a correct function of the algorithm.
@@ -36,7 +35,7 @@ class Extension(StrEnum):
     LEASES = "leaders answer reads with a lease"
 
 
-@value
+@attrs.frozen
 class Argument:
     """Why Raft stays safe with some changes, and what they mean for progress.
 
@@ -49,7 +48,7 @@ class Argument:
     sizes: range | None = None
 
 
-@value
+@attrs.frozen
 class Variant:
     """A version of the algorithm with a bug in one rule.
 

@@ -5,10 +5,10 @@ from collections.abc import Generator, Iterable, Sequence
 from itertools import cycle, islice, zip_longest
 from typing import Annotated
 
+import attrs
 from msgspec import Meta
 
 from raftviz.system.generators import result_of
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 from raftviz.teaching.exams.question import (
     QUESTION_POINTS,
@@ -32,7 +32,7 @@ QuestionCache = dict[tuple[str, str, int, SituationSource], ExamQuestion]
 """The questions that were drawn, by the arguments of ``drawing_question``."""
 
 
-@value
+@attrs.frozen
 class ExamChoices:
     """Everything that determines the questions of an exam.
 
@@ -79,7 +79,7 @@ class ExamChoices:
         return [name for name in topics if rules.isdisjoint(topics_of([name]))]
 
 
-@value
+@attrs.frozen
 class Exam:
     """The content of an exam. ``topics`` are the names that the teacher has chosen, for later replacements."""
 

@@ -11,13 +11,13 @@ from itertools import count
 from random import Random
 from typing import Annotated
 
+import attrs
 from msgspec import Meta
 
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.world import World
 from raftviz.raft.algorithm import receive
-from raftviz.system.immutable import value
 from raftviz.teaching.exams.puzzle_part import PuzzlePart, drawing_puzzle_parts
 from raftviz.teaching.exams.question_part import MOST_ENTRIES, ExamPart, Text, part_of
 from raftviz.teaching.puzzles.kinds import PUZZLES
@@ -42,7 +42,7 @@ _DRAWS_FOR_VARIETY = 3
 """After this number of draws, a part can have the same numbers as another part."""
 
 
-@value
+@attrs.frozen
 class ExamQuestion:
     """A question with the ``parts`` of each group. ``topic`` is an id in ``TOPICS`` or ``PUZZLES``."""
 

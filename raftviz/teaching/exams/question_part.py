@@ -6,6 +6,7 @@ away. They have the names of the paper's Figure 2.
 
 from typing import Annotated
 
+import attrs
 from msgspec import Meta, Struct
 
 from raftviz.core.sim.decisions import decision as d
@@ -13,7 +14,6 @@ from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.raft import messages
 from raftviz.raft.addresses import name
 from raftviz.raft.server import Candidate, Leader, Server, role_name
-from raftviz.system.immutable import value
 from raftviz.teaching.exams.reasons import RULES, applied_rule
 
 MOST_ENTRIES = 8
@@ -37,7 +37,7 @@ _PROMPTS = {
 }
 
 
-@value
+@attrs.frozen
 class Given:
     """Everything that the sheet shows of a part.
 

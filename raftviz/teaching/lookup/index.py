@@ -12,7 +12,8 @@ from itertools import pairwise, product
 from math import log, sqrt
 from statistics import fmean
 
-from raftviz.system.immutable import value
+import attrs
+
 from raftviz.system.sqlite_connection import connect
 from raftviz.teaching.lookup.passages import Passage
 from raftviz.teaching.lookup.wording import (
@@ -44,7 +45,7 @@ _REACH, _START = 4, 5
 """The number of sentences on each side that are nearby, and of first words that name a sentence's subject."""
 
 
-@value
+@attrs.frozen
 class Answer:
     """A result of the search: a passage, and one of its sentences that fits the question."""
 

@@ -5,6 +5,7 @@ from functools import cache
 from itertools import pairwise, takewhile
 from typing import Literal
 
+import attrs
 from markdown_it import MarkdownIt
 
 from raftviz.core.properties.properties import FIGURE_3
@@ -15,7 +16,6 @@ from raftviz.core.reference.variant_pages import followed, safety_verdict, story
 from raftviz.files.scenario_files import read_scenario, read_text, shipped_scenarios
 from raftviz.raft.variants import VARIANTS, Variant
 from raftviz.resources import asset_path
-from raftviz.system.immutable import value
 from raftviz.teaching.lessons.blocks import Prose
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.parsing.markdown import markdown, text_of, without_markup
@@ -28,7 +28,7 @@ Section = tuple[str, str]
 """A heading and its plain text."""
 
 
-@value
+@attrs.frozen
 class Passage:
     """A text that a search can find. ``target`` is the name that opens it."""
 

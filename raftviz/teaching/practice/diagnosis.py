@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 from itertools import count
 
-from raftviz.system.immutable import value
+import attrs
+
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.teaching.rounds.situation import Round
@@ -12,7 +13,7 @@ from raftviz.teaching.rounds.wrong_rules import WRONG_RULES, WrongRule
 _LEAST_MISTAKES = 2
 
 
-@value
+@attrs.frozen
 class SuspectedRule:
     """A wrong ``rule`` gives a student's latest ``mistakes``. The last one was in the round ``number``."""
 

@@ -11,9 +11,9 @@ from enum import Enum
 from itertools import groupby, takewhile
 from time import localtime
 
+import attrs
 from fsrs import Card, Rating, Scheduler
 
-from raftviz.system.immutable import value
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
@@ -42,7 +42,7 @@ class Mastery(Enum):
     MASTERED = "Mastered"
 
 
-@value
+@attrs.frozen
 class RuleStanding:
     """A student's standing in a rule. ``wait_s`` is the time until it is due, and negative afterwards."""
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from raftviz.system.immutable import value
+import attrs
 
 WINNERS, SAFE, OCCUR, LOSE = "who-can-win", "safe-entries", "possible-logs", "lose-an-entry"
 """Progress is stored under these ids."""
@@ -11,7 +11,7 @@ LEVELS = (1, 2, 3)
 _SUCCESSES_FOR_A_LEVEL = 2
 
 
-@value
+@attrs.frozen
 class PuzzleKind:
     """A kind builds on the ``topic`` of rounds. An exam prints the ``task``, and its key the ``rule``."""
 

@@ -25,7 +25,6 @@ from raftviz.core.analysis.position import (
 from raftviz.core.analysis.reigns import Reign
 from raftviz.raft.addresses import name, names
 from raftviz.system.generators import result_of
-from raftviz.system.immutable import value
 from raftviz.teaching.puzzles import kinds
 from raftviz.teaching.puzzles.histories import SERVERS, others, random_history, shape_of, spaced
 
@@ -34,7 +33,7 @@ _DIFFERENT_PUZZLES = 8
 """This many puzzles in a row have different shapes."""
 
 
-@value
+@attrs.frozen
 class Puzzle:
     """A ``position`` after the ``reigns``, with the ``answer`` in words and its ``reason``.
 

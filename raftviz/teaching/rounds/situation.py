@@ -16,6 +16,8 @@ The recipes of stored tests use this notation, too. So it can grow, but their mo
 
 from random import Random
 
+import attrs
+
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.sim.actions import types as acts
@@ -31,7 +33,6 @@ from raftviz.core.sim.whiteboard import MESSAGE_US
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.addresses import name
 from raftviz.raft.messages import message_name
-from raftviz.system.immutable import value
 
 CLUSTER = "no_op=off client_timeout=60s"
 """The settings of every round."""
@@ -40,7 +41,7 @@ _PARTS = ("me", "a", "b", "c", "d")
 _LOW_GUESS = "next_index_starts_at_one"
 
 
-@value
+@attrs.frozen
 class Recipe:
     """The ``moves`` before a ``decision`` with the reason ``case``. They work for ``servers`` and for five.
 
@@ -54,7 +55,7 @@ class Recipe:
     keeps_size: bool = False
 
 
-@value
+@attrs.frozen
 class Round:
     """A decision, and the ``statements`` that lead to it in a new cluster with the settings ``CLUSTER``.
 

@@ -1,7 +1,8 @@
 """The rules that students practice in rounds and exams: their places in the course, and their tasks."""
 
+import attrs
+
 from raftviz.core.sim.decisions import decision as d
-from raftviz.system.immutable import value
 
 BOXES = _STATE, _REQUEST_VOTE, _APPEND_ENTRIES, _SERVERS = (
     "State",
@@ -12,7 +13,7 @@ BOXES = _STATE, _REQUEST_VOTE, _APPEND_ENTRIES, _SERVERS = (
 """The boxes of Figure 2, row by row."""
 
 
-@value
+@attrs.frozen
 class RulePlace:
     """Where a rule is in Figure 2 of the paper, in Write Raft, and in the course.
 
@@ -24,7 +25,7 @@ class RulePlace:
     lessons: tuple[str, ...]
 
 
-@value
+@attrs.frozen
 class QuestionForm:
     """The heading and the task of an exam's questions about a rule. Neither names the rule.
 
@@ -36,7 +37,7 @@ class QuestionForm:
     asked: str = ""
 
 
-@value
+@attrs.frozen
 class Topic:
     """A rule to practice. ``id`` is ``Case.topic``, and progress is stored under it."""
 

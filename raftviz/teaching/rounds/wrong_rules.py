@@ -2,13 +2,14 @@
 
 from collections.abc import Callable
 
+import attrs
+
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import OpenDecision
-from raftviz.system.immutable import value
 from raftviz.teaching.rounds.seen_facts import SeenFacts
 
 
-@value
+@attrs.frozen
 class WrongRule:
     """A rule for the decisions in the rounds of ``topic``. Progress stores its ``id``.
 

@@ -14,7 +14,6 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import instant_text
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 from raftviz.teaching.write_raft.rule_file import RULE_NAMES
 
@@ -32,7 +31,7 @@ _HEAD = re.compile(
 )
 
 
-@value
+@attrs.frozen
 class DuelRecord:
     """The fewest actions with which a player has violated a property, as statements of a scenario."""
 
@@ -45,7 +44,7 @@ class DuelRecord:
         return f"{counted(len(self.actions), 'action')} by {self.player}"
 
 
-@value
+@attrs.frozen
 class Duel:
     """The name of a rule, the Python code that defines it, and the best attempt so far."""
 
@@ -143,7 +142,7 @@ def _lines_of(node: ast.stmt) -> range:
     return range(first, (node.end_lineno or first) + 1)
 
 
-@value
+@attrs.frozen
 class DuelAttempt:
     """A player's actions up to the first violation, and the first action that is not allowed."""
 

@@ -7,12 +7,13 @@ import inspect
 from collections.abc import Callable, Collection, Iterator, Mapping
 from typing import Any
 
+import attrs
+
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Leader, Server
-from raftviz.system.immutable import value
 
 VIOLATES, SURVIVED, ERROR = "violates", "survived", "error"
 """The possible results of a student's rule: a run violates a property, no run does, or the rule cannot be used."""
@@ -29,7 +30,7 @@ MARKS = {UNTRIED: "○", TRYING: "…", VIOLATES: "✗", SURVIVED: "✓", ERROR:
 NOT_WRITTEN = "this rule is not written yet"
 
 
-@value
+@attrs.frozen
 class Exercise:
     """An exercise.
 

@@ -16,7 +16,6 @@ from typing import Any
 import attrs
 
 from raftviz.raft.rules import RULES, Rules
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plurals import counted
 from raftviz.system.text_file import decode_text
@@ -105,7 +104,7 @@ class RuleError(Exception):
         self.line = line
 
 
-@value
+@attrs.frozen
 class WrittenRule:
     """A rule in a student's file: its name, its line, and whether the student has begun to write it."""
 

@@ -9,7 +9,6 @@ from multiprocessing.connection import Connection
 
 import attrs
 
-from raftviz.system.immutable import value
 from raftviz.system.platforms.processes import Watchdog, crash_pipe, read_crash_pipe, report_crashes
 from raftviz.teaching.write_raft import own_rule
 from raftviz.teaching.write_raft.confinement import confine_to
@@ -65,7 +64,7 @@ INTERRUPTED = "the process of the test was ended or stopped, for example for lac
 RuleSearch = Generator[SearchProgress, None, SearchFinding | SearchFailed]
 
 
-@value
+@attrs.frozen
 class RuleRequest:
     """A function to try in random runs, and the text and name of the file that contains the function.
 
@@ -213,7 +212,7 @@ def _report_exits(pipe: int) -> None:
 _LOOK_S = 0.01
 
 
-@value
+@attrs.frozen
 class RuleResult:
     """What happened when raftviz tried a student's rule. JSON output has the same keys, in this order.
 

@@ -17,9 +17,10 @@ from functools import partial
 from multiprocessing.connection import Connection
 from typing import Any
 
+import attrs
+
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.rules import RULES
-from raftviz.system.immutable import value
 from raftviz.system.platforms.processes import Watchdog
 from raftviz.system.process_context import process_context
 from raftviz.teaching.write_raft.own_rule import MEMORY, CallClock, OwnRule, protect_process
@@ -115,7 +116,7 @@ same arguments.
 _ENDED = "the process that runs your rules ended unexpectedly"
 
 
-@value
+@attrs.frozen
 class RuleFailure:
     """A rule that cannot be used: why, and the line of the mistake in the student's file.
 
@@ -130,7 +131,7 @@ class RuleFailure:
     is_certain: bool = True
 
 
-@value
+@attrs.frozen
 class _Argument:
     """Says that a rule returned one of its arguments. ``place`` is the index of this argument."""
 

@@ -12,7 +12,6 @@ from raftviz.core.sim.actions.moves import Whiteboard, whiteboard_obstacle
 from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.decisions.decision import DELETE, LEAD, STEP_DOWN, OpenDecision
 from raftviz.core.sim.world import World
-from raftviz.system.immutable import value
 from raftviz.tools.consequences import result_text
 from raftviz.tools.consequences.delay import GoalDelay, find_delay
 from raftviz.tools.consequences.future import Future, Scene, moment_of, play_scene
@@ -30,7 +29,7 @@ NO_HARM_FOUND = "raftviz found no harm in this run, but your server could not kn
 NO_DELAY_FOUND = "Nothing breaks, and raftviz measured no delay in this run."
 
 
-@value
+@attrs.frozen
 class Continuation:
     """The scenes after a decision, and a line about the result. The first scene is the decision itself.
 
@@ -67,7 +66,7 @@ class Continuation:
         return ends
 
 
-@value
+@attrs.frozen
 class Consequence:
     """What a wrong answer causes. After a harm, ``rafts`` has the same actions as ``yours``."""
 

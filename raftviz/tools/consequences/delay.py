@@ -3,6 +3,8 @@
 from collections.abc import Callable, Generator, Iterator
 from functools import partial
 
+import attrs
+
 from raftviz.core.explain.visible_harm import ticket_words
 from raftviz.core.sim.actions.moves import Whiteboard
 from raftviz.core.sim.decisions.decision import COMMIT, SAVE, OpenDecision
@@ -14,7 +16,6 @@ from raftviz.raft.addresses import name
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import command_words, passenger_of
-from raftviz.system.immutable import value
 from raftviz.system.text_rules import for_display
 from raftviz.tools.consequences.future import Future
 
@@ -22,7 +23,7 @@ _TIMEOUTS = 3
 """A goal counts as missed after this number of the longest election timeouts."""
 
 
-@value
+@attrs.frozen
 class ClusterGoal:
     """Something that the cluster works towards. ``words`` say that it is reached, and ``missed`` the opposite."""
 
@@ -31,7 +32,7 @@ class ClusterGoal:
     is_reached: Callable[[World], bool]
 
 
-@value
+@attrs.frozen
 class GoalDelay:
     """Two futures: ``rafts`` has reached a goal, and ``yours`` ends while it still waits for this goal."""
 

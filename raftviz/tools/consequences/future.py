@@ -13,7 +13,6 @@ from raftviz.core.sim.history import Branch, History, Moment, State
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
-from raftviz.system.immutable import value
 
 HARMS = (ELECTION_SAFETY, STATE_MACHINE_SAFETY)
 """The properties whose violation needs no theory to be bad: two leaders, or different commands."""
@@ -25,7 +24,7 @@ _ROUND_TRIPS = 8
 """If the cluster is not quiet after this number of round trips, a scene ends anyway."""
 
 
-@value
+@attrs.frozen
 class Scene:
     """An action, and the time until ``end_us`` in which it has its effects. Without an action, time passes."""
 

@@ -7,6 +7,8 @@ But the server does not know this. The other copies of the request could have be
 from collections.abc import Iterator
 from itertools import islice
 
+import attrs
+
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
@@ -18,13 +20,12 @@ from raftviz.core.sim.events import Acted, Delivered
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import World
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
-from raftviz.system.immutable import value
 
 _MOST_EVENTS, _MOST_REQUESTS = 200, 2
 """How far back another past can begin."""
 
 
-@value
+@attrs.frozen
 class OtherPast:
     """From ``origin`` on, the requests of ``sender`` to the servers ``unreached`` are lost.
 

@@ -6,7 +6,8 @@ has its own seed, so the results do not depend on the computer or on the number 
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from raftviz.system.immutable import value
+import attrs
+
 from raftviz.system.platforms.installation import usable_cpus
 from raftviz.system.worker_pools import ProcessPool, TaskDispatcher, WorkerPool, WorkerPoolError
 from raftviz.tools.experiments.failover_trial import (
@@ -38,7 +39,7 @@ paper also has only a tenth of the trials.
 """
 
 
-@value
+@attrs.frozen
 class Graph:
     """One of the two graphs of Figure 16. ``axis_ms`` contains the ends of the time axis in ms."""
 
@@ -70,7 +71,7 @@ RANGES = tuple(dict.fromkeys(timeout_range for graph in GRAPHS for timeout_range
 """All ranges of election timeouts in Figure 16 of the Raft paper."""
 
 
-@value
+@attrs.frozen
 class PublishedNumber:
     """A result in the Raft paper. ``statistic`` is “median”, “mean”, “longest” or “shortest”."""
 
@@ -140,7 +141,7 @@ def _order(trial: FailoverTrial) -> tuple[bool, int, int]:
     return trial.downtime_us is None, trial.downtime_us or 0, trial.seed
 
 
-@value
+@attrs.frozen
 class TrialBatch:
     """The trials that a worker process runs in one task. Each trial has its own seed."""
 

@@ -10,6 +10,8 @@ show it.
 
 from collections.abc import Iterator
 
+import attrs
+
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.scenario.cluster_grammar import cluster_lines
 from raftviz.core.scenario.parser import VERSION
@@ -25,7 +27,6 @@ from raftviz.raft.addresses import name
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.server import Leader, Persistent
-from raftviz.system.immutable import value
 
 LATENCY_US = (800, 2_200)
 """The shortest and the longest time that a message needs to arrive, in µs.
@@ -65,7 +66,7 @@ _PREPARATION: tuple[acts.Action, ...] = (
 """The actions at the start of each trial, which make S1 the leader."""
 
 
-@value
+@attrs.frozen
 class TimeoutRange:
     """The shortest and the longest election timeout, in ms."""
 
@@ -88,7 +89,7 @@ class TimeoutRange:
         return f"{self.low_ms}–{self.high_ms}"
 
 
-@value
+@attrs.frozen
 class FailoverTrial:
     """The result of a trial.
 

@@ -8,6 +8,8 @@ import pickle
 import threading
 from functools import lru_cache
 
+import attrs
+
 from raftviz.core.code_version import code_version, version_fault
 from raftviz.core.properties.checker import Checker
 from raftviz.core.sim.actions.action import Action
@@ -17,7 +19,6 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World, new_history
-from raftviz.system.immutable import value
 from raftviz.tools.futures.outcome import Outcome
 from raftviz.tools.futures.question import FuturesError, FuturesQuestion
 from raftviz.tools.futures.start import FutureStart
@@ -28,7 +29,7 @@ _PACKAGES = ("core/scenario", "core/compare", "tools/futures")
 _AT_A_TIME = 1024
 
 
-@value
+@attrs.frozen
 class _Past:
     """How to reach the moment of a question: ``count`` events, and then the time ``time_us``.
 
@@ -44,7 +45,7 @@ class _Past:
     question: FuturesQuestion
 
 
-@value
+@attrs.frozen
 class Batch:
     """A task for a worker: the futures with these ``numbers``. ``past`` is the result of ``packed_past``."""
 

@@ -5,7 +5,6 @@ import attrs
 from raftviz.core.sim.actions.types import Action, Reseed, Whiteboard
 from raftviz.core.sim.history import History, Moment
 from raftviz.core.sim.units import US_PER_S
-from raftviz.system.immutable import value
 
 RUNS = 100
 DURATION_US = 2 * US_PER_S
@@ -25,7 +24,7 @@ class FuturesError(ValueError):
     """The futures cannot be simulated. The message says why, without a capital letter and a full stop."""
 
 
-@value
+@attrs.frozen
 class FollowedEntry:
     """A log entry whose fate the futures report."""
 
@@ -33,7 +32,7 @@ class FollowedEntry:
     term: int
 
 
-@value
+@attrs.frozen
 class FollowedCommand:
     """A command whose fate the futures report, such as ``x=1``.
 
@@ -45,7 +44,7 @@ class FollowedCommand:
     serial: int = 0
 
 
-@value
+@attrs.frozen
 class FuturesQuestion:
     """The number and the length of the futures, and what to observe in them.
 

@@ -2,13 +2,13 @@
 
 from math import ceil, floor, sqrt
 
-from raftviz.system.immutable import value
+import attrs
 
 _Z = 1.959964
 """95 % of a normal distribution are at most this many standard deviations away from its mean."""
 
 
-@value
+@attrs.frozen
 class Share:
     """Something has happened in ``count`` of ``total`` futures."""
 

@@ -7,11 +7,12 @@ from itertools import count
 from math import ceil
 from typing import Any
 
+import attrs
+
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.units import US_PER_MS, in_ms
 from raftviz.raft.addresses import Naming
-from raftviz.system.immutable import value
 from raftviz.tools.futures.outcome import Fate, Outcome
 from raftviz.tools.futures.question import FuturesQuestion
 from raftviz.tools.futures.share import Share
@@ -21,7 +22,7 @@ _BINS = 12
 """The highest number of bars in the histogram."""
 
 
-@value
+@attrs.frozen
 class FutureGroup:
     """The futures that have something in common.
 
@@ -32,7 +33,7 @@ class FutureGroup:
     typical: Outcome | None
 
 
-@value
+@attrs.frozen
 class HistogramBin:
     """The futures that have no leader for at least ``from_us``, and for less than ``to_us``."""
 
@@ -41,7 +42,7 @@ class HistogramBin:
     group: FutureGroup
 
 
-@value
+@attrs.frozen
 class Summary:
     """The groups among the ``runs`` futures of the moment ``time_us`` that have finished so far.
 

@@ -10,7 +10,6 @@ from typing import TypeVar
 import attrs
 
 from raftviz.raft.variants import known_variant
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 from raftviz.tools.search.run_plan import SearchGoal
 
@@ -18,7 +17,7 @@ SEARCHING = "searching"
 SHRINKING = "shrinking"
 
 
-@value
+@attrs.frozen
 class SearchFinding:
     """The result of a search: a counterexample, or how many runs or states contain no violation.
 
@@ -46,7 +45,7 @@ class SearchFinding:
     says: str = ""
 
 
-@value
+@attrs.frozen
 class SearchProgress:
     """The progress of a search.
 

@@ -33,7 +33,6 @@ from raftviz.raft.variants import (
     variant_rules,
 )
 from raftviz.raft.variants.variant import Replacement
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import check_name
 
 NO_VARIANT = "none"
@@ -69,7 +68,7 @@ _FORMER_PROPERTY_NAMES = {
 """The new name of each renamed property. ``raftviz search`` still accepts the old names."""
 
 
-@value
+@attrs.frozen
 class SearchGoal:
     """The goal of a search: a run in which the bug ``variant`` violates a property.
 
@@ -134,7 +133,7 @@ class SearchGoal:
         return self.property_name in (LIVENESS.name, TIMELY_REPLICATION.name, ANY_PROPERTY)
 
 
-@value
+@attrs.frozen
 class PlannedAction:
     """An action and the time at which it is performed, in µs."""
 
@@ -142,7 +141,7 @@ class PlannedAction:
     act: Action
 
 
-@value
+@attrs.frozen
 class Plan:
     """The settings of a cluster, the actions of a run with their times, and the end of the run.
 

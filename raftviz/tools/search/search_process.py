@@ -14,7 +14,6 @@ import attrs
 
 from raftviz.raft.cluster import Options
 from raftviz.system.garbage_collection import relax_gc
-from raftviz.system.immutable import value
 from raftviz.system.process_context import process_context
 from raftviz.system.worker_pools import WorkerPoolError
 from raftviz.tools.search.exhaustive.bounds import PLAIN, Bounds
@@ -31,7 +30,7 @@ _MOMENT_S = 0.02
 LOST = "the search process ended unexpectedly, perhaps because it ran out of memory"
 
 
-@value
+@attrs.frozen
 class SearchRequest:
     """The parameters of a search. Only exhaustive searches use ``bounds`` and ``options``."""
 
@@ -41,7 +40,7 @@ class SearchRequest:
     options: Options = PLAIN
 
 
-@value
+@attrs.frozen
 class SearchFailed:
     """The error message of a search that ended without a result.
 

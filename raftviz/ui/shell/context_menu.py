@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator
 
+import attrs
 from PySide6.QtCore import QPoint
 from PySide6.QtGui import QAction
 
 from raftviz.core.session import selection
 from raftviz.core.sim.actions import types as acts
-from raftviz.system.immutable import value
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_text
 from raftviz.ui.panels.history.branch_controller import BranchController
@@ -16,7 +16,7 @@ from raftviz.ui.stage.ring.touch.offers import suitable_offers
 _BRANCH = ("Branch", ("futures", "how-likely", "open-branch", "bookmark"))
 
 
-@value
+@attrs.frozen
 class ContextMenu:
     """The context menu of an object: frequent commands, and submenus with the other commands."""
 

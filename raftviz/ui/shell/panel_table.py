@@ -7,7 +7,8 @@ opens sooner.
 from collections.abc import Callable
 from functools import partial
 
-from raftviz.system.immutable import value
+import attrs
+
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.arrangement import Place
@@ -18,7 +19,7 @@ from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.tools.log_files.controller import LogController
 
 
-@value
+@attrs.frozen
 class PanelRow:
     """A panel: its id, its place and the function that creates its widget."""
 

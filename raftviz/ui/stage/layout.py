@@ -3,7 +3,8 @@
 The window, comparisons, animations, handouts and pages all use this division.
 """
 
-from raftviz.system.immutable import value
+import attrs
+
 from raftviz.ui.base.theme.geometry import Box
 
 _LOGS_WIDTH = 600
@@ -19,7 +20,7 @@ _STACKED_SHARE = 0.55
 """The height of logs that are below the ring, as a fraction of the stage's height."""
 
 
-@value
+@attrs.frozen
 class StageLayout:
     """The areas of the ring and of the logs, in whole pixels. Together, they fill the stage."""
 

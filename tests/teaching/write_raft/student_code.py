@@ -4,7 +4,8 @@ import inspect
 from collections.abc import Callable
 from typing import Any, TypeVar
 
-from raftviz.system.immutable import value
+import attrs
+
 from raftviz.teaching.write_raft.own_rule import CallClock, OwnRule
 from raftviz.teaching.write_raft.rule_file import load_rule
 from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
@@ -15,7 +16,7 @@ FILE = "my_raft.py"
 Function = TypeVar("Function", bound=Callable[..., Any])
 
 
-@value
+@attrs.frozen
 class StudentCode:
     """A function that a student could write for a rule. Its name says what is special about it."""
 

@@ -11,12 +11,11 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.history import History
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.rules import RULES, Rules
-from raftviz.system.immutable import value
 from raftviz.tools.search.random.campaign import random_settings, unexpected_violations
 from raftviz.tools.search.random.random_user import KINDS, RandomUser
 
 
-@value
+@attrs.frozen
 class RandomRun:
     """The history of a random simulation and the violations in it."""
 

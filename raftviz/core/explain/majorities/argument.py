@@ -1,16 +1,17 @@
 """Two groups of servers, the server in both, and the sentences that draw the conclusion."""
 
+import attrs
+
 from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.host import shown_log
 from raftviz.raft.log import Log
 from raftviz.raft.sentences import Phrase, say
-from raftviz.system.immutable import value
 
 _MOST_SERVERS = 15
 """In a larger cluster, the ring has no room for the groups."""
 
 
-@value
+@attrs.frozen
 class ServerGroup:
     """Some servers with a name such as “have x=1”. They have the color of a ``term``, or none for 0."""
 
@@ -19,7 +20,7 @@ class ServerGroup:
     term: int = 0
 
 
-@value
+@attrs.frozen
 class Argument:
     """One or two groups and their sentences. The ``witness`` is a server in both groups, or 0 without one."""
 

@@ -17,7 +17,6 @@ from raftviz.raft import reasons as why
 from raftviz.raft.extensions.reasons import IGNORE_VOTE_REQUEST
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
 from raftviz.raft.server import Candidate, Leader, Server
-from raftviz.system.immutable import value
 
 _IGNORING = IGNORE_VOTE_REQUEST, why.STAY_LEADER
 
@@ -40,7 +39,7 @@ class Prospect(Enum):
     """The candidate reaches too few servers."""
 
 
-@value
+@attrs.frozen
 class VoteAnswer:
     """The answer that a server gave in the event ``number``. ``voter`` is its state before.
 
@@ -92,7 +91,7 @@ def other_vote(voter: Server, candidate: int, term: int) -> int:
     return voter.voted_for if voter.current_term == term and voter.voted_for != candidate else 0
 
 
-@value
+@attrs.frozen
 class ShownElection:
     """An election. The request can still reach the servers in ``unasked``, whose answers the candidate lacks."""
 

@@ -31,14 +31,13 @@ from raftviz.raft import reasons as why
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.sentences import Text, paragraph, say
 from raftviz.raft.server import Candidate, Leader, Server
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 
 YOU_PLAY = "You play the network and the <timers>: nothing happens until you move."
 _NO_CLOCK = "The clock is stopped: nothing happens until the next move."
 
 
-@value
+@attrs.frozen
 class MoveResult:
     """The most important event of a move. Without a ``sentence``, the usual one about this event is enough."""
 

@@ -2,6 +2,8 @@
 
 from collections.abc import Callable
 
+import attrs
+
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,
@@ -13,7 +15,6 @@ from raftviz.core.session.selection import (
     Subject,
 )
 from raftviz.core.sim.history import Moment
-from raftviz.system.immutable import value
 
 LONGEST = 200
 """The maximum number of visited pages to store. The oldest pages are removed first."""
@@ -35,7 +36,7 @@ def subject_at(moment: Moment, selected: Picked | PickedEvent | None) -> Subject
     return PickedEvent(moment.count - 1) if moment.count else None
 
 
-@value
+@attrs.frozen
 class NavigationHistory:
     """The pages that the user has visited in *History*, and the position of the current page.
 

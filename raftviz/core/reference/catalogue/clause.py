@@ -2,10 +2,10 @@
 
 from collections.abc import Collection
 
-from raftviz.system.immutable import value
+import attrs
 
 
-@value
+@attrs.frozen
 class Alternative:
     """Words that can replace Raft's words in a slot, and the change that makes servers follow them.
 
@@ -16,7 +16,7 @@ class Alternative:
     change: str
 
 
-@value
+@attrs.frozen
 class Slot:
     """A part of a sentence that can be changed. Its alternatives exclude each other.
 
@@ -33,7 +33,7 @@ class Slot:
         return next(chosen, self.wording)
 
 
-@value
+@attrs.frozen
 class Clause:
     """A rule of Raft in a plain sentence. ``template`` has a pair of braces for each of the ``slots``.
 
@@ -51,7 +51,7 @@ class Clause:
         return self.template.format(*(slot.wording_with(changes) for slot in self.slots))
 
 
-@value
+@attrs.frozen
 class ClauseSection:
     """The clauses about one topic. A folded section shows only its title at first."""
 

@@ -10,10 +10,9 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.reasons import Reason
 from raftviz.raft.server import Server
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class Rule:
     """A rule of Raft as a short text. ``code`` contains the functions and classes that implement the rule.
 
@@ -38,7 +37,7 @@ class Rule:
         return self.reasons[0].section
 
 
-@value
+@attrs.frozen
 class Chapter:
     """A chapter of the rule book.
 

@@ -16,7 +16,6 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.links.reach import Reach
 from raftviz.raft.addresses import Address, name
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 
 Target = Annotated[int | str, "server"]
@@ -51,7 +50,7 @@ Switch = Annotated[bool, "on or off"]
 ROLES = ("leader", "follower", "candidate")
 
 
-@value
+@attrs.frozen
 class MessageSelector:
     """A description of one message in flight, such as the second heartbeat from S1 to S2.
 
@@ -101,7 +100,7 @@ class NoEffect(Exception):  # noqa: N818 - not an error
     """An action has no effect. The error message says why."""
 
 
-@value
+@attrs.frozen
 class Action:
     """Something that a user, a lesson or a script does to the cluster.
 

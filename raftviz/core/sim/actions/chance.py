@@ -10,10 +10,10 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader
-from raftviz.system.immutable import replace, value
+from raftviz.system.immutable import replace
 
 
-@value
+@attrs.frozen
 class Reseed(Action):
     """Use other random numbers from now on. Each number gives another possible future.
 
@@ -41,7 +41,7 @@ class Reseed(Action):
                     RedrawTimer(host.id).perform(world)
 
 
-@value
+@attrs.frozen
 class RedrawTimer(ServerAction):
     """Draw the running election timeout of a server again.
 

@@ -12,7 +12,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import name
-from raftviz.system.immutable import replace, value
+from raftviz.system.immutable import replace
 
 NO_REQUEST = "{} has no command to send"
 
@@ -21,7 +21,7 @@ STILL_WAITING = "{} is still waiting for a response"
 NO_REGULAR_REQUESTS = "no client writes regularly"
 
 
-@value
+@attrs.frozen
 class Request(Action):
     """Send a command from a client to a server. Without “to”, the client chooses the server."""
 
@@ -73,7 +73,7 @@ def _idle_client(scene: ActionContext, number: int) -> Client:
     return asker
 
 
-@value
+@attrs.frozen
 class Wake(Action):
     """Make a client send its next request now, or repeat a request without a response."""
 
@@ -101,7 +101,7 @@ class Wake(Action):
         world.wake_client(sleeper.id)
 
 
-@value
+@attrs.frozen
 class SetRequests(Action):
     """Make a client write at this interval. “requests off” stops the client."""
 

@@ -25,7 +25,6 @@ from raftviz.raft import inputs
 from raftviz.raft.addresses import name
 from raftviz.raft.cluster import READS
 from raftviz.raft.reasons import Explanation
-from raftviz.system.immutable import value
 
 _TO = {"after": "to", "said_after": "through"}
 """The metadata of the field ``server``, which names the leader that receives a change of the members."""
@@ -44,7 +43,7 @@ def asked_leader(scene: ActionContext, chosen: Target | None) -> Host:
     return leader
 
 
-@value
+@attrs.frozen
 class ChangeMembers(Action):
     """Ask the leader to make these servers the voting members of the cluster.
 
@@ -69,7 +68,7 @@ class ChangeMembers(Action):
         world.deliver_input(Acted(self), -1, leader, inputs.ChangeMembers(voters))
 
 
-@value
+@attrs.frozen
 class SetLearners(Action):
     """Ask the leader to make exactly these servers learners, which receive the log but have no vote.
 
@@ -94,7 +93,7 @@ class SetLearners(Action):
         world.deliver_input(Acted(self), -1, leader, inputs.ChangeLearners(learners))
 
 
-@value
+@attrs.frozen
 class TransferLeadership(ServerAction):
     """Ask the leader to make another server the leader.
 
@@ -134,7 +133,7 @@ CHANGEABLE: dict[str, tuple[bool | int | str, ...]] = {
 """
 
 
-@value
+@attrs.frozen
 class SetOption(Action):
     """Change an option, for all servers or for one server.
 

@@ -15,10 +15,9 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import name
 from raftviz.raft.messages import message_name
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class Decide(MessageAction):
     """Deliver a message now, and make one decision of its receiver.
 

@@ -14,7 +14,6 @@ from raftviz.raft.addresses import name
 from raftviz.raft.inputs import Compact as CompactInput
 from raftviz.raft.reasons import Reason, explain
 from raftviz.raft.server import Persistent
-from raftviz.system.immutable import value
 
 NO_SPACE = "the disk of {} is full"
 
@@ -23,7 +22,7 @@ NO_WRITE = "{} has no disk write in progress"
 _ANY = tuple(Status)
 
 
-@value
+@attrs.frozen
 class Compact(ServerAction):
     """Replace the applied entries in a server's log with a snapshot."""
 
@@ -40,7 +39,7 @@ class Compact(ServerAction):
         world.deliver_input(Acted(self), -1, host, CompactInput())
 
 
-@value
+@attrs.frozen
 class Tear(ServerAction):
     """Crash a server in the middle of a disk write."""
 
@@ -57,7 +56,7 @@ class Tear(ServerAction):
         self._record(world, after, faults.TEAR)
 
 
-@value
+@attrs.frozen
 class Damage(ServerAction):
     """Change one bit on a server's disk. The server detects the error when it restarts."""
 
@@ -76,7 +75,7 @@ class Damage(ServerAction):
         self._record(world, host.with_disk(bad_bits=(*host.disk.bad_bits, bit)), faults.DAMAGE)
 
 
-@value
+@attrs.frozen
 class Backup(ServerAction):
     """Copy the data on a server's disk. The copy replaces the previous backup of this server."""
 
@@ -96,7 +95,7 @@ class Backup(ServerAction):
         world.record(Acted(self), -1, host.id, host.with_disk(backup=durable), because)
 
 
-@value
+@attrs.frozen
 class _ReplaceData(ServerAction):
     """An action that replaces all data on the disk of a crashed server."""
 
@@ -127,7 +126,7 @@ class _ReplaceData(ServerAction):
         world.update_rules()
 
 
-@value
+@attrs.frozen
 class Wipe(_ReplaceData):
     """Empty the disk of a crashed server. Raft assumes that this never happens."""
 
@@ -140,7 +139,7 @@ class Wipe(_ReplaceData):
         return Persistent()
 
 
-@value
+@attrs.frozen
 class RestoreBackup(_ReplaceData):
     """Replace the data on the disk of a crashed server with its backup. All newer data is lost."""
 
@@ -163,7 +162,7 @@ def _summary(data: Persistent) -> dict[str, int]:
     return {"term": data.current_term, "last_index": data.log.last_index}
 
 
-@value
+@attrs.frozen
 class FillDisk(ServerAction):
     """Fill a server's disk. Writes to this disk wait until it has free space again."""
 
@@ -179,7 +178,7 @@ class FillDisk(ServerAction):
         self._record(world, host.with_disk(full=True), faults.FULL)
 
 
-@value
+@attrs.frozen
 class FreeDisk(ServerAction):
     """Free space on a full disk."""
 
@@ -197,7 +196,7 @@ class FreeDisk(ServerAction):
         world.queue.add_write(after)
 
 
-@value
+@attrs.frozen
 class FailWrite(ServerAction):
     """Make a server's next disk write fail once. The server then repeats the write."""
 
@@ -209,7 +208,7 @@ class FailWrite(ServerAction):
         self._record(world, host.with_disk(fails=True), faults.FAIL_WRITE)
 
 
-@value
+@attrs.frozen
 class FinishWrite(ServerAction):
     """Finish a server's oldest pending disk write now."""
 
@@ -229,7 +228,7 @@ class FinishWrite(ServerAction):
         world.finish_write(host.id)
 
 
-@value
+@attrs.frozen
 class FailApply(ServerAction):
     """Make the next command that a server applies fail once."""
 

@@ -15,10 +15,9 @@ from raftviz.core.sim.links.routes import CUT_PLACE
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import Address, name
 from raftviz.raft.reasons import Explanation
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class MessageAction(Action):
     """An action on one message in flight."""
 
@@ -132,7 +131,7 @@ def without_message_id(act: Action) -> Action:
     return act
 
 
-@value
+@attrs.frozen
 class Drop(MessageAction):
     """Drop a message in flight, so that it does not arrive.
 
@@ -150,7 +149,7 @@ class Drop(MessageAction):
         world.lose_message(world.flights.pop(flight.id), "dropped")
 
 
-@value
+@attrs.frozen
 class Duplicate(MessageAction):
     """Deliver a message in flight twice."""
 
@@ -178,7 +177,7 @@ class Duplicate(MessageAction):
         self._record(world)
 
 
-@value
+@attrs.frozen
 class Delay(MessageAction):
     """Delay a message in flight."""
 
@@ -198,7 +197,7 @@ class Delay(MessageAction):
         self._record(world)
 
 
-@value
+@attrs.frozen
 class Deliver(MessageAction):
     """Deliver a message in flight now."""
 
@@ -212,7 +211,7 @@ class Deliver(MessageAction):
         world.deliver_message(world.flights.pop(flight.id))
 
 
-@value
+@attrs.frozen
 class Hold(MessageAction):
     """Hold a message in flight until it is released, delivered or dropped.
 
@@ -228,7 +227,7 @@ class Hold(MessageAction):
         self._record(world, Explanation(faults.HOLD, {}))
 
 
-@value
+@attrs.frozen
 class Release(MessageAction):
     """Release a held message. NTH counts only held messages."""
 

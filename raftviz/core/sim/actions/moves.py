@@ -24,7 +24,7 @@ from raftviz.raft.inputs import Input, ResendDue, TimerFired
 from raftviz.raft.leader import become_leader
 from raftviz.raft.reasons import Explanation, explain
 from raftviz.raft.server import Candidate, Follower, Leader
-from raftviz.system.immutable import replace, value
+from raftviz.system.immutable import replace
 
 _TIMED_OPTIONS = {
     ("pre_vote", True): "PreVote",
@@ -50,7 +50,7 @@ def whiteboard_obstacle(settings: Settings, network: Network) -> str:
     return ""
 
 
-@value
+@attrs.frozen
 class Whiteboard(Action):
     """Stop all timers and hold all messages in flight, so that only moves change the cluster.
 
@@ -110,7 +110,7 @@ def _with_timer(world: World, host: Host) -> Host:
     )
 
 
-@value
+@attrs.frozen
 class Appoint(ServerAction):
     """On the whiteboard, before the first move: make a server the leader of its current term.
 
@@ -140,7 +140,7 @@ class Appoint(ServerAction):
         world.apply_transition(Acted(self), -1, host, become_leader(cluster, host.server, because))
 
 
-@value
+@attrs.frozen
 class ExchangeMove(Action):
     """A move in which the requests of one server reach other servers, which respond by the rules of Raft."""
 
@@ -207,7 +207,7 @@ def check_running(host: Host) -> None:
 _BUT = {"after": "but"}
 
 
-@value
+@attrs.frozen
 class Elect(ExchangeMove):
     """On the whiteboard: a server times out once. Its vote requests reach only the servers after “with”."""
 
@@ -229,7 +229,7 @@ class Elect(ExchangeMove):
         return self._reach(OF_CANDIDATE, self.mishap)
 
 
-@value
+@attrs.frozen
 class ReachVoters(ExchangeMove):
     """On the whiteboard: the vote request of a candidate reaches more servers, in the same term."""
 
@@ -248,7 +248,7 @@ class ReachVoters(ExchangeMove):
         return self._reach(OF_CANDIDATE, self.mishap)
 
 
-@value
+@attrs.frozen
 class Copy(ExchangeMove):
     """On the whiteboard: the AppendEntries requests of a leader reach these servers, with all retries.
 

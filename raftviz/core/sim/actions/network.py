@@ -15,12 +15,11 @@ from raftviz.core.sim.links.network import Flight, HeldFlight, Network
 from raftviz.core.sim.links.routes import CUT_PLACE
 from raftviz.core.sim.world import World
 from raftviz.raft.reasons import EXCEPTION, Explanation
-from raftviz.system.immutable import value
 
 NO_CUT_LINK = "no link is cut"
 
 
-@value
+@attrs.frozen
 class NetworkAction(Action):
     """An action that replaces the state of the network."""
 
@@ -70,7 +69,7 @@ def _directions(
     return {(source, target), (target, source)} if both else {(source, target)}
 
 
-@value
+@attrs.frozen
 class Partition(NetworkAction):
     """Divide the servers into groups that cannot exchange messages.
 
@@ -101,7 +100,7 @@ class Partition(NetworkAction):
         return (Explanation(faults.PARTITION, EXCEPTION if self.one_way else {}),)
 
 
-@value
+@attrs.frozen
 class Heal(NetworkAction):
     """End the partition and restore all cut links."""
 
@@ -118,7 +117,7 @@ class Heal(NetworkAction):
         return (Explanation(faults.HEAL, {}),)
 
 
-@value
+@attrs.frozen
 class Cut(NetworkAction):
     """Cut the link between two servers. All messages on a cut link are lost."""
 
@@ -135,7 +134,7 @@ class Cut(NetworkAction):
         return attrs.evolve(scene.network, cuts=scene.network.cuts | cuts)
 
 
-@value
+@attrs.frozen
 class Restore(NetworkAction):
     """Restore a cut link."""
 
@@ -175,7 +174,7 @@ def with_quality(
     return attrs.evolve(network, quality=quality, links={**network.links, **links})
 
 
-@value
+@attrs.frozen
 class _SetPercentage(NetworkAction):
     """Set the probability that something happens to a message, on all links, one link or the links of a server."""
 
@@ -190,7 +189,7 @@ class _SetPercentage(NetworkAction):
         return with_quality(scene, self.link, self.server, **{self.field: self.probability})
 
 
-@value
+@attrs.frozen
 class SetLoss(_SetPercentage):
     """Set the percentage of messages that are lost, on all links, one link or the links of a server."""
 
@@ -200,7 +199,7 @@ class SetLoss(_SetPercentage):
     field = "loss"
 
 
-@value
+@attrs.frozen
 class SetDuplication(_SetPercentage):
     """Set the percentage of messages that are delivered twice, on all links, one link or the links of a server."""
 
@@ -210,7 +209,7 @@ class SetDuplication(_SetPercentage):
     field = "duplicate"
 
 
-@value
+@attrs.frozen
 class SetReorder(_SetPercentage):
     """Set the percentage of messages that are delayed, so that later messages arrive first."""
 
@@ -220,7 +219,7 @@ class SetReorder(_SetPercentage):
     field = "reorder"
 
 
-@value
+@attrs.frozen
 class SetLatency(NetworkAction):
     """Set the time that messages need to arrive, on all links, one link or the links of a server."""
 

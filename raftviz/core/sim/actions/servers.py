@@ -17,7 +17,6 @@ from raftviz.raft.extensions.reads import without_lease
 from raftviz.raft.inputs import BatchDue, TimerFired
 from raftviz.raft.reasons import EXCEPTION, Explanation, Reason
 from raftviz.raft.server import Leader, Persistent, server_after_restart
-from raftviz.system.immutable import value
 from raftviz.system.word_lists import listed
 
 NO_BATCH = "{} has no new entries to send"
@@ -29,7 +28,7 @@ _STATES = {
 }
 
 
-@value
+@attrs.frozen
 class ServerAction(Action):
     """An action on one server."""
 
@@ -70,7 +69,7 @@ class ServerAction(Action):
         world.record(Acted(self), -1, after.id, after, server_reason(reason, after))
 
 
-@value
+@attrs.frozen
 class Crash(ServerAction):
     """Crash a server. It loses everything that is not on its disk."""
 
@@ -89,7 +88,7 @@ class Crash(ServerAction):
         world.record(Acted(self), -1, host.id, after, (Explanation(faults.CRASH, values),))
 
 
-@value
+@attrs.frozen
 class Restart(ServerAction):
     """Restart a crashed server with the data on its disk."""
 
@@ -119,7 +118,7 @@ class Restart(ServerAction):
         world.record(Acted(self), -1, host.id, after, because)
 
 
-@value
+@attrs.frozen
 class Timeout(ServerAction):
     """Make the timer of a server expire now.
 
@@ -145,7 +144,7 @@ class Timeout(ServerAction):
         world.deliver_input(Acted(self), -1, host, TimerFired(early=True))
 
 
-@value
+@attrs.frozen
 class Pause(ServerAction):
     """Pause a server. The server keeps its memory. Messages to the server wait until it resumes."""
 
@@ -156,7 +155,7 @@ class Pause(ServerAction):
         self._record(world, attrs.evolve(host, status=Status.PAUSED), faults.PAUSE)
 
 
-@value
+@attrs.frozen
 class Resume(ServerAction):
     """Resume a paused server."""
 
@@ -188,7 +187,7 @@ class Resume(ServerAction):
         world.queue.add_apply(after)
 
 
-@value
+@attrs.frozen
 class SendBatch(ServerAction):
     """Make a leader send the commands that it has collected, without waiting for more."""
 
@@ -204,7 +203,7 @@ class SendBatch(ServerAction):
         world.deliver_input(Acted(self), -1, rested, BatchDue())
 
 
-@value
+@attrs.frozen
 class FinishApply(ServerAction):
     """Make a slow state machine apply the entries that have waited longest now. See “apply”."""
 

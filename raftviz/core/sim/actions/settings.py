@@ -24,7 +24,6 @@ from raftviz.raft.addresses import name
 from raftviz.raft.extensions.reads import without_lease
 from raftviz.raft.reasons import EXCEPTION, Explanation
 from raftviz.raft.server import Leader
-from raftviz.system.immutable import value
 
 FOR = {"after": "for"}
 """The metadata of the field ``server``, which people write as ``for S2``."""
@@ -66,7 +65,7 @@ def network_with(
     return None if network == before else network
 
 
-@value
+@attrs.frozen
 class TimingAction(Action):
     """An action that changes a duration or the speed of a clock. Running timers and writes keep their end."""
 
@@ -122,7 +121,7 @@ def _end_lease(world: World, host: Host, cause: int) -> None:
     world.record(Noted(host.id, "its timers have changed."), cause, host.id, after, because)
 
 
-@value
+@attrs.frozen
 class SetElectionTimeout(TimingAction):
     """Set the range of election timeouts, for all servers or for one server."""
 
@@ -135,7 +134,7 @@ class SetElectionTimeout(TimingAction):
     setting = "election_timeout_us"
 
 
-@value
+@attrs.frozen
 class SetHeartbeat(TimingAction):
     """Set the time between two heartbeats of a leader, for all servers or for one server."""
 
@@ -148,7 +147,7 @@ class SetHeartbeat(TimingAction):
     setting = "heartbeat_us"
 
 
-@value
+@attrs.frozen
 class SetDisk(TimingAction):
     """Set the time that a disk write takes, for all servers or for one server."""
 
@@ -161,7 +160,7 @@ class SetDisk(TimingAction):
     setting = "disk_us"
 
 
-@value
+@attrs.frozen
 class SetApply(TimingAction):
     """Set the delay between committing an entry and applying it, for all servers or for one server.
 
@@ -177,7 +176,7 @@ class SetApply(TimingAction):
     setting = "apply_us"
 
 
-@value
+@attrs.frozen
 class SetClock(TimingAction):
     """Set the speed of the clock, for all servers or for one server.
 

@@ -20,10 +20,9 @@ from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import name
 from raftviz.raft.reasons import Explanation, Reason
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class VariantAction(Action):
     """An action that enables or disables a deliberate bug on all servers or on one server."""
 
@@ -80,7 +79,7 @@ class VariantAction(Action):
         raise NotImplementedError
 
 
-@value
+@attrs.frozen
 class EnableVariant(VariantAction):
     """Enable a bug in the algorithm, on all servers or on one server."""
 
@@ -99,7 +98,7 @@ class EnableVariant(VariantAction):
             raise NoEffect(str(error)) from error
 
 
-@value
+@attrs.frozen
 class DisableVariant(VariantAction):
     """Disable a bug in the algorithm, on all servers or on one server."""
 

@@ -1,5 +1,7 @@
 """A decision that a server must make about a message: its possible answers, and Raft's answer."""
 
+import attrs
+
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.secrecy import Viewpoint
 from raftviz.raft.addresses import mention
@@ -7,7 +9,6 @@ from raftviz.raft.messages import AppendEntriesRequest, Message, RequestVoteRequ
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, say
 from raftviz.raft.server import Server
-from raftviz.system.immutable import value
 
 VOTE, ACCEPT, DELETE, COMMIT = "vote", "accept", "delete", "commit"
 LEAD, STEP_DOWN, SAVE = "lead", "step-down", "save"
@@ -27,7 +28,7 @@ YOU, YOUR = say("you"), say("your")
 """The words for the deciding server in a reason."""
 
 
-@value
+@attrs.frozen
 class Case:
     """A reason for Raft's answer.
 
@@ -77,7 +78,7 @@ _DEEDS = {
 """What a server does with the answers ``NO`` and ``YES``."""
 
 
-@value
+@attrs.frozen
 class SafeCommit:
     """A server knows that no leader can replace the entries up to ``index``. ``sentence`` says why."""
 
@@ -85,7 +86,7 @@ class SafeCommit:
     sentence: Phrase
 
 
-@value
+@attrs.frozen
 class OpenDecision:
     """A decision of ``server`` about the message ``flight``, which has not arrived yet.
 

@@ -10,7 +10,7 @@ from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Options
 from raftviz.raft.messages import Message
-from raftviz.system.immutable import NOTHING, Replaceable, frequent_value, value
+from raftviz.system.immutable import NOTHING, Replaceable, frequent_value
 
 REORDER_FACTOR = 3
 """A reordered message is delayed by this factor times the highest latency of its link.
@@ -28,7 +28,7 @@ SettingValue = bool | int | float | str | tuple[int, int]
 """The value of an option, or of a setting in ``TIMING``."""
 
 
-@value
+@attrs.frozen
 class LinkQuality:
     """The quality of a link.
 
@@ -47,7 +47,7 @@ class LinkQuality:
         return self.latency_us[1] * (1 + REORDER_FACTOR if self.reorder else 1)
 
 
-@value
+@attrs.frozen
 class Network:
     """The current state of the network, and the settings that actions have changed.
 

@@ -18,10 +18,9 @@ from raftviz.raft.cluster import Cluster
 from raftviz.raft.quorum import Configuration, has_voters, majority
 from raftviz.raft.rules import log_is_up_to_date
 from raftviz.raft.server import Leader, Server
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class PartitionSide:
     """One side of a partition: servers that can exchange messages only with each other.
 

@@ -12,7 +12,6 @@ from raftviz.raft.messages import (
     Message,
     RequestVoteRequest,
 )
-from raftviz.system.immutable import value
 
 OF_CANDIDATE = (RequestVoteRequest,)
 OF_LEADER = (AppendEntriesRequest, InstallSnapshotRequest)
@@ -28,7 +27,7 @@ class Mishap(StrEnum):
     HOLD_WRITE = "hold write"
 
 
-@value
+@attrs.frozen
 class Reach:
     """The ``requests`` of the ``sender`` reach the ``receivers``, with entries up to the index ``up_to``.
 

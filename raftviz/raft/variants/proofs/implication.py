@@ -10,6 +10,8 @@ from functools import partial, reduce
 from itertools import pairwise
 from math import lcm
 
+import attrs
+
 from raftviz.raft.variants.proofs.inequalities import (
     ONE,
     Inequality,
@@ -20,7 +22,6 @@ from raftviz.raft.variants.proofs.inequalities import (
     is_refuted,
     multiplied,
 )
-from raftviz.system.immutable import value
 
 _Ratio = tuple[Polynomial, Polynomial]
 """A number as a numerator and a denominator. The denominator is positive."""
@@ -45,7 +46,7 @@ class _BeyondTheMethodError(Exception):
     """A condition is not linear, or has too many cases."""
 
 
-@value
+@attrs.frozen
 class _Group:
     """Formulas of which all must hold, or at least one."""
 

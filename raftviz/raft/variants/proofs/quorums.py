@@ -8,6 +8,8 @@ has the committed entries. Both facts also hold for other counts, such as four v
 import ast
 from collections.abc import Sequence
 
+import attrs
+
 from raftviz.raft.variants import variant_named
 from raftviz.raft.variants.conditions import WrittenCondition
 from raftviz.raft.variants.proofs.implication import implies
@@ -17,7 +19,6 @@ from raftviz.raft.variants.proofs.stricter_rules import (
     rafts_condition,
     substituted,
 )
-from raftviz.system.immutable import value
 
 SIZES = range(1, 16)
 """The sizes of clusters that a verdict on counts covers, unless a proof covers all sizes."""
@@ -25,7 +26,7 @@ SIZES = range(1, 16)
 _COUNTING = ("wins", "commits")
 
 
-@value
+@attrs.frozen
 class Quorums:
     """The fewest ``votes`` that elect a leader, and the fewest ``copies`` that commit. None means never."""
 

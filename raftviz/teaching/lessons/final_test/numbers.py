@@ -9,8 +9,9 @@ tests here.
 
 import re
 
+import attrs
+
 from raftviz.compat.old_tests import old_selection
-from raftviz.system.immutable import value
 from raftviz.teaching.lessons.parsing.outline import LessonIds
 
 PERSONAL_TEST = "Personal test"
@@ -35,7 +36,7 @@ MINUTES = 20
 _FIRST_PERSONAL, _DRAWS, _SETS_OF_TOPICS = 300_000_000, 20_000, 32
 
 
-@value
+@attrs.frozen
 class Selection:
     """The topics and the length of a test. With ``is_practice``, all questions are rounds or puzzles.
 

@@ -5,8 +5,9 @@ from io import StringIO
 from pathlib import Path
 from typing import Any
 
+import attrs
+
 from raftviz.compat.progress_tables import give_ids, id_of
-from raftviz.system.immutable import value
 from raftviz.system.text_rules import (
     alphabetical,
     as_spreadsheet_text,
@@ -41,7 +42,7 @@ class StudentNameError(ValueError):
     """The name of a student is invalid. The message says why, without a full stop."""
 
 
-@value
+@attrs.frozen
 class LessonProgress:
     """A student's progress in a lesson.
 
@@ -56,7 +57,7 @@ class LessonProgress:
     best: int = 0
 
 
-@value
+@attrs.frozen
 class StudentAnswer:
     """The first answer of a student to a question. ``question`` is the id of the question.
 

@@ -6,7 +6,6 @@ import attrs
 
 from raftviz.core.scenario.typed_text import keyword, whole_number
 from raftviz.raft.cluster import Options
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import did_you_mean
 from raftviz.system.plurals import counted
 
@@ -33,7 +32,7 @@ class BoundsError(ValueError):
     """Raised if an exhaustive search cannot start. The message tells the user why."""
 
 
-@value
+@attrs.frozen
 class Bounds:
     """The size of an exhaustive search: the number of servers, and limits for terms, requests and crashes.
 

@@ -16,7 +16,6 @@ import attrs
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.server import Candidate, Leader
-from raftviz.system.immutable import value
 from raftviz.tools.search.exhaustive.bounds import MOST_STATES, PLAIN, Bounds
 from raftviz.tools.search.exhaustive.coverage import CoverageGoal
 from raftviz.tools.search.exhaustive.invariants import GhostState, update_past, violated_invariants
@@ -44,7 +43,7 @@ _AT_A_TIME = 200
 """The number of states to explore between two progress reports, which takes about ten milliseconds."""
 
 
-@value
+@attrs.frozen
 class SearchResult:
     """The result of an exhaustive search.
 
@@ -304,7 +303,7 @@ def _treats_servers_alike(rules: Rules) -> bool:
     )
 
 
-@value
+@attrs.frozen
 class Successor:
     """An action, the state after the action, and the properties that the action has violated."""
 

@@ -8,6 +8,8 @@ Then it performs these steps in the simulator. The timers and messages of the si
 slow that nothing happens by itself.
 """
 
+import attrs
+
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.links.network import Flight
@@ -15,7 +17,6 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.messages import ClientRequest
-from raftviz.system.immutable import value
 from raftviz.tools.search.exhaustive.bounds import Bounds
 from raftviz.tools.search.exhaustive.breadth_first_search import (
     ExhaustiveSearch,
@@ -36,7 +37,7 @@ _BETWEEN_US = ms(20)
 """The time between two actions, so that users can see the effect of each action."""
 
 
-@value
+@attrs.frozen
 class TraceStep:
     """A step of a counterexample: an action on a server, and the received and sent messages.
 

@@ -19,7 +19,6 @@ from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import ClientResponse
 from raftviz.raft.quorum import majority
 from raftviz.raft.server import Leader, Server
-from raftviz.system.immutable import value
 from raftviz.tools.search.exhaustive.server_state import (
     InputOutcome,
     Names,
@@ -31,7 +30,7 @@ from raftviz.tools.search.exhaustive.server_state import (
 # Properties that need earlier events
 
 
-@value
+@attrs.frozen
 class GhostState:
     """The earlier events that the exhaustive search remembers in a state.
 

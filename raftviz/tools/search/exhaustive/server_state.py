@@ -31,7 +31,6 @@ from raftviz.raft.server import (
     server_after_restart,
 )
 from raftviz.raft.state_machine import Replica
-from raftviz.system.immutable import value
 from raftviz.tools.search.exhaustive.bounds import MOST
 
 Sent = tuple[tuple[Address, Message], ...]
@@ -43,7 +42,7 @@ Names = tuple[int, ...]
 """
 
 
-@value
+@attrs.frozen
 class SearchedServer:
     """The state of a server and its disk in the exhaustive search.
 
@@ -56,7 +55,7 @@ class SearchedServer:
     told: SentVotes = ()
 
 
-@value
+@attrs.frozen
 class InputOutcome:
     """What a server does after an input, such as a message: its new state, and the messages that it sends.
 

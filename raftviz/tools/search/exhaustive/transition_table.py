@@ -14,6 +14,8 @@ Two optimizations keep the number of local states low:
 from collections.abc import Callable, Iterable
 from typing import TypeVar
 
+import attrs
+
 from raftviz.core.properties.properties import NO_PANIC
 from raftviz.core.sim.world import VARIANT_ERRORS
 from raftviz.raft.cluster import Cluster
@@ -21,7 +23,6 @@ from raftviz.raft.inputs import Input, Received, TimerFired
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientRequest, Message
 from raftviz.raft.server import Leader
-from raftviz.system.immutable import value
 from raftviz.tools.search.exhaustive.bounds import Bounds
 from raftviz.tools.search.exhaustive.coverage import coverage_goals
 from raftviz.tools.search.exhaustive.invariants import (
@@ -103,7 +104,7 @@ class Numbering(list[V]):
         return number
 
 
-@value
+@attrs.frozen
 class TransitionEffect:
     """The effect of an action on a server: its new state and the sent messages.
 
@@ -124,7 +125,7 @@ class TransitionEffect:
     asks_others: bool
 
 
-@value
+@attrs.frozen
 class ServerTransition:
     """An action on a server, its effect, and the new state of the server with its received messages."""
 

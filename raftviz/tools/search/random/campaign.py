@@ -35,7 +35,6 @@ from raftviz.raft.extensions import reasons as why
 from raftviz.raft.reasons import Explanation, Reason
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.server import Follower
-from raftviz.system.immutable import value
 from raftviz.system.worker_pools import TaskDispatcher, create_pool
 from raftviz.tools.search.random import random_user
 from raftviz.tools.search.random.lease_race import race_against_lease
@@ -61,7 +60,7 @@ _CATCH_UP_US = 120 * US_PER_S
 """The time limit for a restarted server to receive all entries that it missed, in µs."""
 
 
-@value
+@attrs.frozen
 class SeedOutcome:
     """The result of the random run with the number ``seed``.
 
@@ -75,7 +74,7 @@ class SeedOutcome:
     extensions: tuple[str, ...] = ()
 
 
-@value
+@attrs.frozen
 class CampaignRun:
     """A finished random run: its history, the checker of the properties, and the violations that it found."""
 

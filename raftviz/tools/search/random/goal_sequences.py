@@ -20,13 +20,12 @@ from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.raft.server import Leader
 from raftviz.raft.variants import variant_named
-from raftviz.system.immutable import value
 from raftviz.tools.search.random.action_sequences import Make, Move, random_command
 from raftviz.tools.search.random.random_user import RandomSource, random_members
 from raftviz.tools.search.run_plan import SearchGoal
 
 
-@value
+@attrs.frozen
 class ExtensionRun:
     """What a run needs to test an extension of Raft: options of the cluster, and action sequences.
 

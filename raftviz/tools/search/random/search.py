@@ -12,7 +12,6 @@ import attrs
 
 from raftviz.core.code_version import code_version, version_fault
 from raftviz.raft.variants import known_variant
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 from raftviz.system.worker_pools import InlinePool, TaskDispatcher, WorkerPool, WorkerPoolError
 from raftviz.tools.search.counterexample_session import finding_of
@@ -57,7 +56,7 @@ There is one report after this number of attempts.
 """
 
 
-@value
+@attrs.frozen
 class SeedRange:
     """A task for a worker: simulate ``runs`` random runs. The first run has the seed ``first``.
 
@@ -71,7 +70,7 @@ class SeedRange:
     code_version: str
 
 
-@value
+@attrs.frozen
 class SeedRangeResult:
     """The result of a task that simulated several random runs.
 

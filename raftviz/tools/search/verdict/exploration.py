@@ -12,10 +12,12 @@ from collections.abc import Iterator, Sequence
 from heapq import heappop, heappush
 from itertools import count
 
+import attrs
+
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.raft.server import Candidate
-from raftviz.system.immutable import frequent_value, value
+from raftviz.system.immutable import frequent_value
 from raftviz.tools.search.verdict.board import Board, BoardPosition
 
 Moves = tuple[acts.Action, ...]
@@ -24,7 +26,7 @@ _COST_OF_COPY = 4
 """A copy counts as this number of moves. Most positions differ only in their copies, but a story needs few."""
 
 
-@value
+@attrs.frozen
 class SearchPass:
     """The most new terms, bookings and faults in a history. The pass ends after ``steps`` of its board."""
 
@@ -37,7 +39,7 @@ class SearchPass:
     """Whether a leader sends each entry in a request of its own, without waiting for the last response."""
 
 
-@value
+@attrs.frozen
 class SearchLimits:
     """How far a search without a result went. It did not try every history within these limits.
 

@@ -8,7 +8,6 @@ import attrs
 from raftviz.raft.variants.proofs.quorums import Quorums
 from raftviz.raft.variants.variant import Extension
 from raftviz.raft.variants.variant import Liveness as Liveness  # noqa: PLC0414 - a part of a verdict
-from raftviz.system.immutable import value
 
 _JSON_KEYS = {
     Extension.MEMBERS: "members",
@@ -25,7 +24,7 @@ class Safety(StrEnum):
     UNKNOWN = "unknown"
 
 
-@value
+@attrs.frozen
 class StoryMove:
     """One move of a story."""
 
@@ -41,7 +40,7 @@ class StoryMove:
     """In the move in which Raft decides otherwise, how it decides: “With Raft's rule, S2 refuses.”"""
 
 
-@value
+@attrs.frozen
 class HarmStory:
     """A run of the real algorithm that ends in harm, or in a cluster that is stuck."""
 
@@ -55,7 +54,7 @@ class HarmStory:
     """Whether the clock runs. The moves are then the actions of the run."""
 
 
-@value
+@attrs.frozen
 class VerdictAnswer:
     """What is known about changed rules with one ``extension``, or else about the Raft of Figure 2."""
 
@@ -68,7 +67,7 @@ class VerdictAnswer:
     extension: Extension | None = None
 
 
-@value
+@attrs.frozen
 class SizeAnswer:
     """Whether other counts of votes and copies are safe for one number of fixed members."""
 
@@ -76,7 +75,7 @@ class SizeAnswer:
     safety: Safety
 
 
-@value
+@attrs.frozen
 class Verdict:
     """What is known about a combination of changed rules."""
 

@@ -14,10 +14,9 @@ from raftviz.raft.addresses import name
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.server import Leader, Server
 from raftviz.raft.state_machine import passenger_of
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class RaftDifference:
     """What happens ``in_raft``, as a clause. ``mistake`` is a sentence about the changed run, or empty."""
 

@@ -30,7 +30,6 @@ from raftviz.raft.addresses import names
 from raftviz.raft.state_machine import passenger_of
 from raftviz.raft.variants import variant_named
 from raftviz.raft.variants.variant import Extension, Liveness
-from raftviz.system.immutable import value
 from raftviz.system.word_lists import listed
 from raftviz.tools.search.beside_raft import scenario_beside_raft
 from raftviz.tools.search.verdict.model import HarmStory, StoryMove
@@ -38,7 +37,7 @@ from raftviz.tools.search.verdict.raft_difference import raft_difference
 from raftviz.tools.search.verdict.stuck_cause import last_refusal
 
 
-@value
+@attrs.frozen
 class StoryScript:
     """A cluster and its moves, each as one statement of a scenario. If it ``is_timed``, the clock runs."""
 
@@ -67,7 +66,7 @@ class StoryScript:
         return _text(lines if self.is_timed else [*lines, "whiteboard on"])
 
 
-@value
+@attrs.frozen
 class ToldStory:
     """A story, its ``ending`` as a clause such as “Bob loses his ticket”, and the ``reason`` for this ending."""
 

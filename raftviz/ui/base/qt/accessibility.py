@@ -18,7 +18,6 @@ from PySide6.QtGui import (
 )
 from PySide6.QtWidgets import QAccessibleWidget, QWidget
 
-from raftviz.system.immutable import value
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.geometry import Box
 
@@ -32,7 +31,7 @@ _PRESS = QAccessibleActionInterface.pressAction()
 _Role = QAccessible.Role
 
 
-@value
+@attrs.frozen
 class Thing:
     """The name, role, position and actions of a painted object, for screen readers.
 

@@ -13,7 +13,6 @@ from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QDialog, QFileDialog, QMainWindow, QWidget
 
 from raftviz.core.reference.panel_titles import panel_for
-from raftviz.system.immutable import value
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.session.arrangement import Arrangement
 from raftviz.ui.base.session.controller import SessionController
@@ -24,7 +23,7 @@ from raftviz.ui.base.widgets.panel import LazyPanel
 Feature = TypeVar("Feature")
 
 
-@value
+@attrs.frozen
 class AppContext:
     """Gives commands and controllers access to the session, the settings and other controllers.
 

@@ -8,9 +8,8 @@ from collections import defaultdict
 from collections.abc import Collection
 from enum import Enum, auto
 
+import attrs
 from PySide6.QtCore import QObject, Signal
-
-from raftviz.system.immutable import value
 
 
 class Place(Enum):
@@ -43,7 +42,7 @@ class WindowMode(Enum):
     COMPARISON = auto()
 
 
-@value
+@attrs.frozen
 class Situation:
     """The facts that decide what is visible, apart from the user's requests."""
 

@@ -3,11 +3,11 @@
 from collections.abc import Callable
 from typing import Any
 
+import attrs
 from PySide6.QtGui import QAction
 
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.sim.units import ms
-from raftviz.system.immutable import value
 from raftviz.system.platforms.keyboard import shown_keys
 from raftviz.ui.base.session.app_context import AppContext
 
@@ -29,7 +29,7 @@ def always(_: AppContext) -> bool:
     return True
 
 
-@value
+@attrs.frozen
 class CommandCondition:
     """A condition under which a command can run.
 
@@ -52,7 +52,7 @@ def requires(hint: str) -> Callable[[Can], CommandCondition]:
     return lambda is_met: CommandCondition(is_met, hint)
 
 
-@value
+@attrs.frozen
 class WindowCommand:
     """A command that the user can run from the command palette or with a keyboard shortcut.
 

@@ -5,12 +5,11 @@ Each mode is registered when it starts. The Esc key leaves the active mode that 
 
 from collections.abc import Callable
 
+import attrs
 from PySide6.QtCore import QObject, Signal
 
-from raftviz.system.immutable import value
 
-
-@value
+@attrs.frozen
 class Mode:
     """A mode that the user can leave with the Esc key.
 

@@ -10,14 +10,13 @@ from PySide6.QtWidgets import QLabel, QWidget
 from shiboken6 import isValid
 
 from raftviz.core.session.selection import Picked
-from raftviz.system.immutable import value
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.picture_question import PictureQuestion, Reach
 from raftviz.ui.base.session.selector import SessionSelector
 from raftviz.ui.base.widgets.answer_forms import AnswerForm, Mark
 
 
-@value
+@attrs.frozen
 class PictureAnswers:
     """The objects that a student can mark, with their values, and a function that returns an answer's text.
 

@@ -10,14 +10,15 @@ logs, the arrow keys move between the candidates, and Space or Enter chooses one
 from collections.abc import Callable
 from typing import Literal
 
+import attrs
+
 from raftviz.core.session.selection import Picked, PickedEntry
-from raftviz.system.immutable import value
 
 Verdict = Literal["right", "wrong", "missed"]
 Reach = Literal["one", "from", "up to"]
 
 
-@value
+@attrs.frozen
 class PictureQuestion:
     """While this question is asked, a click on the stage selects nothing.
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+import attrs
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import (
     QBrush,
@@ -14,7 +15,6 @@ from PySide6.QtGui import (
     QPen,
 )
 
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.event_codes import Kind
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.base.theme.time_axis import Lanes
@@ -24,7 +24,7 @@ _LOW_PITCH_PX = 15.0
 """If the row of a server is lower than this, the timeline has its compact form."""
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class Style:
     """The colors, fonts and sizes of a chart.
 

@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping
 from functools import lru_cache
 from math import inf
 
+import attrs
 from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import (
     QBrush,
@@ -17,7 +18,6 @@ from PySide6.QtGui import (
     QTransform,
 )
 
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Cap,
@@ -130,7 +130,7 @@ def aligned_label(text: str, box: Box, font: QFont, color: str, align: int) -> L
     return Label(text, *start, wide, color, font.family(), font.pixelSize(), font.bold())
 
 
-@value
+@attrs.frozen
 class QtTypeface:
     """The ``Typeface`` of an installed font family."""
 

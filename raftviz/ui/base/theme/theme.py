@@ -10,7 +10,7 @@ from collections import Counter
 from functools import lru_cache
 from typing import Any, Literal
 
-from raftviz.system.immutable import value
+import attrs
 
 _TERM_COLORS = {
     "orange": (("#B85A0A", "#FFE9D2"), ("#FFA552", "#6B3410")),
@@ -25,7 +25,7 @@ _TERM_COLORS = {
 Shape = Literal["circle", "square", "triangle", "diamond", "ring"]
 
 
-@value
+@attrs.frozen
 class BranchColor:
     """A color for branches, with a version for light and for dark themes.
 
@@ -63,7 +63,7 @@ def shape_words(place: int) -> str:
     return f"{color.name}, {color.shape}"
 
 
-@value
+@attrs.frozen
 class TermColor:
     """The colors of a Raft term: ``fill`` (pale), ``solid`` (strong) and ``line`` (for lines).
 
@@ -78,7 +78,7 @@ class TermColor:
     on_solid: str
 
 
-@value
+@attrs.frozen
 class Theme:
     """The colors and sizes of the window. Colors have the format ``#RRGGBB``."""
 

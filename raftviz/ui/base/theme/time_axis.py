@@ -6,7 +6,6 @@ import attrs
 
 from raftviz.core.sim.time_display import DAY_US, SINCE_START, TimeDisplay, time_of_day_text
 from raftviz.core.sim.units import US_PER_MS, US_PER_S, ms_text
-from raftviz.system.immutable import value
 
 _NICE = (1, 2, 5)
 _NICE_S = (15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200)
@@ -15,7 +14,7 @@ _FOLLOWED_AT = 0.7
 """While the chart scrolls, the time cursor stays here: 0 is the left edge, 1 the right edge."""
 
 
-@value
+@attrs.frozen
 class TimeScale:
     """The visible time range of a chart.
 
@@ -87,7 +86,7 @@ class TimeScale:
         return -0.015 * self.us_per_px * self.width
 
 
-@value
+@attrs.frozen
 class Lanes:
     """The heights and vertical positions of the rows in the timeline.
 
@@ -128,7 +127,7 @@ class Lanes:
         return self.top + self.strip + (lane - 0.5) * self.pitch
 
 
-@value
+@attrs.frozen
 class Tick:
     """A position on the time axis, with its label."""
 

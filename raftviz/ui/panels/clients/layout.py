@@ -2,9 +2,10 @@
 
 from collections.abc import Sequence
 
+import attrs
+
 from raftviz.core.sim.units import in_ms
 from raftviz.raft.addresses import Address, Naming
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.panels.clients.model import ChartOperation, Operations
 
@@ -12,7 +13,7 @@ MOST_BARS = 400
 """The maximum number of bars in a row. More bars would be too narrow to distinguish."""
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class OperationBar:
     """The bar of an operation, from ``x0`` to ``x1``.
 
@@ -28,7 +29,7 @@ class OperationBar:
     tries: tuple[float, ...]
 
 
-@value
+@attrs.frozen
 class Crowd:
     """Several operations that are too close together for separate bars.
 
@@ -41,7 +42,7 @@ class Crowd:
     count: int
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class OperationsLayout:
     """The layout of the chart. ``clients`` contains the rows from top to bottom."""
 

@@ -16,13 +16,12 @@ from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.raft.addresses import Address
 from raftviz.raft.state_machine import command_words
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 
 TOO_MANY_ORDERS = "Too many operations overlap in time to check linearizability."
 
 
-@value
+@attrs.frozen
 class SendAttempt:
     """One attempt of a client to send a request to ``server``."""
 

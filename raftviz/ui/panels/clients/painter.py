@@ -1,11 +1,11 @@
 """Paints the chart of the clients' operations: rows, bars, the time axis and the time cursor."""
 
+import attrs
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QBrush, QColor, QFontMetricsF, QPainter
 
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.raft.addresses import Naming
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 from raftviz.ui.base.theme.chart_style import LEFT, RIGHT, Style, clipped, colored, pen, write
 from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale, ticks
@@ -15,7 +15,7 @@ from raftviz.ui.panels.clients.words import WAITS_PX, placed_words
 from raftviz.ui.stage.timeline.marker_painter import paint_axis, paint_cursor
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class Rows:
     """The visible part of the chart.
 

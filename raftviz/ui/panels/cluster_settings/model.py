@@ -13,7 +13,6 @@ from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.server_settings import settings_of, timing_warning
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S
-from raftviz.system.immutable import value
 from raftviz.teaching.lessons.model import ChallengeRules
 from raftviz.ui.panels.cluster_settings.rows import Group, SettingRow, SettingValues, Span
 
@@ -29,7 +28,7 @@ HEADINGS: dict[Group, str] = {
 NOT_IN_CHALLENGE = "this challenge does not allow it"
 
 
-@value
+@attrs.frozen
 class RowState:
     """A row at one moment. ``obstacle`` says why the user cannot change the value, or is empty.
 

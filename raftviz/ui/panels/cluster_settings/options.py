@@ -3,13 +3,13 @@
 from textwrap import fill
 from typing import Any
 
+import attrs
 from PySide6.QtCore import QObject, QSignalBlocker, Qt, Signal
 from PySide6.QtGui import QWheelEvent
 from PySide6.QtWidgets import QWidget
 
 from raftviz.core.reference.option_texts import MEANINGS, READS, SWITCHES
 from raftviz.raft.state_machine import MACHINES
-from raftviz.system.immutable import value
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.buttons import CheckBox
 from raftviz.ui.base.widgets.combo_box import ComboBox
@@ -27,7 +27,7 @@ _TIP_WIDTH = 60
 """The maximum number of characters in a line of a tooltip. Qt does not wrap plain text."""
 
 
-@value
+@attrs.frozen
 class OptionRow:
     """A field of ``Settings`` or ``Options``: a number within ``limits``, one of ``choices``, or a switch."""
 

@@ -12,7 +12,6 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.links.network import LinkQuality
 from raftviz.core.sim.server_settings import ServerSettings, speed_words
 from raftviz.core.sim.units import US_PER_S, ms, span_words
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import ScriptError
 from raftviz.ui.panels.cluster_settings.scale import Scale
 
@@ -25,7 +24,7 @@ Group = Literal["links", "servers", "clients", "options", "start"]
 MOST_REQUESTS = US_PER_S // MIN_REQUEST_INTERVAL_US
 
 
-@value
+@attrs.frozen
 class SettingValues:
     """The values of all rows. ``requests`` is the number of regular requests per second."""
 
@@ -34,7 +33,7 @@ class SettingValues:
     requests: int
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class SettingRow:
     """A row with a slider and a text field.
 

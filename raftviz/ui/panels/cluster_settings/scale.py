@@ -2,13 +2,13 @@
 
 from bisect import bisect_left
 
-from raftviz.system.immutable import value
+import attrs
 
 _ROUND = (10, 12, 15, 20, 25, 30, 40, 50, 60, 80)
 """Round numbers of one decade. Each is about a quarter larger than the previous number."""
 
 
-@value
+@attrs.frozen
 class Scale:
     """The values at which a slider stops, in increasing order."""
 

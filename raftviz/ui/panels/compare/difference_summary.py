@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator, Mapping, Set
 
+import attrs
+
 from raftviz.core.compare.event_differences import Side
 from raftviz.core.compare.state_differences import (
     ENTRY,
@@ -24,7 +26,6 @@ from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.log import Log
 from raftviz.raft.sentences import Phrase, Text, joined, say
 from raftviz.raft.server import Candidate, Leader
-from raftviz.system.immutable import value
 
 IDENTICAL = "Both branches are identical so far."
 
@@ -47,7 +48,7 @@ The stage shows the other entries.
 """
 
 
-@value
+@attrs.frozen
 class Sides:
     """The names of the two compared branches."""
 
@@ -80,7 +81,7 @@ class Sides:
         return Phrase((here, f" in {self.of(Side.LEFT)} and ", there, f" in {self.of(Side.RIGHT)}"))
 
 
-@value
+@attrs.frozen
 class StateDifference:
     """A field, such as ``current_term``, that has different values in two branches.
 

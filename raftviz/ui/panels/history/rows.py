@@ -15,7 +15,6 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import SetLatency, SetRequests, Whiteboard
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment
-from raftviz.system.immutable import value
 
 
 class Kind(Enum):
@@ -33,7 +32,7 @@ class Kind(Enum):
     MORE = auto()  # the heading of the list that has more rows
 
 
-@value
+@attrs.frozen
 class Row:
     """A row about the event ``number``. The ``margin`` has its time or the number of its move."""
 

@@ -16,7 +16,6 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.server_fields import PartField
 from raftviz.raft.sentences import Text, joined, say
-from raftviz.system.immutable import value
 
 _SHOWN_ENTRIES = 6
 
@@ -38,7 +37,7 @@ _FIELDS: dict[Detail, tuple[str, ...]] = {
 """The fields that would reveal a detail which an author hides."""
 
 
-@value
+@attrs.frozen
 class SelectionRow:
     """A row of *Selection*: the name of a value, and the value as text."""
 
@@ -53,7 +52,7 @@ class SelectionRow:
     """Whether the row stands above the actions, as the fields of the paper do."""
 
 
-@value
+@attrs.frozen
 class FollowerRow:
     """What a leader knows about the log of one follower."""
 
@@ -62,7 +61,7 @@ class FollowerRow:
     match_index: SelectionRow
 
 
-@value
+@attrs.frozen
 class Inspection:
     """What *Selection* shows about the selected item, such as a server.
 

@@ -18,7 +18,6 @@ from raftviz.raft.log import Entry
 from raftviz.raft.phrases import entries_text
 from raftviz.raft.server import Leader, Server
 from raftviz.raft.state_machine import Replica
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 
 MOST_REPLAYED = 100
@@ -52,7 +51,7 @@ class Compared(Enum):
     """The recording does not contain the state or the ``last_applied`` of this server."""
 
 
-@value
+@attrs.frozen
 class MachineRow:
     """The row of one server in the table of state machines.
 
@@ -87,7 +86,7 @@ class MachineRow:
     naming: Naming = STANDARD_NAMING
 
 
-@value
+@attrs.frozen
 class MachinesTable:
     """The state machines of all servers.
 

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from functools import partial
 
+import attrs
 from PySide6 import QtWidgets
 from PySide6.QtCore import QAbstractTableModel, QObject, QRect, QRectF, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter, QPen
@@ -11,7 +12,6 @@ from raftviz.core.session.branch_index import EventIndex, Indexes
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import standard_name
-from raftviz.system.immutable import value
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.text_rules import for_display
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -58,7 +58,7 @@ _SNAPSHOT = 2
 """The number of the column with the snapshots."""
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class _Column:
     """A column of the table. If it shows a value of the state machine, ``value`` is its name."""
 

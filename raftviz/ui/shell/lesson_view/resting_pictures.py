@@ -16,7 +16,6 @@ import attrs
 from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
 from raftviz.core.session.playback import LONGEST_TICK_S
 from raftviz.core.sim.units import US_PER_S, ms
-from raftviz.system.immutable import value
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.checker import WAITING_US
 from raftviz.teaching.lessons.blocks import PlayedAction, Solution
@@ -29,7 +28,7 @@ from raftviz.ui.teaching.decisions.review import AnswerReview, DecisionReview
 _SHORTEST_FRAME_US, _LONGEST_FRAME_US = ms(1), ms(1_000)
 
 
-@value
+@attrs.frozen
 class RestingPicture:
     """A place at which the window waits. ``step`` counts from 1, and ``name`` is such as ``question-1-right``."""
 
@@ -37,7 +36,7 @@ class RestingPicture:
     name: str
 
 
-@value
+@attrs.frozen
 class _Detour:
     """A picture in the step with this index that a student does not see on the direct way.
 

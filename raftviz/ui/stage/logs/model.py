@@ -27,7 +27,7 @@ from raftviz.core.sim.viewpoint import asked_flight, has_confirmed, named_index
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.server import Follower, Leader
-from raftviz.system.immutable import NOTHING, frequent_value, replace, value
+from raftviz.system.immutable import NOTHING, frequent_value, replace
 from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.logs.focus import LogsFocus, focus_of
 from raftviz.ui.stage.logs.heads import RowHead, head_of
@@ -75,7 +75,7 @@ class LogRow:
     values: tuple[str, ...] = ()
 
 
-@value
+@attrs.frozen
 class Commit:
     """The last committed index."""
 
@@ -102,7 +102,7 @@ class Extent:
     has_snapshot: bool = False
 
 
-@value
+@attrs.frozen
 class LogsTable:
     """The rows of all servers, always in the same order. A deciding server has rows only for what it knows.
 

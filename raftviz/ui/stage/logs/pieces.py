@@ -7,8 +7,10 @@ only once, in the window and in a shared page. Sizes of texts and lines are in p
 from collections.abc import Callable, Iterable
 from typing import Literal
 
+import attrs
+
 from raftviz.raft.log import Entry
-from raftviz.system.immutable import Replaceable, frequent_value, value
+from raftviz.system.immutable import Replaceable, frequent_value
 from raftviz.ui.base.theme.answer_mark import AnswerMark
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
@@ -89,7 +91,7 @@ class AnswerLook:
     mark: AnswerMark
 
 
-@value
+@attrs.frozen
 class CapsuleLook:
     """A few lines of text, with the outline of their ``kind``. Only a ``slot`` for a move is dashed."""
 

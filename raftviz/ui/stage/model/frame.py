@@ -7,12 +7,11 @@ import attrs
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject, subject_of
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.history import Moment
-from raftviz.system.immutable import value
 from raftviz.ui.stage.model.motion import AT_REST, MotionClock
 from raftviz.ui.stage.model.state import StageState, stage_state
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class StageFrame:
     """What the ring and the logs show at ``time_us``, which is before the next event after ``state``.
 

@@ -23,7 +23,6 @@ from raftviz.core.sim.members import cluster_at
 from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.viewpoint import as_seen
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.theme import Stripes, first_with_color, stripes_of
 from raftviz.ui.stage.model.clients import ClientState, client_state
 from raftviz.ui.stage.model.islands import (
@@ -46,7 +45,7 @@ _LAST_ENTRIES = 16
 """The terms of this number of entries at the end of each log count as terms of the picture."""
 
 
-@value
+@attrs.frozen
 class StageBackdrop:
     """The parts of the stage that change only with the network, a lesson's secrets, or a violation.
 
@@ -65,7 +64,7 @@ class StageBackdrop:
         return hash((self.groups, self.regrouping, self.network.cuts))
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class StageState:
     """What the stage shows after the last event of ``moment``. ``cluster`` is the state at this moment."""
 

@@ -3,6 +3,8 @@
 from bisect import bisect_left, bisect_right
 from operator import attrgetter
 
+import attrs
+
 from raftviz.core.session.branch_index import BranchIndex
 from raftviz.core.session.moves import moves_until
 from raftviz.core.sim.actions.types import Whiteboard
@@ -10,10 +12,9 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.raft.server import Leader
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class TermSpan:
     """A part of a run that begins after ``count`` events. ``leaders`` are the running leaders of ``term``."""
 

@@ -9,8 +9,9 @@ from functools import lru_cache
 from itertools import pairwise, product, starmap
 from math import cos, dist, pi, sin
 
+import attrs
+
 from raftviz.core.explain.majorities.argument import Argument
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
 from raftviz.ui.base.theme.primitives import (
     Drawing,
@@ -31,7 +32,7 @@ _PADDINGS = (6.0, 2.5)
 """The two areas differ in size and in strength, so that they read without colors."""
 
 
-@value
+@attrs.frozen
 class GroupArea:
     """An area: either a ``hull``, or discs of a ``radius`` around the ``members``, joined by ``bands``."""
 
@@ -42,7 +43,7 @@ class GroupArea:
     term: int
 
 
-@value
+@attrs.frozen
 class GroupsSign:
     """The areas, and each name with its box and its term. The term of “in both” is None."""
 

@@ -3,8 +3,9 @@
 from math import hypot
 from typing import NamedTuple
 
+import attrs
+
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.geometry import Box
 
 SMALLEST_FONT = 12
@@ -39,7 +40,7 @@ class Position(NamedTuple):
     ny: float
 
 
-@value
+@attrs.frozen
 class Ring:
     """The ellipse on which the servers stand without a partition. It is invisible.
 
@@ -52,7 +53,7 @@ class Ring:
     b: float
 
 
-@value
+@attrs.frozen
 class IslandArea:
     """The region of an island. ``caption`` is the place of its words; it is empty if they have no room."""
 
@@ -61,7 +62,7 @@ class IslandArea:
     caption: Box
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class RingLayout:
     """The positions of all objects in a diagram.
 

@@ -7,9 +7,11 @@ Lengths are in logical pixels. A ``color`` is the first term that has this color
 from collections.abc import Iterator, Sequence
 from typing import Literal, NamedTuple
 
+import attrs
+
 from raftviz.core.session import selection
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import Replaceable, frequent_value, value
+from raftviz.system.immutable import Replaceable, frequent_value
 from raftviz.ui.base.theme.message_symbols import Shape
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.symbol_data import Sign
@@ -61,7 +63,7 @@ class Capsule:
     last: float
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class MessageLook:
     """What all messages with the same words on the same lane have in common.
 
@@ -106,7 +108,7 @@ class Way:
         return (min(int(part * steps), steps - 1) + 0.5) / steps if steps and self.rate else part
 
 
-@value
+@attrs.frozen
 class MessageSign(Sign):
     """A message at its current position."""
 
@@ -136,7 +138,7 @@ class MessageSign(Sign):
         return self.face.half_w, self.face.half_h
 
 
-@value
+@attrs.frozen
 class Tokens:
     """The messages that do not have words. Message ``i`` has the position (``xs[i]``, ``ys[i]``).
 

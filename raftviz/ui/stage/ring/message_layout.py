@@ -11,7 +11,6 @@ import attrs
 
 from raftviz.core.explain.message_words import DECIDING_FIELDS, decision_of, stage_words
 from raftviz.core.sim.links.network import Flight, HeldFlight
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.message_symbols import REQUESTS, shape_of
 from raftviz.ui.stage.model.state import StageState
@@ -35,7 +34,7 @@ _COURSE = struct.Struct("9d")
 """A message's motion: its lane, and ``since_us``, ``progress`` and ``rate`` of its way."""
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class Trajectories:
     """The trajectories of the messages in flight. ``of`` is what they depend on, besides the messages."""
 

@@ -9,7 +9,6 @@ import attrs
 from raftviz.core.sim.actions.types import Partition
 from raftviz.core.sim.links.network import Network
 from raftviz.raft.addresses import name
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.geometry import LineSegment
 from raftviz.ui.stage.ring.picture import ClusterPicture
 
@@ -25,7 +24,7 @@ class Direction(Enum):
     BACK = "from the second side to the first"
 
 
-@value
+@attrs.frozen
 class PlannedPartition:
     """The two sides of a planned partition, and the direction in which messages are lost."""
 

@@ -6,12 +6,14 @@ Lengths are in logical pixels, and y grows downwards. A ``color`` is the first t
 from math import cos, hypot, pi, sin
 from typing import Literal
 
+import attrs
+
 from raftviz.core.explain.vote_states import VoteState
 from raftviz.core.session import selection
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import frequent_value, value
+from raftviz.system.immutable import frequent_value
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.islands import Island
@@ -91,7 +93,7 @@ class ServerFace:
         return self.radius + 0.52 * rim_room(self.radius)
 
 
-@value
+@attrs.frozen
 class ServerSign(Sign):
     """A server in the diagram. ``words`` say its role and its term.
 
@@ -140,7 +142,7 @@ class ServerSign(Sign):
         return signs
 
 
-@value
+@attrs.frozen
 class VoteSign(Sign):
     """A vote or a pre-vote on the rim of the candidate that requested it."""
 
@@ -151,7 +153,7 @@ class VoteSign(Sign):
     half: tuple[float, float] = (6.0, 6.0)
 
 
-@value
+@attrs.frozen
 class ClientSign(Sign):
     """A client in the diagram."""
 
@@ -167,7 +169,7 @@ class ClientSign(Sign):
         return selection.PickedClient(self.client.id)
 
 
-@value
+@attrs.frozen
 class IslandSign:
     """An island: its region, and what its caption says."""
 
@@ -186,7 +188,7 @@ class IslandSign:
         return self.area.box
 
 
-@value
+@attrs.frozen
 class LinkSign:
     """A link that is visible without a message. Unless it is ``one_way``, ``source`` is the lower address."""
 
@@ -203,7 +205,7 @@ class LinkSign:
         return selection.PickedLink(min(self.source, self.target), max(self.source, self.target))
 
 
-@value
+@attrs.frozen
 class RulesMark:
     """The badge that says which deliberate bugs are enabled: its text, box and text size."""
 

@@ -5,7 +5,6 @@ from collections.abc import Callable, Sequence
 import attrs
 
 from raftviz.core.session.bookmarks import Bookmark
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 
@@ -25,7 +24,7 @@ _OFFSCREEN_PX = 220.0
 # All sizes are for the default text size. ``Lanes.unit`` scales them.
 
 
-@value
+@attrs.frozen
 class FlagSign:
     """The flag of one or more bookmarks. If there is no room for the names, ``label`` is None."""
 

@@ -2,12 +2,13 @@
 
 from collections.abc import Sequence
 
+import attrs
+
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.selection import PickedEvent, PickedMessage, Subject
-from raftviz.system.immutable import value
 
 
-@value
+@attrs.frozen
 class ClickTarget:
     """What is at a position on the timeline: a time and, for example, an event or a message.
 

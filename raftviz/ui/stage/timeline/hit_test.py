@@ -1,5 +1,6 @@
 """Finds and describes what is at the mouse position in the timeline, such as a message."""
 
+import attrs
 import numpy as np
 
 from raftviz.core.explain.action_text import event_words
@@ -12,7 +13,6 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft.sentences import Phrase, Text, capitalized, joined, say
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.event_codes import DOWN, ROLE_WORDS, MessageFate, RoleCode, StatusCode
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.scene import (
@@ -34,7 +34,7 @@ the number of the message's row in ``TimelineIndex.legs``.
 """
 
 
-@value
+@attrs.frozen
 class Pointer:
     """The mouse position, and the maximum distance in pixels at which a click selects something."""
 

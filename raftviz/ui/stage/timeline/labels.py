@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Literal
 
-from raftviz.system.immutable import value
+import attrs
+
 from raftviz.ui.base.theme.event_codes import ROLE_WORDS, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.short_terms import short_terms
@@ -31,7 +32,7 @@ _NOTE_MARGIN_PX = 16.0
 """The width in pixels that must remain free beside a text in the empty part of the timeline."""
 
 
-@value
+@attrs.frozen
 class Word:
     """A label and the rectangle that it covers."""
 
@@ -40,7 +41,7 @@ class Word:
     tone: Literal["text", "broken"] = "text"
 
 
-@value
+@attrs.frozen
 class LabelSizes:
     """The sizes of labels in pixels.
 
@@ -53,7 +54,7 @@ class LabelSizes:
     unit: float
 
 
-@value
+@attrs.frozen
 class Pill:
     """A label with a server's term and, if there is room, its role.
 
@@ -70,7 +71,7 @@ class Pill:
     is_leader: bool = False
 
 
-@value
+@attrs.frozen
 class Saying:
     """A label for an action or a violation. It has no position yet.
 

@@ -3,10 +3,10 @@
 from collections import defaultdict
 from itertools import groupby
 
+import attrs
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QBrush, QColor, QPainter
 
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.chart_style import Style, colored, pen
 from raftviz.ui.base.theme.event_codes import DOWN, Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.theme import blend
@@ -57,7 +57,7 @@ def _lines(arrows: Arrows) -> list[QLineF]:
     return [QLineF(*line) for line in zip(*ends, strict=True)]
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class _Chart:
     painter: QPainter
     picture: TimelinePicture

@@ -4,6 +4,7 @@ from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from operator import itemgetter
 
+import attrs
 import numpy as np
 
 from raftviz.core.session.bookmarks import Bookmark
@@ -11,7 +12,6 @@ from raftviz.core.session.int_columns import Floats, Ints
 from raftviz.core.sim.history import History
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.core.sim.units import NEVER
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.event_codes import MessageFate
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale, ticks
@@ -26,7 +26,7 @@ _MIN_MARK_PX = 4.0
 _MAX_BANDS = 400
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class Arrows:
     """The visible messages. Each arrow goes from (x0, y0) to (x1, y1).
 
@@ -48,7 +48,7 @@ class Arrows:
         return len(self.rows)
 
 
-@value
+@attrs.frozen
 class Split:
     """A period from ``x0`` to ``x1`` in which the network is partitioned into ``islands``."""
 
@@ -59,7 +59,7 @@ class Split:
     start_us: int
 
 
-@value
+@attrs.frozen
 class Band:
     """A part of a server's line in which the server's term, role and status stay the same.
 
@@ -77,7 +77,7 @@ class Band:
     start_us: int
 
 
-@value
+@attrs.frozen
 class ActionMark:
     """The symbol of an action, at the position ``x`` on a server's line."""
 
@@ -86,7 +86,7 @@ class ActionMark:
     event: int
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class TimelinePicture:
     """The positions of everything that the timeline shows.
 

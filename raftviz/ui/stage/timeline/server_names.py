@@ -2,17 +2,17 @@
 
 from math import ceil
 
+import attrs
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QFont, QFontMetricsF
 
 from raftviz.raft.addresses import Naming
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.time_axis import Lanes
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class ServerName:
     """The name of a server, and the rectangle of its capital letters."""
 

@@ -2,11 +2,11 @@
 
 from pathlib import Path
 
+import attrs
 from PySide6.QtCore import QLocale, QRectF, QSizeF
 from PySide6.QtGui import QPainter
 
 from raftviz.files.output_file import OutputFile, OutputKind
-from raftviz.system.immutable import value
 from raftviz.teaching.exams.exam import Exam, group_name
 from raftviz.teaching.exams.exam_file import exam_data, exam_path, is_saved_in, key_path
 from raftviz.teaching.exams.question import PART_POINTS, PARTS, QUESTION_POINTS
@@ -52,7 +52,7 @@ def local_paper(locale: QLocale | None = None) -> str:
     return "Letter" if country in _LETTER_COUNTRIES else "A4"
 
 
-@value
+@attrs.frozen
 class ExamSheet:
     """The pages of one group, on a paper of ``PAPERS``. The key names the ``file`` of the exam."""
 

@@ -6,8 +6,9 @@ A test checks that the legend contains all kinds of symbols.
 import re
 from collections.abc import Iterator
 
+import attrs
+
 from raftviz.core.sim.host import Status
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.message_symbols import SHAPES
 from raftviz.ui.stage.logs.pieces import BlockLook, BracketLook, Look, PointerLook
@@ -153,7 +154,7 @@ act | Action | You or a scenario performed an action, such as a crash.
 """The titles of groups, and the rows of the legend: ids of symbols, name and meaning."""
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class LegendRow:
     """A row of the legend: a symbol with its name and its meaning.
 

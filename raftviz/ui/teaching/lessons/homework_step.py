@@ -2,7 +2,8 @@
 
 from typing import TYPE_CHECKING
 
-from raftviz.system.immutable import value
+import attrs
+
 from raftviz.teaching.lessons.progress.evidence import is_task_id, step_ids, task_id
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 
@@ -17,7 +18,7 @@ _SEEN = "You have seen the correct answer, so this question gives no points."
 _STILL_OPEN = "To get the point for this question, restart the step and answer again."
 
 
-@value
+@attrs.frozen
 class OpenedItem:
     """The item that the student has opened from the list of the homework."""
 

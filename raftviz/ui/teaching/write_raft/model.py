@@ -3,8 +3,9 @@
 from collections.abc import Collection, Mapping
 from collections.abc import Set as AbstractSet
 
+import attrs
+
 from raftviz.core.properties.properties import PROPERTIES
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 from raftviz.teaching.write_raft.exercises import (
     ERROR,
@@ -21,7 +22,7 @@ from raftviz.teaching.write_raft.rule_search import RuleResult
 _PROPERTY_TITLES = {raft_property.name: raft_property.title for raft_property in PROPERTIES}
 
 
-@value
+@attrs.frozen
 class RuleRow:
     """A row of the panel: a rule, the question that it answers, and the result of the student's function.
 

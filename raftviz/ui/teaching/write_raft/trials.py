@@ -7,7 +7,6 @@ from functools import partial
 import attrs
 from PySide6.QtCore import QObject, Signal
 
-from raftviz.system.immutable import value
 from raftviz.teaching.write_raft.exercises import ERROR, NOT_WRITTEN, SURVIVED, VIOLATES
 from raftviz.teaching.write_raft.rule_file import WrittenRule
 from raftviz.teaching.write_raft.rule_search import RuleProcess, RuleRequest, RuleResult, result_of
@@ -25,7 +24,7 @@ So wrong rules are found soon, although all runs of a correct rule take much lon
 """
 
 
-@value
+@attrs.frozen
 class _Trial:
     """A rule that is being tested.
 

@@ -6,10 +6,10 @@ The horizontal axis shows the logarithm of the time in ms, and the vertical axis
 from collections.abc import Iterable
 from math import log10
 
+import attrs
 import numpy as np
 
 from raftviz.core.session.int_columns import Floats
-from raftviz.system.immutable import value
 from raftviz.tools.experiments.failover import PUBLISHED, Elections, Graph
 from raftviz.tools.experiments.failover_trial import (
     LIMIT_US,
@@ -24,7 +24,7 @@ _HEIGHTS = {"median": 50.0, "longest": 100.0, "mean": 0.0, "shortest": 0.0}
 """For each kind of result in the Raft paper: its position on the vertical axis, in percent."""
 
 
-@value
+@attrs.frozen
 class PaperResultMark:
     """A result in the Raft paper, and its position in the chart."""
 
@@ -35,7 +35,7 @@ class PaperResultMark:
     text: str
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class Curve:
     """A curve that shows which percentage of elections took at most a given time.
 

@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Sequence
 from enum import Enum, auto
 
+import attrs
+
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.properties.properties import PROPERTIES, RESTATED_RULES, Property
 from raftviz.core.sim.history import Moment
@@ -10,7 +12,6 @@ from raftviz.core.sim.host import servers_with_lost_data
 from raftviz.core.sim.proven_rules import proof_at
 from raftviz.core.sim.units import US_PER_MS, ms_words
 from raftviz.raft.sentences import say
-from raftviz.system.immutable import value
 from raftviz.system.plurals import counted
 from raftviz.tools.futures.outcome import Fate, Outcome
 from raftviz.tools.futures.question import FollowedCommand, FollowedEntry
@@ -43,7 +44,7 @@ class SectionKind(Enum):
     TIME = auto()
 
 
-@value
+@attrs.frozen
 class TypicalRun:
     """The run that a click opens. ``side`` is the index of its origin, and ``name`` that of its branch.
 
@@ -57,7 +58,7 @@ class TypicalRun:
     sought: str = ""
 
 
-@value
+@attrs.frozen
 class GroupBar:
     """A group of the futures of one branch. If the group is empty, it has no ``run``."""
 
@@ -66,7 +67,7 @@ class GroupBar:
     is_violation: bool = False
 
 
-@value
+@attrs.frozen
 class Group:
     """A row of a section, with one bar for each branch."""
 
@@ -75,7 +76,7 @@ class Group:
     is_marked: bool = False
 
 
-@value
+@attrs.frozen
 class Section:
     """A question, and the groups of futures that have the same answer."""
 
@@ -150,7 +151,7 @@ def histogram_bars(side: int, bins: Sequence[HistogramBin]) -> tuple[GroupBar, .
     )
 
 
-@value
+@attrs.frozen
 class _Row:
     """A group of futures in each branch. ``name`` is for the branch that shows its typical run."""
 

@@ -3,12 +3,13 @@
 import time
 from collections.abc import Sequence
 
+import attrs
+
 from raftviz.core.explain.branch_titles import branch_title
 from raftviz.core.session.selection import Picked, PickedClient, PickedEntry, PickedMessage
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.raft.messages import ClientRequest
-from raftviz.system.immutable import value
 from raftviz.system.platforms.installation import usable_cpus
 from raftviz.tools.futures.computation import SLICE_S, Futures
 from raftviz.tools.futures.question import (
@@ -27,7 +28,7 @@ _REPORT_S, _REPORT_WHILE_PLAYING_S = 0.15, 0.7
 """The time between two reports. To show a report, the panel needs most of a frame."""
 
 
-@value(eq=False)
+@attrs.frozen(eq=False)
 class Origin:
     """The moment at which futures begin, and its session."""
 

@@ -19,7 +19,7 @@ from raftviz.core.sim.actions.possible_moves import (
 from raftviz.core.sim.actions.targets import held_flights, selector_of
 from raftviz.core.sim.host import CRASHED, PAUSED
 from raftviz.core.sim.whiteboard import has_held_write
-from raftviz.system.immutable import replace, value
+from raftviz.system.immutable import replace
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.headings import receipts_line
@@ -47,7 +47,7 @@ _Button = tuple[str, acts.Action, bool]
 """The title and the move of a button, and whether it is quiet."""
 
 
-@value
+@attrs.frozen
 class MoveOffer:
     """A place in the row of a server. Its name ``place`` stays the same after a move, so it can keep the focus.
 

@@ -2,11 +2,12 @@
 
 from math import hypot
 
+import attrs
+
 from raftviz.core.session.selection import PickedMessage, PickedServer
 from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.actions.types import Action, Drop, Heal
 from raftviz.core.sim.history import Moment
-from raftviz.system.immutable import value
 from raftviz.ui.base.theme.geometry import LineSegment
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
@@ -18,7 +19,7 @@ _NEAR_START = 30.0
 """Releasing at most this many pixels from the start, or from the lane of a message, changes nothing."""
 
 
-@value
+@attrs.frozen
 class DragEffect:
     """A short hint, and the action that releasing the mouse button performs."""
 

@@ -3,6 +3,8 @@
 from collections.abc import Callable
 from typing import Any
 
+import attrs
+
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,
@@ -16,12 +18,11 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.members import members_at, wanted_voters_at
 from raftviz.raft.server import Leader
-from raftviz.system.immutable import value
 from raftviz.ui.stage.ring.touch.island_moves import isolate, other_islands, rejoin
 from raftviz.ui.stage.ring.touch.links import cut_link, restore_link
 
 
-@value
+@attrs.frozen
 class Offer:
     """A command of ``ring/commands.py``, with a short title.
 

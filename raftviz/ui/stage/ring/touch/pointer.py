@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from functools import partial
 
+import attrs
 from PySide6.QtCore import QObject, QPointF, Qt, Signal
 from PySide6.QtWidgets import QApplication
 
@@ -15,7 +16,6 @@ from raftviz.core.session.selection import (
     server_of,
 )
 from raftviz.core.sim.actions.types import Drop, Partition
-from raftviz.system.immutable import value
 from raftviz.ui.base.qt.hover import show_clickable
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.stylesheet import set_style_property
@@ -27,7 +27,7 @@ from raftviz.ui.stage.ring.touch import drag_actions as effects
 _HINT_GAP = 6
 
 
-@value
+@attrs.frozen
 class _Press:
     """Where the user has pressed the mouse button, the object there, and the object that a drag moves."""
 
