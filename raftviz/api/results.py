@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from typing import Any, NoReturn, TypedDict
 
 from raftviz.api.errors import Error
-from raftviz.api.lazy_list import lazy_list
 from raftviz.core.properties.client_operations import changed_operations, received_result
 from raftviz.core.scenario.report import known_role, server_as_json
 from raftviz.core.sim.clients.client import Client
@@ -18,7 +17,7 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.server_fields import SERVER_FIELDS
 from raftviz.core.sim.units import in_ms
 from raftviz.raft.addresses import Naming
-from raftviz.raft.log import Log
+from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import ClientResponse, message_name
 from raftviz.raft.state_machine import session_limit
 
@@ -107,10 +106,30 @@ class FuturesResult(dict[str, Any]):
         return self[name]
 
 
-def server_info(host: Host, naming: Naming) -> ServerInfo:
+class LogCache:
+    """Converts only the new entries of a server's log, because programs read it after each event."""
+
+    def __init__(self) -> None:
+        self._entries: tuple[Entry, ...] = ()
+        self._converted: list[LogEntry] = []
+
+    def entries_of(self, log: Log) -> list[LogEntry]:
+        """Return a new list with the entries of the log."""
+        entries = tuple(log)
+        if entries[: len(self._entries)] != self._entries:
+            self._converted = []
+        self._entries = entries
+        self._converted += [
+            LogEntry(entry.index, entry.term, entry.command.text if entry.command else None)
+            for entry in entries[len(self._converted) :]
+        ]
+        return self._converted.copy()
+
+
+def server_info(host: Host, naming: Naming, cache: LogCache) -> ServerInfo:
     """Return the state of a server, with the values that ``raftviz run --json`` prints."""
     values = server_as_json(host, with_entries=False)
-    log = None if values["log"] is None else _entries(host.server.log)
+    log = None if values["log"] is None else cache.entries_of(host.server.log)
     return ServerInfo(
         naming.name(host.id),
         values["role"],
@@ -122,14 +141,6 @@ def server_info(host: Host, naming: Naming) -> ServerInfo:
         None if "entries" in host.unknown and not log else log,
         values["state_machine"],
     )
-
-
-def _entries(log: Log) -> list[LogEntry]:
-    def entry(at: int) -> LogEntry:
-        entry = log[log.snapshot_index + 1 + at]
-        return LogEntry(entry.index, entry.term, entry.command.text if entry.command else None)
-
-    return lazy_list(len(log), entry)
 
 
 def message_info(flight: Flight, naming: Naming) -> MessageInfo:

@@ -6,6 +6,7 @@ language, so a program can do what a scenario can do, and gets the same error me
 
 import textwrap
 import warnings
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from html import escape
 from pathlib import Path
@@ -13,10 +14,10 @@ from pathlib import Path
 from raftviz.api import arguments
 from raftviz.api.arguments import FileName, SettingValue
 from raftviz.api.errors import Error, as_error
-from raftviz.api.lazy_list import lazy_list
 from raftviz.api.results import (
     EventRow,
     FuturesResult,
+    LogCache,
     MessageInfo,
     ResponseInfo,
     ServerInfo,
@@ -70,6 +71,8 @@ class Simulation:
 
     def _use(self, session: Session) -> None:
         self._session, self._cache = session, BranchStatisticsCache()
+        self._events: list[EventRow] = []
+        self._logs: defaultdict[int, LogCache] = defaultdict(LogCache)
         self._responses: list[ResponseInfo] = []
         self._searched = 0  # the number of events whose responses are in this list
         session.go_to_end()
@@ -116,7 +119,7 @@ class Simulation:
         before = self._session.count
         with as_error(ScriptError):
             self._run(syntax_tree.RunEvents(1))
-        return self.events[-1] if self._session.count > before else None
+        return self._event(self._session.count - 1) if self._session.count > before else None
 
     def run_until(
         self, condition: "str | Callable[[Simulation], object]", *, within_ms: float = 60_000
@@ -205,21 +208,19 @@ class Simulation:
     def servers(self) -> Mapping[str, ServerInfo]:
         """The current state of each server, by name."""
         moment = self._session.moment
-        servers = (server_info(host, moment.naming) for host in hosts_at(moment).values())
+        servers = (
+            server_info(host, moment.naming, self._logs[host.id])
+            for host in hosts_at(moment).values()
+        )
         return ServersByName((server.name, server) for server in servers)
 
     @property
     def violations(self) -> list[ViolationInfo]:
         """All violations of properties of Raft so far."""
-        found = self._session.violations
-
-        def info(at: int) -> ViolationInfo:
-            violation = found[at]
-            return ViolationInfo(
-                violation.property.name, in_ms(violation.time_us), violation.explanation
-            )
-
-        return lazy_list(len(found), info)
+        return [
+            ViolationInfo(violation.property.name, in_ms(violation.time_us), violation.explanation)
+            for violation in self._session.violations
+        ]
 
     @property
     def messages(self) -> list[MessageInfo]:
@@ -235,19 +236,19 @@ class Simulation:
         found = (response_info(record, naming) for record in branch.records(self._searched))
         self._responses += [*filter(None, found)]
         self._searched = len(branch)
-        return lazy_list(len(self._responses), self._responses.__getitem__)
+        return self._responses.copy()
 
     @property
     def events(self) -> list[EventRow]:
         """All events so far, as dictionaries with the keys time_ms, server, role, term and sentence."""
+        self._events += map(self._event, range(len(self._events), len(self._session.branch)))
+        return self._events.copy()
+
+    def _event(self, number: int) -> EventRow:
         from raftviz.core.explain.outcomes import headline
 
-        branch, naming = self._session.branch, self._session.history.naming
-
-        def row(number: int) -> EventRow:
-            return event_row(branch[number], naming, headline(branch[number], naming).sentence)
-
-        return lazy_list(len(branch), row)
+        record, naming = self._session.branch[number], self._session.history.naming
+        return event_row(record, naming, headline(record, naming).sentence)
 
     def futures(
         self,

@@ -5,6 +5,7 @@ import dataclasses
 import json
 import pickle
 
+import msgspec
 import pytest
 
 import raftviz
@@ -82,7 +83,7 @@ USES = {
     "copy": lambda rows: (copy.copy(rows), rows.copy()),
     "pickle": lambda rows: pickle.loads(pickle.dumps(rows)),
     "change": lambda rows: (rows.pop(), rows.sort(key=str), rows[0], len(rows)),
-    "change a row": lambda rows: (rows[2].clear(), [*rows]),
+    "msgspec": lambda rows: msgspec.convert(rows, list),
 }
 
 
@@ -93,6 +94,20 @@ def test_events_are_an_independent_list(use):
     sim.do("step")
     assert use(events) == use(complete)
     assert sim.events == after("step 10").events
+
+
+def test_the_lists_are_plain_lists():
+    sim = after("step")
+    lists = sim.events, sim.responses, sim.violations, sim.servers["S1"].log
+    assert {*map(type, lists)} == {list}
+
+
+def test_a_log_that_was_read_before_loses_its_replaced_entries():
+    sim = after("timeout S1\nuntil leader\npartition S1 | S2 S3\nrequest x=1 to S1\nrun 50ms")
+    earlier = sim.servers["S1"].log
+    sim.do("run 1s\nrequest y=2\nrun 1s\nheal\nrun 1s")
+    assert earlier[-1] not in sim.servers["S1"].log
+    assert sim.servers["S1"].log == sim.servers["S2"].log
 
 
 def test_a_pickled_simulation_has_the_same_future():
