@@ -109,14 +109,6 @@ def pytest_collection_finish() -> None:
     gc.enable()
 
 
-@pytest.fixture(scope="session", autouse=True)
-def old_objects_stay_frozen() -> Iterator[None]:
-    """Do not let a window that opens a session undo ``gc.freeze``. Each collection would take seconds."""
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("raftviz.ui.base.session.controller.scan_everything", lambda: None)
-        yield
-
-
 @pytest.hookimpl(wrapper=True, tryfirst=True)
 def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> Iterator[None]:
     """After the tests of a file, free their garbage, and let the collector ignore what remains."""

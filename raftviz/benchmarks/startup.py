@@ -31,8 +31,6 @@ _HOME_PAGE = """
 import os, pathlib, sys, time
 from raftviz.cli.entry_point import relax_gc
 relax_gc()
-from raftviz.ui.base.qt.faster_imports import make_imports_faster
-make_imports_faster()
 from raftviz.ui import startup
 from PySide6.QtCore import QSettings
 startup.data_folder = lambda: pathlib.Path(sys.argv[1])

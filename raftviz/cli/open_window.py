@@ -31,9 +31,6 @@ def open_run(seed: int, events: int) -> NoReturn:
 def _open(show: Callable[[ModuleType], int]) -> NoReturn:
     need_libraries()
     from raftviz.files.scenario_files import UnreadableError  # noqa: PLC0415 - startup imports it anyway
-    from raftviz.ui.base.qt.faster_imports import make_imports_faster  # noqa: PLC0415 - imports Qt
-
-    make_imports_faster()
     from raftviz.ui import startup as app  # noqa: PLC0415 - imports Qt, which needs the libraries
 
     with exit_on(UnreadableError):

@@ -18,7 +18,6 @@ from raftviz.core.sim.units import ms
 from raftviz.files.document_kind import LESSONS, DocumentKind, is_assignment_page
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
-from raftviz.system.garbage_collection import without_gc
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import run_with_progress
@@ -377,7 +376,6 @@ def _run(
     return run
 
 
-@without_gc()
 def _save_page(runs: list["SharedRun"], title: str, out: Path) -> None:
     from raftviz.ui.teaching.share.page import PageExport
 

@@ -1,13 +1,11 @@
-"""Make Python's garbage collector check fewer objects, so that the window does not freeze.
+"""Make Python's garbage collector run rarely, so that the window does not freeze.
 
 A history of 100,000 events has 800,000 objects. If the garbage collector checked all of them, the
 window would not respond for a quarter of a second. The check is not necessary, because these
 objects do not form reference cycles.
 """
 
-import contextlib
 import gc
-from collections.abc import Iterator
 
 _YOUNG = 200_000
 """The number of new objects after which Python starts a garbage collection.
@@ -33,33 +31,3 @@ def collect_finished_runs() -> None:
     """
     if gc.get_count()[1]:
         gc.collect()
-
-
-@contextlib.contextmanager
-def without_gc() -> Iterator[None]:
-    """Run the last work of a command without the garbage collector, which also ignores its objects later.
-
-    Otherwise, Python would check all of them once more when it exits.
-    """
-    gc.disable()
-    try:
-        yield
-    finally:
-        gc.freeze()
-        gc.enable()
-
-
-def limit_pauses() -> None:
-    """Make the garbage collector ignore all objects that a full collection has already checked."""
-    if _freeze_survivors not in gc.callbacks:
-        gc.callbacks.append(_freeze_survivors)
-
-
-def scan_everything() -> None:
-    """Let the next full collection check all objects again, for example after a session was closed."""
-    gc.unfreeze()
-
-
-def _freeze_survivors(phase: str, info: dict[str, int]) -> None:
-    if phase == "stop" and info["generation"] == 2:
-        gc.freeze()

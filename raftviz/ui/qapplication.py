@@ -8,9 +8,7 @@ from PySide6.QtGui import QFont, QFontMetrics, QIcon
 from PySide6.QtWidgets import QApplication
 
 from raftviz.resources import asset_path
-from raftviz.system.garbage_collection import limit_pauses
 from raftviz.system.platforms import desktop
-from raftviz.ui.base.qt.faster_imports import make_imports_faster
 
 _SCREENLESS = ("offscreen", "minimal", "vnc")
 
@@ -64,13 +62,9 @@ def application(*, screen: bool) -> QApplication:
         if not os.environ.get("QT_QPA_PLATFORM", "").startswith("offscreen:"):
             os.environ["QT_QPA_PLATFORM"] = "offscreen"
         qInstallMessageHandler(_print_qt_message)
-        make_imports_faster()
-        # numpy would start a busy thread for each processor, for matrix products that raftviz does not need.
-        os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
     existing = QApplication.instance()
     if isinstance(existing, QApplication):
         return existing
-    limit_pauses()
     prepare_fonts()
     made = QApplication(["raftviz"])
     if not screen and not QFontMetrics(made.font()).inFont("a"):

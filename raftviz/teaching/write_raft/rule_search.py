@@ -199,7 +199,11 @@ def _internal_error(reason: str) -> SearchFailed:
 
 
 def _report_exits(pipe: int) -> None:
-    """Make ``os._exit`` leave a mark. Without it, the end looks as if the system had killed the process."""
+    """Make ``os._exit`` leave a mark. Without it, the end looks as if the system had killed the process.
+
+    This affects only the process that runs the student's code. Python has no hook for ``os._exit``, and on
+    Windows the exit code does not show whether a process was killed.
+    """
     end = os._exit
 
     def marked_exit(code: int) -> None:

@@ -17,8 +17,6 @@ FILE = "tests/files/version-1/one-acknowledgement.raft"
 PROGRAM = """
 import signal, sys
 from pathlib import Path
-from raftviz.ui.base.qt.faster_imports import make_imports_faster
-make_imports_faster()
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QPushButton
 from raftviz.core.sim.actions.types import Crash

@@ -52,9 +52,14 @@ _HTML = re.compile(
 )
 
 
-def _new_parser() -> MarkdownIt:
+class _LessonMarkdown(MarkdownIt):
+    def normalizeLink(self, url: str) -> str:  # noqa: N802 - overrides a method
+        return unquote(url).replace("\\", "/")
+
+
+def _new_parser(kind: type[MarkdownIt] = MarkdownIt) -> MarkdownIt:
     # At “maxNesting”, the parser drops the rest of the text. ``_too_deep`` stays below this level.
-    parser = MarkdownIt("commonmark", {"html": False, "maxNesting": _MAX_LEVEL + 2})
+    parser = kind("commonmark", {"html": False, "maxNesting": _MAX_LEVEL + 2})
     parser.block.ruler.before("blockquote", "too-deep", _too_deep)
     return parser.enable("table")
 
@@ -75,9 +80,8 @@ def markdown() -> MarkdownIt:
     Unlike in standard Markdown, the target of a link and the name of a picture can contain spaces:
     ``[this](word:split vote)``. They can also be written as ``%20``.
     """
-    parser = _new_parser().enable("strikethrough")
+    parser = _new_parser(_LessonMarkdown).enable("strikethrough")
     parser.core.ruler.before("normalize", "several-words", _join_words)
-    parser.normalizeLink = lambda url: unquote(url).replace("\\", "/")  # type: ignore[method-assign]
     return parser
 
 

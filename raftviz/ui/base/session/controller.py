@@ -32,7 +32,6 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.raft.addresses import Naming
 from raftviz.raft.sentences import Text
-from raftviz.system.garbage_collection import scan_everything
 from raftviz.ui.base.session.explained_event import ExplainedEventFollower
 from raftviz.ui.base.session.second_branch import SecondBranch, Undoable
 from raftviz.ui.base.session.selector import SessionSelector
@@ -207,7 +206,6 @@ class SessionController(SessionSelector):
         self.selection_changed.emit()
         self.refresh()
         self.comparing.show_saved()
-        scan_everything()  # Free the memory of the previous session.
 
     @property
     def own_session(self) -> Session:
