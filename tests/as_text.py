@@ -1,8 +1,7 @@
 """Turn the phrases in a result into text, as the window does when it shows them."""
 
-import attrs
-
 from raftviz.raft.sentences import Phrase
+from raftviz.system.class_fields import fields_of, has_fields, with_changes
 
 
 def as_text(value):
@@ -11,7 +10,7 @@ def as_text(value):
         return str(value)
     if type(value) in (tuple, list):
         return type(value)(map(as_text, value))
-    if attrs.has(type(value)):
-        fields = attrs.asdict(value, recurse=False)
-        return attrs.evolve(value, **{name: as_text(field) for name, field in fields.items()})
+    if has_fields(type(value)):
+        fields = {name: getattr(value, name) for name in fields_of(type(value))}
+        return with_changes(value, **{name: as_text(field) for name, field in fields.items()})
     return value

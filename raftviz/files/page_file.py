@@ -16,6 +16,7 @@ from typing import Any
 
 import attrs
 import msgspec
+from msgspec.structs import replace
 
 from raftviz.core.recordings.writer import recorded_branches, recording_lines
 from raftviz.core.session.session import Session
@@ -24,14 +25,13 @@ from raftviz.core.sim.actions.types import VariantAction
 from raftviz.core.sim.events import Acted, Noted
 from raftviz.core.sim.history import History, Record, Recording
 from raftviz.core.sim.history_tail import HistoryTail
-from raftviz.core.sim.links.network import Network
+from raftviz.core.sim.links.network import NOTHING, Network
 from raftviz.files.document_kind import ASSIGNMENT_ELEMENT
 from raftviz.files.output_file import OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.session_file import SessionLoader
 from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.files.trace_files import RecordingOpening
-from raftviz.system.immutable import NOTHING
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import MAX_SIZE, encoding_of, read_start
 
@@ -161,7 +161,7 @@ class _Excerpt(HistoryTail):
             note = Noted(1, "The lesson enabled or disabled a bug.")
             return Record(record.time_us, note, -1, 1, host, host, ())
         if isinstance(record.after, Network):
-            record = attrs.evolve(record, after=self._network(record.after))
+            record = replace(record, after=self._network(record.after))
         return super()._copy_of(record)
 
 

@@ -197,7 +197,7 @@ def fingerprint(server: Server) -> dict[str, int]:
             entries.append(entry)
         else:
             summary = _summarized(entry.configuration)
-            entries.append(attrs.asdict(entry, recurse=False) | {"configuration": summary})
+            entries.append(msgspec.structs.asdict(entry) | {"configuration": summary})
     return {
         "current_term": server.current_term,
         "voted_for": server.voted_for,

@@ -14,6 +14,7 @@ from typing import Any
 
 import attrs
 import msgspec
+from msgspec.structs import replace
 
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.sim import fault_reasons as faults
@@ -341,7 +342,7 @@ class LiveWorld(World):
     def _resumes(self, server: int) -> None:
         """End a pause. Unlike a simulated server, a real one notices only by its clock that it was paused."""
         host = self.hosts[server]
-        after = attrs.evolve(host, status=UP)
+        after = replace(host, status=UP)
         self.record(Acted(Resume(server)), -1, server, after, server_reason(faults.RESUME, host))
 
     def _crashes(self, server: int) -> None:
@@ -382,7 +383,7 @@ class LiveWorld(World):
     def _return_message(self, lost: Flight) -> Flight:
         """Return a copy of a message that arrived, although the clocks say that it was lost before."""
         self.corrected += 1
-        copy = attrs.evolve(lost, id=self.new_flight_id())
+        copy = replace(lost, id=self.new_flight_id())
         self.schedule_flight(copy)
         sender = self.hosts[lost.source]
         self.record(Noted(sender.id, _NOT_LOST), -1, sender.id, sender, ())
@@ -446,15 +447,15 @@ class LiveWorld(World):
         """Return the state of a client after it sent this request to a server, and the reason."""
         operation = client.operation
         if operation is not None and operation.command.serial == command.serial:
-            again = attrs.evolve(operation, asked=server, attempts=operation.attempts + 1)
+            again = replace(operation, asked=server, attempts=operation.attempts + 1)
             reason = clients.RETRY
             if client.id in self._refused:
                 reason = clients.FOLLOW_HINT if client.leader == server else clients.ASK
-            return attrs.evolve(client, operation=again), reason
+            return replace(client, operation=again), reason
         if command.serial <= client.serial:
             return client, clients.COPY_ARRIVED
         new = Operation(command, self.time_us, server)
-        after = attrs.evolve(client, serial=command.serial, operation=new, session=command.session)
+        after = replace(client, serial=command.serial, operation=new, session=command.session)
         return after, clients.ASK
 
     def _client_is_answered(self, flight: Flight) -> None:
@@ -464,7 +465,7 @@ class LiveWorld(World):
             self.deliver_message(flight)
             return
         self._refused.add(client.id)
-        after = attrs.evolve(client, leader=message.leader_id)
+        after = replace(client, leader=message.leader_id)
         reason = clients.LEADER_LEARNED if message.leader_id else clients.WAIT_FOR_LEADER
         because = Explanation(reason, {"me": client.id, "leader": message.leader_id})
         self.apply_client_change(Delivered(flight), flight.cause, client, after, (because,))
@@ -482,7 +483,7 @@ class LiveWorld(World):
     def _was_late(self, server: int) -> None:
         """End the lease of a leader, as a part of its next event."""
         host = self.hosts[server]
-        self.hosts[server] = attrs.evolve(host, server=without_lease(host.server))
+        self.hosts[server] = replace(host, server=without_lease(host.server))
 
     def _acts(self, server: int, words: str, timer_us: int = 0) -> None:
         act = act_from_text(words, self.settings.servers)
@@ -522,7 +523,7 @@ class LiveWorld(World):
         """Record an event with the timer that the server has recorded."""
         timer_us = self._timer_us
         if timer_us is not None and isinstance(after, Host) and after.timer_us != timer_us:
-            after = attrs.evolve(after, timer_us=timer_us)
+            after = replace(after, timer_us=timer_us)
         return super().record(event, cause, part, after, because)
 
     def send_all(self, source: Address, messages: Outgoing) -> None:

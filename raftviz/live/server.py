@@ -9,6 +9,7 @@ import random
 from collections.abc import Callable
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim.settings import Settings
 from raftviz.live import event_file as events
@@ -205,7 +206,7 @@ class LiveServer:
         self.server = transition.server
         if type(self.server.replica.sessions) is not MutableMap:
             # This process never needs an earlier state, so commands can change the state in place.
-            self.server = attrs.evolve(self.server, replica=self.server.replica.mutable_copy())
+            self.server = replace(self.server, replica=self.server.replica.mutable_copy())
         if transition.persist is not None:
             self._unsaved = transition.persist
         if transition.messages:

@@ -21,6 +21,8 @@ A message from another server passes these steps, in this order:
 
 from collections.abc import Callable, Iterator, Sequence
 
+from msgspec.structs import replace
+
 from raftviz.raft import inputs, messages, narration
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
@@ -45,7 +47,6 @@ from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.snapshots import handle_install_snapshot, handle_install_snapshot_response
 from raftviz.raft.state_machine import session_limit
 from raftviz.raft.transition import KEEP, Transition, without_messages
-from raftviz.system.immutable import replace
 
 _REQUESTS: dict[type, Callable[..., Transition]] = {
     messages.AppendEntriesRequest: handle_append_entries,

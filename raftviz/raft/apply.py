@@ -1,6 +1,7 @@
 """Execute committed entries on the state machine, and replace old entries by a snapshot (§5.3, §7)."""
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.raft import narration
 from raftviz.raft import reasons as why
@@ -10,7 +11,6 @@ from raftviz.raft.messages import ClientResponse, Outgoing
 from raftviz.raft.server import Leader, Server, Snapshot
 from raftviz.raft.state_machine import ApplyFailed, Replica
 from raftviz.raft.transition import Transition, without_messages
-from raftviz.system.immutable import replace
 
 
 def apply_committed(
@@ -61,7 +61,7 @@ def compact(cluster: Cluster, server: Server, through: int | None) -> Transition
     log = server.log.compact(index)
     replica, configuration = _replica_at(cluster, server, index), log.configuration_at(index)
     snapshot = Snapshot(index, log.snapshot_term, replica, configuration)
-    after = attrs.evolve(server, log=log, snapshot=snapshot)
+    after = replace(server, log=log, snapshot=snapshot)
     return Transition(after, narration.compacted(server, index))
 
 

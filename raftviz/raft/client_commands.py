@@ -1,6 +1,6 @@
 """What a server does with the commands of clients: a leader appends them and sends them on (§5.3, §8)."""
 
-import attrs
+from msgspec.structs import replace
 
 from raftviz.raft import narration
 from raftviz.raft import reasons as why
@@ -12,7 +12,6 @@ from raftviz.raft.replication_requests import send_to, with_all_batched
 from raftviz.raft.server import Leader, Server
 from raftviz.raft.state_machine import passenger_of, session_limit
 from raftviz.raft.transition import Transition, without_messages
-from raftviz.system.immutable import replace
 
 
 def accept_command(cluster: Cluster, server: Server, request: ClientRequest) -> Transition:
@@ -30,7 +29,7 @@ def accept_command(cluster: Cluster, server: Server, request: ClientRequest) -> 
     result = "ok"
     if session_limit(command.text):
         session = cluster.rules.session_id(index, command.client)
-        command, result = attrs.evolve(command, session=session), str(session)
+        command, result = replace(command, session=session), str(session)
     entry = Entry(index, cluster.rules.entry_term(server.current_term, command), command)
     log = server.log.append((entry,))
     answers = ()

@@ -1,5 +1,7 @@
 """What a server does when a write to its disk has finished (dissertation §3.8, §10.2.1)."""
 
+from msgspec.structs import replace
+
 from raftviz.raft import narration
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.commit import advance_commit_index
@@ -7,7 +9,6 @@ from raftviz.raft.inputs import Persisted
 from raftviz.raft.leader import become_leader
 from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.raft.transition import Transition
-from raftviz.system.immutable import replace
 
 
 def note_durable(cluster: Cluster, server: Server, done: Persisted) -> Transition:

@@ -1,6 +1,7 @@
 """Leader election: how servers start elections, respond to vote requests and count votes (§5.2, §5.4.1)."""
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.raft import narration
 from raftviz.raft import reasons as why
@@ -36,7 +37,7 @@ def start_election(
         return Transition(server, explain(HAS_NO_VOTE, server.id), timer=ELECTION)
     if not cluster.options.campaign:
         return _without_election(server, asked_by)
-    server = attrs.evolve(
+    server = replace(
         server,
         current_term=cluster.rules.election_term(server),
         voted_for=server.id,
@@ -120,7 +121,7 @@ def handle_request_vote(
     granted = reason is why.GRANT_VOTE
     because = narration.vote_request_handled(reason, server, request)
     if granted and server.voted_for != candidate:
-        server = attrs.evolve(server, voted_for=candidate)
+        server = replace(server, voted_for=candidate)
     # A server that votes for a candidate resets its timer, so that the candidate has time to win.
     timer = rules.timer_after_vote_request(granted)
     if isinstance(server.role, Leader):

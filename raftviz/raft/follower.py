@@ -1,6 +1,6 @@
 """What a follower does with AppendEntries requests, and how servers react to a higher term (§5.1, §5.3)."""
 
-import attrs
+from msgspec.structs import replace
 
 from raftviz.raft import narration
 from raftviz.raft import reasons as why
@@ -72,9 +72,9 @@ def _followed(cluster: Cluster, server: Server, leader: int) -> Server:
     term = server.current_term
     vote = cluster.rules.vote_in_term(server.voted_for, term, term)
     if vote != server.voted_for:
-        server = attrs.evolve(server, voted_for=vote)
+        server = replace(server, voted_for=vote)
     log = cluster.rules.log_with_new_leader(server, leader)
-    return attrs.evolve(server, role=Follower(leader), log=log)
+    return replace(server, role=Follower(leader), log=log)
 
 
 def _reject_leader(server: Server, request: AppendEntriesRequest, reason: why.Reason) -> Transition:
@@ -122,7 +122,7 @@ def step_down(cluster: Cluster, server: Server, sender: Address, term: int) -> T
     timer = ELECTION if isinstance(server.role, Leader) else KEEP
     reason = why.STEP_DOWN if term > server.current_term else why.STEP_DOWN_IN_TERM
     because = explain(reason, server.id, other=sender, term=term)
-    server = attrs.evolve(
+    server = replace(
         server,
         current_term=term,
         voted_for=cluster.rules.vote_in_term(server.voted_for, server.current_term, term),

@@ -1,10 +1,11 @@
 """The inputs of the Raft algorithm: received messages, expired timers and finished disk writes."""
 
 import attrs
+import msgspec
 
 from raftviz.raft.addresses import Address
+from raftviz.raft.attrs_adapter import works_with_attrs
 from raftviz.raft.messages import Message
-from raftviz.system.immutable import frequent_value
 
 
 @attrs.frozen
@@ -35,8 +36,8 @@ class ResendDue:
     """A candidate or leader has waited long enough for responses. It must send its requests again (§5.1)."""
 
 
-@frequent_value
-class Persisted:
+@works_with_attrs
+class Persisted(msgspec.Struct, frozen=True, gc=False):
     """A disk write has finished. The log up to ``last_index`` is now on disk.
 
     The server started the write in ``term``.

@@ -4,7 +4,7 @@ Its other rules in Figure 2 are in ``client_commands``, ``replication_requests``
 ``commit``, in this order.
 """
 
-import attrs
+from msgspec.structs import replace
 
 from raftviz.raft import narration
 from raftviz.raft.apply import apply_committed
@@ -43,7 +43,7 @@ def become_leader(cluster: Cluster, server: Server, because: Because) -> Transit
         flow=dict.fromkeys(others, PROBING),
         batched=log.last_index,
     )
-    server = attrs.evolve(server, role=role, log=log)
+    server = replace(server, role=role, log=log)
     server, messages = send_to(cluster, server, others, heartbeat=True)
     return Transition(server, because, messages, HEARTBEAT)
 
@@ -52,11 +52,11 @@ def resend_entries(cluster: Cluster, server: Server) -> Transition:
     """Count all requests without a response as lost, and send each follower what it may lack (§5.3)."""
     role = server.as_leader
     flow = {
-        follower: attrs.evolve(window, overdue=window.in_flight[0]) if window.in_flight else window
+        follower: replace(window, overdue=window.in_flight[0]) if window.in_flight else window
         for follower, window in role.flow.items()
     }
-    sent = send_heartbeats(cluster, server.with_role(attrs.evolve(role, flow=flow)))
-    return attrs.evolve(sent, because=explain(RESEND_ENTRIES, server.id) + sent.because[1:])
+    sent = send_heartbeats(cluster, server.with_role(replace(role, flow=flow)))
+    return replace(sent, because=explain(RESEND_ENTRIES, server.id) + sent.because[1:])
 
 
 def send_heartbeats(cluster: Cluster, server: Server) -> Transition:
@@ -73,5 +73,5 @@ def send_heartbeats(cluster: Cluster, server: Server) -> Transition:
     # The next response makes up for a missed commit. But if no follower responds, it may never come.
     if has_missed_commit(cluster, server) and all(flow.in_flight for flow in role.flow.values()):
         committed = advance_commit_index(cluster, server, because, answers + messages)
-        return attrs.evolve(committed, timer=HEARTBEAT)
+        return replace(committed, timer=HEARTBEAT)
     return Transition(server, because, answers + messages, HEARTBEAT)

@@ -8,16 +8,18 @@ logs still need the entries at the end.
 
 from collections.abc import Iterable, Iterator, Sequence
 
+import msgspec
+
 from raftviz.raft.addresses import Naming
+from raftviz.raft.attrs_adapter import works_with_attrs
 from raftviz.raft.quorum import Configuration
-from raftviz.system.immutable import frequent_value
 
 _MOST_TERMS = 20
 """The maximum number of terms in the ``repr`` of a log."""
 
 
-@frequent_value
-class Command:
+@works_with_attrs
+class Command(msgspec.Struct, frozen=True, gc=False):
     """A command that a client sends to the state machine, such as ``x=1``.
 
     ``client`` and ``serial`` identify repeated requests (dissertation §6.3). If ``client`` is 0, no
@@ -36,8 +38,8 @@ class Command:
         return self.session or self.client
 
 
-@frequent_value
-class Entry:
+@works_with_attrs
+class Entry(msgspec.Struct, frozen=True, gc=False):
     """A log entry: its index (from 1), the term of the leader that created it, and a command.
 
     Some entries have no command. A new leader can append an empty entry (no-op, §8). An entry that

@@ -7,11 +7,12 @@ The simulated network stores the sender and the receiver of each message: see ``
 from typing import get_args
 
 import attrs
+import msgspec
 
 from raftviz.raft.addresses import Address
+from raftviz.raft.attrs_adapter import works_with_attrs
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.quorum import Configuration
-from raftviz.system.immutable import frequent_value
 
 
 @attrs.frozen
@@ -61,8 +62,8 @@ class PreVoteResponse:
     vote_granted: bool
 
 
-@frequent_value
-class AppendEntriesRequest:
+@works_with_attrs
+class AppendEntriesRequest(msgspec.Struct, frozen=True, gc=False):
     """A leader sends log entries to a follower (Figure 2, AppendEntries RPC).
 
     A request without entries is a heartbeat. If the leader must confirm for a read request that it is
@@ -86,8 +87,8 @@ class AppendEntriesRequest:
         return self.prev_log_index + len(self.entries)
 
 
-@frequent_value
-class AppendEntriesResponse:
+@works_with_attrs
+class AppendEntriesResponse(msgspec.Struct, frozen=True, gc=False):
     """The response to an AppendEntries request.
 
     If the request was successful, ``match_index`` is the index of the last entry in the request. So
@@ -180,8 +181,8 @@ class ClientRequest:
     command: Command
 
 
-@frequent_value
-class ClientResponse:
+@works_with_attrs
+class ClientResponse(msgspec.Struct, frozen=True, gc=False):
     """The response to a client after the cluster has committed and executed the command."""
 
     serial: int

@@ -7,14 +7,16 @@ are displayed.
 
 from collections.abc import Mapping
 
+import msgspec
+
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
+from raftviz.raft.attrs_adapter import works_with_attrs
 from raftviz.raft.phrases import PHRASES, Values, members_phrase
 from raftviz.raft.sentences import Phrase, filled
-from raftviz.system.immutable import frequent_value
 
 
-@frequent_value
-class Reason:
+@works_with_attrs
+class Reason(msgspec.Struct, frozen=True, gc=False):
     """A reason for events, such as “the server already voted for another candidate”.
 
     - ``id`` identifies the reason in recordings. It never changes, but the sentences can change.
@@ -52,8 +54,8 @@ EXCEPTION = {"exception": 1}
 """Add this to the values of an ``Explanation`` to show ``Reason.exception``."""
 
 
-@frequent_value
-class Explanation:
+@works_with_attrs
+class Explanation(msgspec.Struct, frozen=True, gc=False):
     """The reason for an event, with the values that belong to the event, such as the servers and the term.
 
     ``naming`` has the names of the servers in the run that contains the event.

@@ -18,12 +18,12 @@ repeated request changes nothing (§5.5).
 from functools import lru_cache
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest, Message, Outgoing
 from raftviz.raft.server import IDLE, Leader, ReplicationWindow, Server, Snapshot, Transfer
-from raftviz.system.immutable import replace
 
 
 def send_to(

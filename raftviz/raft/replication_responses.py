@@ -1,5 +1,7 @@
 """What a leader does with AppendEntries responses: count copies, or go back to earlier entries (§5.3)."""
 
+from msgspec.structs import replace
+
 from raftviz.raft import narration
 from raftviz.raft import reasons as why
 from raftviz.raft.cluster import Cluster
@@ -11,7 +13,6 @@ from raftviz.raft.reasons import explain
 from raftviz.raft.replication_requests import next_requests, send_to
 from raftviz.raft.server import IDLE, PROBING, Leader, ReplicationWindow, Server
 from raftviz.raft.transition import Transition, without_messages
-from raftviz.system.immutable import replace
 
 
 def handle_append_entries_response(

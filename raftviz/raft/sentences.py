@@ -56,7 +56,6 @@ class Mention(NamedTuple):
     """The term of an entry that is named by its command. Other entries can have the same index."""
 
 
-# A page creates phrases for each event. ``frequent_value`` cannot define a class that contains itself.
 class Phrase(msgspec.Struct, frozen=True, gc=False):
     """Words, a sentence, or several sentences. ``str`` returns the text.
 

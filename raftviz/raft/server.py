@@ -7,12 +7,13 @@ from collections.abc import Mapping
 
 import attrs
 import msgspec
+from msgspec.structs import replace
 
+from raftviz.raft.attrs_adapter import works_with_attrs
 from raftviz.raft.extensions.leader_tasks import NO_TASKS, LeaderTasks
 from raftviz.raft.log import Command, Log
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.state_machine import Replica
-from raftviz.system.immutable import Replaceable, frequent_value, replace
 
 
 @attrs.frozen
@@ -42,8 +43,8 @@ class PartialSnapshot:
     configuration: Configuration | None = None
 
 
-@frequent_value
-class FollowerRead:
+@works_with_attrs
+class FollowerRead(msgspec.Struct, frozen=True, gc=False):
     """A client's read request that a follower answers itself (dissertation §6.4).
 
     The follower asks the leader for an ``index``, and must apply the entry at this index before it
@@ -111,8 +112,8 @@ class Transfer:
     configuration: Configuration | None = None
 
 
-@frequent_value
-class ReplicationWindow(Replaceable):
+@works_with_attrs
+class ReplicationWindow(msgspec.Struct, frozen=True, gc=False):
     """The requests that a leader has sent to one follower and that have no response yet.
 
     - ``in_flight``: the last index of each AppendEntries request, oldest first.
@@ -137,8 +138,8 @@ PROBING = ReplicationWindow(probing=True)
 """The ``ReplicationWindow`` of a follower whose log may differ from the leader's log."""
 
 
-@frequent_value
-class Leader(Replaceable):
+@works_with_attrs
+class Leader(msgspec.Struct, frozen=True, gc=False):
     """The role of a leader, and what a leader remembers about its followers (Figure 2).
 
     ``next_index[s]`` is the index of the next entry to send to server s. ``match_index[s]`` is the
@@ -159,18 +160,18 @@ class Leader(Replaceable):
 Role = Follower | PreCandidate | Candidate | Leader
 
 
-@frequent_value
-class Persistent:
+@works_with_attrs
+class Persistent(msgspec.Struct, frozen=True, gc=False):
     """The state that a server stores on its disk, because it needs this state after a crash (Figure 2)."""
 
     current_term: int = 0
     voted_for: int = 0
-    log: Log = attrs.Factory(Log)
+    log: Log = msgspec.field(default_factory=Log)
     snapshot: Snapshot | None = None
 
 
-@frequent_value
-class Server(Replaceable):
+@works_with_attrs
+class Server(msgspec.Struct, frozen=True, gc=False):
     """The state of one server. ``voted_for`` is 0 if the server has not voted in ``current_term``."""
 
     id: int

@@ -1,6 +1,7 @@
 """The InstallSnapshot RPC: a follower joins the parts of a snapshot, and the leader handles its responses (§7)."""
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.raft import narration
 from raftviz.raft import reasons as why
@@ -85,7 +86,7 @@ def install_snapshot(
         log = server.log.compact(index)
     else:
         log = Log((), index, term, request.configuration)
-    return attrs.evolve(
+    return replace(
         server,
         role=Follower(request.leader_id),
         log=log,
@@ -143,6 +144,6 @@ def handle_install_snapshot_response(
         # each duplicate, the number of messages would grow. If a part was lost, the next heartbeat
         # repeats it.
         transfer = attrs.evolve(transfer, reported=offset)
-    role = attrs.evolve(role, flow={**role.flow, follower: ReplicationWindow(transfer=transfer)})
+    role = replace(role, flow={**role.flow, follower: ReplicationWindow(transfer=transfer)})
     because = explain(reason, server.id, other=follower, offset=offset)
     return Transition(server.with_role(role), because, messages)

@@ -279,8 +279,8 @@ class ApplyFailed(Exception):  # noqa: N818 - an event, not an error
         self.replica = replica
 
 
-@attrs.frozen
-class Replica:
+@attrs.frozen(eq=False)
+class Replica:  # noqa: PLW1641 - the sessions cannot be hashed
     """A server's copy of the state machine, and the last command of each client.
 
     ``sessions`` contains the serial number and the result of each client's last command. So a
@@ -308,6 +308,13 @@ class Replica:
     def values(self) -> Mapping[str, str]:
         """The state of the state machine as names and values, such as the keys and values of a map."""
         return self.machine.values
+
+    def __eq__(self, other: object) -> bool:
+        # Unlike the comparison of attrs, tuples skip a large machine that both replicas share.
+        if not isinstance(other, Replica):
+            return NotImplemented
+        own = self.machine, self.sessions, self.fails
+        return own == (other.machine, other.sessions, other.fails)
 
     def __reduce__(self) -> tuple[object, ...]:
         """Let pickle omit the cache, which leads to all later states of the state machine."""

@@ -3,14 +3,15 @@
 from collections.abc import Iterable
 from enum import Enum
 
-import attrs
+import msgspec
+from msgspec.structs import replace
 
 from raftviz.raft import messages as message_types
 from raftviz.raft.addresses import Address
+from raftviz.raft.attrs_adapter import works_with_attrs
 from raftviz.raft.messages import AppendEntriesRequest, Message, Outgoing
 from raftviz.raft.reasons import Because, Reason, explain
 from raftviz.raft.server import Persistent, Server
-from raftviz.system.immutable import Replaceable, frequent_value
 
 
 class Timer(Enum):
@@ -39,8 +40,8 @@ KEEP, ELECTION, HEARTBEAT = Timer.KEEP, Timer.ELECTION, Timer.HEARTBEAT
 FOLLOW, SAME = Timer.FOLLOW, Timer.SAME
 
 
-@frequent_value
-class Transition(Replaceable):
+@works_with_attrs
+class Transition(msgspec.Struct, frozen=True, gc=False):
     """How a server reacts to an input: its new state, and what the simulator must do.
 
     - ``because`` explains the reaction in at least one sentence.
@@ -111,11 +112,11 @@ def _without_new_entries(
     """Return the request with only those entries that are on the leader's disk."""
     log = durable.log
     if request.prev_log_index > log.last_index:
-        request = attrs.evolve(
+        request = replace(
             request, prev_log_index=log.last_index, prev_log_term=log.last_term, entries=()
         )
     stored = tuple(entry for entry in request.entries if entry.index <= log.last_index)
-    return attrs.evolve(request, entries=stored)
+    return replace(request, entries=stored)
 
 
 def must_wait(server: Server, target: Address, message: Message, durable: Persistent) -> bool:

@@ -218,3 +218,8 @@ def test_a_follower_can_restore_each_state_machine_from_a_snapshot(machine: str)
 def test_each_booking_gets_the_next_seat() -> None:
     results = _run("seats", "book Ann", "book", "book Bob", "get")
     assert results == ["seat 1", "invalid command", "seat 2", "2"]
+
+
+def test_replicas_do_not_compare_a_machine_that_they_share() -> None:
+    unequal_to_itself = float("nan")
+    assert Replica(unequal_to_itself) == Replica(unequal_to_itself)

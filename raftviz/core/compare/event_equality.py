@@ -12,8 +12,6 @@ from functools import cache
 from operator import attrgetter
 from typing import Any
 
-import attrs
-
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.events import Acted, Delivered, Event, Lost
 from raftviz.core.sim.history import Record
@@ -21,6 +19,7 @@ from raftviz.core.sim.host import PendingApply, Write
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.server import Role, Server
+from raftviz.system.class_fields import fields_of
 
 
 def is_equivalent(a: Record, b: Record) -> bool:
@@ -111,7 +110,7 @@ _Test = Callable[[Any, Any, Any, Any], bool]
 @cache
 def _fields_of(kind: type) -> tuple[Callable[[Any], tuple[Any, ...]], tuple[_Test, ...]]:
     """Return a function that reads all compared fields of an object, and a test for each field."""
-    names = [field.name for field in attrs.fields(kind) if field.name not in _IGNORED]
+    names = [name for name in fields_of(kind) if name not in _IGNORED]
     return attrgetter(*names), tuple(_TESTS.get(name, _alike) for name in names)
 
 

@@ -1,5 +1,7 @@
 """Say why an entry is not committed, from the copies that a leader has counted."""
 
+import msgspec
+
 from raftviz.core.sim.commit_history import Committed
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
@@ -9,12 +11,10 @@ from raftviz.raft.log import Log
 from raftviz.raft.quorum import majority
 from raftviz.raft.sentences import Text, say
 from raftviz.raft.server import Leader
-from raftviz.system.immutable import frequent_value
 from raftviz.system.plurals import counted
 
 
-@frequent_value
-class CopyTally:
+class CopyTally(msgspec.Struct, frozen=True, gc=False):
     """The copies that a leader knows of, for its uncommitted entries from ``first`` on.
 
     ``groups`` has the ``match_index`` of each voter. During joint consensus, it has two items: the old

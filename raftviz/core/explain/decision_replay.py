@@ -10,6 +10,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
 import attrs
+import msgspec
 
 from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.actions import types as acts
@@ -31,7 +32,6 @@ from raftviz.raft.messages import VOTE_REQUESTS, Message
 from raftviz.raft.reasons import Explanation
 from raftviz.raft.rules import RULES, ChangedRule, Rules
 from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
-from raftviz.system.immutable import frequent_value
 
 if TYPE_CHECKING:
     from raftviz.raft.variants import Variant
@@ -51,8 +51,7 @@ _UNRECORDED = frozenset(
 """The rules whose arguments a recording can lack, such as the leader's clock or the state machine."""
 
 
-@frequent_value
-class RuleCall:
+class RuleCall(msgspec.Struct, frozen=True, gc=False):
     """A call of the function ``name`` in ``Rules``. ``expected`` is the result of the correct rule.
 
     If a written condition has decided, ``values`` are the values of the names that it contains.

@@ -7,6 +7,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 
 import attrs
+import msgspec
+from msgspec.structs import replace
 
 from raftviz.core.explain.decision_replay import DecisionReplay, RuleCall, replay_decision
 from raftviz.core.explain.rule_phrases import RulePhrases, StepPhrase
@@ -18,7 +20,6 @@ from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.reasons import Explanation
-from raftviz.system.immutable import frequent_value
 
 SEPARATOR, ARROW, CHANGED = " · ", "→ ", "unlike Raft: "
 MARKS = {True: "✓ ", False: "✗ ", None: ""}
@@ -91,8 +92,7 @@ _READ_RESULTS = (
 )
 
 
-@frequent_value
-class DecisionStep:
+class DecisionStep(msgspec.Struct, frozen=True, gc=False):
     """One use of the function ``rule`` in ``Rules``, such as “✓ has not voted”.
 
     If a bug has changed the result, ``correct`` is the text of the step with the correct rule.
@@ -193,7 +193,7 @@ def _steps(replay: DecisionReplay, naming: Naming) -> Iterator[DecisionStep]:
             yield DecisionStep(call.name, phrase or skipped, _marked(correct or skipped))
         elif phrase is not None:
             if call.name in _READ_CHECKS and results and results.isdisjoint(_READ_RESULTS):
-                phrase = attrs.evolve(phrase, is_detail=True)
+                phrase = replace(phrase, is_detail=True)
             yield DecisionStep(call.name, phrase)
 
 

@@ -2,15 +2,13 @@
 
 from collections.abc import Set
 
-import attrs
-
 from raftviz.core.explain.action_text import act_sentence, event_words
 from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Acted, Applied, Delivered, Lost, Noted, TimedOut, Woke, Wrote
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.links.network import NOTHING, Flight
 from raftviz.core.sim.units import NEVER
 from raftviz.raft import messages
 from raftviz.raft.addresses import Address, Naming
@@ -20,7 +18,7 @@ from raftviz.raft.quorum import Configuration
 from raftviz.raft.sentences import Phrase, Text, about_message, capitalized, needing, say
 from raftviz.raft.server import Leader
 from raftviz.raft.state_machine import command_words
-from raftviz.system.immutable import NOTHING
+from raftviz.system.class_fields import fields_of
 from raftviz.system.text_rules import for_display
 
 _WHY_LOST = {
@@ -285,9 +283,9 @@ def message_fields(message: messages.Message) -> tuple[str, ...]:
     """Return the names of a message's fields. Omit optional fields without a value."""
     return tuple(
         [
-            field.name
-            for field in attrs.fields(type(message))
-            if field.name not in _OPTIONAL_FIELDS or getattr(message, field.name)
+            name
+            for name in fields_of(type(message))
+            if name not in _OPTIONAL_FIELDS or getattr(message, name)
         ]
     )
 

@@ -8,6 +8,8 @@ from enum import IntEnum
 from functools import lru_cache
 from typing import NamedTuple
 
+import msgspec
+
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment, Record
@@ -19,7 +21,6 @@ from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.log import Entry
 from raftviz.raft.server import Leader, Server
 from raftviz.raft.state_machine import INVALID_COMMAND, SESSION_EXPIRED, command_words, passenger_of
-from raftviz.system.immutable import frequent_value
 from raftviz.system.text_rules import elided, for_display
 
 _LONGEST = 14
@@ -51,8 +52,7 @@ class ValueLine(NamedTuple):
     brief: str
 
 
-@frequent_value
-class MessageWords:
+class MessageWords(msgspec.Struct, frozen=True, gc=False):
     """The words of a message, the log entries that it carries, and the values by which the receiver decides.
 
     ``term`` is the term of a request whose receiver had another term, or else 0. A message ``is_asked``

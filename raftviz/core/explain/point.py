@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.explain.action_text import ACTION_LABEL
 from raftviz.core.explain.hidden_ideas import shown_headline
@@ -91,7 +92,7 @@ def shown_point(cursor: HistoryCursor, explained: Moment, caption: Text = "") ->
     else:
         point = event_point(explained, cursor.violations)
     argument = point.subject.argument or shown_majorities(cursor.moment)
-    return attrs.evolve(point, subject=attrs.evolve(point.subject, argument=argument))
+    return attrs.evolve(point, subject=replace(point.subject, argument=argument))
 
 
 def resting_point(cursor: HistoryCursor, caption: Text = "") -> StagePoint:
@@ -126,9 +127,7 @@ def point_at(
     if caption:
         point = _caption_point(caption, moment, point.explained or moment, violations)
     messages = {secrecy.viewpoint.flight_id} if secrecy.viewpoint else point.phrase.messages
-    subject = attrs.evolve(
-        _with_named(point, moment), messages=frozenset(messages), argument=argument
-    )
+    subject = replace(_with_named(point, moment), messages=frozenset(messages), argument=argument)
     return attrs.evolve(point, subject=subject)
 
 
@@ -244,7 +243,7 @@ def _caption_point(
         if not {*subject.actors} <= caption.servers | caption.clients:
             subject = NO_SUBJECT
         entries = tuple(entry for entry in subject.entries if entry.index in caption.entries)
-        subject = attrs.evolve(subject, entries=entries)
+        subject = replace(subject, entries=entries)
     return StagePoint(told, subject)
 
 
@@ -275,7 +274,7 @@ def _with_named(point: StagePoint, moment: Moment) -> SentenceSubject:
             entries.append(entry)
             copies.append((server, entry.index))
     ordered = sorted(dict.fromkeys(entries), key=lambda entry: entry.index)
-    return attrs.evolve(subject, actors=actors, entries=tuple(ordered), copies=tuple(copies))
+    return replace(subject, actors=actors, entries=tuple(ordered), copies=tuple(copies))
 
 
 def _latest_commands(moment: Moment, actors: tuple[int, ...]) -> Iterator[tuple[int, Entry]]:

@@ -7,6 +7,7 @@ compares the values, so it stays true if a bug changes this result.
 from collections.abc import Callable, Collection, Mapping
 
 import attrs
+import msgspec
 
 from raftviz.raft.addresses import Naming
 from raftviz.raft.inputs import ChangeLearners, ChangeMembers, Input, Received
@@ -21,12 +22,10 @@ from raftviz.raft.quorum import Configuration, majority_text
 from raftviz.raft.server import Candidate, Leader, Persistent, Server
 from raftviz.raft.state_machine import SESSION_EXPIRED, Replica, command_words
 from raftviz.raft.transition import Timer
-from raftviz.system.immutable import frequent_value
 from raftviz.system.plurals import counted
 
 
-@frequent_value
-class StepPhrase:
+class StepPhrase(msgspec.Struct, frozen=True, gc=False):
     """The values of a step. ``holds`` says whether a condition holds, and is None for other steps.
 
     A short line omits a step that ``is_detail``.

@@ -13,6 +13,7 @@ from collections.abc import Collection, Hashable, Iterator
 from itertools import islice
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.compare.leaderless_time import WorkingLeaders
 from raftviz.core.explain.action_text import act_sentence
@@ -276,7 +277,7 @@ class Story:
             self._split_term = self._chapter.terms[-1]
         commands = (entry.command for entry in milestone.entries)
         if milestone.weight is Weight.BACKGROUND and not self._own_commands.isdisjoint(commands):
-            milestone = attrs.evolve(milestone, weight=Weight.STEP)
+            milestone = replace(milestone, weight=Weight.STEP)
         key, items = self._key(milestone, record), self._chapter.items
         amount = len(milestone.entries) if milestone.weight is Weight.BACKGROUND else 1
         if key in items:

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable, Mapping
 
-import attrs
+import msgspec
+from msgspec.structs import replace
 
 from raftviz.core.explain.conflicts import violation_since
 from raftviz.core.explain.majorities.argument import Argument
@@ -13,11 +14,9 @@ from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import NETWORK, Moment
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Entry
-from raftviz.system.immutable import frequent_value
 
 
-@frequent_value
-class SentenceSubject:
+class SentenceSubject(msgspec.Struct, frozen=True, gc=False):
     """The subject of the sentence about the event with the index ``number``.
 
     ``actors`` are servers and clients, and ``entries`` are entries that these servers have, or have just
@@ -36,7 +35,7 @@ class SentenceSubject:
 
     def without_outlines(self) -> "SentenceSubject":
         """Return the subject without the servers and entries that a picture would outline."""
-        return attrs.evolve(self, actors=(), entries=(), copies=())
+        return replace(self, actors=(), entries=(), copies=())
 
 
 NO_SUBJECT = SentenceSubject()

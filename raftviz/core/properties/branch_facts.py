@@ -12,16 +12,16 @@ from collections.abc import Hashable
 from operator import attrgetter, itemgetter
 from typing import Any
 
+import msgspec
+
 from raftviz.core.properties.time_limits import busy_until_us
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.server_settings import ServerSettings, settings_of
-from raftviz.system.immutable import frequent_value
 
 
-@frequent_value
-class Fact:
+class Fact(msgspec.Struct, frozen=True, gc=False):
     """A fact about a server, and the number of the event that shows this fact."""
 
     value: Any

@@ -7,7 +7,7 @@ value.
 
 from typing import Any
 
-import attrs
+from msgspec.structs import replace
 
 from raftviz.core.recordings import field_converters as convert
 from raftviz.core.recordings import json_validation as valid
@@ -16,12 +16,11 @@ from raftviz.core.recordings.json_validation import InvalidValue, Json, get, nee
 from raftviz.core.recordings.server_builder import DecodeContext
 from raftviz.core.recordings.settings import CHANGED_TIMING, OWN_SETTINGS, decode_changed_options
 from raftviz.core.sim.clients.client import Client, Operation
-from raftviz.core.sim.links.network import Link, LinkQuality, Network
+from raftviz.core.sim.links.network import NOTHING, Link, LinkQuality, Network
 from raftviz.core.sim.partial_state import OF_CLIENT, PartlyKnownClient, PartlyKnownNetwork
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command
-from raftviz.system.immutable import NOTHING
 
 _RARE = (
     "session",
@@ -115,8 +114,8 @@ def decode_client(before: Client, value: Json, context: DecodeContext) -> Client
     values |= convert.read_fields(CLIENT, known, before, context)
     operation = values["operation"]
     if operation is not None:
-        command = attrs.evolve(operation.command, client=before.id)
-        values["operation"] = attrs.evolve(operation, command=command)
+        command = replace(operation.command, client=before.id)
+        values["operation"] = replace(operation, command=command)
     if unknown:
         return PartlyKnownClient(before.id, **values, unknown=unknown)
     return Client(before.id, **values)

@@ -34,6 +34,7 @@ from raftviz.raft.extensions.leadership_transfer import NO_LEASE
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import FollowerRead
+from raftviz.system.class_fields import fields_of, has_fields, with_changes
 
 Told = dict[str, Json]
 
@@ -160,9 +161,9 @@ def table_of(kind: type, **own: Converter | None) -> Table:
     not stored.
     """
     return {
-        it.name: own.get(it.name) or (TERM if it.name.endswith("term") else converter_of(it.type))
-        for it in attrs.fields(kind)
-        if it.init and own.get(it.name, True)
+        name: own.get(name) or (TERM if name.endswith("term") else converter_of(it.type))
+        for name, it in fields_of(kind).items()
+        if own.get(name, True)
     }
 
 
@@ -173,7 +174,9 @@ def object_of(kind: type, empty: Mapping[str, object] | None = None, **own: Conv
     ``empty`` contains these values if they differ from the default values in the class.
     """
     table = table_of(kind, **own)
-    defaults = {it.name: it.default for it in attrs.fields(kind) if it.default is not attrs.NOTHING}
+    defaults = {
+        name: it.default for name, it in fields_of(kind).items() if it.default is not attrs.NOTHING
+    }
     defaults |= empty or {}
 
     def read(value: Json, old: Any, context: DecodeContext) -> Any:
@@ -202,7 +205,7 @@ def changes_of(kind: type, **own: Converter) -> Converter:
         return write_fields(changed, value, old, context)
 
     return Converter(
-        lambda value, old, context: attrs.evolve(
+        lambda value, old, context: with_changes(
             old, **read_fields(table, valid.mapping(value), old, context)
         ),
         write,
@@ -273,7 +276,7 @@ def converter_of(kind: Any) -> Converter:
     """Return the converter for values of a type, such as ``int`` or ``tuple[PendingRead, ...]``."""
     if kind in _OF_TYPES:
         return _OF_TYPES[kind]
-    if attrs.has(kind):
+    if has_fields(kind):
         return object_of(kind)
     inner = converter_of(get_args(kind)[get_origin(kind) is Mapping])
     match get_origin(kind):

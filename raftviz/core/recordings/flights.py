@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-import attrs
+from msgspec.structs import replace
 
 from raftviz.core.recordings import json_validation as valid
 from raftviz.core.recordings.branch_reader import BranchBeingRead
@@ -94,7 +94,7 @@ class FlightReader:
         free = flight.caught if isinstance(flight, HeldFlight) else flight
         way = self._read_end(told, track.time_us)
         if "held" not in told:
-            return attrs.evolve(free, **way._asdict())
+            return replace(free, **way._asdict())
         return self._held(free, told, track.time_us)
 
     def _held(self, free: Flight, told: Told, time_us: int) -> HeldFlight:
@@ -104,7 +104,7 @@ class FlightReader:
                 "this message cannot be marked as “held”, because the recording does not contain all of its fields",
                 "held",
             )
-        free = attrs.evolve(free, **caught._asdict())
+        free = replace(free, **caught._asdict())
         first = (free.id, free.source, free.target, free.message, free.cause, free.sent_us)
         return HeldFlight(*first, *self._read_end(told, time_us), caught=free)
 
@@ -193,10 +193,10 @@ class FlightReader:
         if why in ("", "crashed"):
             if flight.arrives_us == now and flight.lost_us is None:
                 return flight
-            return attrs.evolve(flight, arrives_us=now, lost_us=None, lost_why="")
+            return replace(flight, arrives_us=now, lost_us=None, lost_why="")
         if flight.lost_us == now and flight.lost_why == why:
             return flight
-        return attrs.evolve(flight, lost_us=now, lost_why=why if isinstance(why, str) else "loss")
+        return replace(flight, lost_us=now, lost_why=why if isinstance(why, str) else "loss")
 
     def _check(self, flight: Flight, message: Told) -> None:
         """Raise InvalidValue if an arriving message differs from the message that was sent with this id."""

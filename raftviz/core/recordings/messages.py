@@ -12,11 +12,12 @@ from raftviz.core.recordings.address_map import Names
 from raftviz.core.recordings.field_converters import SERVER, SERVER_OR_NOBODY, Told, table_of
 from raftviz.core.recordings.json_validation import InvalidValue, get, inside, need
 from raftviz.core.recordings.server_builder import DecodeContext
+from raftviz.core.sim.links.network import NOTHING
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command
 from raftviz.raft.messages import MESSAGE_TYPES, Message, NotLeader, message_name
-from raftviz.system.immutable import NOTHING
+from raftviz.system.class_fields import fields_of
 
 _SERVERS = {"candidate_id": SERVER, "leader_id": SERVER_OR_NOBODY}
 """The fields of messages that contain a server. The types of all other fields determine their format."""
@@ -92,7 +93,7 @@ def decode_message(
         elif name in _SERVERS and kind is not NotLeader and sender > 0:
             values[name] = sender
         else:
-            field = attrs.fields_dict(kind)[name]
+            field = fields_of(kind)[name]
             if field.default is attrs.NOTHING:
                 unknown.append(name)
                 values[name] = (field.type or int)()  # 0, False or an empty value

@@ -25,11 +25,10 @@ from raftviz.core.recordings.settings import SETTINGS, decode_log_times, decode_
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import NETWORK, Branch, BranchLabel, History, Part, Recording, State
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.links.network import Network
+from raftviz.core.sim.links.network import NOTHING, Network
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import Watcher
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import NOTHING
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import without_control_characters

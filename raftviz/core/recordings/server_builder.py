@@ -12,12 +12,12 @@ from raftviz.core.recordings.entries import Entries
 from raftviz.core.recordings.json_validation import Clock, InvalidValue
 from raftviz.core.recordings.log_changes import ReadLog
 from raftviz.core.sim.host import Disk, Host
-from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.links.network import NOTHING, Flight
 from raftviz.core.sim.partial_state import IN_MEMORY, OF_HOST, OF_ROLES, PartlyKnownHost
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.server import Follower, Persistent, Role, Server
 from raftviz.raft.state_machine import Replica
-from raftviz.system.immutable import NOTHING
+from raftviz.system.class_fields import fields_of
 
 Sessions = Mapping[int, tuple[int, str]]
 
@@ -71,9 +71,7 @@ def unknown_host(server: int, blank: Replica, also: frozenset[str] = NOTHING) ->
     return PartlyKnownHost(Server(server, replica=blank), Disk(Persistent()), unknown=unknown)
 
 
-_OF_HOST, _OF_SERVER, _OF_DISK = (
-    tuple(field.name for field in attrs.fields(kind)) for kind in (Host, Server, Disk)
-)
+_OF_HOST, _OF_SERVER, _OF_DISK = (tuple(fields_of(kind)) for kind in (Host, Server, Disk))
 _host_values, _server_values, _disk_values = (
     attrgetter(*names) for names in (_OF_HOST, _OF_SERVER, _OF_DISK)
 )

@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple, get_args
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.recordings import field_converters as convert
 from raftviz.core.recordings import json_validation as valid
@@ -28,6 +29,7 @@ from raftviz.core.sim.partial_state import OF_HOST, OF_ROLES, PartlyKnownHost
 from raftviz.core.sim.server_fields import SERVER_FIELDS, PartField
 from raftviz.raft import server as roles
 from raftviz.raft.log import Log
+from raftviz.system.class_fields import fields_of, with_changes
 
 FRESH: dict[str, tuple[roles.Role, tuple[str, ...]]] = {
     "follower": (roles.Follower(), ("leader",)),
@@ -200,7 +202,7 @@ def _format_of(field: PartField) -> FieldFormat:
     """Return the format of a field that has its own attribute. Its type determines the format."""
     path, _, attribute = field.path.rpartition(".")
     owners = [kind for kind in _OWNERS[path] if hasattr(kind, attribute)]
-    kind: Any = attrs.fields_dict(owners[0])[attribute].type
+    kind: Any = fields_of(owners[0])[attribute].type
     read, write = _CONVERTERS.get(field.name) or convert.converter_of(kind)
     roles = tuple(name for name, (role, _) in FRESH.items() if type(role) in owners)
     is_null = field.name in OF_HOST or field.name == "granted"
@@ -300,7 +302,7 @@ def _read_field(form: FieldFormat, value: Json, draft: HostBuilder) -> None:
         draft.unknown.discard(form.unknown)
     if form.roles:
         role: Any = draft.role
-        draft.role = attrs.evolve(role, **{form.attribute: new})
+        draft.role = with_changes(role, **{form.attribute: new})
     else:
         setattr(draft, form.attribute, new)
 
@@ -310,7 +312,7 @@ def with_known_status(host: Host) -> Host:
     if "status" not in host.unknown:
         return host
     assert isinstance(host, PartlyKnownHost)  # only a PartlyKnownHost has unknown fields
-    return attrs.evolve(host, unknown=host.unknown - {"status"})
+    return replace(host, unknown=host.unknown - {"status"})
 
 
 def _check_status(draft: HostBuilder, told: Mapping[str, Json]) -> None:
@@ -393,7 +395,7 @@ def _formats_to_compare(before: Host, after: Host) -> Iterable[tuple[str, FieldF
 _OF_HOSTS = [
     (name, form)
     for name, form in FORMATS.items()
-    if name in (*_ALWAYS, "timer") or form.attribute in attrs.fields_dict(Host)
+    if name in (*_ALWAYS, "timer") or form.attribute in fields_of(Host)
 ]
 
 

@@ -11,6 +11,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from math import ceil
 from typing import TYPE_CHECKING
 
+import msgspec
+
 from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
 from raftviz.core.session.notability import is_notable
 from raftviz.core.session.own_commands import request_of
@@ -25,7 +27,6 @@ from raftviz.core.sim.world import World
 from raftviz.raft.extensions.reasons import ASK_PRE_VOTES
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.server import Candidate, Leader, PreCandidate
-from raftviz.system.immutable import frequent_value
 
 if TYPE_CHECKING:
     from raftviz.core.session.history_cursor import HistoryCursor
@@ -164,8 +165,7 @@ class EventLookahead:
         return World.on_detached_branch(history, beside, state)
 
 
-@frequent_value
-class SpeedLimit:
+class SpeedLimit(msgspec.Struct, frozen=True, gc=False):
     """The highest playback speed that is allowed between two simulated times, in simulated µs per second."""
 
     start_us: float

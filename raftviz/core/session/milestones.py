@@ -8,6 +8,8 @@ Most milestones are read from the state before and after an event, because recor
 from collections.abc import Iterable
 from enum import Enum, IntEnum, auto
 
+import msgspec
+
 from raftviz.core.session.own_commands import own_request, request_of
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.clients.client import OLD_ANSWER, SKIP, Client
@@ -22,7 +24,6 @@ from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest, ClientRequest, ClientResponse, NotLeader
 from raftviz.raft.quorum import Configuration, is_quorum
 from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
-from raftviz.system.immutable import frequent_value
 
 
 class Weight(IntEnum):
@@ -86,8 +87,7 @@ _FACTS = frozenset({
 })  # fmt: skip
 
 
-@frequent_value
-class Milestone:
+class Milestone(msgspec.Struct, frozen=True, gc=False):
     """An event that matters. ``number`` is the number of the event.
 
     ``request`` is the number of the action that sent the user's own command, if the event is about one.

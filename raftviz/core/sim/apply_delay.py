@@ -1,7 +1,8 @@
 """The delay between committing entries and applying them, on a server with a slow state machine."""
 
+from msgspec.structs import replace
+
 from raftviz.core.sim.host import Host, PendingApply
-from raftviz.system.immutable import replace
 
 MOST_PENDING = 100
 """The maximum number of commits that wait separately. Further commits delay the last of them.

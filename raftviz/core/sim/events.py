@@ -1,15 +1,14 @@
 """The types of events in the history, such as ``Delivered``, ``Lost`` and ``TimedOut``."""
 
 import attrs
+import msgspec
 
 from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import frequent_value
 
 
-@frequent_value
-class Delivered:
+class Delivered(msgspec.Struct, frozen=True, gc=False):
     """A message arrived.
 
     If the receiver is paused, ``waits`` is True, and the message is handled later.

@@ -16,6 +16,7 @@ from functools import partial
 from typing import Any
 
 import attrs
+import msgspec
 
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.commit_history import CommitHistory, Committed
@@ -28,7 +29,6 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.raft.addresses import STANDARD_NAMING, Address, Naming
 from raftviz.raft.reasons import Explanation, Reason
-from raftviz.system.immutable import frequent_value
 
 Part = Host | Client | Network
 """A part of the cluster that one event can change: a host, a client or the network."""
@@ -50,8 +50,7 @@ After this many events or more, the list of all messages in flight is stored aga
 """
 
 
-@frequent_value
-class Record:
+class Record(msgspec.Struct, frozen=True, gc=False):
     """One event in the history. ``cause`` is the number of the event that caused this event, or -1.
 
     ``part`` is the key of the host, client or network that changed. ``before`` and ``after`` are

@@ -9,6 +9,8 @@ from collections.abc import Callable
 from typing import Any, TypeVar
 
 import attrs
+import msgspec
+from msgspec.structs import replace
 
 from raftviz.core.sim.clients.client import Client, Operation
 from raftviz.core.sim.events import Delivered, Event, Lost
@@ -26,6 +28,7 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.partial_state import PartlyKnownFlight
 from raftviz.core.sim.world import Watcher
 from raftviz.raft.addresses import Address
+from raftviz.system.class_fields import with_changes
 
 Copied = TypeVar("Copied")
 
@@ -88,7 +91,7 @@ class HistoryTail:
             return event
         flight = self.flight(event.flight)
         self._flights.pop(flight.id, None)
-        return attrs.evolve(event, flight=flight)
+        return with_changes(event, flight=flight)
 
     # Convert the numbers of events
 
@@ -106,15 +109,15 @@ class HistoryTail:
         known = self._flights.get(number)
         cause = self.event(flight.cause)
         if cause < 0:
-            fields = attrs.asdict(flight, recurse=False)
+            fields = msgspec.structs.asdict(flight)
             fields |= {"id": number, "cause": -1, "unknown": flight.unknown | {"sent_us"}}
             return PartlyKnownFlight(**fields)
-        copy = attrs.evolve(flight, id=number, cause=cause)
+        copy = replace(flight, id=number, cause=cause)
         return known if known == copy else copy
 
     def host(self, host: Host) -> Host:
         """Return a copy of a server with the new numbers."""
-        return attrs.evolve(
+        return replace(
             host,
             disk=self._copy_once(host.id, host.disk, self._disk),
             # In a real cluster, timers can fire late.
@@ -124,18 +127,18 @@ class HistoryTail:
             timer_cause=self.event(host.timer_cause),
             backlog=tuple(map(self.flight, host.backlog)),
             applies=tuple(
-                attrs.evolve(pending_apply, cause=self.event(pending_apply.cause))
+                replace(pending_apply, cause=self.event(pending_apply.cause))
                 for pending_apply in host.applies
             ),
         )
 
     def _disk(self, disk: Disk) -> Disk:
-        writes = tuple(attrs.evolve(write, cause=self.event(write.cause)) for write in disk.writes)
-        return attrs.evolve(disk, writes=writes) if writes else disk
+        writes = tuple(replace(write, cause=self.event(write.cause)) for write in disk.writes)
+        return replace(disk, writes=writes) if writes else disk
 
     def client(self, client: Client) -> Client:
         """Return a copy of a client in which no time is before the start of the new history."""
-        return attrs.evolve(
+        return replace(
             client,
             operation=self._copy_once(client.id, client.operation, self._operation),
             wake_us=max(client.wake_us, self._begins_us),
@@ -145,7 +148,7 @@ class HistoryTail:
     def _operation(self, operation: Operation | None) -> Operation | None:
         if operation is None or operation.invoked_us >= self._begins_us:
             return operation
-        return attrs.evolve(operation, invoked_us=self._begins_us)
+        return replace(operation, invoked_us=self._begins_us)
 
     def _copy_once(self, address: Address, old: Copied, copy: Callable[[Copied], Copied]) -> Copied:
         """Copy a part of a server or client. If it has not changed, return the same copy as before."""

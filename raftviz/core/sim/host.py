@@ -4,14 +4,16 @@ from collections.abc import Iterable
 from enum import Enum
 from typing import Any
 
-from raftviz.core.sim.links.network import Flight
+import msgspec
+from msgspec.structs import replace
+
+from raftviz.core.sim.links.network import NOTHING, Flight
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Log
 from raftviz.raft.messages import Message
 from raftviz.raft.server import Persistent, Server, server_after_restart
 from raftviz.raft.state_machine import Replica
-from raftviz.system.immutable import NOTHING, Replaceable, frequent_value, replace
 
 
 class Status(Enum):
@@ -28,8 +30,7 @@ UP, CRASHED, PAUSED = Status.UP, Status.CRASHED, Status.PAUSED
 SHUT_DOWN = "The server was shut down."
 
 
-@frequent_value
-class Write(Replaceable):
+class Write(msgspec.Struct, frozen=True, gc=False):
     """A disk write in progress, and the messages that the server sends after this write."""
 
     persistent: Persistent
@@ -43,8 +44,7 @@ def begins_with_part(writes: tuple[Write, ...]) -> bool:
     return len(writes) > 1 and writes[0].cause == writes[1].cause >= 0
 
 
-@frequent_value
-class PendingApply:
+class PendingApply(msgspec.Struct, frozen=True, gc=False):
     """The entries up to ``index``, which a server committed in the event ``cause`` and applies at ``due_us``."""
 
     index: int
@@ -52,8 +52,7 @@ class PendingApply:
     cause: int
 
 
-@frequent_value
-class Disk(Replaceable):
+class Disk(msgspec.Struct, frozen=True, gc=False):
     """A disk: ``durable`` is the written data, and ``writes`` are the pending writes in order.
 
     - ``torn``: an incomplete record at the end of the data, after a crash during a write.
@@ -75,8 +74,7 @@ class Disk(Replaceable):
     lost_by: str = ""
 
 
-@frequent_value
-class Host(Replaceable):
+class Host(msgspec.Struct, frozen=True, gc=False):
     """A server with its disk and timer. The timer runs from ``timer_from_us`` to ``timer_us``.
 
     - ``timer_cause``: the number of the event that set the timer.

@@ -9,9 +9,8 @@ import attrs
 
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.links.network import Flight, Network
+from raftviz.core.sim.links.network import NOTHING, Flight, Network
 from raftviz.raft.log import Command
-from raftviz.system.immutable import NOTHING, frequent_value
 
 UNKNOWN_COMMAND = Command("?")
 """The command of a log entry whose command is not in the recording.
@@ -57,15 +56,13 @@ OF_CLIENT = ("operation", "leader", "answered")
 """The fields of a client that can be unknown."""
 
 
-@frequent_value
-class PartlyKnownHost(Host):
+class PartlyKnownHost(Host, frozen=True):
     """A host from a recording that does not contain all fields of the host."""
 
     unknown: frozenset[str] = NOTHING
 
 
-@frequent_value
-class PartlyKnownClient(Client):
+class PartlyKnownClient(Client, frozen=True):
     """A client from a recording that does not contain all fields of the client."""
 
     unknown: frozenset[str] = NOTHING
@@ -78,8 +75,7 @@ class PartlyKnownNetwork(Network):
     unknown: frozenset[str] = NOTHING
 
 
-@frequent_value
-class PartlyKnownFlight(Flight):
+class PartlyKnownFlight(Flight, frozen=True):
     """A message from a recording that does not contain all fields of the message."""
 
     unknown: frozenset[str] = NOTHING

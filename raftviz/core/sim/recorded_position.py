@@ -7,6 +7,7 @@ measure time, such as PreVote, are turned off.
 from collections.abc import Iterable
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import History, Moment, State
@@ -24,7 +25,6 @@ from raftviz.raft.server import (
     Server,
     server_after_restart,
 )
-from raftviz.system.immutable import replace
 
 _NEEDED = {
     "log": "log",

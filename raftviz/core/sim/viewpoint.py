@@ -5,6 +5,7 @@ the network or another server. As in a recording, the set ``unknown`` of a host 
 """
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim.commit_history import CommitHistory
 from raftviz.core.sim.decisions.decision import ACCEPT, DELETE, LEAD, STEP_DOWN, VOTE
@@ -17,7 +18,6 @@ from raftviz.core.sim.units import NEVER
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, RequestVoteRequest
 from raftviz.raft.server import Leader, Persistent, Server
-from raftviz.system.immutable import replace
 
 LAST, PREVIOUS = Command("last"), Command("…")
 """They stand for the command of an entry of which a request tells only the index and the term."""

@@ -13,6 +13,7 @@ with the clock:
 from collections.abc import Iterable
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Acted
@@ -25,7 +26,6 @@ from raftviz.core.sim.pending_events import pending_events
 from raftviz.core.sim.units import NEVER, ms
 from raftviz.raft.extensions.reasons import RESEND_LOST_ENTRIES
 from raftviz.raft.reasons import Because
-from raftviz.system.immutable import replace
 
 MESSAGE_US = ms(20)
 """The simulated time of each message. It only gives pictures and files an order of the events."""

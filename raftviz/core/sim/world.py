@@ -7,6 +7,7 @@ of the history, for example to start a branch in the past.
 from collections.abc import Callable, Sequence
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim.apply_delay import with_pending_applies
 from raftviz.core.sim.clients.client import Client
@@ -66,7 +67,6 @@ from raftviz.raft.reasons import Because, Explanation, explain
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Persistent, server_after_restart
 from raftviz.raft.transition import FOLLOW, HEARTBEAT, KEEP, SAME, Transition
-from raftviz.system.immutable import replace
 
 _AT_ONCE = 1024
 """``run_until`` passes at most this number of events to the watcher at once."""
@@ -377,7 +377,7 @@ class World(ClientSimulator):
     def send_batch(self, server: int) -> Record:
         """Let a leader send the commands that it has collected."""
         host = self.hosts[server]
-        rested = attrs.evolve(host, batch_us=NEVER)
+        rested = replace(host, batch_us=NEVER)
         return self.deliver_input(Woke(server), host.timer_cause, rested, BatchDue())
 
     def finish_apply(self, server: int, event: Event | None = None) -> Record:

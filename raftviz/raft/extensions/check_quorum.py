@@ -4,6 +4,7 @@ To measure time without a clock, the leader counts its heartbeats.
 """
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.raft.client_commands import accept_command
 from raftviz.raft.cluster import Cluster
@@ -49,7 +50,7 @@ def send_heartbeats_with_tasks(cluster: Cluster, server: Server) -> Transition:
     if ended is None:
         return send_heartbeats(cluster, server)
     sent = send_heartbeats(cluster, ended.server)
-    return attrs.evolve(
+    return replace(
         sent, because=ended.because + sent.because, messages=ended.messages + sent.messages
     )
 

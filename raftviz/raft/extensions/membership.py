@@ -7,6 +7,7 @@ in its log.
 """
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.extensions import narration
@@ -163,7 +164,7 @@ def next_round(
     ended = server.with_tasks(attrs.evolve(role.tasks, change=None))
     appended = _append(cluster, ended, _next_configuration(cluster, current, voters))
     because = narration.round_ended(reason, server, current)
-    return attrs.evolve(appended, because=because + appended.because)
+    return replace(appended, because=because + appended.because)
 
 
 def _append(cluster: Cluster, server: Server, configuration: Configuration) -> Transition:
@@ -175,7 +176,7 @@ def _append(cluster: Cluster, server: Server, configuration: Configuration) -> T
     index = server.log.last_index + 1
     log = server.log.append((Entry(index, server.current_term, None, configuration),))
     others = [member for member in configuration.members if member != server.id]
-    role = attrs.evolve(
+    role = replace(
         role,
         next_index={member: role.next_index.get(member, index) for member in others},
         match_index={member: role.match_index.get(member, 0) for member in (*others, server.id)},
@@ -184,8 +185,8 @@ def _append(cluster: Cluster, server: Server, configuration: Configuration) -> T
     )
     server, messages = send_to(
         cluster,
-        attrs.evolve(server, log=log, role=role),
-        cluster.others(attrs.evolve(server, log=log)),
+        replace(server, log=log, role=role),
+        cluster.others(replace(server, log=log)),
     )
     because = explain(why.APPEND_CONFIGURATION, server.id, index=index, members=configuration.text)
     return Transition(server, because, messages)

@@ -5,6 +5,7 @@ higher term forces a working leader to step down.
 """
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.election import is_up_to_date, start_election, voters_to_ask
@@ -84,4 +85,4 @@ def count_pre_vote(
     if not cluster.rules.quorum(role.granted, cluster.configuration_of(server)):
         return Transition(server, because)
     election = start_election(cluster, server, has_pre_votes=True)
-    return attrs.evolve(election, because=because + election.because)
+    return replace(election, because=because + election.because)

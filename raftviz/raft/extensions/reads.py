@@ -14,6 +14,7 @@ from itertools import takewhile
 from operator import attrgetter
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Cluster
@@ -133,7 +134,7 @@ def answer_reads(cluster: Cluster, server: Server) -> Transition | None:
     if tasks.reads and tasks.reads[0].round > tasks.round:
         confirms = explain(why.CONFIRM_LEADER, server.id, command=tasks.reads[0].command.text)
         following = _begin_round(cluster, server, confirms)
-        return attrs.evolve(
+        return replace(
             following,
             because=because + following.because,
             messages=messages + following.messages,

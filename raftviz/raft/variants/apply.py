@@ -1,6 +1,6 @@
 """Bugs in how servers apply entries and respond to clients (§5.3, §8)."""
 
-import attrs
+from msgspec.structs import replace
 
 from raftviz.raft.log import Command
 from raftviz.raft.state_machine import Replica
@@ -63,7 +63,7 @@ def no_sessions(replica: Replica, command: Command) -> tuple[Replica, str]:
     the response was lost, the command is executed a second time. For example, a counter increases twice.
     """
     # The number 0 means that the client is unknown.
-    return replica.apply(attrs.evolve(command, client=0))
+    return replica.apply(replace(command, client=0))
 
 
 @replaces(

@@ -2,7 +2,7 @@
 
 from enum import Enum
 
-from raftviz.system.immutable import frequent_value
+import msgspec
 
 
 class Fate(Enum):
@@ -14,8 +14,7 @@ class Fate(Enum):
     LOST = "lost"
 
 
-@frequent_value
-class Outcome:
+class Outcome(msgspec.Struct, frozen=True, gc=False):
     """The result of the future with this ``number``.
 
     - ``leader``: the first server that is elected after the moment, or None.

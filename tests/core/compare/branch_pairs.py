@@ -13,6 +13,7 @@ from raftviz.core.sim.keyed_random import KeyedRandom
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.server import Leader, Server
+from raftviz.system.class_fields import fields_of, with_changes
 from raftviz.tools.search.random.campaign import random_settings
 from raftviz.tools.search.random.random_user import RandomUser
 from tests.core.sim.worlds import do, led_by, run
@@ -69,7 +70,7 @@ def content(record: Record) -> object:
     """Return the time of an event, its cause, the messages that it sent and the values that it changed."""
     event = record.event
     if isinstance(event, Delivered | Lost):
-        told: object = attrs.evolve(event, flight=_bare(event.flight))
+        told: object = with_changes(event, flight=_bare(event.flight))
     elif isinstance(event, Acted) and isinstance(event.act, MessageAction):
         told = attrs.evolve(
             event, act=attrs.evolve(event.act, choice=attrs.evolve(event.act.choice, id=None))
@@ -89,7 +90,9 @@ def _changes(record: Record) -> object:
     if not isinstance(before, Host) or not isinstance(after, Host):
         if before is None:
             return after
-        return _changed(attrs.asdict(before, recurse=False), attrs.asdict(after, recurse=False))
+        return _changed(
+            *({name: getattr(it, name) for name in fields_of(type(it))} for it in (before, after))
+        )
     changed = _changed(_known(before), _known(after))
     if "role" in changed:
         # The values of the earlier role do not matter.

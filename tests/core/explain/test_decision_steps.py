@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.explain.decision_replay import replay_decision
 from raftviz.core.explain.decision_steps import CHANGED, Decision, decision_at, decision_line
@@ -146,7 +147,7 @@ def foreign(history: History, tmp_path, count: int, **changes) -> Moment:
     """Return an event of a recording, as if another program had written it without reasons."""
     recording = recording_of(history, tmp_path)
     branch = recording.open_branch(recording.root, count - 1, 0)
-    branch.append(attrs.evolve(recording.root[count - 1], because=(), **changes), {})
+    branch.append(replace(recording.root[count - 1], because=(), **changes), {})
     return Moment(recording, branch, count, branch.time_at(count))
 
 
@@ -154,7 +155,7 @@ def test_another_program_has_steps_only_if_it_sends_the_same_response(tmp_path):
     history = outdated_candidate(disk_us=(0, 0))
     moment = first(history, why.REFUSE_VOTE_LOG_BEHIND)
     (flight,) = moment.last.flights
-    granted = attrs.evolve(flight, message=attrs.evolve(flight.message, vote_granted=True))
+    granted = replace(flight, message=attrs.evolve(flight.message, vote_granted=True))
     assert decision_line(foreign(history, tmp_path, moment.count)) == decision_line(moment)
     assert decision_at(foreign(history, tmp_path, moment.count, flights=(granted,))) is None
 

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Property, Violation
@@ -38,9 +39,9 @@ class WatchedWorld:
     def forge(self, server: int, disk: Persistent | None = None, **changes: Any) -> None:
         """Append a record that gives a server or its disk a forged state."""
         host = self.world.hosts[server]
-        after = attrs.evolve(host, server=attrs.evolve(host.server, **changes))
+        after = replace(host, server=attrs.evolve(host.server, **changes))
         if disk is not None:
-            after = attrs.evolve(after, disk=attrs.evolve(host.disk, durable=disk))
+            after = replace(after, disk=replace(host.disk, durable=disk))
         self.world.record(Wrote(server), -1, server, after, ())
 
     def say(self, source: int, target: int, message: Message) -> None:

@@ -1,7 +1,7 @@
 """Tests of the look-ups and comparisons that several checks use."""
 
-import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.properties.branch_facts import BranchFacts
 from raftviz.core.properties.check_context import (
@@ -47,7 +47,7 @@ def facts_at_start() -> BranchFacts:
     """Return the facts about a cluster in which only S2 has committed and applied two entries."""
     world = a_world(3)
     hosts = dict(world.hosts)
-    hosts[2] = attrs.evolve(hosts[2], server=server(3, (1, 3), me=2, commit=2))
+    hosts[2] = replace(hosts[2], server=server(3, (1, 3), me=2, commit=2))
     facts = BranchFacts(world.history, world.branch, None, hosts, world.history.start.network)
     note_initial_facts(facts, list(hosts.values()), -1)
     return facts

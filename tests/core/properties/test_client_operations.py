@@ -4,6 +4,7 @@ from typing import Any
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.properties.client_operations import starts_with_entries
 from raftviz.core.properties.order_search import LONGEST_ORDER
@@ -44,7 +45,7 @@ def request(it: WatchedWorld, text: str, result: str | None = None) -> None:
         (flight,) = responses
         assert isinstance(flight.message, ClientResponse)
         message = attrs.evolve(flight.message, result=result)
-        it.world.flights[flight.id] = attrs.evolve(flight, message=message)
+        it.world.flights[flight.id] = replace(flight, message=message)
     run(it.world, 60)
 
 

@@ -2,6 +2,7 @@
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.properties.properties import (
     CORRECT_RESPONSES,
@@ -77,7 +78,7 @@ def test_a_response_with_a_wrong_result_is_a_violation(result: str, violated: se
     do(it.world, "request y=1 to S1 from C5")
     wait(it.world, "committed y=1")
     flight = next(f for f in it.world.flights.values() if f.target == -5)
-    changed = attrs.evolve(flight, message=ClientResponse(1, result))
+    changed = replace(flight, message=ClientResponse(1, result))
     it.world.flights[flight.id] = changed
     run(it.world, 60)
 

@@ -2,6 +2,7 @@
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.properties.properties import (
     CURRENT_READS,
@@ -26,7 +27,7 @@ def test_only_a_granted_pre_vote_allows_an_election(granted: bool) -> None:
     it.say(2, 1, PreVoteResponse(0, granted))
     (flight,), host = flights(it.world, PreVoteResponse), it.world.hosts[1]
     candidate = attrs.evolve(host.server, current_term=1, role=Candidate(frozenset({1})))
-    it.world.record(Delivered(flight), -1, 1, attrs.evolve(host, server=candidate), ())
+    it.world.record(Delivered(flight), -1, 1, replace(host, server=candidate), ())
 
     assert (PRE_VOTE_BEFORE_ELECTION.name in it.violated) is not granted
 

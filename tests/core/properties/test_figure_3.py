@@ -5,6 +5,7 @@ from typing import Any
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import (
@@ -305,7 +306,7 @@ def test_a_crashed_leader_may_lose_entries_that_are_not_on_its_disk() -> None:
 def _forget(world: World, server: int) -> None:
     host = world.hosts[server]
     log = host.server.log.truncate_from(1)
-    after: Host = attrs.evolve(host, server=attrs.evolve(host.server, log=log))
+    after: Host = replace(host, server=attrs.evolve(host.server, log=log))
     world.record(Wrote(server), -1, server, after, ())
 
 

@@ -4,6 +4,7 @@ from typing import Any
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.properties.properties import BOUNDED_MESSAGES, TIMELY_REPLICATION
 from raftviz.core.sim.events import Delivered
@@ -136,7 +137,7 @@ def _send_chunk_after(it: WatchedWorld, answer: Message, offset: int) -> None:
     flight = world.flights.pop(max(world.flights))
     leader = world.hosts[1].server
     world.send(1, 2, InstallSnapshotRequest(1, 1, 9, 1, offset, "", done=False))
-    after = attrs.evolve(world.hosts[1], server=leader.with_role(attrs.evolve(leader.role)))
+    after = replace(world.hosts[1], server=leader.with_role(attrs.evolve(leader.role)))
     world.record(Delivered(flight), flight.cause, 1, after, ())
 
 

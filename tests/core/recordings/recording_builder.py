@@ -4,6 +4,7 @@ import json
 from typing import Any
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
@@ -121,8 +122,8 @@ def _as_recorded(record):
     """Leave out ``heard_us``, the only field that recordings do not contain."""
     if not isinstance(record.after, Host):
         return record
-    before, after = (attrs.evolve(it, heard_us=None) for it in (record.before, record.after))
-    return attrs.evolve(record, before=before, after=after)
+    before, after = (replace(it, heard_us=None) for it in (record.before, record.after))
+    return replace(record, before=before, after=after)
 
 
 def _shape(branch: Any) -> tuple[Any, ...]:

@@ -1,7 +1,7 @@
 """Tests of actions that drop, duplicate, delay or deliver a message in flight."""
 
-import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.types import Deliver, Drop, MessageSelector
@@ -246,4 +246,4 @@ def test_the_copy_of_a_message_has_its_own_id() -> None:
     world = asking()
     do(world, "duplicate RequestVote S1 -> S2", "duplicate RequestVote S1 -> S3")
     assert len(world.flights) == 4
-    assert all(attrs.evolve(f) == world.flights[n] for n, f in world.flights.items())
+    assert all(replace(f) == world.flights[n] for n, f in world.flights.items())

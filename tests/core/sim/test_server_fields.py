@@ -2,7 +2,6 @@
 
 from typing import get_args
 
-import attrs
 import pytest
 
 from raftviz.core.recordings.server_changes import KEYS
@@ -12,6 +11,7 @@ from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.server_fields import CLIENT_FIELDS, NETWORK_FIELDS, SERVER_FIELDS
 from raftviz.raft.extensions.leader_tasks import LeaderTasks
 from raftviz.raft.server import Persistent, Role, Server
+from raftviz.system.class_fields import fields_of
 
 PATHS = {field.path for field in SERVER_FIELDS.values()}
 WITHOUT_FIELD = {"id", "server", "disk", "timer_from_us", "timer_cause", "heard_us", "round"}
@@ -19,7 +19,7 @@ WITHOUT_FIELD = {"id", "server", "disk", "timer_from_us", "timer_cause", "heard_
 
 
 def names(kind: type) -> set[str]:
-    return {field.name for field in attrs.fields(kind)} - WITHOUT_FIELD
+    return {*fields_of(kind)} - WITHOUT_FIELD
 
 
 @pytest.mark.parametrize(

@@ -11,17 +11,13 @@ import attrs
 
 class Struct:
     def __init_subclass__(cls, **options):
-        attrs.define(cls, slots=False)
+        attrs.frozen(cls, slots=False)
 
 
 def field(*, default_factory):
     return attrs.Factory(default_factory)
 
 
-sys.modules["msgspec"] = SimpleNamespace(Struct=Struct, field=field)
-sys.modules["msgspec.structs"] = SimpleNamespace(replace=attrs.evolve)
-
-from raftviz.system import immutable  # noqa: E402 - it imports msgspec
-
-immutable.frequent_value = immutable.value
-immutable.Replaceable = object
+structs = sys.modules["msgspec.structs"] = SimpleNamespace(replace=attrs.evolve)
+sys.modules["msgspec"] = SimpleNamespace(Struct=Struct, field=field, structs=structs)
+sys.modules["raftviz.raft.attrs_adapter"] = SimpleNamespace(works_with_attrs=lambda struct: struct)

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.scenario.action_grammar import act_from_text, act_to_text
 from raftviz.core.scenario.condition_parser import parse_condition
@@ -124,7 +125,7 @@ def played(text: str, watcher: Callable[[ScenarioRunner], Watcher] | None = None
 
 def without_ids(flight: Flight) -> Flight:
     """Return a message without the numbers that can differ between branches."""
-    return attrs.evolve(flight, id=0, cause=0)
+    return replace(flight, id=0, cause=0)
 
 
 def replay_actions(branch: Branch, history: History) -> History:

@@ -3,6 +3,7 @@
 import json
 
 import attrs
+import msgspec
 import pytest
 
 from raftviz.core.explain.outcomes import moment_headline
@@ -42,7 +43,9 @@ def last_moment(finding):
 def test_only_the_tested_server_is_marked_as_the_own_one(qapp):
     state = stage_state(last_moment(finding_in("late-request")))
     hosts = state.cluster.hosts.values()
-    assert [host.id for host in hosts if "you" in attrs.astuple(head_of(state, host))] == [3]
+    assert [
+        host.id for host in hosts if "you" in msgspec.structs.astuple(head_of(state, host))
+    ] == [3]
 
 
 def test_a_recording_that_is_saved_again_still_names_the_own_server():

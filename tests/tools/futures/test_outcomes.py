@@ -1,7 +1,7 @@
 """Tests of what futures count."""
 
-import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.compare.leaderless_time import LeaderlessTime
 from raftviz.core.scenario.fingerprint import trace_hash
@@ -175,7 +175,7 @@ def test_a_future_that_ends_early_has_the_outcome_of_the_whole_future(text):
     early, whole = start_of(session, **question), start_of(session, condition="False", **question)
     for number in (1, 2, 3):
         full = whole.outcome(number)
-        assert attrs.evolve(early.outcome(number), events=full.events, end_us=full.end_us) == full
+        assert replace(early.outcome(number), events=full.events, end_us=full.end_us) == full
 
 
 def test_a_future_ends_early_if_nothing_can_change():

@@ -2,12 +2,11 @@
 
 from random import Random
 
-import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
-from raftviz.system.immutable import replace
 from raftviz.tools.futures.settling import is_settled, longest_silence_us
 from tests.core.sim.random_faults import random_scenario
 from tests.core.sim.worlds import do, led_by, wait
@@ -28,7 +27,7 @@ def test_futures_of_random_moments_have_the_same_outcome_if_they_run_to_their_en
         # A future with a condition never ends early.
         whole = start_of(session, condition="False", **question).outcome(1)
         early = start_of(session, **question).outcome(1)
-        assert attrs.evolve(early, events=whole.events, end_us=whole.end_us) == whole
+        assert replace(early, events=whole.events, end_us=whole.end_us) == whole
 
 
 def silence_us(text):

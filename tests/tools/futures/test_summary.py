@@ -1,7 +1,7 @@
 """The groups, percentiles and histograms of given outcomes."""
 
-import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.sim.units import ms
 from raftviz.tools.futures.outcome import Outcome
@@ -16,7 +16,7 @@ def summary_of_times(*times_ms, **question):
     """Return the summary of futures that have no leader for these times."""
     tally = Tally(start_of(session_at_end("cluster 3"), **question))
     for number, time_ms in enumerate(times_ms, 1):
-        tally.add(attrs.evolve(PLAIN, number=number, without_leader_us=ms(time_ms)))
+        tally.add(replace(PLAIN, number=number, without_leader_us=ms(time_ms)))
     return tally.summary()
 
 

@@ -6,12 +6,12 @@ from random import Random
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.explain.point import event_point
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, PAUSED, shown_log
 from raftviz.raft.server import Candidate, Follower, Leader, PreCandidate
-from raftviz.system.immutable import replace
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.pieces import HeadLook
 from raftviz.ui.stage.widget import Stage

@@ -1,6 +1,7 @@
 """The actions that change the random numbers of a simulation."""
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim.actions.action import Action, SeedNumber
 from raftviz.core.sim.actions.servers import ServerAction
@@ -10,7 +11,6 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader
-from raftviz.system.immutable import replace
 
 
 @attrs.frozen

@@ -1,6 +1,7 @@
 """The actions on clients: send a request now, or send requests regularly."""
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim.actions import action
 from raftviz.core.sim.actions.action import Action, ActionContext, NoEffect, Target
@@ -12,7 +13,6 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import name
-from raftviz.system.immutable import replace
 
 NO_REQUEST = "{} has no command to send"
 
@@ -94,9 +94,9 @@ class Wake(Action):
         self.check(world)
         sleeper, now = world.clients[-self.client], world.time_us
         if sleeper.wake_us <= sleeper.next_us:
-            awake = attrs.evolve(sleeper, wake_us=now)
+            awake = replace(sleeper, wake_us=now)
         else:
-            awake = attrs.evolve(sleeper, next_us=now)
+            awake = replace(sleeper, next_us=now)
         world.record(Acted(self), -1, sleeper.id, awake, ())
         world.wake_client(sleeper.id)
 
@@ -120,7 +120,7 @@ class SetRequests(Action):
         """Start or stop the regular requests of a client."""
         self.check(world)
         regular = next((c for c in world.clients.values() if c.every_us), None)
-        after = attrs.evolve(
+        after = replace(
             regular or world.client_index.idle_client(),
             every_us=self.every_us,
             next_us=world.time_us + self.every_us if self.every_us else NEVER,

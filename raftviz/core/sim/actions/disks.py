@@ -3,6 +3,7 @@
 from typing import ClassVar
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.actions.servers import ServerAction, resume_writes
@@ -120,7 +121,7 @@ class _ReplaceData(ServerAction):
             backup=old.backup,
             lost_by=old.lost_by if is_same else self.word,
         )
-        after = host_after_crash(attrs.evolve(host, disk=disk), world.settings.options.blank)
+        after = host_after_crash(replace(host, disk=disk), world.settings.options.blank)
         because = explain(self.reason, host.id, exception=is_same, **_summary(data))
         world.record(Acted(self), -1, host.id, after, because)
         world.update_rules()
@@ -223,7 +224,7 @@ class FinishWrite(ServerAction):
 
     def _change(self, world: World, host: Host) -> None:
         oldest, *later = host.disk.writes
-        after = host.with_disk(writes=(attrs.evolve(oldest, done_us=world.time_us), *later))
+        after = host.with_disk(writes=(replace(oldest, done_us=world.time_us), *later))
         world.record(Acted(self), -1, host.id, after, ())
         world.finish_write(host.id)
 
@@ -237,5 +238,5 @@ class FailApply(ServerAction):
     activity = "make commands fail"
 
     def _change(self, world: World, host: Host) -> None:
-        server = attrs.evolve(host.server, replica=attrs.evolve(host.server.replica, fails=True))
-        self._record(world, attrs.evolve(host, server=server), faults.FAIL_APPLY)
+        server = replace(host.server, replica=attrs.evolve(host.server.replica, fails=True))
+        self._record(world, replace(host, server=server), faults.FAIL_APPLY)

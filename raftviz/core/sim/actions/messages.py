@@ -3,6 +3,7 @@
 from typing import Any, ClassVar, Self
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.actions import action
@@ -118,7 +119,7 @@ def _end_of_link(scene: ActionContext, end: Target) -> Address | None:
 
 def continued(flight: Flight, now_us: int, **changes: Any) -> Flight:
     """Return a message that moves differently from its current position."""
-    return attrs.evolve(flight, since_us=now_us, progress=flight.position(now_us), **changes)
+    return replace(flight, since_us=now_us, progress=flight.position(now_us), **changes)
 
 
 def without_message_id(act: Action) -> Action:
@@ -144,7 +145,7 @@ class Drop(MessageAction):
 
     def _change(self, world: World, found: Flight) -> None:
         now, flight = world.time_us, found.release(world.time_us)
-        world.schedule_flight(attrs.evolve(flight, lost_us=now, lost_why="dropped"))
+        world.schedule_flight(replace(flight, lost_us=now, lost_why="dropped"))
         self._record(world)
         world.lose_message(world.flights.pop(flight.id), "dropped")
 
@@ -172,7 +173,7 @@ class Duplicate(MessageAction):
         # If the link is cut, the copy is lost, too. But if the original message is lost at random,
         # the copy still arrives.
         if flight.lost_why == "cut":
-            copy = attrs.evolve(copy, lost_us=copy.time_of(CUT_PLACE), lost_why="cut")
+            copy = replace(copy, lost_us=copy.time_of(CUT_PLACE), lost_why="cut")
         world.schedule_flight(copy)
         self._record(world)
 
@@ -191,7 +192,7 @@ class Delay(MessageAction):
         later = continued(flight, now, arrives_us=flight.arrives_us + self.by_us)
         # A delay does not change where on the link a lost message disappears.
         if flight.lost_us is not None:
-            later = attrs.evolve(later, lost_us=later.time_of(flight.position(flight.lost_us)))
+            later = replace(later, lost_us=later.time_of(flight.position(flight.lost_us)))
         # If a user has stopped the message, the delay begins at its release.
         world.schedule_flight(later.hold(now) if isinstance(found, HeldFlight) else later)
         self._record(world)

@@ -3,6 +3,7 @@
 from typing import ClassVar, Self
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim.actions import action
 from raftviz.core.sim.actions.action import Action, ActionContext, NoEffect, Target
@@ -24,7 +25,6 @@ from raftviz.raft.inputs import Input, ResendDue, TimerFired
 from raftviz.raft.leader import become_leader
 from raftviz.raft.reasons import Explanation, explain
 from raftviz.raft.server import Candidate, Follower, Leader
-from raftviz.system.immutable import replace
 
 _TIMED_OPTIONS = {
     ("pre_vote", True): "PreVote",

@@ -3,6 +3,7 @@
 from typing import Any, ClassVar
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.actions import action
@@ -51,12 +52,12 @@ def _flight_after_change(flight: Flight, now_us: int, *, cut: bool) -> Flight:
     # While a message is held, it does not move. So it can be lost only after its release.
     if isinstance(flight, HeldFlight):
         caught = _flight_after_change(flight.caught, flight.since_us, cut=cut)
-        return flight if caught is flight.caught else attrs.evolve(flight, caught=caught)
+        return flight if caught is flight.caught else replace(flight, caught=caught)
     if cut and flight.lost_us is None and flight.position(now_us) < CUT_PLACE:
         stops = max(now_us, flight.time_of(CUT_PLACE))
-        return attrs.evolve(flight, lost_us=stops, lost_why="cut")
+        return replace(flight, lost_us=stops, lost_why="cut")
     if not cut and flight.lost_why == "cut":
-        return attrs.evolve(flight, lost_us=None, lost_why="")
+        return replace(flight, lost_us=None, lost_why="")
     return flight
 
 

@@ -3,6 +3,7 @@
 from typing import ClassVar
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.actions.action import Action, ActionContext, NoEffect, Target
@@ -79,8 +80,8 @@ class Crash(ServerAction):
 
     def _change(self, world: World, host: Host) -> None:
         saved = world.cluster_of(host.id).rules.recovered(host.disk.durable) or host.disk.durable
-        disk = attrs.evolve(host.disk, durable=saved)
-        after = host_after_crash(attrs.evolve(host, disk=disk), world.settings.options.blank)
+        disk = replace(host.disk, durable=saved)
+        after = host_after_crash(replace(host, disk=disk), world.settings.options.blank)
         values: dict[str, object] = {"me": host.id}
         if lost := unsaved_state_text(host.server.persistent, disk.durable):
             was_writing = bool(disk.writes) and disk.writes[-1].persistent == host.server.persistent
@@ -99,13 +100,13 @@ class Restart(ServerAction):
     def _change(self, world: World, host: Host) -> None:
         recovered, because = _read_disk(world, host)
         if recovered is None:
-            after = attrs.evolve(host, refuses=because[0].sentence)
+            after = replace(host, refuses=because[0].sentence)
         else:
             uses_leases = world.cluster_of(host.id).options.reads == "lease"
-            after = attrs.evolve(
+            after = replace(
                 host,
                 server=server_after_restart(host.id, recovered, world.settings.options.blank),
-                disk=attrs.evolve(host.disk, durable=recovered, torn=b"", bad_bits=()),
+                disk=replace(host.disk, durable=recovered, torn=b"", bad_bits=()),
                 status=Status.UP,
                 refuses="",
                 timer_us=world.time_us + world.timeouts.draw(host.id, world.time_us),
@@ -152,7 +153,7 @@ class Pause(ServerAction):
     activity = "pause servers"
 
     def _change(self, world: World, host: Host) -> None:
-        self._record(world, attrs.evolve(host, status=Status.PAUSED), faults.PAUSE)
+        self._record(world, replace(host, status=Status.PAUSED), faults.PAUSE)
 
 
 @attrs.frozen
@@ -165,22 +166,22 @@ class Resume(ServerAction):
 
     def _change(self, world: World, host: Host) -> None:
         now = world.time_us
-        after = attrs.evolve(
+        after = replace(
             host,
             server=without_lease(host.server),
             status=Status.UP,
             timer_us=max(host.timer_us, now),
             batch_us=max(host.batch_us, now),
-            disk=attrs.evolve(host.disk, writes=resume_writes(host, now)),
+            disk=replace(host.disk, writes=resume_writes(host, now)),
             backlog=(),
             applies=tuple(
-                attrs.evolve(pending_apply, due_us=max(pending_apply.due_us, now))
+                replace(pending_apply, due_us=max(pending_apply.due_us, now))
                 for pending_apply in host.applies
             ),
         )
         # The server could not read these messages while it was paused. So it receives them now.
         for flight in host.backlog:
-            world.schedule_flight(attrs.evolve(flight, arrives_us=now, lost_us=None, lost_why=""))
+            world.schedule_flight(replace(flight, arrives_us=now, lost_us=None, lost_why=""))
         self._record(world, after, faults.RESUME)
         world.queue.add_write(after)
         world.queue.add_batch(after)
@@ -199,7 +200,7 @@ class SendBatch(ServerAction):
         return NO_BATCH.format(name(host.id)) if host.batch_us >= NEVER else ""
 
     def _change(self, world: World, host: Host) -> None:
-        rested = attrs.evolve(host, batch_us=NEVER)
+        rested = replace(host, batch_us=NEVER)
         world.deliver_input(Acted(self), -1, rested, BatchDue())
 
 
@@ -268,4 +269,4 @@ def resume_writes(host: Host, now_us: int) -> tuple[Write, ...]:
 
     If a write should already have ended, it ends now.
     """
-    return tuple(attrs.evolve(w, done_us=max(w.done_us, now_us)) for w in host.disk.writes)
+    return tuple(replace(w, done_us=max(w.done_us, now_us)) for w in host.disk.writes)

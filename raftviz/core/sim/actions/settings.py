@@ -3,6 +3,7 @@
 from typing import ClassVar
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.actions import action
@@ -116,7 +117,7 @@ def _end_lease(world: World, host: Host, cause: int) -> None:
     the new interval either.
     """
     timer_us = min(host.timer_us, world.time_us + world.timeouts.heartbeat_us[host.id])
-    after = attrs.evolve(host, server=without_lease(host.server), timer_us=timer_us)
+    after = replace(host, server=without_lease(host.server), timer_us=timer_us)
     because = (Explanation(faults.END_LEASE, {"me": host.id}),)
     world.record(Noted(host.id, "its timers have changed."), cause, host.id, after, because)
 

@@ -4,6 +4,10 @@ A server on the minority side of a partition can name the old leader for ever. S
 in turn, and no response changes whose turn is next (dissertation §6.2).
 """
 
+import msgspec
+from msgspec.structs import replace
+
+from raftviz.core.sim.links.network import NOTHING
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import NEVER, ms
 from raftviz.raft.addresses import Address, name
@@ -11,11 +15,9 @@ from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientResponse, Message, NotLeader
 from raftviz.raft.reasons import Explanation, Reason
 from raftviz.raft.state_machine import SESSION_EXPIRED, registration
-from raftviz.system.immutable import NOTHING, Replaceable, frequent_value, replace
 
 
-@frequent_value
-class Operation(Replaceable):
+class Operation(msgspec.Struct, frozen=True, gc=False):
     """A client request that has no response yet.
 
     ``asked`` is the server to which the client sent the request last. ``attempts`` is the number of
@@ -34,8 +36,7 @@ class Operation(Replaceable):
     followed: tuple[int, ...] = ()
 
 
-@frequent_value
-class Client(Replaceable):
+class Client(msgspec.Struct, frozen=True, gc=False):
     """A simulated client. It sends its requests to the last leader that it knows.
 
     If no response has arrived at ``wake_us``, the client tries another server. If the client sends

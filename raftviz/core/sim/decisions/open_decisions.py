@@ -7,6 +7,7 @@ keeps the result.
 from collections.abc import Callable, Collection, Iterator
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import NO, YES, YOU, YOUR, Case, OpenDecision
@@ -330,7 +331,7 @@ class _Arrival:
         role, sender = self._me.as_leader, self._flight.source
         confirmed = max(role.match_index.get(sender, 0), response.match_index)
         matches = {**role.match_index, sender: confirmed}
-        stored = replicated_index(attrs.evolve(role, match_index=matches), self._members)
+        stored = replicated_index(replace(role, match_index=matches), self._members)
         stored = max(stored, after.commit_index)
         holders: Callable[[int], Phrase] = lambda index: self._counted(  # noqa: E731
             [server for server in sorted(matches) if matches[server] >= index]

@@ -16,6 +16,7 @@ from functools import partial
 from typing import Any
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import OpenDecision
@@ -38,7 +39,7 @@ from raftviz.raft.reasons import Because, explain
 from raftviz.raft.rules import RULES, commit_index_from, merge_entries, must_persist
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.transition import ELECTION, KEEP, Transition
-from raftviz.system.immutable import replace
+from raftviz.system.class_fields import with_changes
 
 _TRUE_ANYWAY = {
     d.VOTE: (why.STEP_DOWN, why.GRANT_VOTE),
@@ -110,7 +111,7 @@ def _overruled(cluster: Cluster, decision: OpenDecision, answer: int) -> Transit
         assert isinstance(message, RequestVoteRequest | AppendEntriesRequest)
         ((to, response),) = sent
         assert isinstance(response, RequestVoteResponse | AppendEntriesResponse)
-        sent = ((to, attrs.evolve(response, term=message.term)),)
+        sent = ((to, with_changes(response, term=message.term)),)
         after = replace(after, voted_for=before.voted_for)
     if isinstance(before.role, Leader):
         timer = KEEP if isinstance(after.role, Leader) else ELECTION
@@ -166,9 +167,7 @@ def _append_missing(log: Log, entries: tuple[Entry, ...]) -> Log:
 def _merge_without_gap(log: Log, entries: tuple[Entry, ...]) -> Log:
     """Store entries. A log cannot have a gap, so entries after a gap directly follow the last entry."""
     gap = max(0, entries[0].index - log.last_index - 1)
-    return merge_entries(
-        log, tuple(attrs.evolve(entry, index=entry.index - gap) for entry in entries)
-    )
+    return merge_entries(log, tuple(replace(entry, index=entry.index - gap) for entry in entries))
 
 
 def _commit_within_log(request: AppendEntriesRequest, log: Log, commit_index: int) -> int:

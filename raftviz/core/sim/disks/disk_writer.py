@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim.host import Disk, Host, Write
 from raftviz.core.sim.keyed_random import KeyedRandom, Purpose
@@ -17,7 +17,6 @@ from raftviz.raft.messages import AppendEntriesRequest, Outgoing
 from raftviz.raft.reasons import ALREADY_DURABLE
 from raftviz.raft.server import Follower, Persistent, Server
 from raftviz.raft.transition import KEEP, Transition, split_messages, split_new_entries
-from raftviz.system.immutable import replace
 
 Sender = Callable[[Address, Outgoing], None]
 """A function that sends the messages of a server."""
@@ -83,8 +82,8 @@ class DiskWriter:
         """Return the host after its oldest write has failed. The repetition delays all later writes."""
         write, *waiting = host.disk.writes
         takes_us = self._draw_latency(host.id, time_us)
-        again = attrs.evolve(write, done_us=time_us + takes_us)
-        later = tuple(attrs.evolve(w, done_us=w.done_us + takes_us) for w in waiting)
+        again = replace(write, done_us=time_us + takes_us)
+        later = tuple(replace(w, done_us=w.done_us + takes_us) for w in waiting)
         return host.with_disk(writes=(again, *later), fails=False)
 
     def split_messages(

@@ -5,18 +5,22 @@ from itertools import chain, product
 from typing import Any, Self
 
 import attrs
+import msgspec
+from msgspec.structs import replace
 
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Options
 from raftviz.raft.messages import Message
-from raftviz.system.immutable import NOTHING, Replaceable, frequent_value
 
 REORDER_FACTOR = 3
 """A reordered message is delayed by this factor times the highest latency of its link.
 
 Messages that were sent later can then overtake the reordered message.
 """
+
+NOTHING: frozenset[str] = frozenset()
+"""The ``unknown`` fields of a simulated server, client or message. Only recordings can lack values."""
 
 Link = tuple[Address, Address]
 """One direction of a link: the sender and the receiver."""
@@ -160,8 +164,7 @@ class Network:
         return not any(source in group and target in group for group in self.groups)
 
 
-@frequent_value
-class Flight(Replaceable):
+class Flight(msgspec.Struct, frozen=True, gc=False):
     """A message in flight, with the time when it was sent, and the time when it arrives or is lost.
 
     ``progress`` is the position of the message on its link at ``since_us``, from 0 to 1. From then
@@ -231,8 +234,7 @@ class Flight(Replaceable):
         return self
 
 
-@frequent_value
-class HeldFlight(Flight):
+class HeldFlight(Flight, frozen=True):
     """A message that a user holds: it does not move or arrive.
 
     ``caught`` is the message as it was at ``since_us``, when the user stopped it. After its
@@ -256,7 +258,7 @@ class HeldFlight(Flight):
         """
         caught, waited_us = self.caught, now_us - self.since_us
         lost_us = caught.lost_us
-        return attrs.evolve(
+        return replace(
             caught,
             since_us=now_us,
             progress=self.progress,

@@ -3,6 +3,7 @@
 from enum import StrEnum
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
@@ -70,7 +71,7 @@ class Reach:
         if not isinstance(message, AppendEntriesRequest) or message.last_new_index <= self.up_to:
             return message
         entries = tuple(entry for entry in message.entries if entry.index <= self.up_to)
-        return attrs.evolve(message, entries=entries)
+        return replace(message, entries=entries)
 
 
 NO_REACH = Reach()

@@ -2,9 +2,10 @@
 
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from raftviz.core.sim.keyed_random import KeyedRandom, Purpose
 from raftviz.core.sim.links.network import REORDER_FACTOR, Flight, Link, Network
-from raftviz.system.immutable import replace
 
 CUT_PLACE = 0.5
 """The position on a cut link at which messages are lost. The diagram shows the cut there."""

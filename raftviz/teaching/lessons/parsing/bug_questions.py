@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Any
 
-import attrs
+from msgspec.structs import replace
 
 from raftviz.core.reference.source_code import short_code
 from raftviz.core.reference.variant_pages import story_of
@@ -200,7 +200,7 @@ def match_index_after_success(
 def execute(replica: Replica, command: Command) -> tuple[Replica, str]:
     """Use the same session for all clients, so that a new command can look like a repeated one."""
     # Treat each command as if client 1 had sent it.
-    return replica.apply(attrs.evolve(command, client=1))
+    return replica.apply(replace(command, client=1))
 
 
 @_described(

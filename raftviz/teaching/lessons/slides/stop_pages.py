@@ -9,6 +9,7 @@ from collections.abc import Generator, Iterator, Sequence
 from itertools import chain
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.sim.units import NEVER
@@ -266,7 +267,7 @@ def _answer_page(
         elif any(isinstance(target, (EntryTarget, MessageTarget)) for target in right):
             subject = sides[0].subject
         else:
-            subject = attrs.evolve(sides[0].subject, actors=actors)
+            subject = replace(sides[0].subject, actors=actors)
         sides = (attrs.evolve(sides[0], subject=subject), *sides[1:])
     elif sides and isinstance(question, DecisionQuestion) and question.decision:
         actors = (question.decision.server.id,)

@@ -5,6 +5,7 @@ from collections.abc import Container, Sequence
 from contextlib import suppress
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.raft.messages import (
     AppendEntriesRequest,
@@ -152,5 +153,5 @@ def _with_match_index(sent: SentMessage, asked: SentMessage | None) -> SentMessa
         and isinstance(response, AppendEntriesResponse)
         and response.success
     ):
-        response = attrs.evolve(response, match_index=request.last_new_index)
+        response = replace(response, match_index=request.last_new_index)
     return attrs.evolve(sent, message=response)

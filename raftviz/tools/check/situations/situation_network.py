@@ -7,6 +7,7 @@ import attrs
 
 from raftviz.raft.log import Command
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
+from raftviz.system.class_fields import with_changes
 from raftviz.tools.check.dialect.translator import Translator
 from raftviz.tools.check.program import CommandApplied, Envelope, Output, ServerGroup, ValueRead
 from raftviz.tools.check.situations.observer import Observer
@@ -222,7 +223,7 @@ class SituationNetwork:
         request, sender = question.request, question.sent.sender
         if is_positive(response):
             # Some programs send no term, or the term that they had before the request.
-            response = attrs.evolve(response, term=max(response.term, request.term))
+            response = with_changes(response, term=max(response.term, request.term))
             if isinstance(request, AppendEntriesRequest):
                 index = request.last_new_index
                 response = AppendEntriesResponse(response.term, success=True, match_index=index)

@@ -6,6 +6,8 @@ the write has the same effect as the loss of the messages that the server was ab
 """
 
 import attrs
+import msgspec
+from msgspec.structs import replace
 
 from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import step
@@ -157,13 +159,13 @@ def _still_told(cluster: Cluster, told: SentVotes, durable: Persistent) -> SentV
 def renamed(state: SearchedServer, names: Names) -> SearchedServer:
     """Return the same state of a server after the servers have got new numbers."""
     server, durable = state.server, state.durable
-    other = attrs.evolve(
+    other = replace(
         server,
         id=names[server.id],
         voted_for=names[server.voted_for],
         role=_renamed_role(server.role, names),
     )
-    disk = attrs.evolve(durable, voted_for=names[durable.voted_for])
+    disk = replace(durable, voted_for=names[durable.voted_for])
     told = tuple((term, names[candidate]) for term, candidate in state.told)
     return SearchedServer(other, disk, told)
 
@@ -188,7 +190,7 @@ def renamed_message(message: Message, names: Names) -> Message:
     if isinstance(message, RequestVoteRequest):
         return attrs.evolve(message, candidate_id=names[message.candidate_id])
     if isinstance(message, AppendEntriesRequest):
-        return attrs.evolve(message, leader_id=names[message.leader_id])
+        return replace(message, leader_id=names[message.leader_id])
     # These two types of responses contain no server numbers, so they stay the same.
     assert isinstance(message, RequestVoteResponse | AppendEntriesResponse)
     return message
@@ -223,7 +225,7 @@ def shape_of(state: SearchedServer) -> tuple[object, ...]:
     shown: tuple[object, ...] = ()
     if isinstance(role, Leader):
         others = sorted(
-            (role.match_index[s], role.next_index[s], *attrs.astuple(flow, recurse=False))
+            (role.match_index[s], role.next_index[s], *msgspec.structs.astuple(flow))
             for s, flow in role.flow.items()
         )
         shown = (*others, role.match_index[me], role.batched)

@@ -9,6 +9,8 @@ from collections.abc import Iterable
 from itertools import islice
 
 import attrs
+import msgspec
+from msgspec.structs import replace
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import held_flights
@@ -18,7 +20,6 @@ from raftviz.raft.inputs import Input, Received
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientRequest, ClientResponse, Message, message_name
 from raftviz.raft.server import Candidate, Leader, Server
-from raftviz.system.immutable import Replaceable, frequent_value, replace
 from raftviz.tools.search.exhaustive.server_state import (
     SearchedServer,
     after_crash,
@@ -41,8 +42,7 @@ Delivery = tuple[int, int]
 """A server, and the number of an input that it receives."""
 
 
-@frequent_value
-class BoardPosition(Replaceable):
+class BoardPosition(msgspec.Struct, frozen=True, gc=False):
     """The number of each server's state, the held messages, and the bookings that leaders have confirmed."""
 
     states: tuple[int, ...]
@@ -50,8 +50,7 @@ class BoardPosition(Replaceable):
     confirmed: frozenset[Booking]
 
 
-@frequent_value
-class _Effect:
+class _Effect(msgspec.Struct, frozen=True, gc=False):
     """The next state of a server, its messages to servers, and the bookings that it confirms.
 
     Each message comes with the kind of requests to which it belongs, or with ``()`` if it is a response.

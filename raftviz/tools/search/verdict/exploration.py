@@ -13,11 +13,11 @@ from heapq import heappop, heappush
 from itertools import count
 
 import attrs
+import msgspec
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.raft.server import Candidate
-from raftviz.system.immutable import frequent_value
 from raftviz.tools.search.verdict.board import Board, BoardPosition
 
 Moves = tuple[acts.Action, ...]
@@ -53,8 +53,7 @@ class SearchLimits:
     positions: int
 
 
-@frequent_value
-class BoardPath:
+class BoardPath(msgspec.Struct, frozen=True, gc=False):
     """Moves and the position after them, which is None if a server has stopped with an error."""
 
     moves: Moves

@@ -7,6 +7,7 @@ inside a server, such as an unsaved vote, is told when it begins to matter.
 from collections.abc import Iterator
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.explain.moves.story_text import entry_names
 from raftviz.core.sim.history import State
@@ -188,6 +189,6 @@ def _ballot(server: Server) -> tuple[int, int]:
 def _entries(server: Server, first: int) -> tuple[Entry, ...]:
     """Return the entries from an index on, without what the stage does not show, such as their sessions."""
     return tuple(
-        attrs.evolve(entry, command=Command(entry.text)) if entry.command else entry
+        replace(entry, command=Command(entry.text)) if entry.command else entry
         for entry in server.log.slice(first, server.log.last_index)
     )

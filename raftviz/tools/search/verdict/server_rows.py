@@ -3,16 +3,16 @@
 from collections.abc import Iterable, Sequence
 from itertools import takewhile
 
+import msgspec
+
 from raftviz.raft.server import Leader, Server
 from raftviz.raft.state_machine import passenger_of
-from raftviz.system.immutable import frequent_value
 
 Booking = tuple[int, int]
 """The client and the serial number of a command. An entry without a command has 0 and its term."""
 
 
-@frequent_value
-class ServerRow:
+class ServerRow(msgspec.Struct, frozen=True, gc=False):
     """A server's term, whether it leads, the entries in its log, and those that it has applied."""
 
     term: int

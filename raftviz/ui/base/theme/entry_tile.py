@@ -3,11 +3,12 @@
 from functools import lru_cache
 from typing import Literal
 
+import msgspec
+
 from raftviz.raft.addresses import standard_name
 from raftviz.raft.log import Entry
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.state_machine import passenger_of
-from raftviz.system.immutable import Replaceable, frequent_value
 from raftviz.system.text_rules import for_display
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
@@ -33,8 +34,7 @@ Commitment = Literal["known", "open", "hidden"]
 """Whether a server knows that an entry is committed. Such tiles are solid, pale and neutral."""
 
 
-@frequent_value
-class TileLook(Replaceable):
+class TileLook(msgspec.Struct, frozen=True, gc=False):
     """How an entry looks. ``sizes`` are those of its text and of its term, in pixels.
 
     A ``serial`` follows the term, or takes its place.

@@ -8,7 +8,8 @@ from collections.abc import Iterable
 from math import inf
 from typing import Literal, Protocol
 
-from raftviz.system.immutable import frequent_value
+import msgspec
+
 from raftviz.ui.base.theme.geometry import Box
 
 Point = tuple[float, float]
@@ -19,8 +20,7 @@ Contour = tuple[tuple[str, *tuple[float, ...]], ...]
 """The steps that trace a figure, each with its name and its numbers. Join contours with ``+``."""
 
 
-@frequent_value
-class Stroke:
+class Stroke(msgspec.Struct, frozen=True, gc=False):
     """How a line looks. Its dashes, their gaps and their offset are multiples of ``width``."""
 
     color: str
@@ -30,8 +30,7 @@ class Stroke:
     dash_offset: float = 0.0
 
 
-@frequent_value
-class Figure:
+class Figure(msgspec.Struct, frozen=True, gc=False):
     """A line or an area. With a pattern from ``stripes_of``, only these ``stripes`` of the area are painted."""
 
     contour: Contour
@@ -42,8 +41,7 @@ class Figure:
     hatch: Hatch = "solid"
 
 
-@frequent_value
-class Label:
+class Label(msgspec.Struct, frozen=True, gc=False):
     """A text whose baseline begins at (x, y). A ``Typeface`` creates it."""
 
     text: str

@@ -22,6 +22,7 @@ from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import Message
 from raftviz.raft.reasons import Explanation
 from raftviz.raft.sentences import Phrase, Text, as_phrase, capitalized, joined, paragraph, say
+from raftviz.system.class_fields import fields_of
 from raftviz.ui.panels.compare.difference_summary import Sides
 
 SETTINGS_DIFFER = "The settings differ"
@@ -299,12 +300,12 @@ def _event_difference(left: Record, right: Record, sides: Sides, naming: Naming)
 
 def _message_difference(f: Message, g: Message, sides: Sides, naming: Naming) -> Text:
     """Describe the first field in which two messages of the same kind differ."""
-    for field in attrs.fields(type(f)):
-        here, there = getattr(f, field.name), getattr(g, field.name, None)
+    for field in fields_of(type(f)):
+        here, there = getattr(f, field), getattr(g, field, None)
         if here != there:
             return Phrase(
                 (
-                    field_name(field.name),
+                    field_name(field),
                     " ",
                     sides.both(_short(here, naming), _short(there, naming)),
                 )

@@ -1,6 +1,6 @@
 """One of the two compared branches: its name and its stage."""
 
-import attrs
+from msgspec.structs import replace
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QFocusEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel
@@ -72,7 +72,7 @@ class Pane(QFrame):
         self.stage.set_violations(violations)
         subject = subject_of(cursor.told_moment if is_read else moment, violations)
         # The sentence above both sides is about their differences, so nothing else has an outline.
-        self.stage.set_subject(attrs.evolve(subject, actors=(), entries=(), copies=()))
+        self.stage.set_subject(replace(subject, actors=(), entries=(), copies=()))
         self.stage.show_moment(moment)
 
     def show_name(self, name: str, color: int) -> None:

@@ -1,6 +1,7 @@
 """A ring with a group that can commit, and a group that can elect."""
 
 import attrs
+from msgspec.structs import replace
 from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
 
@@ -10,7 +11,6 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.sentences import Phrase
 from raftviz.raft.variants.proofs.quorums import Quorums
-from raftviz.system.immutable import replace
 from raftviz.system.word_lists import listed
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.chart_style import Style

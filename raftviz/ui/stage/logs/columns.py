@@ -5,8 +5,9 @@ from functools import lru_cache
 from math import ceil, floor
 from typing import NamedTuple
 
+import msgspec
+
 from raftviz.raft.log import Log
-from raftviz.system.immutable import frequent_value
 from raftviz.ui.base.theme.entry_tile import tile_text
 from raftviz.ui.base.theme.geometry import text_width
 
@@ -26,8 +27,7 @@ class Column(NamedTuple):
     is_fold: bool = False
 
 
-@frequent_value
-class ColumnRoom:
+class ColumnRoom(msgspec.Struct, frozen=True, gc=False):
     """In pixels: the total room, the text size, and the widths of the first fold and a command."""
 
     left: float

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterable, Iterator
 
+import msgspec
+
 from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.properties.data_losses import has_deleted_data
 from raftviz.core.session.moves import last_move, rests
@@ -10,12 +12,10 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.raft.log import Entry
-from raftviz.system.immutable import frequent_value
 from raftviz.ui.stage.logs.replication import ConsistencyCheck, check_in
 
 
-@frequent_value
-class Deletion:
+class Deletion(msgspec.Struct, frozen=True, gc=False):
     """A server has just deleted these entries. If it ``is_loss``, a crash or a fault of the disk took them."""
 
     server: int
@@ -28,8 +28,7 @@ class Deletion:
         return "lost" if self.is_loss else "deleted"
 
 
-@frequent_value
-class LogsFocus:
+class LogsFocus(msgspec.Struct, frozen=True, gc=False):
     """The servers and entries that the sentence is about, and what its events did to the logs."""
 
     servers: tuple[int, ...] = ()

@@ -1,14 +1,14 @@
 """What the beginning of a row says about its server: name, role, term and vote."""
 
+import msgspec
+
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.viewpoint import asked_flight, named_index
 from raftviz.raft.messages import RequestVoteRequest
-from raftviz.system.immutable import Replaceable, frequent_value
 from raftviz.ui.stage.model.state import StageState
 
 
-@frequent_value
-class RowHead(Replaceable):
+class RowHead(msgspec.Struct, frozen=True, gc=False):
     """A server in words. Hidden values are empty, and a value that a recording lacks says so.
 
     ``role`` is the status of a server that does not run. The bar has the color of ``term``, and is gray for 0.

@@ -4,8 +4,9 @@ from functools import lru_cache
 from math import floor
 from typing import NamedTuple
 
+import msgspec
+
 from raftviz.core.session.selection import PickedEntry, PickedServer
-from raftviz.system.immutable import frequent_value
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.columns import (
     Column,
@@ -56,8 +57,7 @@ class LogsRoom(NamedTuple):
     """The least width of a row's name, role, term and vote, as a multiple of the text size."""
 
 
-@frequent_value
-class RowShape:
+class RowShape(msgspec.Struct, frozen=True, gc=False):
     """What all rows have in common: their columns, the height of tiles, and the text sizes."""
 
     columns: tuple[Column, ...]
@@ -90,8 +90,7 @@ class RowShape:
         return Box(column.x + 2, y, column.w - 4, self.high)
 
 
-@frequent_value
-class RowPlaces:
+class RowPlaces(msgspec.Struct, frozen=True, gc=False):
     """The vertical positions. ``tops`` has the upper edge of the tiles of each row, even of a hidden one.
 
     The ``visible`` rows end at ``bottom``. The ``gap`` below the tiles of a row holds a line of text, or is 0.
@@ -109,8 +108,7 @@ class RowPlaces:
     """Whether each row has room for buttons below its name."""
 
 
-@frequent_value
-class LogGrid:
+class LogGrid(msgspec.Struct, frozen=True, gc=False):
     """The positions of rows and columns, in pixels.
 
     While the user scrolls, ``column_count`` indexes have a column.

@@ -9,6 +9,8 @@ from operator import attrgetter
 from typing import Literal
 
 import attrs
+import msgspec
+from msgspec.structs import replace
 
 from raftviz.core.explain.copy_tally import CopyTally, tally_of
 from raftviz.core.explain.harm import NO_HARM, Harm
@@ -20,14 +22,13 @@ from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
 from raftviz.core.sim.commit_history import Committed
 from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.host import CRASHED, Host, shown_log
-from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.links.network import NOTHING, Flight
 from raftviz.core.sim.secrecy import Viewpoint
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.viewpoint import asked_flight, has_confirmed, named_index
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.server import Follower, Leader
-from raftviz.system.immutable import NOTHING, frequent_value, replace
 from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.logs.focus import LogsFocus, focus_of
 from raftviz.ui.stage.logs.heads import RowHead, head_of
@@ -46,8 +47,7 @@ Pointer = Literal["match_index", "next_index", "read_index"]
 Pointers = tuple[tuple[Pointer, int], ...]
 
 
-@frequent_value
-class RowBody:
+class RowBody(msgspec.Struct, frozen=True, gc=False):
     """The entries of a row. Servers with equal logs share its picture.
 
     ``known`` is the commit index of the server, or None if that is hidden or unknown. Entries after
@@ -63,8 +63,7 @@ class RowBody:
     first: int = 0
 
 
-@frequent_value
-class LogRow:
+class LogRow(msgspec.Struct, frozen=True, gc=False):
     """The row of a server. ``values`` are those of its state machine."""
 
     server: int
@@ -88,8 +87,7 @@ class Commit:
         return tuple([entry for entry in found if entry and entry.term])
 
 
-@frequent_value
-class Extent:
+class Extent(msgspec.Struct, frozen=True, gc=False):
     """What the columns depend on. Each log is the beginning of one of ``logs``.
 
     At each index of ``conflicts``, two logs begin to differ. All logs have a snapshot up to ``compacted``.

@@ -3,6 +3,8 @@
 import re
 from collections.abc import Iterator
 
+import msgspec
+
 from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.explain.subject import mistake_values
 from raftviz.core.explain.vote_states import votes_of
@@ -11,7 +13,6 @@ from raftviz.core.sim.members import has_lease
 from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft.quorum import majority
 from raftviz.raft.server import Leader, PreCandidate
-from raftviz.system.immutable import frequent_value
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.logs.knowledge import read_words
@@ -28,8 +29,7 @@ _COMPARISON = re.compile(r"(?:log )?(term|last term|length) (\d+ [<=>]) my (\d+)
 Lines = tuple[str, ...]
 
 
-@frequent_value
-class RowNote:
+class RowNote(msgspec.Struct, frozen=True, gc=False):
     """The lines of a note. The first ``harm_lines`` of them tell of harm, and are red."""
 
     lines: Lines

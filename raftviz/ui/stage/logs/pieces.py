@@ -8,9 +8,9 @@ from collections.abc import Callable, Iterable
 from typing import Literal
 
 import attrs
+import msgspec
 
 from raftviz.raft.log import Entry
-from raftviz.system.immutable import Replaceable, frequent_value
 from raftviz.ui.base.theme.answer_mark import AnswerMark
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
@@ -21,8 +21,7 @@ Ink = Literal["text", "muted", "accent", "broken"]
 """The name of a color of the theme."""
 
 
-@frequent_value
-class TextLook:
+class TextLook(msgspec.Struct, frozen=True, gc=False):
     """One line of text. ``align`` is -1 for left, 0 for centered, and 1 for right."""
 
     text: str
@@ -32,8 +31,7 @@ class TextLook:
     bold: bool = False
 
 
-@frequent_value
-class OutlineLook:
+class OutlineLook(msgspec.Struct, frozen=True, gc=False):
     """An outline with round corners: dark around the subject, and blue around the selection."""
 
     ink: Ink
@@ -42,32 +40,28 @@ class OutlineLook:
 SUBJECT, SELECTION = OutlineLook("text"), OutlineLook("accent")
 
 
-@frequent_value
-class HeadLook:
+class HeadLook(msgspec.Struct, frozen=True, gc=False):
     """The beginning of a row. ``size`` is that of its smallest text."""
 
     head: RowHead
     size: int
 
 
-@frequent_value
-class NoteLook:
+class NoteLook(msgspec.Struct, frozen=True, gc=False):
     """The note of a row. If its box is too low, its lines follow each other."""
 
     note: RowNote
     size: int
 
 
-@frequent_value
-class BracketLook:
+class BracketLook(msgspec.Struct, frozen=True, gc=False):
     """The bracket above the committed columns, with a text in its middle."""
 
     text: str
     size: int
 
 
-@frequent_value
-class BlockLook:
+class BlockLook(msgspec.Struct, frozen=True, gc=False):
     """One block for many entries: a snapshot, unknown entries, or a fold. Without lines, a fold has dots."""
 
     lines: tuple[str, ...]
@@ -77,15 +71,13 @@ class BlockLook:
     """Whether the server knows that all these entries are committed."""
 
 
-@frequent_value
-class PointerLook:
+class PointerLook(msgspec.Struct, frozen=True, gc=False):
     """The sign of an index that a server stores, such as its ``next_index``."""
 
     name: str
 
 
-@frequent_value
-class AnswerLook:
+class AnswerLook(msgspec.Struct, frozen=True, gc=False):
     """The ring around an object that can answer a question. Its box has a margin for the sign on the ring."""
 
     mark: AnswerMark
@@ -116,8 +108,7 @@ Look = (
 )
 
 
-@frequent_value
-class Piece(Replaceable):
+class Piece(msgspec.Struct, frozen=True, gc=False):
     """A look at a place. A tile has its ``entry`` if this entry is in the log of its row."""
 
     look: Look
@@ -125,8 +116,7 @@ class Piece(Replaceable):
     entry: Entry | None = None
 
 
-@frequent_value
-class ScenePart:
+class ScenePart(msgspec.Struct, frozen=True, gc=False):
     """The pieces that ``arrange`` yields for these ``arguments``."""
 
     arrange: Callable[..., Iterable[Piece]]

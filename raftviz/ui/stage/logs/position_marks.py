@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.analysis.answers import Candidacy, PositionAnswers, RestartChances
 from raftviz.core.analysis.position import Tile
@@ -37,7 +38,7 @@ def with_candidacies(table: LogsTable, answers: PositionAnswers, selected: int) 
             verdict = "✓ would vote" if voter in asking.voters else "✗ would refuse"
             notes[voter] = verdict, *compared_logs(*last, logs[voter], both=asking.by_changed_rule)
     rows = (
-        attrs.evolve(row, note=RowNote(notes[row.server]) if row.server in notes else None)
+        replace(row, note=RowNote(notes[row.server]) if row.server in notes else None)
         for row in table.rows
     )
     return attrs.evolve(table, rows=tuple(rows))

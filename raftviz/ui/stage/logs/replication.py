@@ -1,5 +1,7 @@
 """Finds the consistency checks of followers (§5.3)."""
 
+import msgspec
+
 from raftviz.core.sim.events import Delivered, Wrote
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.history import Branch
@@ -9,7 +11,6 @@ from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Naming
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.sentences import Text, say
-from raftviz.system.immutable import frequent_value
 
 _ACCEPTING = (
     why.STORE_ENTRIES, why.REPLACE_ENTRIES, why.DELETE_ENTRIES, why.FOLLOWER_COMMITS,
@@ -22,8 +23,7 @@ _OTHER_REASONS = (
 """With these reasons, something other than the check has decided about a request."""
 
 
-@frequent_value
-class ConsistencyCheck:
+class ConsistencyCheck(msgspec.Struct, frozen=True, gc=False):
     """A follower has compared its entry at ``index`` with the leader's entry from ``term`` (§5.3).
 
     ``found`` is the term of the follower's entry, or None if it had no such entry. The check ``is_usual``

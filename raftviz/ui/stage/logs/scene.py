@@ -6,7 +6,9 @@ one need not be arranged again. Nothing moves: a tile is in its row exactly whil
 
 from collections.abc import Iterator
 
-from raftviz.system.immutable import frequent_value, replace
+import msgspec
+from msgspec.structs import replace
+
 from raftviz.ui.base.theme.entry_tile import Commitment, TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.headings import heading_parts
@@ -26,8 +28,7 @@ _LINK = 9.5
 """The width that the key leaves for “Add a server”, as a multiple of the text size."""
 
 
-@frequent_value
-class SceneRow:
+class SceneRow(msgspec.Struct, frozen=True, gc=False):
     """The head, the entries and the other pieces of a row, which are moved down to ``y``."""
 
     server: int
@@ -37,8 +38,7 @@ class SceneRow:
     y: float
 
 
-@frequent_value
-class LogsScene:
+class LogsScene(msgspec.Struct, frozen=True, gc=False):
     """The rows, and the parts above and below them."""
 
     around: tuple[ScenePart, ...]

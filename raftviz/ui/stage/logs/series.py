@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from itertools import chain
 
 import attrs
+from msgspec.structs import replace
 from PySide6.QtCore import QRectF, QSizeF
 from PySide6.QtGui import QPainter
 
@@ -50,14 +51,14 @@ class LogsSeries:
         """Return the pieces of a picture. It has no key, and empty logs need no headings."""
         grid, pieces = self._grid, []
         old, down = grid.places, 2 * grid.places.line  # Two receipts can stand above each other.
-        places = attrs.evolve(
+        places = replace(
             old,
             visible=old.visible[: len(table.rows)],
             tops=tuple(top + down for top in old.tops),
             top=old.top + down,
             bottom=old.bottom + down,
         )
-        for piece in logs_pieces(table, attrs.evolve(grid, places=places)):
+        for piece in logs_pieces(table, replace(grid, places=places)):
             is_heading = isinstance(piece.look, TextLook) and piece.box.y < places.top
             if piece.box.y < places.bottom and (self._has_entries or not is_heading):
                 pieces.append(piece)
@@ -83,8 +84,7 @@ def still_table(run: HistoryCursor) -> LogsTable:
     """Return the rows and all receipts. Only the harm has notes, and only its servers have red entries."""
     table = logs_table(stage_state(run.moment, run.violations))
     rows = (
-        row if row.note and row.note.harm_lines else attrs.evolve(row, note=None)
-        for row in table.rows
+        row if row.note and row.note.harm_lines else replace(row, note=None) for row in table.rows
     )
     table = attrs.evolve(table, rows=tuple(rows), receipts=tuple(receipts_at(run.moment)))
     if not run.violations:

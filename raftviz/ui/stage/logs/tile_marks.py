@@ -2,9 +2,10 @@
 
 from operator import attrgetter
 
+import msgspec
+
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.raft.log import Entry, Log
-from raftviz.system.immutable import frequent_value
 from raftviz.ui.stage.logs.model import LogsTable
 
 _COMMAND = attrgetter("command")
@@ -13,8 +14,7 @@ _MOST_EARLIER = 64
 """The original of a repeated command is searched among this number of entries before it."""
 
 
-@frequent_value
-class TileMarks:
+class TileMarks(msgspec.Struct, frozen=True, gc=False):
     """The indexes at which a row has red tiles, and red ``gaps`` at which an entry is missing.
 
     The tiles of a figure have no commands, as in the paper.

@@ -1,5 +1,7 @@
 """What the stage shows of the clients: the command for which each one waits, or its receipt."""
 
+import msgspec
+
 from raftviz.core.explain.harm import Harm
 from raftviz.core.explain.receipts import (
     is_last_receipt_broken,
@@ -12,14 +14,12 @@ from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import Address
 from raftviz.raft.state_machine import passenger_of
-from raftviz.system.immutable import frequent_value
 from raftviz.system.text_rules import for_display
 
 _LONGEST_COMMAND = 10
 
 
-@frequent_value
-class ClientState:
+class ClientState(msgspec.Struct, frozen=True, gc=False):
     """A client. While it waits, it has a ``command``, and the name of the server that it has ``asked``.
 
     Otherwise ``receipts`` has its last receipt. Broken receipts stay even while it waits. Of two clients whose

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject, subject_of
 from raftviz.core.properties.properties import Violation
@@ -30,5 +31,5 @@ def still_frame(
 ) -> StageFrame:
     """Return the frame for a picture of a moment, in which all motions have ended."""
     if moment.secrecy.shows_only_facts:
-        subject = attrs.evolve(subject_of(moment), messages=subject.messages)
+        subject = replace(subject_of(moment), messages=subject.messages)
     return StageFrame(stage_state(moment, tuple(violations)), moment.time_us, subject)

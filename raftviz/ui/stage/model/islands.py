@@ -3,11 +3,12 @@
 from functools import lru_cache
 from math import pi, sin
 
+import msgspec
+
 from raftviz.core.sim.history import NETWORK, Moment
 from raftviz.core.sim.links.network import Link, LinkQuality, Network
 from raftviz.core.sim.links.partition import PartitionSide, separate_groups
 from raftviz.raft.quorum import Configuration, is_quorum
-from raftviz.system.immutable import frequent_value
 from raftviz.ui.stage.model.motion import Start
 
 Groups = tuple[tuple[int, ...], ...]
@@ -17,8 +18,7 @@ _MOST_SEARCHED = 20
 """The number of earlier changes of the network among which the start of a partition is searched."""
 
 
-@frequent_value
-class Island:
+class Island(msgspec.Struct, frozen=True, gc=False):
     """The servers of an island, its size in words, and whether it can commit. None hides the conclusion."""
 
     servers: tuple[int, ...]
@@ -37,8 +37,7 @@ class Island:
         return ("can commit", "commits") if self.has_leader else ("can elect a leader", "can elect")
 
 
-@frequent_value
-class Regrouping:
+class Regrouping(msgspec.Struct, frozen=True, gc=False):
     """The last event that changed the islands, and the islands before it."""
 
     start: Start

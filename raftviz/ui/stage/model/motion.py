@@ -4,23 +4,22 @@ A motion is a function of the simulated time, so rewinding shows it, too. But a 
 in the middle of a motion. So when time stands still, the running motions come to rest.
 """
 
+import msgspec
+
 from raftviz.core.sim.units import NEVER
-from raftviz.system.immutable import frequent_value
 
 REST_MS = 900
 """The real time in which a motion comes to rest when the simulated time stands still."""
 
 
-@frequent_value
-class Start:
+class Start(msgspec.Struct, frozen=True, gc=False):
     """The event that starts a motion: its index in the branch, and its time."""
 
     number: int
     time_us: int
 
 
-@frequent_value
-class MotionClock:
+class MotionClock(msgspec.Struct, frozen=True, gc=False):
     """The time for motions. Each motion takes ``duration_us``.
 
     The motions of the first ``settled`` events have ended. All others are ahead by the fraction ``rest``.

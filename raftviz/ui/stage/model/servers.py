@@ -2,6 +2,9 @@
 
 from collections.abc import Mapping
 
+import msgspec
+from msgspec.structs import replace
+
 from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.explain.harm import Harm
 from raftviz.core.explain.vote_states import Votes, VoteState, votes_for
@@ -14,20 +17,17 @@ from raftviz.core.sim.host import CRASHED, Host, Status
 from raftviz.core.sim.members import ClusterRole, role_in_cluster
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.server import Follower, Leader, Server
-from raftviz.system.immutable import Replaceable, frequent_value, replace
 from raftviz.ui.stage.model.motion import Start
 
 
-@frequent_value
-class WonElection:
+class WonElection(msgspec.Struct, frozen=True, gc=False):
     """The event in which a server became the leader, and the sender of the deciding vote, or 0."""
 
     start: Start
     voter: int
 
 
-@frequent_value
-class ServerState(Replaceable):
+class ServerState(msgspec.Struct, frozen=True, gc=False):
     """All that the stage shows of a server, except its timer and its log.
 
     - ``term``: the current term. For a crashed server, this is the term on its disk. If roles and terms
@@ -59,8 +59,7 @@ class ServerState(Replaceable):
         return f"{state}, term {self.term_text}" if self.term_text else state
 
 
-@frequent_value
-class Surroundings:
+class Surroundings(msgspec.Struct, frozen=True, gc=False):
     """What the appearance of the servers depends on, besides their own state and the votes in flight.
 
     ``badges`` say how a server differs from the others.

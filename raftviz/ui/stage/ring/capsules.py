@@ -6,12 +6,11 @@ from functools import lru_cache
 from itertools import product
 from math import ceil
 
-import attrs
+from msgspec.structs import replace
 
 from raftviz.core.explain.message_words import Importance, MessageWords
 from raftviz.raft.addresses import Address
 from raftviz.raft.state_machine import passenger_of
-from raftviz.system.immutable import replace
 from raftviz.system.text_rules import for_display
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.message_symbols import REFUSALS, REQUESTS, Shape
@@ -130,7 +129,7 @@ def _asked_capsule(
 ) -> tuple[Lane, Capsule] | None:
     """Return a capsule and a lane that has room for it, unless the diagram is tiny. A row has the values."""
     fonts = plan.font, max(SMALLEST_FONT, round(0.8 * plan.font))
-    for font, lines in product(fonts, _full_wordings(attrs.evolve(words, entries=(), values=()))):
+    for font, lines in product(fonts, _full_wordings(replace(words, entries=(), values=()))):
         face = capsule_face(token, lines, font)
         if lane := lane_with_room(plan, *link, (face.half_w, face.half_h)):
             return lane, Capsule(face, 0.5, 0.5)

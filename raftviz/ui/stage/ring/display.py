@@ -1,5 +1,6 @@
 """The base class of the ring's widget, which paints the cluster diagram and handles no input."""
 
+from msgspec.structs import replace
 from PySide6 import QtGui
 from PySide6.QtCore import QPointF, Qt, Signal
 from PySide6.QtWidgets import QWidget
@@ -12,7 +13,6 @@ from raftviz.core.session.selection import (
 )
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import replace
 from raftviz.ui.base.qt.accessibility import say_selected
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.picture_input import PictureInput

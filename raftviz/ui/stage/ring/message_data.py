@@ -8,10 +8,10 @@ from collections.abc import Iterator, Sequence
 from typing import Literal, NamedTuple
 
 import attrs
+import msgspec
 
 from raftviz.core.session import selection
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import Replaceable, frequent_value
 from raftviz.ui.base.theme.message_symbols import Shape
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.symbol_data import Sign
@@ -20,8 +20,7 @@ MessageMark = Literal["", "yes", "no", "held"]
 """The sign before the words of a capsule: none, a check mark, a cross, or two bars."""
 
 
-@frequent_value
-class MessageFace(Replaceable):
+class MessageFace(msgspec.Struct, frozen=True, gc=False):
     """The appearance of a message: solid if it ``is_request``, and otherwise white.
 
     A capsule has ``lines`` in the text size ``font``, and a token can have the ``number`` of its sender.
@@ -54,8 +53,7 @@ class MessageFace(Replaceable):
         return " ".join(self.lines)
 
 
-@frequent_value
-class Capsule:
+class Capsule(msgspec.Struct, frozen=True, gc=False):
     """A face with a text. Between the positions ``first`` and ``last`` of its lane, it covers no server."""
 
     face: MessageFace
@@ -83,8 +81,7 @@ class MessageLook:
     full: tuple[Capsule, ...] = ()
 
 
-@frequent_value
-class Way:
+class Way(msgspec.Struct, frozen=True, gc=False):
     """The trajectory of a message. ``event`` is the index of the event that decided to send it.
 
     At ``since_us``, the message has completed the fraction ``progress`` of its lane. It then completes the

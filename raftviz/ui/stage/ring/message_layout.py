@@ -8,6 +8,7 @@ from itertools import product, starmap
 from typing import Any
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.explain.message_words import DECIDING_FIELDS, decision_of, stage_words
 from raftviz.core.sim.links.network import Flight, HeldFlight
@@ -73,7 +74,7 @@ def _queued(ways: Sequence[Way]) -> list[Way]:
     queued = [way for way in ways if way not in waiting]
     for way in waiting:
         lane = way.look.lane
-        queued.append(attrs.evolve(way, progress=_WAITING * (1 - ahead[lane] / lengths[lane])))
+        queued.append(replace(way, progress=_WAITING * (1 - ahead[lane] / lengths[lane])))
         ahead[lane] += 1
     return queued
 

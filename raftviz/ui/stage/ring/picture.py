@@ -4,8 +4,9 @@ from itertools import combinations
 from math import atan2, dist, hypot, inf, pi
 from operator import itemgetter
 
+import msgspec
+
 from raftviz.core.session import selection
-from raftviz.system.immutable import Replaceable, frequent_value
 from raftviz.ui.base.theme.answer_mark import AnswerMark
 from raftviz.ui.stage.ring.group_areas import GroupsSign
 from raftviz.ui.stage.ring.lanes import link_of
@@ -30,8 +31,7 @@ _NEAR_LANE, _ALONG_LANE = 12.0, 80.0
 """A click this near to a drawn lane selects its message. Without a lane, the message must be near, too."""
 
 
-@frequent_value
-class Marks(Replaceable):
+class Marks(msgspec.Struct, frozen=True, gc=False):
     """The objects that the user or another feature has marked. ``dragged`` is at the point ``pointer``."""
 
     selected: selection.Picked | None = None
@@ -46,8 +46,7 @@ class Marks(Replaceable):
 NO_MARKS = Marks()
 
 
-@frequent_value
-class ClusterPicture(Replaceable):
+class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     """All data that a painter needs to draw the cluster diagram at one time.
 
     ``passed`` says up to which position each of the ``lanes`` is solid. ``capsules`` are the messages that

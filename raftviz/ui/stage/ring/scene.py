@@ -5,6 +5,8 @@ Between two events, only timers, messages and motions change. All other parts ar
 
 from collections.abc import Iterator, Sequence
 
+from msgspec.structs import replace
+
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,
@@ -16,7 +18,6 @@ from raftviz.core.sim.details import Details
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.server import Leader
-from raftviz.system.immutable import replace
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.ring import signs
 from raftviz.ui.stage.ring.group_areas import groups_sign

@@ -7,13 +7,13 @@ from math import cos, hypot, pi, sin
 from typing import Literal
 
 import attrs
+import msgspec
 
 from raftviz.core.explain.vote_states import VoteState
 from raftviz.core.session import selection
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
 from raftviz.raft.addresses import Address
-from raftviz.system.immutable import frequent_value
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.islands import Island
@@ -50,8 +50,7 @@ class Sign:
         return Box.around(self.x, self.y, *self.half)
 
 
-@frequent_value
-class ServerFace:
+class ServerFace(msgspec.Struct, frozen=True, gc=False):
     """The appearance of a server, without its timer and its crown.
 
     ``lines`` are the texts below its name. ``votes`` are the segments on the rim of a candidate, clockwise

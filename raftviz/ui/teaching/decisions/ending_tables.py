@@ -1,6 +1,7 @@
 """Chooses the moment at which two endings show their difference."""
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.sim.decisions.decision import SAVE, OpenDecision
@@ -36,7 +37,7 @@ def ending_tables(
 def harm_tables(harmed: HistoryCursor, correct: HistoryCursor) -> list[LogsTable]:
     """Return the pictures of a run with a harm and of a correct run. Their lines replace the notes of the rows."""
     return [
-        attrs.evolve(table, rows=tuple(attrs.evolve(row, note=None) for row in table.rows))
+        attrs.evolve(table, rows=tuple(replace(row, note=None) for row in table.rows))
         for table in _with_same_values(still_table(harmed), still_table(correct), correct)
     ]
 
@@ -46,7 +47,7 @@ def _with_same_values(yours: LogsTable, rafts: LogsTable, run: HistoryCursor) ->
     if not any(row.values for row in yours.rows):
         return [yours, rafts]
     hosts, key = run.moment.state.hosts, yours.harm.key
-    rows = (attrs.evolve(row, values=value_lines(hosts[row.server], key)) for row in rafts.rows)
+    rows = (replace(row, values=value_lines(hosts[row.server], key)) for row in rafts.rows)
     return [yours, attrs.evolve(rafts, rows=tuple(rows))]
 
 
@@ -64,5 +65,5 @@ def _disk_table(run: HistoryCursor) -> LogsTable:
     table, me = still_table(run), run.moment.secrecy.own_server
     waits = any(write.messages for write in run.moment.state.hosts[me].disk.writes)
     note = RowNote(("your response", "waits for the disk" if waits else "is sent"))
-    rows = (attrs.evolve(row, note=note) if row.server == me else row for row in table.rows)
+    rows = (replace(row, note=note) if row.server == me else row for row in table.rows)
     return attrs.evolve(table, rows=tuple(rows))

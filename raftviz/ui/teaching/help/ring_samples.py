@@ -2,7 +2,7 @@
 
 from typing import Any, Literal, get_args
 
-import attrs
+from msgspec.structs import replace
 
 from raftviz.core.explain.vote_states import VoteState
 from raftviz.core.session.selection import PickedServer
@@ -38,7 +38,7 @@ def _cluster(**parts: Any) -> ClusterPicture:
 
 def _server(x: float = _X, timer: float | None = None, **face: Any) -> symbols.ServerSign:
     """Return a server. ``face`` contains fields of ``ServerFace``."""
-    return symbols.ServerSign(3, attrs.evolve(_FACE, **face), x, _Y + 1, timer=timer)
+    return symbols.ServerSign(3, replace(_FACE, **face), x, _Y + 1, timer=timer)
 
 
 def _alone(**face: Any) -> ClusterPicture:

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-import attrs
+from msgspec.structs import replace
 from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QFont, QPainter
 
@@ -56,7 +56,7 @@ def paint_figure(
     grid = grid_for(table, _room(area.width(), area.height()), columns)
     x, y = area.x() + (area.width() - grid.shape.right) // 2, area.y()
     # The key below the rows ends at the right edge of the area.
-    grid = attrs.evolve(grid, room=grid.room._replace(width=area.right() - x))
+    grid = replace(grid, room=grid.room._replace(width=area.right() - x))
     fates = fate_pieces(answers, grid, (0, 0)) if answers else ()
     _paint_at(painter, QPointF(x, y), [*logs_pieces(table, grid), *fates], theme)
     boxes = {table.rows[at].server: grid.head(at) for at in grid.places.visible}

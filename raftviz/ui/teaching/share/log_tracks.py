@@ -8,10 +8,11 @@ from collections import defaultdict
 from collections.abc import Iterable
 from functools import lru_cache
 
+from msgspec.structs import replace
+
 from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
 from raftviz.raft.log import Entry, Log
-from raftviz.system.immutable import replace
 from raftviz.ui.base.theme.entry_tile import Commitment, TileLook, tile_text
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface

@@ -4,6 +4,7 @@ import itertools
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.compat.recordings import faults_in
 from raftviz.core.sim.actions.disks import NO_WRITE
@@ -217,7 +218,7 @@ def test_damaging_the_same_bit_again_does_not_repair_a_disk() -> None:
     do(world, "crash S2")
     disk = world.hosts[2].disk
     for bit in disk.bad_bits:
-        twice = attrs.evolve(disk, bad_bits=(*disk.bad_bits, bit))
+        twice = replace(disk, bad_bits=(*disk.bad_bits, bit))
         with pytest.raises(platter.DamagedDiskError):
             platter.decode_disk(platter.image_of(twice), Replica())
 

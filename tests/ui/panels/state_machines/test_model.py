@@ -2,6 +2,7 @@
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.sim.events import Woke
 from raftviz.core.sim.history import Moment
@@ -138,7 +139,7 @@ def with_machine(world: World, server: int, **values: str) -> None:
     """Replace a server's state with one that correct Raft cannot produce."""
     host = world.hosts[server]
     replica = attrs.evolve(host.server.replica, machine=KeyValueMachine(values))
-    forged = attrs.evolve(host, server=attrs.evolve(host.server, replica=replica))
+    forged = replace(host, server=attrs.evolve(host.server, replica=replica))
     world.record(Woke(server), -1, server, forged, ())
 
 

@@ -2,6 +2,7 @@
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.selection import PickedMessage, PickedServer
@@ -9,7 +10,6 @@ from raftviz.core.sim.partial_state import PartlyKnownHost
 from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.log import Command, Entry, Log
-from raftviz.system.immutable import replace
 from raftviz.ui.stage.logs.focus import focus_of
 from raftviz.ui.stage.logs.heads import head_of
 from raftviz.ui.stage.logs.knowledge import value_lines
@@ -149,7 +149,7 @@ def test_deleted_entries_are_shown_if_the_recording_contains_them(old, lacked, l
     host = world.hosts[2]
     before = PartlyKnownHost(replace(host.server, log=old), host.disk, unknown=frozenset({lacked}))
     after = PartlyKnownHost(host.server, host.disk, unknown=frozenset({lacks}))
-    world.branch.append(attrs.evolve(now(world).last, part=2, before=before, after=after), {})
+    world.branch.append(replace(now(world).last, part=2, before=before, after=after), {})
     focus = focus_of(now(world), SentenceSubject(len(world.branch) - 1))
     assert bool(focus.deletions) is is_shown
 

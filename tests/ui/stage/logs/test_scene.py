@@ -5,6 +5,7 @@ from random import Random
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.explain.subject import SentenceSubject, subject_of
 from raftviz.core.session.selection import PickedServer
@@ -171,7 +172,7 @@ def test_a_partition_moves_no_tile():
 
 def test_the_name_of_each_index_stands_beside_its_own_sign():
     table = table_at(now(repair()), PickedServer(1))
-    row = attrs.evolve(table.rows[1], pointers=(("match_index", 0), ("next_index", 5)))
+    row = replace(table.rows[1], pointers=(("match_index", 0), ("next_index", 5)))
     table = attrs.evolve(table, rows=(table.rows[0], row))
     grid = grid_for(table, ROOM)
     shown = [piece for piece in logs_pieces(table, grid) if piece.box.y < grid.footer.y]
@@ -183,7 +184,7 @@ def test_the_name_of_each_index_stands_beside_its_own_sign():
 
 def test_the_key_names_no_sign_whose_place_a_deleted_entry_takes():
     table = next(table for table in map(table_at, moments(repair())) if table.focus.deletions)
-    row = attrs.evolve(table.rows[2], pointers=(("next_index", 2),))
+    row = replace(table.rows[2], pointers=(("next_index", 2),))
     table = attrs.evolve(table, rows=(*table.rows[:2], row))
     shown = logs_pieces(table, grid_for(table, ROOM))
     assert not [piece for piece in shown if isinstance(piece.look, PointerLook)]
@@ -194,8 +195,8 @@ def test_a_narrow_deleted_entry_shows_its_command_instead_of_its_term():
     log = board(moves, "3 machine=seats").moment.state.hosts[1].server.log
     table = table_at(board(moves, "3 machine=seats").moment)
     grid = grid_for(table, ROOM)
-    shape = attrs.evolve(grid.shape, columns=(grid.shape.columns[0]._replace(w=40),))
-    grid = attrs.evolve(grid, shape=shape)
+    shape = replace(grid.shape, columns=(grid.shape.columns[0]._replace(w=40),))
+    grid = replace(grid, shape=shape)
     tile, *_ = beside_tiles(table.rows[1], (log[1],), False, grid, table.details)
     assert (tile.look.text, tile.look.has_term) == ("Dan", False)
 

@@ -3,6 +3,7 @@
 from random import Random
 
 import attrs
+import msgspec
 import pytest
 
 from raftviz.core.explain.subject import NO_SUBJECT, subject_of
@@ -142,7 +143,7 @@ def test_a_crashed_server_shows_the_term_on_its_disk() -> None:
 @pytest.mark.parametrize("field", ["current_term", "role", "status"])
 def test_a_value_that_a_recording_lacks_is_not_shown(field: str) -> None:
     state = state_of(led_by())
-    known = attrs.asdict(state.cluster.hosts[2], recurse=False)
+    known = msgspec.structs.asdict(state.cluster.hosts[2])
     host = PartlyKnownHost(**known, unknown=frozenset({field}))
     around = state.setting.around
     assert server_state(state.moment, host, around, None).words != state.servers[1].words

@@ -4,12 +4,12 @@ from functools import partial
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.compat.rounds.drawing import round_of_test
 from raftviz.core.explain.harm import NO_HARM
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.system.immutable import replace
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.screenshot import dispose, still_window
 from tests.course import shipped_lessons

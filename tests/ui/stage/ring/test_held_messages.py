@@ -2,7 +2,6 @@
 
 import re
 
-import attrs
 import numpy as np
 import pytest
 
@@ -11,6 +10,7 @@ from raftviz.core.session.selection import PickedMessage
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
+from raftviz.system.class_fields import with_changes
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.ring.message_data import MessageSign
@@ -203,7 +203,7 @@ def test_the_timeline_names_hold_and_release_actions_with_their_message() -> Non
     index = index_for(world)
     scale = TimeScale(start_us=0, us_per_px=10, width=800)
     marks = timeline_picture(index, scale, LANES, world.time_us).marks
-    words = [str(mark_words(index, attrs.evolve(marks[-1], event=event))) for event in (1, 2)]
+    words = [str(mark_words(index, with_changes(marks[-1], event=event))) for event in (1, 2)]
     assert words == ["hold RequestVote S1 → S2", "release RequestVote S1 → S2"]
 
 

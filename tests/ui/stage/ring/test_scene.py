@@ -5,6 +5,7 @@ from math import dist, hypot
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject, subject_of
 from raftviz.core.explain.tooltips import item_lines
@@ -194,7 +195,7 @@ def test_a_message_among_thousands_has_the_same_position_as_among_few() -> None:
     seen = quiet_world()
     token = next(iter(picture(seen, is_still=False).tokens))
     for i in range(1_000):
-        seen.schedule_flight(attrs.evolve(seen.flights[token.id], id=(1 << 40) + i))
+        seen.schedule_flight(replace(seen.flights[token.id], id=(1 << 40) + i))
     perform(seen, acts.SetLoss(0.0))
     many = picture(seen, is_still=False).message(token.id)
     assert (many.x, many.y) == pytest.approx((token.x, token.y))
@@ -492,9 +493,9 @@ def _with_messages(*places: tuple[float, float]) -> ClusterPicture:
     """Return a diagram with messages at these places. Their ids are 1, 2, and so on."""
     shown = picture(quiet_world())
     way = next(iter(shown.messages)).way
-    ways = [attrs.evolve(way, flight_id=i + 1) for i in range(len(places))]
+    ways = [replace(way, flight_id=i + 1) for i in range(len(places))]
     xs, ys = ([*column] for column in zip(*places, strict=True))
-    return attrs.evolve(shown, tokens=Tokens(ways, xs, ys), capsules=())
+    return replace(shown, tokens=Tokens(ways, xs, ys), capsules=())
 
 
 def test_the_nearest_message_within_24_px_is_hit() -> None:

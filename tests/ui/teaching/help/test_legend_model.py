@@ -2,11 +2,10 @@
 
 from typing import get_args
 
-import attrs
-
 from raftviz.core.explain.vote_states import VoteState
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
+from raftviz.system.class_fields import fields_of
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.event_codes import Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.message_symbols import SHAPES
@@ -82,7 +81,7 @@ SHOWN = {
 
 def test_the_legend_covers_all_fields_of_symbols() -> None:
     for kind, shown in SHOWN.items():
-        fields = {field.name for field in attrs.fields(kind)}
+        fields = {*fields_of(kind)}
         assert fields == PLAIN[kind] | set(shown), f"a new field of {kind.__name__}"
         for field, kinds in shown.items():
             assert kinds <= KINDS, f"{kind.__name__}.{field}"

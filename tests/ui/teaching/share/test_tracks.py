@@ -5,6 +5,7 @@ from bisect import bisect_right
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.subject import subject_of
@@ -168,7 +169,7 @@ def ring_of_page(ring, keys, count: int, time_us: int):
 def ring_of_window(frame):
     picture, time_us = cluster_picture(frame, AREAS.ring[2:], TEXT_SCALE), frame.time_us
     # The groups of an argument depend on the sentence, which the script chooses.
-    ground = shapes.ground(attrs.evolve(picture, groups=None))
+    ground = shapes.ground(replace(picture, groups=None))
     placed = [*ground, *map(shapes.client, picture.clients)]
     for sign in picture.servers:
         placed += [shapes.server(sign), *([shapes.crown(sign)] if sign.face.has_crown else [])]

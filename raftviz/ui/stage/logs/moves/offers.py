@@ -5,6 +5,7 @@ from enum import Enum
 from itertools import islice
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.analysis.position_edits import PositionEdit
 from raftviz.core.explain.moves.election import Prospect
@@ -19,7 +20,6 @@ from raftviz.core.sim.actions.possible_moves import (
 from raftviz.core.sim.actions.targets import held_flights, selector_of
 from raftviz.core.sim.host import CRASHED, PAUSED
 from raftviz.core.sim.whiteboard import has_held_write
-from raftviz.system.immutable import replace
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.headings import receipts_line
