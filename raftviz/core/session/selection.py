@@ -7,11 +7,18 @@ import attrs
 from raftviz.raft.addresses import Address
 
 
+def _stable_hash(picked: "Picked") -> int:
+    """Return the same hash in each process, unlike attrs. The order of a set decides the order of drawing."""
+    return hash(attrs.astuple(picked, recurse=False))
+
+
 @attrs.frozen
 class PickedServer:
     """A selected server, by its number."""
 
     id: int
+
+    __hash__ = _stable_hash
 
 
 @attrs.frozen
@@ -20,12 +27,16 @@ class PickedMessage:
 
     flight_id: int
 
+    __hash__ = _stable_hash
+
 
 @attrs.frozen
 class PickedClient:
     """A selected client, by its address. The address of the client C1 is -1."""
 
     id: Address
+
+    __hash__ = _stable_hash
 
 
 @attrs.frozen
@@ -35,6 +46,8 @@ class PickedLink:
     source: int
     target: int
 
+    __hash__ = _stable_hash
+
 
 @attrs.frozen
 class PickedEntry:
@@ -43,6 +56,8 @@ class PickedEntry:
     server: int
     index: int
     term: int
+
+    __hash__ = _stable_hash
 
 
 @attrs.frozen
@@ -56,6 +71,8 @@ class PickedVote:
     voter: int
     term: int
     is_pre_vote: bool = False
+
+    __hash__ = _stable_hash
 
 
 @attrs.frozen
