@@ -53,6 +53,19 @@ def test_the_algorithm_and_simulation_import_no_clock_or_randomness(
     assert found == []
 
 
+@pytest.mark.slow
+def test_no_module_imports_from_a_test_module(clone: Path) -> None:
+    found = [
+        f"{file.relative_to(clone)}:{node.lineno}"
+        for file in (clone / "tests").rglob("*.py")
+        for node in ast.walk(ast.parse(file.read_bytes()))
+        if isinstance(node, ast.Import | ast.ImportFrom)
+        and any(name.startswith("test_") for name in ast.unparse(node).replace(".", " ").split())
+    ]
+
+    assert found == [], "Move what tests share into a helper module."
+
+
 def test_the_check_finds_local_imports_and_dynamic_imports(tmp_path: Path) -> None:
     file = tmp_path / "impure.py"
     file.write_text("def now():\n    import time as clock\n    return __import__('random')\n")

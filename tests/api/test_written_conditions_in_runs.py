@@ -18,7 +18,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.tools.search.random.campaign import random_settings
 from raftviz.tools.search.random.random_user import RandomUser
 from raftviz.tools.search.run_plan import SearchGoal
-from tests.cli.test_run import raftviz as command
+from tests.cli.command_line import raftviz as command
 from tests.core.sim.worlds import a_world, do, played, run
 from tests.random_runs import runs
 from tests.ui.teaching.share.pages import everything_in

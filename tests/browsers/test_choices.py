@@ -9,7 +9,7 @@ from selenium.webdriver import Keys
 from raftviz.teaching.lessons.sharing import shared_run
 from raftviz.teaching.lessons.sharing.run_choices import UNCHANGED, with_choices
 from tests.browsers.browser import PHONE, Browser
-from tests.browsers.test_pages import browser, started  # noqa: F401 - fixtures
+from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtures
 from tests.ui.teaching.share.pages import BRANCHES, session_of, whole, write_page
 
 # ruff: noqa: F811 - the arguments of tests name the imported fixtures

@@ -1,9 +1,6 @@
 """Plays pages that a web server sends, or that a browser has saved again."""
 
-import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import attrs
@@ -12,6 +9,7 @@ from selenium.webdriver import Keys
 
 from raftviz.files.startup_document import open_session
 from tests.browsers.browser import BROWSERS, Browser
+from tests.browsers.page_server import served
 from tests.ui.teaching.share.pages import session_of, step_of, whole, write_page
 
 pytestmark = pytest.mark.usefixtures("qapp")
@@ -31,26 +29,6 @@ def page(qapp, tmp_path_factory: pytest.TempPathFactory) -> Path:
     run = attrs.evolve(whole(session_of("cluster 3\ntimeout S1\nat 60ms")), title=TITLE)
     path = tmp_path_factory.mktemp("pages") / "run.html"
     return write_page(path, run, step_of("what-is-committed", 4))
-
-
-@contextmanager
-def served(page: Path, charset: str = "utf-8", policy: str = "") -> Iterator[str]:
-    """Send a page from a web server on this computer. Yield its address."""
-
-    class Handler(BaseHTTPRequestHandler):
-        def do_GET(self) -> None:
-            self.send_response(200)
-            self.send_header("Content-Type", f"text/html; charset={charset}")
-            self.send_header("Content-Security-Policy", policy)
-            self.end_headers()
-            self.wfile.write(page.read_bytes())
-
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
-        try:
-            yield f"http://127.0.0.1:{server.server_port}/"
-        finally:
-            server.shutdown()
 
 
 def saved_again(browser: Browser, page: Path, folder: Path) -> Path:

@@ -7,9 +7,9 @@ from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
-from tests.browsers.test_pages import browser, started  # noqa: F401 - fixtures
-from tests.teaching.lessons.slides.test_moment_decisions import slide_of
-from tests.teaching.lessons.slides.test_slides import prepared
+from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtures
+from tests.teaching.lessons.slides.moment_decisions_helpers import slide_of
+from tests.teaching.lessons.slides.prepared_slides import prepared
 from tests.ui.teaching.share.pages import write_page
 
 # ruff: noqa: F811 - the arguments of tests name the imported fixtures

@@ -16,11 +16,12 @@ from raftviz.teaching.lessons.pointing import targets_of
 from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
 from raftviz.ui.teaching.share.stage_pictures import FINGER_PX
 from tests.browsers.browser import BROWSERS
+from tests.browsers.homework_page_helpers import NUMBER
 from tests.browsers.homework_tablet import SIDEWAYS, UPRIGHT, Tablet
-from tests.browsers.test_copies import served
+from tests.browsers.page_server import served
 from tests.teaching.lessons import point_lessons
+from tests.ui.teaching.share.homework_page_helpers import OWN_LESSON, write_homework
 from tests.ui.teaching.share.pages import block_of
-from tests.ui.teaching.share.test_homework_page import OWN_LESSON, write_homework
 
 MARKUP = "<i>Łucja</i></script>"
 
@@ -36,20 +37,6 @@ ITEMS = f"""{OWN_LESSON}- 4 points: [Election](lesson:a-leader-falls)
 - 1 point: [Number](lesson:number)
 - 1 point: [Crash](lesson:crash)
 - 1 point: [Deposits](lesson:clients#serial-numbers)
-"""
-
-NUMBER = f"""{point_lessons.HEAD}
-# Term
-
-```{{predict}} Which term will S1 lead?
-answer: leader.term
-until: any_leader
-because: A candidate begins the next term.
-```
-
-```{{do}}
-timeout S1
-```
 """
 
 CRASH = f"""{point_lessons.HEAD}

@@ -10,7 +10,7 @@ from raftviz.core.sim.units import ms
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
 from raftviz.ui.teaching.share.page import TEXT_SCALE
-from tests.browsers.test_pages import (  # noqa: F401 - fixtures
+from tests.browsers.page_fixtures import (  # noqa: F401 - fixtures
     EVENTFUL,
     PARTS,
     browser,

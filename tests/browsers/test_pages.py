@@ -18,7 +18,6 @@ from selenium.webdriver.common.actions.action_builder import ActionBuilder
 from selenium.webdriver.common.actions.pointer_input import PointerInput
 
 from raftviz.core.explain.story import Story
-from raftviz.core.explain.subject import subject_of
 from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
@@ -26,37 +25,23 @@ from raftviz.raft.addresses import STANDARD_NAMING, name
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.ui.base.theme.theme import DARK, LIGHT
-from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.logs.words import entry_words
-from raftviz.ui.stage.model.frame import StageFrame, still_frame
-from raftviz.ui.stage.model.motion import AT_REST, REST_MS, MotionClock
+from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.model.motion import REST_MS, MotionClock
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.widget import ClusterCanvas
-from raftviz.ui.teaching.share.page import STAGE, TEXT_SCALE
-from tests.browsers.browser import BROWSERS, LAPTOP, PHONE, Browser
+from raftviz.ui.teaching.share.page import TEXT_SCALE
+from tests.browsers.browser import LAPTOP, PHONE, Browser
+from tests.browsers.page_fixtures import EVENTFUL, PARTS, browser, frame_of, started
 from tests.teaching.lessons import point_lessons, sample_lessons
+from tests.ui.teaching.share.homework_page_helpers import TWO_TASKS, WRITES
 from tests.ui.teaching.share.pages import session_of, step_of, whole, write_page
-from tests.ui.teaching.share.test_homework_page import TWO_TASKS, WRITES
 from tests.ui.user import open_window
 
+__all__ = ["browser", "started"]  # fixtures
+
 pytestmark = pytest.mark.usefixtures("qapp")
-
-PARTS = stage_layout(STAGE)
-
-EVENTFUL = """cluster 5 seed=3 loss=5%
-timeout S1
-at 100ms request x=1
-at 200ms partition S1 S2 | S3 S4 S5
-request lost=1 to S1 from C2
-at 600ms request y=2
-at 800ms heal
-bookmark "healed"
-at 900ms crash S4
-at 1000ms pause S2
-at 1100ms restart S4
-at 1200ms
-"""
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -66,19 +51,6 @@ def font_of_pages(qapp) -> Iterator[None]:
     qapp.setFont(QFont("DejaVu Sans", usual.pointSize()))
     yield
     qapp.setFont(usual)
-
-
-@pytest.fixture(scope="module", params=BROWSERS)
-def started(request: pytest.FixtureRequest) -> Iterator[Browser]:
-    browser = Browser(request.param)
-    yield browser
-    browser.close()
-
-
-@pytest.fixture
-def browser(started: Browser) -> Browser:
-    started.resize(LAPTOP)
-    return started
 
 
 @pytest.fixture(scope="module")
@@ -121,11 +93,6 @@ def test_the_step_buttons_stop_where_those_of_the_window_stop(browser, eventful,
             browser.click(button)
             person.click_button(command)
             assert said(browser) == person.window.caption.accessibleDescription()
-
-
-def frame_of(session, clock: MotionClock = AT_REST) -> StageFrame:
-    told = session.milestones.told_moment(session.moment)
-    return attrs.evolve(still_frame(session.moment, subject=subject_of(told)), clock=clock)
 
 
 def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot):

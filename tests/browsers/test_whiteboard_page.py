@@ -1,7 +1,7 @@
 """A shared page with moves."""
 
 from raftviz.core.sim.units import ms
-from tests.browsers.test_pages import browser, started  # noqa: F401 - fixtures
+from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtures
 from tests.core.sim.whiteboards import FIGURE_8_D, board, play, sentence
 from tests.ui.teaching.share.pages import whole, write_page
 

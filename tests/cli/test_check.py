@@ -16,7 +16,7 @@ from raftviz.tools.check.program import Trouble
 from raftviz.tools.check.report import CheckProgress, Problem, Report, Verdict
 from raftviz.tools.check.report_text import rule_text
 from raftviz.tools.check.transcript import Transcript
-from tests.cli.test_run import raftviz
+from tests.cli.command_line import raftviz
 from tests.tools.check.findings import finding_in
 
 MAPPING = '[vote_request]\ntype = "ask"\n'

@@ -10,7 +10,7 @@ from raftviz.core.recordings.writer import recording_lines
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import new_history
 from raftviz.resources import asset_path
-from tests.cli.test_run import raftviz
+from tests.cli.command_line import raftviz
 
 pytestmark = pytest.mark.posix("needs a Linux desktop")
 

@@ -13,7 +13,7 @@ from raftviz.cli import commands, entry_point
 from raftviz.cli.exit_codes import BAD_INPUT, CLOSED_PIPE, INTERNAL_ERROR, INTERRUPTED
 from raftviz.teaching.write_raft import rule_search
 from raftviz.tools.search.random import campaign
-from tests.cli.test_run import raftviz
+from tests.cli.command_line import raftviz
 
 ERRORS = [
     (KeyError("bug"), INTERNAL_ERROR),

@@ -9,7 +9,7 @@ from raftviz.cli.commands import main
 from raftviz.cli.live import cluster_commands
 from raftviz.files.scenario_files import file_name_for
 from raftviz.system.platforms import terminal
-from tests.cli.test_run import raftviz
+from tests.cli.command_line import raftviz
 
 
 @pytest.fixture(autouse=True)

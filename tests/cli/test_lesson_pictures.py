@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.cli.test_lessons import run
+from tests.cli.lessons_helpers import run
 from tests.teaching.lessons.sample_lessons import lesson_file
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("qapp")]

@@ -6,17 +6,11 @@ import shutil
 from pathlib import Path
 
 import pytest
-from click.testing import CliRunner
 
-from raftviz.cli.lessons import lessons
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from tests.cli.lessons_helpers import run
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
-
-
-def run(*arguments: str) -> tuple[int, str]:
-    result = CliRunner().invoke(lessons, list(arguments))
-    return result.exit_code, result.output
 
 
 def test_the_list_shows_the_built_in_lessons_before_the_challenges() -> None:

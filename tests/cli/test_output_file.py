@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from raftviz.cli import entry_point
-from tests.cli.test_run import raftviz
+from tests.cli.command_line import raftviz
 
 SCENARIO = b"raft 1\ncluster 3 seed=5\nrun 1ms\n"
 LESSON = b"---\ntitle: My lesson\n---\n# A step\n\nA text.\n"

@@ -16,16 +16,13 @@ from raftviz.system import atomic_write
 from raftviz.teaching.write_raft.exercises import VIOLATES
 from raftviz.teaching.write_raft.rule_search import RuleResult
 from raftviz.tools.search.results import SearchFinding
-from tests.cli.test_run import raftviz
+from tests.cli.command_line import raftviz
+from tests.cli.output_kinds_helpers import LOG, PATTERN, SCENARIO
 
 pytestmark = pytest.mark.usefixtures("qapp")
 links = pytest.mark.not_in_wine("Wine has no symbolic links")
 pipes = pytest.mark.posix("needs named pipes or devices")
-
-SCENARIO = "raft 1\ncluster 3 seed=5\ntimeout S1\nrun 400ms\n"
 LESSON = "---\ntitle: My lesson\n---\n# A step\n\nA text.\n"
-LOG = "raft2024/05/01 10:00:00 INFO: {0} became follower at term 1\n"
-PATTERN = "[[line]]\nexpression = '(?P<server>\\w+) became (?P<role>\\w+) at term (?P<term>\\d+)'\n"
 RECORDING = asset_path("traces", "two-leaders.jsonl").read_text(encoding="utf-8")
 
 WRITERS = {

@@ -23,20 +23,13 @@ from raftviz.core.sim.actions.types import ACTIONS
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.resources import asset_path
 from raftviz.system.text_file import NOT_TEXT
+from tests.cli.command_line import raftviz
 
 NAMES = tuple(shipped_scenarios())
 VIOLATING = ("lost-entry", "stale-read")
 """Scenarios that show a violation on purpose."""
 
 Command = Callable[..., Result]
-
-
-def raftviz(*args: str | Path) -> Result:
-    """Run the command with these arguments. Raise every exception except ``SystemExit``."""
-    result = CliRunner().invoke(cli.main, [str(arg) for arg in args])
-    if result.exception is not None and not isinstance(result.exception, SystemExit):
-        raise result.exception
-    return result
 
 
 @pytest.fixture

@@ -8,8 +8,8 @@ import pytest
 from raftviz.files.page_file import PageOpening, unpacked
 from raftviz.live.folder import create_or_open
 from raftviz.live.settings import live_settings
-from tests.cli.test_output_kinds import LOG, PATTERN, SCENARIO
-from tests.cli.test_run import raftviz
+from tests.cli.command_line import raftviz
+from tests.cli.output_kinds_helpers import LOG, PATTERN, SCENARIO
 
 pytestmark = pytest.mark.usefixtures("qapp")
 

@@ -11,7 +11,7 @@ from raftviz.core.recordings.shiviz import PARSER
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.trace_files import Export, RecordingOpening, open_recording
 from raftviz.resources import asset_path
-from tests.cli.test_run import raftviz
+from tests.cli.command_line import raftviz
 from tests.core.sim.worlds import led_by, run
 
 TWO_LEADERS = asset_path("traces") / "two-leaders.jsonl"

@@ -7,7 +7,7 @@ import pytest
 
 from raftviz.core.reference.catalogue import CHANGES
 from raftviz.raft.variants import VARIANTS
-from tests.cli.test_run import raftviz
+from tests.cli.command_line import raftviz
 
 
 def test_the_list_contains_the_name_and_title_of_every_variant() -> None:

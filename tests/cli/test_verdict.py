@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 import raftviz
-from tests.cli.test_run import raftviz as command
+from tests.cli.command_line import raftviz as command
 
 TWO_VOTES = "wins: votes >= 2"
 

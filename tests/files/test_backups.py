@@ -15,6 +15,7 @@ from raftviz.files.backups import (
     UnsavedSession,
     unsaved_sessions,
 )
+from tests.files.backups_helpers import abandon
 
 TEXT = "raft 1\ncluster 3\n"
 
@@ -145,13 +146,6 @@ def test_a_copy_contains_the_title_and_the_number_of_servers(tmp_path: Path) -> 
     abandon(tmp_path, 'raft 1\ntitle "Mine"\ncluster 7 seed=4\n')
     copy = only_copy_in(tmp_path)
     assert (copy.title, copy.servers) == ("Mine", 7)
-
-
-def abandon(folder: Path, text: str, origin: Path | None = None) -> None:
-    """Leave a copy as a crash of the app does."""
-    copies = SessionBackup(folder)
-    copies.keep(text, origin)
-    copies.release()
 
 
 def test_a_copy_records_if_its_session_was_closed(tmp_path: Path) -> None:

@@ -15,8 +15,7 @@ from raftviz.core.session.session import Session
 from raftviz.files.scenario_files import read_scenario
 from raftviz.files.trace_files import open_recording
 from raftviz.tools.search.random.campaign import extensions_used
-
-FILES = Path(__file__).resolve().parent.parent / "files"
+from tests.files.older_files_helpers import FILES
 
 SAVED_FILES = sorted(FILES.glob("version-*/*.raft"))
 

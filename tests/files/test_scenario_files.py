@@ -11,7 +11,7 @@ from raftviz.files.scenario_files import (
     shipped_scenarios,
 )
 from raftviz.system.platforms import IS_WINDOWS
-from tests.system.test_text_rules import SINHALA
+from tests.system.unicode_samples import SINHALA
 
 
 def test_a_built_in_scenario_is_found_by_its_name() -> None:

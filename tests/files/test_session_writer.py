@@ -37,16 +37,13 @@ from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.server import Persistent
 from raftviz.system.text_rules import name_fault, without_control_characters
 from tests.core.session.random_editor import RandomEditor
-from tests.system.test_text_rules import EMOJI, PERSIAN
+from tests.files.session_writer_helpers import written
+from tests.system.unicode_samples import EMOJI, PERSIAN
 
 CLUSTER = (
     "cluster 5 seed=4 latency=10ms..15ms election_timeout=150ms..300ms heartbeat=50ms disk=1ms..2ms "
     "retry_in_turn=on recheck=on remember_leader=on"
 )
-
-
-def written(session: Session) -> str:
-    return SessionWriter(session.history).write(outline_of(session))
 
 
 def played(text: str) -> ScenarioRunner:

@@ -16,17 +16,9 @@ from tests.raft.builders import (
     terms,
     vote_request,
 )
+from tests.raft.figure_7_helpers import FOLLOWERS, LEADER
 from tests.raft.manual_network import ManualNetwork
 
-LEADER = (1, 1, 1, 4, 4, 5, 5, 6, 6, 6)
-FOLLOWERS = {
-    "a": (1, 1, 1, 4, 4, 5, 5, 6, 6),
-    "b": (1, 1, 1, 4),
-    "c": (1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6),
-    "d": (1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7),
-    "e": (1, 1, 1, 4, 4, 4, 4),
-    "f": (1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3),
-}
 REJECTIONS = {"a": 1, "b": 1, "c": 0, "d": 0, "e": 2, "f": 2}
 
 

@@ -24,8 +24,8 @@ from tests.raft.builders import (
     terms,
     win_election,
 )
+from tests.raft.figure_7_helpers import FOLLOWERS, LEADER
 from tests.raft.manual_network import ManualNetwork
-from tests.raft.test_figure_7 import FOLLOWERS, LEADER
 
 PIPE = Cluster.of_size(3, Options(pipeline=3))
 SINGLE_ENTRIES = Cluster.of_size(3, Options(pipeline=3, max_entries=1))

@@ -1,6 +1,5 @@
 """Tests of worker pools: several workers give the same result as one, even if a worker fails."""
 
-import os
 from collections.abc import Iterator
 from concurrent.futures import Executor
 from concurrent.futures.process import BrokenProcessPool
@@ -25,6 +24,7 @@ from raftviz.tools.search.random.search import (
     search_seed_range,
 )
 from raftviz.tools.search.run_plan import SearchGoal
+from tests.system.worker_pools_helpers import killed_once
 from tests.tools.search.search_runner import run_to_end, search_for, stopped_clock
 
 pytestmark = pytest.mark.usefixtures("quick_processes")
@@ -32,15 +32,6 @@ pytestmark = pytest.mark.usefixtures("quick_processes")
 
 def doubled(number: int) -> int:
     return 2 * number
-
-
-def killed_once(path: str) -> str:
-    """Kill the worker process on the first call with a path that ends in ``.lethal``."""
-    file = Path(path)
-    if file.suffix == ".lethal" and not file.exists():
-        file.touch()
-        os._exit(1)
-    return path
 
 
 def results_of(dispatcher: TaskDispatcher[int, int]) -> Iterator[int]:

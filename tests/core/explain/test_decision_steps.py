@@ -1,7 +1,6 @@
 """The steps of a decision come from a replay of the real algorithm."""
 
 import inspect
-from collections.abc import Iterator
 
 import attrs
 import pytest
@@ -22,30 +21,11 @@ from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history
 from raftviz.files.trace_files import open_recording
 from raftviz.raft import reasons as why
-from raftviz.raft.log import Log
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.server import Persistent
+from tests.core.explain.decision_steps_helpers import first, moments, outdated_candidate
 from tests.random_runs import runs
 from tests.tools.search.random_run import run_random
-
-
-def moments(history: History) -> Iterator[Moment]:
-    for count, record in enumerate(history.root.records(), 1):
-        yield Moment(history, history.root, count, record.time_us)
-
-
-def first(history: History, reason: why.Reason) -> Moment:
-    return next(m for m in moments(history) if any(b.reason is reason for b in m.last.because))
-
-
-def outdated_candidate(*variants: str, **settings) -> History:
-    """S1 asks for votes, although its last entry has term 1 and those of the others have term 2."""
-    logs = {1: Log.of_terms(1), 2: Log.of_terms(1, 2), 3: Log.of_terms(1, 2)}
-    start = {server: Persistent(2, 0, log) for server, log in logs.items()}
-    world = World.at(new_history(Settings(servers=3, start=start, variants=variants, **settings)))
-    perform(world, acts.Timeout(1))
-    world.run_until(ms(600))
-    return world.history
 
 
 def conditions(decision: Decision) -> list[tuple[str, bool]]:

@@ -21,13 +21,11 @@ from raftviz.raft.messages import RequestVoteRequest
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.server import Candidate
 from raftviz.system.generators import result_of
+from tests.core.explain.majorities_helpers import NEWER, REFUSED, SECOND
 from tests.core.sim.move_campaign import random_session
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, WRITTEN, board, play
 
-SECOND = "elect S1 with S2 S3; request x=A to S1; copy S1 -> S2 S3 S4 S5"
 LONGER = f"{SECOND}; request x=B to S1; copy S1 -> S2 S3; crash S1"
-NEWER = f"{SECOND}; elect S2 with S1 S3; request x=B to S2; copy S2 -> S1 S3; crash S2"
-REFUSED = f"{NEWER}; elect S5; elect S5 with S3 S4"
 BUG = "5\nvariant no_log_check"
 
 

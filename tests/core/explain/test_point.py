@@ -6,7 +6,6 @@ from raftviz.core.explain.action_text import ACTION_LABEL
 from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.point import point_at, resting_point, shown_point
 from raftviz.core.explain.still_true import is_still_true
-from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.session.stop_context import StopContext
 from raftviz.core.sim.actions.types import Crash
@@ -16,17 +15,10 @@ from raftviz.raft.addresses import mention
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.reasons import WIN_ELECTION
 from raftviz.raft.sentences import say
+from tests.core.explain.point_helpers import after
 from tests.core.sim.whiteboards import board
 
 ELECTED = "timeout S1\nuntil leaders == 1"
-
-
-def after(statements: str, options: str = "") -> Session:
-    session = Session.of_scenario(
-        parse_scenario(f"raft 1\ncluster 3 seed=1 {options}\n{statements}")
-    )
-    session.go_to_end()
-    return session
 
 
 def after_write() -> Session:

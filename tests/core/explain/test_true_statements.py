@@ -12,7 +12,8 @@ from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft.extensions.reasons import REFUSE_PRE_VOTE_LOG
 from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND, Explanation
 from raftviz.ui.stage.model.state import stage_state
-from tests.core.explain.test_story import lines
+from tests.core.explain.story_helpers import lines
+from tests.core.explain.true_statements_helpers import story
 from tests.core.session.stories import ELECTED, played
 from tests.core.sim.whiteboards import FIGURE_8_C, WRITTEN, board
 from tests.random_runs import runs
@@ -20,10 +21,6 @@ from tests.tools.consequences.campaign import random_scenario
 
 STILL = "raft 1\ncluster 5 latency=10ms no_op=off election_timeout=60s..90s\n"
 LED = STILL + "timeout S1\nrun 100ms\n"
-
-
-def story(script):
-    return [line.text for line in lines(played(script))]
 
 
 def test_a_restarted_leader_is_not_said_to_have_left_its_entry_uncommitted():

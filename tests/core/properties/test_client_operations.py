@@ -2,9 +2,7 @@
 
 from typing import Any
 
-import attrs
 import pytest
-from msgspec.structs import replace
 
 from raftviz.core.properties.client_operations import starts_with_entries
 from raftviz.core.properties.order_search import LONGEST_ORDER
@@ -16,6 +14,7 @@ from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import ClientResponse
 from raftviz.raft.server import Persistent
 from raftviz.raft.state_machine import SESSION_EXPIRED
+from tests.core.properties.client_operations_helpers import request
 from tests.core.properties.forged_records import WatchedWorld, watched_with_leader
 from tests.core.recordings.recording_builder import JsonObject, read
 from tests.core.sim.worlds import a_world, do, flights, run, wait
@@ -34,19 +33,6 @@ def found(it: WatchedWorld) -> list[Violation]:
     return [
         violation for violation in it.checker.violations if violation.property is LINEARIZABILITY
     ]
-
-
-def request(it: WatchedWorld, text: str, result: str | None = None) -> None:
-    """Let C5 send a command to S1. With ``result``, replace the result in the response by it."""
-    do(it.world, f"request {text} to S1 from C5")
-    while not (responses := flights(it.world, ClientResponse, target=-5)):
-        it.world.step()
-    if result is not None:
-        (flight,) = responses
-        assert isinstance(flight.message, ClientResponse)
-        message = attrs.evolve(flight.message, result=result)
-        it.world.flights[flight.id] = replace(flight, message=message)
-    run(it.world, 60)
 
 
 class TestReads:

@@ -6,10 +6,10 @@ from raftviz.core.properties import leases
 from raftviz.core.properties.client_progress import check_client_progress
 from raftviz.core.properties.healing import setting_repairs
 from raftviz.core.properties.liveness import check_liveness, heal_all
-from raftviz.core.properties.properties import CURRENT_READS, LINEARIZABILITY
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.raft.cluster import Options
 from tests.core.properties.forged_records import rules_with, watched, watched_with_leader
+from tests.core.properties.odd_servers_helpers import stale_read
 from tests.core.sim.worlds import do, run, wait
 
 ODD = [
@@ -100,23 +100,6 @@ def test_a_bug_of_one_server_violates_the_same_property_as_on_all_servers():
     do(it.world, "variant-on ack_before_commit for S1", "request x=2 to S1")
     run(it.world, 50)
     assert it.violated == {"correct_responses"}
-
-
-def stale_read(*settings, **changes):
-    """Return the violations after an isolated leader has answered a read, although another has committed."""
-    timers = {"election_timeout_us": (1_000_000, 1_100_000), "options": Options(reads="lease")}
-    it = watched_with_leader(**timers, **changes)
-    do(it.world, *settings)
-    run(it.world, 1_200)
-    do(it.world, "partition S1")
-    wait(it.world, "leader == S2 or leader == S3")
-    do(it.world, "request x=2 to leader from C2")
-    run(it.world, 90)
-    do(it.world, "request get x to S1 from C3")
-    run(it.world, 40)
-    found = it.checker.violations
-    assert [violation.property for violation in found] == [CURRENT_READS, LINEARIZABILITY]
-    return found
 
 
 @pytest.mark.parametrize(("settings", "assumption", "values"), [

@@ -18,7 +18,7 @@ from tests.core.recordings.recording_builder import (
     write_recording,
 )
 from tests.core.sim.worlds import a_world, do, run
-from tests.system.test_text_rules import EMOJI, PERSIAN, SINHALA
+from tests.system.unicode_samples import EMOJI, PERSIAN, SINHALA
 
 TEXT = st.text(max_size=300)
 RESERVED = re.compile(r"[SC]\d+|nobody|network")

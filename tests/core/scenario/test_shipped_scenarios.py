@@ -14,11 +14,9 @@ from raftviz.core.sim.host import Host
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.raft import reasons as why
 from raftviz.raft.server import Leader
+from tests.core.scenario.shipped_scenarios_helpers import COMPARISONS
 from tests.core.sim.worlds import commands, terms
 from tests.golden.regenerate import GOLDEN, golden_path, trace_of
-
-COMPARISONS = ("returning-server", "stale-read", "lost-entry")
-"""The scenarios that come with raftviz and compare two branches."""
 
 NAMES = tuple(shipped_scenarios())
 

@@ -11,11 +11,11 @@ from raftviz.raft.quorum import majority
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.variants import VARIANTS, variant_named
 from raftviz.raft.variants.variant import Replacement
-from tests.raft.extensions.test_incorrect_rules import MISTAKES
+from tests.raft.extensions.incorrect_rules_helpers import MISTAKES
+from tests.raft.variants.alternatives_helpers import EFFECTS, HARM
 from tests.raft.variants.message_scripts import ScriptRunner, parse_script
-from tests.raft.variants.test_alternatives import EFFECTS, HARM
-from tests.raft.variants.test_message_scripts import ROWS
-from tests.raft.variants.test_progress import CASES, VIOLATIONS
+from tests.raft.variants.message_scripts_helpers import ROWS
+from tests.raft.variants.progress_helpers import CASES, VIOLATIONS
 
 
 @attrs.frozen

@@ -1,20 +1,12 @@
 """Tests that play each script of ``broken_variants.json`` with and without its variant."""
 
-import json
-from pathlib import Path
-from typing import Any
-
 import pytest
 
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.variants import variant_rules
 from tests.raft.variants.message_scripts import ScriptRunner
+from tests.raft.variants.message_scripts_helpers import ROWS, Row
 
-Row = dict[str, Any]
-
-ROWS: list[Row] = json.loads(
-    (Path(__file__).parent / "broken_variants.json").read_text(encoding="utf-8")
-)
 each_script = pytest.mark.parametrize("row", ROWS, ids=[row["id"] for row in ROWS])
 
 

@@ -8,27 +8,26 @@ import pytest
 from raftviz.teaching.homework import grading, scoring
 from raftviz.teaching.homework.corrections import correction_of, with_versions
 from raftviz.teaching.homework.graded_file import GradedFile
-from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.item_versions import is_same_text
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.student_work import AnsweredQuestion, TaskRun, work_on
-from raftviz.teaching.homework.submission import Submission, read_submission
-from raftviz.teaching.homework.work_matching import carry_over, version_of
+from raftviz.teaching.homework.submission import Submission
+from raftviz.teaching.homework.work_matching import version_of
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.teaching.lessons.progress.work_recorder import record_work
-from raftviz.teaching.lessons.running.runner import LessonRun
+from tests.teaching.homework.corrections_helpers import (
+    FIVE,
+    FOUR,
+    KEY,
+    OTHER,
+    QUESTION,
+    THREE,
+    WITHOUT_ID,
+    answered,
+    file_of,
+    file_without_version,
+)
 from tests.teaching.homework.graded_class import HEAD, assignment, hand_in, submission
 
-THREE, FOUR, FIVE = "  - [x] Three\n", "  - [ ] Four\n", "  - [ ] Five\n"
-QUESTION = f"""{HEAD}- 2 points: **Majority**
-
-  ```{{predict}} How many servrs are needed?
-  id: majority
-{THREE}{FOUR}{FIVE}  ```
-"""
-WITHOUT_ID = QUESTION.replace("  id: majority\n", "")
-OTHER = "\n- 1 point: **Other**\n\n  ```{predict} Is it?\n  - [x] Yes\n  - [ ] No\n  ```\n"
-KEY = (THREE + FOUR, "  - [ ] Three\n  - [x] Four\n")
 REWORDED = ("Three", "3 servers")
 
 _LESSON = """---
@@ -52,21 +51,6 @@ Some text.
 ```"""
 _FILE = "".join(f"  | {line}\n" for line in _LESSON.splitlines())
 LESSON = f"{HEAD}- 3 points: [Own](lesson:own)\n\n  ```{{file}} own.md\n{_FILE}  ```\n"
-
-
-def answered(text: str, *values: int, store: ProgressStore | None = None) -> ProgressStore:
-    store = store or ProgressStore()
-    carry_over(store, assignment(text))
-    run = LessonRun(assignment(text).items[0].lesson_for("1"))
-    for value in values:
-        run.questions.answer(value)
-        record_work(store, run)
-        run.next()
-    return store
-
-
-def file_of(text: str, store: ProgressStore) -> Submission:
-    return submission_of(store, assignment(text), "Ada", "1")
 
 
 def saved(old: str, new: str) -> str:
@@ -164,15 +148,6 @@ def test_similar_spelling_counts_only_after_a_confirmation(new):
 def test_a_correction_of_an_earlier_release_keeps_its_points():
     text = (Path(__file__).parents[2] / "files" / "corrected-assignment.plan.md").read_text("utf-8")
     assert after_editing(QUESTION, text, answered(QUESTION, 0)) == [2]
-
-
-def file_without_version() -> Submission:
-    """Written with cb035b32: correct answers to ``WITHOUT_ID + OTHER``."""
-    return read_submission(
-        (
-            Path(__file__).parents[2] / "files" / "before-a-typo-was-corrected.raftviz-homework"
-        ).read_bytes()
-    )
 
 
 def test_a_file_without_a_version_survives_a_corrected_typo():

@@ -25,7 +25,7 @@ from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, Lesson
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from tests.teaching.homework.graded_class import PLAN, assignment, grade, hand_in, submission, work
-from tests.teaching.lessons.progress.test_evidence import Student
+from tests.teaching.lessons.progress.student import Student
 
 OLD_FILES = Path(__file__).parents[2] / "files" / "homework-1"
 """Written with cb035b32: all lessons and challenges, done perfectly, with detours, half, and with progress 4."""

@@ -23,7 +23,7 @@ from raftviz.teaching.lessons.progress.evidence import step_ids
 from raftviz.teaching.lessons.progress.evidence_replay import ReplayResult, replay
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore, StudentNameError
 from raftviz.teaching.lessons.running.challenge import solution_text
-from tests.teaching.lessons.progress.test_evidence import Student, results
+from tests.teaching.lessons.progress.student import Student, results
 from tests.teaching.lessons.sample_lessons import make_version_4
 
 CHALLENGE = next(summary.name for summary in shipped_summaries() if summary.is_challenge)

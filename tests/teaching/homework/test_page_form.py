@@ -4,12 +4,10 @@ import attrs
 import pytest
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.corrections import correction_of
 from raftviz.teaching.homework.gradebook import Score
 from raftviz.teaching.homework.hand_in import submission_with
 from raftviz.teaching.homework.identical_work import identical_groups
-from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.homework.page_form import PageLesson, hand_in_data
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import SeenResult
@@ -21,26 +19,18 @@ from raftviz.teaching.lessons.progress.evidence import (
     is_task_id,
 )
 from raftviz.teaching.lessons.slides.class_plan import read_plan
+from tests.teaching.homework.corrections_helpers import FOUR, KEY, QUESTION, THREE
 from tests.teaching.homework.graded_class import (
     HEAD,
     PLAN,
     assignment,
     submission,
-    with_pools,
     work,
 )
+from tests.teaching.homework.page_form_helpers import as_page, with_lessons
 from tests.teaching.homework.page_items import page_items
-from tests.teaching.homework.test_corrections import FOUR, KEY, QUESTION, THREE
 
 ROUNDS = f"{HEAD}- 2 points: [Rounds](test:practice?questions=2&edition=5)\n"
-
-
-def as_page(text: str) -> str:
-    return text.replace("---\n", "---\nform: page\n", 1)
-
-
-def with_lessons(text: str) -> Assignment:
-    return read_assignment(with_pools(packed(read_plan(text.encode()), None, [])).text.encode())
 
 
 def only_variant(text: str) -> PageLesson:

@@ -17,7 +17,7 @@ from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.progress.class_report import class_report, report_text
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.course import shipped_lessons
-from tests.teaching.lessons.progress.test_evidence import Student
+from tests.teaching.lessons.progress.student import Student
 from tests.teaching.lessons.sample_lessons import lesson
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]

@@ -15,20 +15,13 @@ from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.teaching.lessons.slides.stop_pages import stop_pages
+from tests.teaching.lessons.details_helpers import result
 
 BASIC, NORMAL, FULL = LEVELS
 
 
 def lesson_with(head: str, watch: str):
     return read_lesson(f"---\ntitle: T\n{head}\n---\n# Step\n```{{watch}}\n{watch}\n```\n", "t")
-
-
-def result(steps):
-    try:
-        while True:
-            next(steps)
-    except StopIteration as end:
-        return end.value
 
 
 def slide_with(settings: str):

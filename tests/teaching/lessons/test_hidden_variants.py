@@ -6,10 +6,8 @@ from raftviz.core.sim.events import Acted
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.teaching.lessons.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
+from tests.teaching.lessons.hidden_variants_helpers import BUG, OTHER, WITH_BUG
 from tests.teaching.lessons.sample_lessons import HEAD, start_lesson
-
-BUG, OTHER = "vote_not_persisted", "no_sessions"
-WITH_BUG = HEAD.replace("start: leader S1 in term 2", f"start: |\n  variant {BUG}\n  timeout S1")
 
 FIX = "\n```{bugfix}\nwrong\n---\nright\n```\n"
 QUESTION = """

@@ -9,16 +9,15 @@ from raftviz.core.explain.hidden_ideas import shown_headline
 from raftviz.core.explain.message_words import message_words
 from raftviz.core.explain.outcomes import headline, moment_headline
 from raftviz.core.properties.client_operations import received_result
-from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind, deleted_entries
-from raftviz.core.session.state_cursor import StateCursor
 from raftviz.raft.log import Entry
 from raftviz.raft.reasons import HOLD_COMMIT
 from raftviz.teaching.lessons.catalog import LessonFile, find_lesson, read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
+from tests.teaching.lessons.lesson_steps import holds, step_of
 from tests.teaching.lessons.sample_lessons import start_lesson
 
 LATE_FOLLOWER_HEAD = """---
@@ -57,20 +56,6 @@ has(S4, "w=4")
 until has(S4, "w=4") within 1s
 ```
 """
-
-
-def step_of(name: str, step: str) -> LessonRun:
-    """Return a lesson at the beginning of the step with this id."""
-    run = LessonRun(read_file(find_lesson(name, step=step)))
-    run.go(run.lesson.ids.steps.index(step))
-    return run
-
-
-def holds(run: LessonRun, condition: str) -> bool:
-    """Return whether a condition is true at the displayed time of a lesson."""
-    session = run.session
-    scene = StateCursor(session.history, session.branch, session.count, session.count)
-    return parse_condition(condition, run.lesson.settings.servers).holds(scene)
 
 
 def first_entries(found: LessonFile) -> Iterator[Entry]:

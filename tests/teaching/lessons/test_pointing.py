@@ -19,9 +19,9 @@ from raftviz.teaching.lessons.running.solution_walk import solving_lesson
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from tests.teaching.lessons.point_lessons import ENTRIES, HEAD, LESSON, MESSAGES, SERVERS
-from tests.teaching.lessons.progress.test_evidence import Student
+from tests.teaching.lessons.progress.student import Student
 from tests.teaching.lessons.sample_lessons import lesson, start_lesson
-from tests.teaching.lessons.slides.test_slides import prepared
+from tests.teaching.lessons.slides.prepared_slides import prepared
 
 WINNERS = 0b00111
 """S1, S2 and S3."""

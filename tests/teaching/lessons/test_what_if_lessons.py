@@ -12,8 +12,8 @@ from raftviz.teaching.lessons.questions import Question
 from raftviz.tools.futures.computation import Futures
 from raftviz.tools.futures.outcome import Fate
 from raftviz.tools.futures.question import FollowedEntry, FuturesQuestion
-from tests.teaching.lessons.parsing.test_parser import lesson
-from tests.teaching.lessons.test_lesson_facts import holds, step_of
+from tests.teaching.lessons.lesson_steps import holds, step_of
+from tests.teaching.lessons.parsing.parser_helpers import lesson
 
 LUCK, ODD = "was-it-luck", "one-odd-server"
 

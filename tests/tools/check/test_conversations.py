@@ -19,7 +19,7 @@ from tests.random_runs import runs
 from tests.tools.check.behaviors import program_with
 from tests.tools.check.correct_programs import PLAIN, REAL_TIME
 from tests.tools.check.real_cluster import assert_real
-from tests.tools.check.test_situations import correct_settings, setting_of
+from tests.tools.check.situations_helpers import correct_settings, setting_of
 from tests.tools.check.wrong_programs import wrong_program
 
 

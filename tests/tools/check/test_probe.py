@@ -14,7 +14,7 @@ from raftviz.tools.check.transcript import EventKind
 from tests.tools.check.behaviors import program_with
 from tests.tools.check.correct_programs import REAL_TIME
 from tests.tools.check.real_cluster import assert_real
-from tests.tools.check.test_situations import Timed, setting_of
+from tests.tools.check.situations_helpers import Timed, setting_of
 from tests.tools.check.wrong_programs import MUTANTS, wrong_program
 
 DELETES_TERM = MUTANTS["entries-after-rejection"]

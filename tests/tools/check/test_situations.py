@@ -10,8 +10,7 @@ import pytest
 from raftviz.core.reference.rulebook import RULES
 from raftviz.raft.algorithm import step
 from raftviz.raft.cluster import Options
-from raftviz.tools.check.check import judge, pace_of, run_until_sure
-from raftviz.tools.check.dialect.learning import learn
+from raftviz.tools.check.check import judge, run_until_sure
 from raftviz.tools.check.dialect.translator import Translator
 from raftviz.tools.check.judgement import is_failure
 from raftviz.tools.check.program import Ability
@@ -23,9 +22,15 @@ from raftviz.tools.check.situations.situation_network import TESTED
 from raftviz.tools.check.transcript import EventKind
 from tests.random_runs import runs
 from tests.tools.check.behaviors import program_with
-from tests.tools.check.correct_programs import PLAIN, REAL_TIME, correct_programs
+from tests.tools.check.correct_programs import REAL_TIME
 from tests.tools.check.real_cluster import assert_real
 from tests.tools.check.simulated_program import SimulatedGroup, SimulatedProgram
+from tests.tools.check.situations_helpers import (
+    Timed,
+    correct_settings,
+    dialect_of,
+    setting_of,
+)
 from tests.tools.check.wrong_programs import MUTANTS, wrong_program
 
 SITUATIONS = all_situations()
@@ -36,36 +41,8 @@ def each(situations):
 
 
 @cache
-def plain_dialect():
-    return learn(PLAIN)
-
-
-def dialect_of(program):
-    """All these programs use the same words. A short run sees neither of the extreme timeouts."""
-    shortest_s, longest_s = program.timeouts_s
-    margin_s = (longest_s - shortest_s) / 4
-    timeouts_s = (shortest_s + margin_s, longest_s - margin_s)
-    return attrs.evolve(plain_dialect(), election_timeouts_s=timeouts_s)
-
-
-@cache
-def setting_of(program):
-    return program, dialect_of(program), pace_of(program, dialect_of(program))
-
-
-@cache
 def report_of(program):
     return judge(program, dialect_of(program))
-
-
-@cache
-def correct_settings():
-    shifts = range(runs(1, 12))
-    return {
-        f"{name} ({shift})": setting_of(program)
-        for shift in shifts
-        for name, program in correct_programs(shift).items()
-    }
 
 
 def is_possible(situation, program):
@@ -158,21 +135,6 @@ def test_the_report_about_a_mutant_names_its_situation_and_only_related_rules(si
     findings = report_of(wrong_program(situation)).findings
     assert situation.id in {finding.situation for finding in findings}
     assert {finding.rule for finding in findings} <= {cause.rule for cause in causes_of(situation)}
-
-
-@attrs.frozen
-class Timed:
-    """Remembers the first group, in which the situation takes place."""
-
-    program: SimulatedProgram
-    groups: list = attrs.Factory(list)
-
-    def __getattr__(self, name):
-        return getattr(self.program, name)
-
-    def open(self, size):
-        self.groups.append(self.program.open(size))
-        return self.groups[-1]
 
 
 @pytest.mark.slow

@@ -4,32 +4,15 @@ import re
 
 import pytest
 
-from raftviz.core.scenario.parser import parse_scenario
-from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import NO, YES
-from raftviz.core.sim.decisions.open_decisions import open_decisions
-from raftviz.core.sim.world import World
 from raftviz.system.generators import result_of
 from raftviz.tools.consequences.consequence import NO_DELAY_FOUND, NO_HARM_FOUND, find_consequence
-from tests.teaching.lessons.test_lesson_facts import step_of
-
-HEAD = "raft 1\ncluster 3 latency=10ms disk=0ms election_timeout=3s..5s heartbeat=400ms no_op=off\n"
+from tests.teaching.lessons.lesson_steps import step_of
+from tests.tools.consequences.consequence_helpers import HEAD, consequence
 
 OUTDATED = """timeout S1\nrun 50ms\npartition S1 S2\nrequest x=1 to S1\nrun 50ms
 partition S2 S3\ntimeout S3\nrun 5ms"""
 """S1 has committed x=1 with S2, and S3 asks S2 for its vote."""
-
-
-def consequence(
-    script: str, answer: int, voter: int = 2, most: int = 150, head: str = HEAD, name: str = "vote"
-):
-    session = Session.of_scenario(parse_scenario(head + script))
-    session.seek(session.end_of(session.branch))
-    world = World.at(session.history)
-    (flight,) = (flight for flight in world.flights.values() if flight.target == voter)
-    decision = open_decisions(world, flight)[name]
-    search = find_consequence(session.checker, session.cursor, decision, answer, most)
-    return session, result_of(search)
 
 
 def test_a_vote_for_an_outdated_log_loses_the_confirmed_command() -> None:

@@ -4,17 +4,14 @@ import re
 
 import pytest
 
-from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.decisions.decision import NO, YES
-from raftviz.core.sim.decisions.open_decisions import open_decisions
-from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.whiteboard import is_at_rest
 from raftviz.system.generators import result_of
 from raftviz.tools.consequences.consequence import find_consequence
-from raftviz.tools.consequences.future import Future
 from tests.tools.consequences.campaign import session_after
+from tests.tools.consequences.moves_helpers import decisions_in
 
 WRITTEN = "elect S1 with S2 S3; request x=A to S1"
 COMMITTED = f"{WRITTEN}; copy S1 -> S2 S3"
@@ -22,17 +19,6 @@ FIGURE_8 = (
     f"{WRITTEN}; copy S1 -> S2; elect S5; elect S5 with S3 S4; request x=B to S5; crash S5; "
     "crash S1; restart S1; elect S1; elect S1 with S2 S3; copy S1 -> S2 S3"
 )
-
-
-def decisions_in(session, first=0):
-    """Yield each decision after the first events of a session, with its position."""
-    branch = session.branch
-    for number in range(first, len(branch)):
-        if isinstance(event := branch[number].event, Delivered):
-            start = Cursor(branch, number, branch.time_at(number))
-            world = Future.at(session.checker, start).world
-            for decision in open_decisions(world, event.flight).values():
-                yield start, decision
 
 
 def board(moves):

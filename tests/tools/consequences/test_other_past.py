@@ -9,13 +9,10 @@ from raftviz.tools.consequences.consequence import (
     find_plain_consequence,
 )
 from raftviz.tools.consequences.future import HARMS, Future
-from tests.tools.consequences.campaign import session_after
+from tests.tools.consequences.other_past_helpers import CALM, last_decision
 from tests.tools.consequences.sentence_check import judged_sentences
-from tests.tools.consequences.test_moves import decisions_in
 
 pytestmark = pytest.mark.slow
-
-CALM = "raft 1\ncluster 5 seed=7\nrun 600ms\nrequest x=1\nrun 100ms"
 
 LATE_COPY = """raft 1
 cluster 5 no_op=off election_timeout=60s..90s
@@ -23,17 +20,6 @@ timeout S1\nrun 100ms\nrequest a=1 to S1\nrun 100ms\ncrash S4\ncrash S5
 request b=1 to S1\nuntil has(S1, "b=1") and durable(S1) within 1s
 duplicate AppendEntries S1 -> S2\nhold AppendEntries S1 -> S2\nrun 100ms
 request c=1 to S1\nrun 100ms\nrelease AppendEntries S1 -> S2\nrun 30ms"""
-
-
-def last_decision(scenario, name):
-    """Return the checker, the position and the last such decision about a request with entries."""
-    session = session_after(scenario)
-    *_, (start, decision) = (
-        (start, decision)
-        for start, decision in decisions_in(session)
-        if decision.name == name and getattr(decision.flight.message, "entries", ())
-    )
-    return session.checker, start, decision
 
 
 def unsaved():

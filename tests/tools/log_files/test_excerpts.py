@@ -3,11 +3,8 @@
 import pytest
 
 from raftviz.tools.log_files.log_report import LogReport
-from tests.tools.log_files.test_short_logs import story_of
-
-
-def at(seconds, text, source="raft"):
-    return f"2026-01-06 10:{int(seconds // 60):02}:{seconds % 60:09.6f} I | {source}: {text}"
+from tests.tools.log_files.excerpts_helpers import at
+from tests.tools.log_files.log_stories import story_of
 
 
 @pytest.fixture

@@ -6,9 +6,9 @@ from raftviz.tools.log_files.log_report import LogReport
 from raftviz.tools.log_files.reading.log_file import UnknownLogError, find_pattern
 from raftviz.tools.log_files.reading.log_source import LogSource
 from raftviz.tools.log_files.sentences.event_sentences import HOW
-from tests.tools.log_files.patterns.test_line_facts import KAFKA, META, facts_of
+from tests.tools.log_files.log_stories import story_of
+from tests.tools.log_files.patterns.line_facts_helpers import KAFKA, META, facts_of
 from tests.tools.log_files.sample_logs import _patterns, _result, opened
-from tests.tools.log_files.test_short_logs import story_of
 
 LEADS = 'raft: entering leader state: leader="Node at a:8300 [Leader]"'
 FOLLOWS = 'raft: entering follower state: follower="Node at a:8300 [Follower]" leader='

@@ -3,22 +3,10 @@
 import pytest
 
 from raftviz.files.log_choice import known_programs
-from raftviz.tools.log_files.cluster_log import clusters_in
 from raftviz.tools.log_files.log_report import LogReport
-from raftviz.tools.log_files.reading.log_file import read_log
-from raftviz.tools.log_files.reading.log_source import LogSource
 from raftviz.tools.log_files.sentences.advice import LEVEL_HIDES
-from raftviz.tools.log_files.story import ClusterStory
-from tests.tools.log_files.sample_logs import _patterns, _result
-
-
-def story_of(folder, program, *lines):
-    path = folder / "one.log"
-    path.write_text("\n".join(lines) + "\n", encoding="utf-8")
-    *_, file = read_log(LogSource.of(path), _patterns()[program])
-    story = ClusterStory(_result(clusters_in([file]))[-1])
-    list(story.reading())
-    return story
+from tests.tools.log_files.log_stories import story_of
+from tests.tools.log_files.sample_logs import _patterns
 
 
 @pytest.mark.parametrize(

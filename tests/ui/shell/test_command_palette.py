@@ -3,11 +3,11 @@
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QTreeWidgetItem
 
 from raftviz.ui.base.session.command_type import always
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.palette.dialog import CommandPalette
+from tests.ui.shell.command_palette_helpers import rows
 from tests.ui.user import Person
 
 TITLES = {command.id: command.title for command in COMMANDS}
@@ -18,10 +18,6 @@ def palette(person: Person, typed: str = "") -> CommandPalette:
     opened = person.window.findChildren(CommandPalette)[-1]
     QTest.keyClicks(opened.line, typed)
     return opened
-
-
-def rows(opened: CommandPalette) -> list[QTreeWidgetItem]:
-    return opened.rows.findItems("*", Qt.MatchFlag.MatchWildcard)
 
 
 def selected(opened: CommandPalette) -> str:

@@ -7,9 +7,9 @@ from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions import types as acts
 from raftviz.ui.stage.model.clients import client_state
 from raftviz.ui.stage.ring.touch.offers import suitable_offers
-from tests.teaching.lessons.test_lesson_facts import step_of
-from tests.ui.shell.test_lesson_view import view_of
-from tests.ui.teaching.lessons.test_panel import play
+from tests.teaching.lessons.lesson_steps import step_of
+from tests.ui.shell.lesson_view_helpers import view_of
+from tests.ui.teaching.lessons.panel_helpers import play
 from tests.ui.user import Person
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]

@@ -12,34 +12,17 @@ from raftviz.core.session.selection import PickedServer
 from raftviz.teaching.lessons.catalog import all_lessons
 from raftviz.teaching.lessons.step_needs import tools_of
 from raftviz.ui.shell.lesson_view.step_height import WINDOW, find_long_steps
-from raftviz.ui.shell.lesson_view.view import LessonView
 from raftviz.ui.shell.panel_table import PANELS
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from raftviz.ui.teaching.lessons.recap_card import RecapCard
 from tests.course import shipped_lessons
-from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
+from tests.teaching.lessons.sample_lessons import CRASH, PREDICTION, lesson
 from tests.ui.answering import give_answer
+from tests.ui.shell.lesson_view_helpers import LONG, file_with, view_of
 from tests.ui.user import Person
 
 slow = pytest.mark.slow
-
-LONG = CRASH.replace("S1 is the leader in term 2.", "A paragraph.\n\n" * 40)
 END = "\n# The end\n\nThat is all.\n"
-
-
-def view_of(person: Person, name: str | Path, step: int = 0) -> LessonView:
-    person.window.resize(*WINDOW)
-    assert person.window.lessons.open(str(name))
-    person.window.lessons.steps.begin_at(step)
-    QApplication.processEvents()
-    assert person.window.layouts.lesson_view is not None
-    return person.window.layouts.lesson_view
-
-
-def file_with(folder: Path, body: str) -> Path:
-    path = folder / "a-lesson.md"
-    path.write_text(HEAD + body, encoding="utf-8")
-    return path
 
 
 @slow

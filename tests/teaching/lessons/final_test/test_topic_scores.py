@@ -1,21 +1,8 @@
 """The result of a test for each lesson that explains an answer."""
 
 from raftviz.teaching.lessons.answers import result_of_test
+from tests.teaching.lessons.final_test.topic_scores_helpers import QUESTION
 from tests.teaching.lessons.sample_lessons import lesson
-
-QUESTION = """
-# Step {id}
-
-Text.
-
-```{{predict}} Will S2 become the leader?
-id: {id}
-lesson: {lesson}
-- [x] Yes
-- [ ] No
-check: leader == S2
-```
-"""
 
 TEST = lesson(
     QUESTION.format(id="one", lesson="split-votes")

@@ -8,7 +8,7 @@ from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide
-from tests.teaching.lessons.slides.test_slides import prepared
+from tests.teaching.lessons.slides.prepared_slides import prepared
 
 QUESTION = """```{predict} How many votes does a candidate need among nine servers?
 - [ ] 4 `because: Four is less than half.`

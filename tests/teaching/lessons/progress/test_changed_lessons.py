@@ -11,7 +11,7 @@ from raftviz.teaching.lessons.progress import class_report as reports
 from raftviz.teaching.lessons.progress.class_report import class_report, report_text
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.source import GeneratedLesson, LessonText, final_test_source
-from tests.teaching.lessons.progress.test_evidence import Student
+from tests.teaching.lessons.progress.student import Student
 from tests.teaching.lessons.sample_lessons import HEAD
 
 QUESTION = """

@@ -16,7 +16,7 @@ from raftviz.teaching.lessons.progress.evidence import Forfeit
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore, StudentNameError
 from tests.course import shipped_lessons
-from tests.system.test_text_rules import NAMES
+from tests.system.unicode_samples import NAMES
 from tests.teaching.lessons.sample_lessons import make_version_4
 
 TERMS = LessonIds("terms", (), ("one", "two", "three"), {"first": (0, 12), "second": (0, 30)})

@@ -6,9 +6,9 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.secrecy import NO_SECRETS
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Poll
+from tests.teaching.lessons.running.open_questions_helpers import WHO
 from tests.teaching.lessons.sample_lessons import lesson, start_lesson
 
-WHO = "\n```{predict} S2 crashes. Who leads?\nanswer: leader\nwithin: 100 ms\n```\n"
 TASK = "\n```{until} Elect S3.\nleader == S3\n```\n"
 
 

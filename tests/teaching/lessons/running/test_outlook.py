@@ -7,6 +7,7 @@ from raftviz.core.sim.actions.types import Action, Crash, Partition, Request, Re
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.running.outlook import Outlook
 from raftviz.teaching.lessons.running.runner import LessonRun
+from tests.teaching.lessons.running.outlook_helpers import IN_TIME
 from tests.teaching.lessons.running.wanderer import act_and_watch, wait
 from tests.teaching.lessons.sample_lessons import FIVE, start_lesson
 
@@ -42,24 +43,6 @@ crashed(S4) and crashed(S5) and committed("x=1")
 crash S4
 crash S5
 request x=1 to S1
-```
-"""
-
-IN_TIME = """
-# In time
-
-```{do}
-request x=1 to S1
-```
-
-```{until} Crash S1 before x=1 is committed.
-crashed(S1) and not committed("x=1")
-```
-
-S2 still runs.
-
-```{solution}
-crash S1
 ```
 """
 

@@ -9,50 +9,8 @@ from raftviz.teaching.lessons.running.hints import whiteboard_hints
 from raftviz.teaching.lessons.running.outlook import DeadEnd
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.teaching.lessons.running.wanderer import follow_advice, make_move, outlook_of, wander
+from tests.teaching.lessons.running.ways_helpers import BOARD, LOSE
 from tests.teaching.lessons.sample_lessons import start_lesson
-
-BOARD = """---
-title: A test
-servers: 5
-cluster: no_op=off
-start: |
-  whiteboard on
-  elect S1 with S2 S3 S4 S5
-  request x=1 to S1
----
-"""
-
-LOSE = """
-# Lose it
-
-Only S1 has x=1.
-
-```{until} Elect a leader without x=1.
-any_leader and not has(leader, "x=1")
-```
-
-S2 leads now.
-
-```{hint}
-S2 has an empty log.
-```
-
-```{solution}
-elect S2 with S3 S4
-```
-
-# Afterwards
-
-S2 is the leader.
-
-```{until} Crash the leader.
-crashed(S2)
-```
-
-```{solution}
-crash S2
-```
-"""
 
 
 def after(*moves: Action, text: str = LOSE, head: str = BOARD) -> LessonRun:

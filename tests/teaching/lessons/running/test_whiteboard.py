@@ -1,6 +1,5 @@
 """Lessons on the whiteboard: histories, questions in and after moves, stored work and slides."""
 
-from pathlib import Path
 from random import Random
 
 import pytest
@@ -19,9 +18,9 @@ from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.teaching.lessons.slides.stop_pages import stop_pages
-from tests.teaching.lessons.progress.test_evidence import Student, results
+from tests.teaching.lessons.progress.student import Student, results
+from tests.teaching.lessons.running.whiteboard_helpers import PATH
 
-PATH = Path(__file__).parents[3] / "files" / "whiteboard-lesson.md"
 TEXT = PATH.read_text(encoding="utf-8")
 LESSON = read_lesson(TEXT, "test")
 

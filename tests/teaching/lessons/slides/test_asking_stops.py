@@ -5,7 +5,7 @@ import pytest
 from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.embedded_files import file_directives
 from raftviz.teaching.lessons.slides.stop_choices import StopChoices
-from tests.teaching.lessons.slides.test_slides import prepared
+from tests.teaching.lessons.slides.prepared_slides import prepared
 
 HEAD = "---\ntitle: A\nservers: 3\nseed: 1\n---\n# Step\n"
 QUESTION = "```{predict} Does S1 win?\n- [x] Yes\n- [ ] No\n```\n"

@@ -17,7 +17,7 @@ from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
-from tests.teaching.lessons.slides.test_slides import prepared
+from tests.teaching.lessons.slides.prepared_slides import prepared
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 

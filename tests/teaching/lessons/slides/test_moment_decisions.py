@@ -7,33 +7,15 @@ from raftviz.system.generators import result_of
 from raftviz.teaching.homework.own_question import question_lesson
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.teaching.lessons.slides.class_plan import Slide, read_plan
 from raftviz.teaching.lessons.slides.moment_decisions import suggested_decisions
 from raftviz.teaching.lessons.slides.moments import question_directive, reading_moment
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
-from tests.teaching.lessons.slides.test_slides import prepared
-
-RUN = """```{session}
-raft 1
-cluster 3 no_op=off
-whiteboard on
-elect S1 with S2 S3
-request x=1 to S1
-copy S1 -> S2
-crash S1
-elect S3 with S2
-```
-"""
-
-INTRODUCTION = "```{stops}\nstart: Three servers begin.\n```\n"
-
-
-def deciding(message: str, run: str = RUN) -> str:
-    return f"**Mine**\n{run}```{{decide}}\nmessage: {message}\n```\n"
-
-
-def slide_of(message: str, run: str = RUN) -> Slide:
-    return read_plan(f"---\ntitle: A\n---\n- 1 min: {deciding(message, run)}".encode()).slides[0]
+from tests.teaching.lessons.slides.moment_decisions_helpers import (
+    INTRODUCTION,
+    RUN,
+    slide_of,
+)
+from tests.teaching.lessons.slides.prepared_slides import prepared
 
 
 def test_the_question_waits_for_a_message_of_a_later_move():

@@ -16,7 +16,7 @@ from raftviz.teaching.lessons.slides import class_plan, slide_pictures
 from raftviz.teaching.lessons.slides.class_plan import MAX_SLIDES, Slide, read_plan
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from raftviz.teaching.lessons.slides.slide_pictures import SlidePicture, page_titles, picture_link
-from tests.cli.test_run import raftviz
+from tests.cli.command_line import raftviz
 from tests.teaching.lessons.slides.sample_decks import COLORS, ENCRYPTED, write_deck
 
 

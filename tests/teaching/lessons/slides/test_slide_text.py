@@ -4,7 +4,7 @@ from pathlib import Path
 
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.slides.slide_text import SlideText, slide_text
-from tests.teaching.lessons.slides.test_slides import prepared
+from tests.teaching.lessons.slides.prepared_slides import prepared
 
 LESSON = """---
 title: Mine

@@ -1,33 +1,14 @@
 """Tests of the stops of slides."""
 
 from itertools import pairwise
-from pathlib import Path
 
 import pytest
 
 from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.teaching.lessons.slides.class_plan import Slide, read_plan
-from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError
-from raftviz.teaching.lessons.slides.slides import preparing
+from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from tests.course import shipped_lessons
-
-
-def prepared(slide: Slide, *folders: Path) -> PreparedSlide:
-    """Prepare a slide and all its stops."""
-    steps = preparing(slide, None, folders)
-    try:
-        while True:
-            next(steps)
-    except StopIteration as end:
-        result = end.value
-    while result.has_stop(len(result.stops)):
-        pass
-    return result
-
-
-def moment(*settings: str, scenario: str = "leader-crashes") -> PreparedSlide:
-    lines = "\n".join(("```{moment}", f"scenario: {scenario}", *settings, "```"))
-    return prepared(read_plan(f"---\ntitle: A\n---\n- 1 min: B\n{lines}".encode()).slides[0])
+from tests.teaching.lessons.slides.prepared_slides import moment, prepared
 
 
 def test_a_moment_stops_after_each_important_event_and_at_its_end() -> None:

@@ -7,7 +7,7 @@ from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide
 from raftviz.teaching.lessons.slides.embedded_files import file_directives, lesson_of_stops
 from raftviz.teaching.lessons.slides.stop_choices import StopChoices
-from tests.teaching.lessons.slides.test_slides import prepared
+from tests.teaching.lessons.slides.prepared_slides import prepared
 
 MOVES = ("elect S1 with S2", "request x=1 to S1", "crash S3", "restart S3", "crash S3", "crash S2")
 

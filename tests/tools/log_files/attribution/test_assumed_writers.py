@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.tools.log_files.attribution.writers import ONE_WRITER
-from tests.tools.log_files.attribution.test_attribution import campaign, follower, hclog
+from tests.tools.log_files.attribution.log_lines import campaign, follower, hclog
 from tests.tools.log_files.sample_logs import cluster_logs
 
 LEADING = "failed to contact: server-id=b time=300ms"

@@ -1,7 +1,6 @@
 """Which server wrote a line, which names are one server, and which lines are one cluster."""
 
 import re
-from datetime import timedelta
 
 import pytest
 
@@ -10,52 +9,24 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.tools.log_files.attribution.writers import MIXED, NO_WRITERS, OVERLAPPING
 from raftviz.tools.log_files.patterns.log_pattern import read_pattern
 from raftviz.tools.log_files.reading.file_notes import file_note
-from tests.tools.log_files.sample_logs import ETCD, IDS, START, cluster_logs, etcd_lines, report
+from tests.tools.log_files.attribution.log_lines import (
+    campaign,
+    follower,
+    hclog,
+    library,
+    members,
+    pipelining,
+    winners,
+)
+from tests.tools.log_files.sample_logs import ETCD, IDS, cluster_logs, etcd_lines, report
 
 NAMES = ["n1", "n2", "n3"]
 
 WINNERS = [(2, "n1"), (3, "n2")]
 
 
-def winners(log):
-    wins = (
-        sight for sight in log.sights() if sight.facts.get("role") == "leader" and sight.is_certain
-    )
-    return [(win.facts["term"], log.servers[win.server - 1]) for win in wins if "term" in win.facts]
-
-
 def summary(logs):
     return [(list(log.distinct_servers), winners(log)) for log in logs]
-
-
-def hclog(*lines):
-    return "".join(
-        f"{START + timedelta(seconds=at):%Y-%m-%dT%H:%M:%S.%f}Z [INFO]  storage.raft: {text}\n"
-        for at, text in lines
-    )
-
-
-def follower(at, address):
-    return at, f'entering follower state: follower="Node at {address} [Follower]" leader='
-
-
-def campaign(at, address, term):
-    return (
-        (at, f'entering candidate state: node="Node at {address} [Candidate]" term={term}'),
-        (at + 0.01, f"election won: term={term} tally=2"),
-        (at + 0.01, f'entering leader state: leader="Node at {address} [Leader]"'),
-    )
-
-
-def members(at, **addresses):
-    servers = (
-        f"{{Suffrage:Voter ID:{name} Address:{address}}}" for name, address in addresses.items()
-    )
-    return at, f'initial configuration: index=1 servers="[{" ".join(servers)}]"'
-
-
-def pipelining(at, name, address):
-    return at, f'pipelining replication: peer="{{Voter {name} {address}}}"'
 
 
 def prefixed(prefix, text):
@@ -282,10 +253,6 @@ TESTS = {
 @pytest.mark.parametrize("text", TESTS.values(), ids=TESTS)
 def test_each_test_is_a_cluster(tmp_path, text):
     assert [winners(log) for log in cluster_logs(tmp_path, lab=text)] == [[(1, "S0")], [(1, "S1")]]
-
-
-def library(*lines):
-    return "".join(f"raft2026/05/06 07:08:{at:02} INFO: {text}\n" for at, text in lines)
 
 
 FIRST, SECOND = library((1, "1 became leader at term 2")), library((1, "2 became leader at term 2"))

@@ -5,8 +5,8 @@ import pytest
 from raftviz.tools.log_files.conclusions import continuity, proofs
 from raftviz.tools.log_files.log_report import LogReport
 from raftviz.tools.log_files.sentences.leader_sentences import MIXED_GROUPS
-from tests.tools.log_files.test_excerpts import at
-from tests.tools.log_files.test_short_logs import story_of
+from tests.tools.log_files.excerpts_helpers import at
+from tests.tools.log_files.log_stories import story_of
 
 FIRST = [at(1, "a1 received MsgVoteResp from b2 at term 4"), at(1, "a1 became leader at term 4")]
 

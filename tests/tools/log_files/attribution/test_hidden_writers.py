@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.tools.log_files.attribution.writers import UNPROVEN
 from raftviz.tools.log_files.reading.file_notes import file_note
-from tests.tools.log_files.attribution.test_attribution import (
+from tests.tools.log_files.attribution.log_lines import (
     campaign,
     follower,
     hclog,

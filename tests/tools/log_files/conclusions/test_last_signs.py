@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.tools.log_files.conclusions.test_conclusions import (
+from tests.tools.log_files.conclusions.log_lines import (
     A_LEADS,
     STOP,
     C,

@@ -3,9 +3,9 @@
 import pytest
 
 from raftviz.tools.log_files.log_report import LogReport
-from tests.tools.log_files.conclusions.test_conclusions import closed, etcd, start, victory
-from tests.tools.log_files.test_excerpts import at
-from tests.tools.log_files.test_short_logs import story_of
+from tests.tools.log_files.conclusions.log_lines import closed, etcd, start, victory
+from tests.tools.log_files.excerpts_helpers import at
+from tests.tools.log_files.log_stories import story_of
 
 ELECTIONS = [*victory(1, "A", 5, "B"), *victory(20, "B", 6, "C")]
 

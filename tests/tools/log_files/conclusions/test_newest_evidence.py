@@ -4,10 +4,10 @@ import pytest
 
 from raftviz.raft.server import Follower
 from raftviz.tools.log_files.log_report import LogReport
-from tests.tools.log_files.conclusions.test_conclusions import etcd, pre_vote
+from tests.tools.log_files.conclusions.log_lines import etcd, pre_vote
+from tests.tools.log_files.excerpts_helpers import at
+from tests.tools.log_files.log_stories import story_of
 from tests.tools.log_files.sample_logs import opened
-from tests.tools.log_files.test_excerpts import at
-from tests.tools.log_files.test_short_logs import story_of
 
 LEADS = "Self is new JetStream cluster metadata leader"
 

@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.tools.log_files.log_report import LogReport
-from tests.tools.log_files.test_short_logs import story_of
+from tests.tools.log_files.log_stories import story_of
 
 SILENT = "10:00:00 [WARN] raft: Failed to contact b:8300 in 48h10m0.5s"
 

@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.tools.log_files.log_report import LogReport
-from tests.tools.log_files.test_short_logs import story_of
+from tests.tools.log_files.log_stories import story_of
 
 
 @pytest.fixture

@@ -5,6 +5,7 @@ import pytest
 from raftviz.resources import asset_path
 from raftviz.tools.log_files.patterns.log_facts import EVENTS
 from raftviz.tools.log_files.patterns.log_pattern import read_pattern, shipped_patterns
+from tests.tools.log_files.patterns.line_facts_helpers import KAFKA, META, facts_of
 
 A, B = "10.0.0.1:1", "10.0.0.2:1"
 METRICS = "report_metrics: Metrics{id:1, Follower, term:3, vote:%s, last_log:7, %s, membership:{%s"
@@ -12,9 +13,7 @@ TRACE = (
     '{"event":{"name":"X","nid":"1","state":{"term":2,"vote":"1","commit":2},"role":"StateLeader","log":3,'
     '"conf":[[],[]],"msg":{"type":"%s","term":2,"from":"%s","to":"%s","entries":0,"logTerm":%d,"index":3,'
 )
-KAFKA = "[2026-01-06 10:00:01,000] INFO [RaftManager id=1] "
 VOTE = "Vote request VoteRequestData(clusterId='x', topics=[TopicData(partitions=[PartitionData(%s)])]) "
-META = "[DBG] RAFT [aaaa - _meta_] "
 
 # Each line, with facts that it states. None: it must not state this fact.
 LINES = {
@@ -107,10 +106,6 @@ SILENT = [
 @pytest.fixture(scope="module")
 def patterns():
     return {pattern.name: pattern for pattern in shipped_patterns()}
-
-
-def facts_of(pattern, line: str) -> list:
-    return [facts for _, told in pattern.facts_in([line.encode() + b"\n"]) for facts in told]
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from raftviz.tools.log_files.patterns.log_pattern import (
     MOST_REPETITIONS,
     read_pattern,
 )
-from tests.tools.log_files.patterns.test_line_facts import facts_of
+from tests.tools.log_files.patterns.line_facts_helpers import facts_of
 
 LINE = "[[line]]\nexpression = 'x'\n"
 

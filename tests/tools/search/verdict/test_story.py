@@ -2,11 +2,10 @@
 
 import pytest
 
-from raftviz.core.explain.visible_harm import VisibleHarm, visible_harm
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
-from raftviz.core.sim.history import Moment
 from raftviz.tools.search.verdict.story import harm_story, open_story, stuck_story
+from tests.tools.search.verdict.story_helpers import harm_at_end
 from tests.tools.search.verdict.written_scripts import script_of, written_scripts
 
 LONGER_LOG = ("up_to_date: lastLogIndex >= myLastIndex",)
@@ -20,12 +19,6 @@ OLD_LOG_WINS = """3
     copy S1 -> S3
     elect S1 with S2
     copy S1 -> S2"""
-
-
-def harm_at_end(session: Session) -> VisibleHarm | None:
-    branch = session.branch
-    end = Moment(session.history, branch, len(branch), branch.time_at(len(branch)))
-    return visible_harm(end, session.checker.violations)
 
 
 def test_each_move_is_told_in_plain_words() -> None:

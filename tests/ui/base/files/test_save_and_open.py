@@ -13,8 +13,6 @@ from PySide6.QtGui import QAction, QDesktopServices, QGuiApplication
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import (
     QApplication,
-    QFileDialog,
-    QLineEdit,
     QProgressDialog,
     QPushButton,
     QToolButton,
@@ -36,8 +34,9 @@ from raftviz.ui.base.files.controller import KEPT, UNTITLED
 from raftviz.ui.base.files.session_opener import CANCELLED, NO_TEXT
 from raftviz.ui.base.preferences import MOST_RECENT
 from raftviz.ui.panels.cluster_settings.new_cluster_dialog import NewCluster
-from tests.files.test_backups import abandon
+from tests.files.backups_helpers import abandon
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
+from tests.ui.base.files.file_dialogs import FastClock, choose_file, file_dialog, type_file
 from tests.ui.user import Person, SharedWindow
 
 HAND_WRITTEN = 'raft 1\ntitle "By hand"\ncluster 3  # small\nuntil leader\ncrash leader\n'
@@ -77,29 +76,6 @@ def saved_content(session: Session) -> object:
         [(mark.name, mark.note, mark.count, mark.time_us) for mark in session.bookmarks],
         (session.branch.name, session.count, session.time_us),
     )
-
-
-def file_dialog(person: Person) -> QFileDialog:
-    (dialog,) = (d for d in person.window.findChildren(QFileDialog) if d.isVisible())
-    return dialog
-
-
-def choose_file(person: Person, path: Path) -> None:
-    """Choose a file where one is asked for: what Qt's own dialog says when that is done."""
-    dialog = file_dialog(person)
-    dialog.filesSelected.emit([os.fspath(path)])
-    dialog.fileSelected.emit(os.fspath(path))
-    dialog.reject()
-    person.return_to_window()
-
-
-def type_file(person: Person, path: Path) -> None:
-    """Type the name of a new file where one is asked for."""
-    line = file_dialog(person).findChild(QLineEdit)
-    assert line is not None
-    line.setText(os.fspath(path))  # key by key, a list of proposals would grab the keyboard
-    QTest.keyClick(line, Qt.Key.Key_Return)
-    person.return_to_window()
 
 
 def menu(person: Person, command: str) -> None:
@@ -688,17 +664,6 @@ class TestRecentFiles:
         assert len(self.files(person)) == MOST_RECENT
         preferences.forget_recent()
         assert self.files(person) == []
-
-
-class FastClock:
-    """A clock that advances by 0.1 seconds at each call, so that every task seems to take long."""
-
-    def __init__(self) -> None:
-        self.now_s = 0.0
-
-    def __call__(self) -> float:
-        self.now_s += 0.1
-        return self.now_s
 
 
 class TestALongFile:

@@ -40,7 +40,7 @@ from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.ring.request_field import RequestField
 from raftviz.ui.stage.ring.requests import RequestController
 from tests.teaching.lessons.sample_lessons import HEAD
-from tests.ui.base.files.test_save_and_open import choose_file
+from tests.ui.base.files.file_dialogs import choose_file
 from tests.ui.user import ManualClock, Person
 
 IMAGE = "<img src='file:nowhere.png'>"

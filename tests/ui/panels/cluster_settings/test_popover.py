@@ -1,7 +1,7 @@
 """The popover with the settings of a cluster, used with the mouse and the keyboard."""
 
 import pytest
-from PySide6.QtCore import QPoint, QRect, Qt
+from PySide6.QtCore import QPoint, QRect
 from PySide6.QtGui import QAccessible
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
@@ -17,10 +17,9 @@ from raftviz.ui.panels.cluster_settings.effects import Effects
 from raftviz.ui.panels.cluster_settings.rows import ROWS
 from raftviz.ui.panels.selection.model import inspect_server
 from raftviz.ui.shell.context_menu import context_actions
+from tests.ui.panels.cluster_settings.popover_helpers import LEFT, Key, type_value
 from tests.ui.user import quiet_session
 from tests.ui.worlds import notes_in
-
-LEFT, Key = Qt.MouseButton.LeftButton, Qt.Key
 
 
 @pytest.fixture
@@ -51,13 +50,6 @@ def drag(slider, start, *numbers, handle=0, releases=True):
         QTest.mouseMove(slider, place(number))
     if releases:
         QTest.mouseRelease(slider, LEFT, pos=place((start, *numbers)[-1]))
-
-
-def type_value(editor, text):
-    editor.field.setFocus()
-    editor.field.selectAll()
-    QTest.keyClicks(editor.field, text)
-    QTest.keyClick(editor.field, Key.Key_Return)
 
 
 @pytest.mark.slow

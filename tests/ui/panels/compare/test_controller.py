@@ -20,12 +20,10 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Branch, BranchLabel
 from raftviz.core.sim.host import Status
-from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.raft.log import Entry
-from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.ui.base.theme.theme import DARK
 from raftviz.ui.panels.compare.cause_cards import MOST_CARDS, ChainView
 from raftviz.ui.panels.compare.controller import FIRST_CAUSE
@@ -35,6 +33,10 @@ from raftviz.ui.panels.compare.page import CompareView
 from raftviz.ui.panels.compare.pane import Pane
 from raftviz.ui.stage.logs.marks import OUTLINE
 from raftviz.ui.stage.logs.pieces import SUBJECT
+from tests.ui.panels.compare.controller_helpers import (
+    go_on_and_rewind,
+    request_with_one_follower,
+)
 from tests.ui.panels.history.listed import click_row, row_with
 from tests.ui.screenshots.misfits import misfits
 from tests.ui.user import Person, SharedWindow, by_id
@@ -90,45 +92,6 @@ def row_of(person: Person, group: str) -> QTreeWidgetItem:
     row = title.child(0)
     assert row is not None
     return row
-
-
-def acknowledgement(person: Person, index: int) -> Flight | None:
-    """Return an AppendEntries response in flight that acknowledges an entry."""
-    found = [
-        flight
-        for flight in person.state.flights.values()
-        if isinstance(flight.message, AppendEntriesResponse) and flight.message.match_index >= index
-    ]
-    return found[0] if found else None
-
-
-def request_with_one_follower(person: Person) -> Flight:
-    """Cut off one follower and send a request.
-
-    Return the one acknowledgement that would commit it.
-    """
-    leader = person.elect()
-    cut_off = next(server for server in person.state.hosts if server != leader)
-    person.press(str(cut_off))
-    person.press("Shift+X")
-    person.press("Esc")
-    person.press("C")
-    index = person.leader().server.log.last_index + 1
-    for _ in range(200):
-        if flight := acknowledgement(person, index):
-            return flight
-        person.press("Right")
-    raise AssertionError("no follower acknowledged the entry")
-
-
-def go_on_and_rewind(person: Person) -> None:
-    """Let the simulation run for a while, and return to the previous time."""
-    count = person.session.count
-    person.press("Space")
-    person.wait(4.0, frames=40)
-    person.press("Space")
-    while person.session.count > count:
-        person.press("Left")
 
 
 def two_futures(person: Person, milliseconds: int = 400) -> tuple[Branch, Branch]:

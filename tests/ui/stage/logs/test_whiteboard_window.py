@@ -1,7 +1,7 @@
 """Making moves in the window."""
 
 import pytest
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMenu
 
@@ -12,26 +12,10 @@ from raftviz.ui.teaching.decisions.takeover_page import TakeoverPage
 from tests.core.sim.move_campaign import random_session
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, logs, play, server
 from tests.ui.panels.history.listed import click_row, rows
+from tests.ui.stage.logs.whiteboard_window_helpers import LEFT, click, middle, thing
 from tests.ui.user import entries_of, open_window, quiet_session
 
 pytestmark = pytest.mark.slow
-
-LEFT = Qt.MouseButton.LeftButton
-
-
-def middle(box):
-    return QPoint(*map(round, box.at(0.5, 0.5)))
-
-
-def thing(person, name):
-    return next(found for found in person.window.logs.accessible_things() if found.name == name)
-
-
-def click(person, *names):
-    """Click the places with these tooltips, and watch each move to its end."""
-    for name in names:
-        QTest.mouseClick(person.window.logs.viewport(), LEFT, pos=middle(thing(person, name).box))
-        person.wait(12, frames=50)
 
 
 def drag(person, index, source, target):

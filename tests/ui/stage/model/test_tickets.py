@@ -10,7 +10,7 @@ from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.model.clients import client_state
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import board
-from tests.teaching.lessons.test_lesson_facts import step_of
+from tests.teaching.lessons.lesson_steps import step_of
 
 BOOKED = 'elect S1 with S2; request "book Ann" to S1'
 SOLD = f"{BOOKED}; copy S1 -> S2"

@@ -28,15 +28,12 @@ from raftviz.ui.stage.timeline.labels import (
     placed_words,
 )
 from raftviz.ui.stage.timeline.scene import TimelinePicture, timeline_picture
-from tests.core.session.test_branch_tree import fork, grow, played
+from tests.core.session.branch_tree_helpers import fork, grow, played
+from tests.ui.stage.timeline.flags_and_labels_helpers import SIZES, mark
 from tests.ui.worlds import timeline_index, world
 
 SCALE = TimeScale(start_us=0, us_per_px=1_000, width=1_000)
 LANES = Lanes(servers=5, top=41, height=110, strip=22, flags=15)
-
-
-def mark(branch: Branch, at_ms: int, name: str, note: str = "") -> Bookmark:
-    return Bookmark(branch, branch.count_at(ms(at_ms)), ms(at_ms), name, note)
 
 
 def picture(
@@ -104,10 +101,6 @@ def test_the_right_edge_cuts_off_no_label_of_a_bookmark() -> None:
     assert flag.label.x + flag.label.w <= flag.x
 
 
-# Labels
-
-
-SIZES = LabelSizes(lambda text: text_width(text, 11, bold=True), 14, 1)
 PILLS = LabelSizes(lambda text: text_width(text, 10), 13, 1)
 
 

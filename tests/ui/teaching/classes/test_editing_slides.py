@@ -4,49 +4,26 @@ from itertools import takewhile
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QMenu
 
 from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.homework.own_question import read_question
-from raftviz.ui.teaching.classes.slide_dialog import SlideDialog, edit_slide
+from raftviz.ui.teaching.classes.slide_dialog import edit_slide
 from raftviz.ui.teaching.classes.slide_list import SlideList
 from raftviz.ui.teaching.classes.step_preview import StepDialog
-from tests.ui.teaching.classes.test_class import PLAN, begin, dialog_of, person, press, titles
-from tests.ui.user import Person, entries_of
+from tests.ui.teaching.classes.class_window import PLAN, begin, dialog_of, person, press, titles
+from tests.ui.teaching.classes.editing_slides_helpers import (
+    adding,
+    choose,
+    question_dialog,
+    write_question,
+)
+from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow
 
 __all__ = ["person"]
 
 BOTH = ["Predict", "On paper."]
-
-
-def adding(person: Person) -> QMenu:
-    menu = person.window.findChild(SlideList).adding
-    menu.aboutToShow.emit()
-    return menu
-
-
-def choose(person: Person, text: str) -> None:
-    next(entry for entry in entries_of(adding(person).actions()) if entry.text() == text).trigger()
-
-
-def write_question(dialog: SlideDialog, answers: list[str], right: int | None) -> None:
-    dialog.question.choose_own_answers()
-    form = dialog.question.form
-    form.text.setText("Why random?")
-    form.because.setText("EXPLANATION")
-    for field, text in zip(form.answers, answers, strict=False):
-        field.setText(text)
-    if right is not None:
-        form.marks[right].setChecked(True)
-    dialog.submit()
-
-
-def question_dialog(person: Person) -> SlideDialog:
-    begin(person)
-    choose(person, "Question…")
-    return dialog_of(person)
 
 
 @pytest.mark.usefixtures("shipped")

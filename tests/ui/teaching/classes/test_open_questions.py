@@ -14,9 +14,10 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.secrecy import NO_SECRETS, Viewpoint
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.panels.history.explanation import ANSWER_FIRST
-from tests.teaching.lessons.running.test_open_questions import WHO
+from tests.teaching.lessons.running.open_questions_helpers import WHO
 from tests.teaching.lessons.sample_lessons import HEAD
-from tests.ui.teaching.classes.test_class import begin, press
+from tests.ui.teaching.classes.class_window import begin
+from tests.ui.teaching.classes.open_questions_helpers import next_stop
 from tests.ui.teaching.share.pages import BRANCHES, session_of
 from tests.ui.user import Person, open_window
 
@@ -63,12 +64,6 @@ def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
         begin(user).open(0)
         assert user.window.lessons.run is not None, user.status
         yield user
-
-
-def next_stop(person: Person) -> None:
-    press(person, "present-next")
-    if person.session.playback.playing:
-        press(person, "present-next")
 
 
 def reveal(person: Person) -> None:

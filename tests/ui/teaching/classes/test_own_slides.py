@@ -20,8 +20,15 @@ from raftviz.ui.teaching.classes.picture_view import PictureView
 from raftviz.ui.teaching.classes.slide_dialog import edit_slide
 from raftviz.ui.teaching.classes.slide_list import SlideList
 from tests.teaching.lessons.slides.sample_decks import COLORS, ENCRYPTED, write_deck
-from tests.ui.base.files.test_save_and_open import choose_file
-from tests.ui.teaching.classes.test_class import begin, dialog_of, one_screen, person, press, titles
+from tests.ui.base.files.file_dialogs import choose_file
+from tests.ui.teaching.classes.class_window import (
+    begin,
+    dialog_of,
+    one_screen,
+    person,
+    press,
+    titles,
+)
 from tests.ui.teaching.share.pages import block_of
 from tests.ui.user import Person
 

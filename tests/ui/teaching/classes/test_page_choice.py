@@ -8,10 +8,10 @@ from raftviz.files.page_file import PageOpening
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
-from tests.cli.test_run import raftviz
-from tests.teaching.homework.test_corrections import QUESTION
-from tests.teaching.homework.test_page_form import as_page
-from tests.ui.teaching.classes.test_set_homework import dialog, person, question_of, saved, tick
+from tests.cli.command_line import raftviz
+from tests.teaching.homework.corrections_helpers import QUESTION
+from tests.teaching.homework.page_form_helpers import as_page
+from tests.ui.teaching.classes.set_homework_helpers import dialog, person, question_of, saved, tick
 
 __all__ = ["dialog", "person"]
 

@@ -9,8 +9,8 @@ from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.handouts.handout import HandoutPart, write_class_handout
-from tests.ui.teaching.classes.test_class import begin, one_screen
-from tests.ui.teaching.homework.test_homework import ASSIGNMENT, answer, open_item, person, shown
+from tests.ui.teaching.classes.class_window import begin, one_screen
+from tests.ui.teaching.homework.homework_window import ASSIGNMENT, answer, open_item, person, shown
 from tests.ui.teaching.share.pages import block_of, write_page
 
 __all__ = ["one_screen", "person"]

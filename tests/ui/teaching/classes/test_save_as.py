@@ -8,7 +8,7 @@ from PySide6.QtGui import QImage
 from raftviz.teaching.lessons.catalog import check_file
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
-from tests.ui.teaching.classes.test_class import PLAN, person
+from tests.ui.teaching.classes.class_window import PLAN, person
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow

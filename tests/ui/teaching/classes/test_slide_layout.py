@@ -9,8 +9,9 @@ from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from raftviz.ui.teaching.lessons.scrolling import StepArea
-from tests.ui.teaching.classes.test_class import one_screen, person, press, projected
-from tests.ui.teaching.classes.test_wrong_votes import (
+from tests.ui.teaching.classes.class_window import one_screen, person, press, projected
+from tests.ui.teaching.classes.slide_layout_helpers import resize
+from tests.ui.teaching.classes.wrong_votes_helpers import (
     DECISION,
     ask,
     decide,
@@ -26,13 +27,6 @@ __all__ = ["one_screen", "person"]
 
 CODE = "[Code](lesson:old-entries#find-the-missing-condition)"
 MOMENT = "**A moment**\n\n  ```{moment}\n  scenario: leader-crashes\n  to: 1 ms\n  ```\n"
-
-
-def resize(person: Person, width: int, height: int) -> None:
-    person.window.showNormal()
-    person.window.resize(width, height)
-    for _ in range(3):
-        QApplication.processEvents()
 
 
 def test_a_second_vote_on_eight_long_choices_needs_no_scrolling(person: Person, tmp_path: Path):

@@ -13,11 +13,11 @@ from raftviz.ui.shell.stop_view import StopView
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.stops_dialog import StopsDialog, edit_stops
 from raftviz.ui.teaching.lessons.question_card import PredictCard
-from tests.ui.teaching.classes import test_class
-from tests.ui.teaching.classes.test_class import press, to_next_stop
+from tests.ui.teaching.classes import class_window
+from tests.ui.teaching.classes.class_window import press, to_next_stop
 from tests.ui.user import Person
 
-person, one_screen = test_class.person, test_class.one_screen
+person, one_screen = class_window.person, class_window.one_screen
 pytestmark = pytest.mark.slow
 
 

@@ -3,15 +3,14 @@
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import Qt
-from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
+from PySide6.QtWidgets import QApplication, QLineEdit
 
 from raftviz.core.sim.actions.types import Crash, Request
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from tests.teaching.lessons.sample_lessons import HEAD
-from tests.ui.teaching.classes.test_class import PLAN, begin, dialog_of, one_screen, person, press
-from tests.ui.teaching.classes.test_editing_slides import question_dialog, write_question
+from tests.ui.teaching.classes.class_window import PLAN, begin, dialog_of, one_screen, person, press
+from tests.ui.teaching.classes.editing_slides_helpers import question_dialog, write_question
+from tests.ui.teaching.classes.stumbles_helpers import type_at
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow
@@ -32,15 +31,6 @@ def test_the_default_slide_needs_no_majority(person: Person, *, has_leader: bool
     dialog_of(person).submit()
     assert person.window.class_plans.plan is not None
     assert len(session.branch) == events
-
-
-def type_at(widget: QWidget, text: str) -> None:
-    """Give a widget the focus, and type a text. Each key goes to the widget that then has the focus."""
-    widget.activateWindow()
-    widget.setFocus()
-    for key in text:
-        QApplication.processEvents()
-        QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Return if key == "\n" else key)
 
 
 @pytest.mark.parametrize("place", ["only screen", "projector", "teacher's screen"])

@@ -5,12 +5,11 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import QEvent, QPoint, Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QWidget
 
 from raftviz.core.compare.event_differences import Side
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions.types import Crash, Partition
-from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.ui.shell.stop_view import StopView
 from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.teaching.classes.console import AT_END
@@ -18,7 +17,7 @@ from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
 from raftviz.ui.teaching.classes.what_if.detours import SIMULATED
 from tests.teaching.lessons.sample_lessons import HEAD
-from tests.ui.teaching.classes.test_class import (
+from tests.ui.teaching.classes.class_window import (
     add_crash,
     begin,
     one_screen,
@@ -26,8 +25,9 @@ from tests.ui.teaching.classes.test_class import (
     press,
     projected,
 )
-from tests.ui.teaching.classes.test_recorded_moments import add_and_open, logs
-from tests.ui.teaching.classes.test_stumbles import type_at
+from tests.ui.teaching.classes.recorded_moments_helpers import add_and_open, logs
+from tests.ui.teaching.classes.stumbles_helpers import type_at
+from tests.ui.teaching.classes.what_if_helpers import click, offered, present
 from tests.ui.user import Person, selection_buttons
 
 pytestmark = pytest.mark.slow
@@ -54,25 +54,10 @@ def present_part_c(person: Person) -> SlideShow:
     return present(person, "figure-8", 0, 2)
 
 
-def present(person: Person, plan: str, slide: int, stop: int = 0) -> SlideShow:
-    plans = person.window.class_plans
-    plans.open(str(shipped_folder() / f"{plan}.plan.md"))
-    plans.show.open(slide, stop)
-    press(person, "present")
-    QApplication.processEvents()
-    return plans.show
-
-
 def choose_first(widget: QWidget, x: float, y: float) -> None:
     """Click a server, and choose the first action, which crashes or restarts it."""
     QTest.mouseClick(widget, Qt.MouseButton.LeftButton, pos=QPoint(round(x), round(y)))
     offered(widget)[0].click()
-
-
-def offered(widget: QWidget) -> list[QPushButton]:
-    """Return the buttons with which the teacher chooses an action."""
-    rows = (bar.choices for bar in widget.window().findChildren(WhatIfBar) if bar.isVisible())
-    return [button for row in rows if row for button in row.findChildren(QPushButton)]
 
 
 def first_row(grid: LogGrid) -> tuple[float, float]:
@@ -83,10 +68,6 @@ def switch_s1(person: Person) -> None:
     view = person.window.findChild(StopView)
     view.repaint()
     choose_first(view, *view.server_boxes[1].at(0.5, 0.5))
-
-
-def click(person: Person, button: str) -> None:
-    person.window.findChild(WhatIfBar).buttons[button].click()
 
 
 @pytest.mark.usefixtures("one_screen")

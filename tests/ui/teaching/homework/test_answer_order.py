@@ -5,7 +5,7 @@ import pytest
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from tests.ui.answering import give_answer
-from tests.ui.teaching.homework.test_homework import ASSIGNMENT, open_item, person
+from tests.ui.teaching.homework.homework_window import ASSIGNMENT, open_item, person
 from tests.ui.user import Person
 
 __all__ = ["person"]

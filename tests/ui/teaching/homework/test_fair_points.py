@@ -18,8 +18,9 @@ from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.question_card import NO_MISTAKE
 from raftviz.ui.teaching.share.page_form import PageForm
-from tests.ui.teaching.homework.test_homework import identify, open_item, postpone_name, shown
-from tests.ui.teaching.lessons.test_shipped_lessons import Student
+from tests.ui.teaching.homework.fair_points_helpers import state
+from tests.ui.teaching.homework.homework_window import identify, open_item, postpone_name, shown
+from tests.ui.teaching.lessons.student import Student
 from tests.ui.user import Person, open_window
 
 # The assignment embeds no lesson. So the catalog has its lessons only in the first edition.
@@ -42,13 +43,6 @@ def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
         person.drop(tmp_path / "week.plan.md")
         postpone_name(person)
         yield person
-
-
-def state(person: Person, number: int):
-    person.window.homework.bar.list.click()
-    items = shown(person, ItemList)
-    items.reject()
-    return items.states[number]
 
 
 def crash(person: Person, *, wrong_server: bool) -> None:

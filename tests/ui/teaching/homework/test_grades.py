@@ -26,7 +26,7 @@ from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
 from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
 from raftviz.ui.teaching.homework.points_dialog import PointsDialog
 from tests.teaching.homework.graded_class import HEAD, PLAN, assignment, hand_in, submission, work
-from tests.ui.teaching.homework.test_homework import cells, save_in, shown
+from tests.ui.teaching.homework.homework_window import cells, save_in, shown
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow

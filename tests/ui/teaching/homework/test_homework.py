@@ -2,18 +2,14 @@
 
 import csv
 import zipfile
-from collections.abc import Iterator
 from pathlib import Path
-from typing import TypeVar
 
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QDialog, QFileDialog, QLabel, QProgressDialog, QTableWidget
+from PySide6.QtWidgets import QDialog, QFileDialog, QLabel, QProgressDialog
 from pytestqt.qtbot import QtBot
 
-from raftviz.core.session.session import Session
-from raftviz.core.sim.settings import Settings
 from raftviz.teaching.homework.roster import TableForm
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.ui.base.widgets import chunked_task
@@ -23,92 +19,22 @@ from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
 from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
 from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
-from tests.ui.user import Person, open_window
+from tests.ui.teaching.homework.homework_window import (
+    ASSIGNMENT,
+    answer,
+    cells,
+    click_show_me,
+    identify,
+    open_item,
+    person,
+    points,
+    postpone_name,
+    save_in,
+    shown,
+)
+from tests.ui.user import Person
 
-Shown = TypeVar("Shown", bound=QDialog)
-
-ASSIGNMENT = """---
-title: Week 3
----
-
-- 2 points: **Majority**
-
-  ```{predict} How many of five servers are a majority?
-  - [x] Three
-  - [ ] Five `because: A majority needs all servers.`
-  ```
-- 3 points: **Terms**
-
-  ```{predict} How many leaders can a term have?
-  - [x] At most one
-  - [ ] Two `because: Each partition elects a leader.`
-  ```
-- 4 points: [Who can win?](lesson:split-votes#two-and-two)
-- 5 points: [Voting](exercise:may_vote)
-- 10 points: [Test](test:personal)
-"""
-
-
-@pytest.fixture
-def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
-    """A student who has dropped the assignment on the window."""
-    (tmp_path / "week.plan.md").write_text(ASSIGNMENT, encoding="utf-8")
-    (tmp_path / "class").mkdir()
-    with open_window(qtbot, Session.of_settings(Settings())) as person:
-        person.drop(tmp_path / "week.plan.md")
-        postpone_name(person)
-        yield person
-        for dialog in person.window.findChildren(QDialog):
-            dialog.reject()
-
-
-def shown(person: Person, kind: type[Shown]) -> Shown:
-    (dialog,) = (widget for widget in person.window.findChildren(kind) if widget.isVisible())
-    return dialog
-
-
-def postpone_name(person: Person) -> None:
-    """If the window asks a student without an id for the name, click “Later”."""
-    if not person.window.lessons.progress.store.student_id():
-        shown(person, IdentityDialog).cancel.click()
-
-
-def open_item(person: Person, number: int) -> None:
-    [*shown(person, ItemList).buttons.values()][number].click()
-
-
-def answer(person: Person, number: int, text: str) -> None:
-    """Answer the question of an item, and go back to the list with the main button of the lesson."""
-    open_item(person, number)
-    lessons = person.window.lessons
-    options = [option.text for option in lessons.run.current.question.options]
-    lessons.steps.answer(options.index(text))
-    person.window.panels["lessons"].view.buttons.on.click()
-
-
-def identify(person: Person, name: str, student_id: str) -> None:
-    dialog = shown(person, IdentityDialog)
-    dialog.name.setText(name)
-    dialog.student_id.setText(student_id)
-    dialog.go_on.click()
-
-
-def save_in(person: Person, folder: Path) -> Path:
-    """Accept the suggested name in the file dialog."""
-    dialog = shown(person, QFileDialog)
-    path = folder / Path(dialog.selectedFiles()[0]).name
-    dialog.reject()
-    dialog.fileSelected.emit(str(path))
-    return path
-
-
-def points(person: Person) -> list[float]:
-    return [state.score.points for state in shown(person, ItemList).states]
-
-
-def cells(table: QTableWidget) -> list[list[str]]:
-    columns = range(table.columnCount())
-    return [[table.item(row, at).text() for at in columns] for row in range(table.rowCount())]
+__all__ = ["person"]  # fixtures
 
 
 @pytest.mark.slow
@@ -233,10 +159,6 @@ def test_grading_can_be_canceled(
     shown(person, QProgressDialog).reject()
     assert not any(dialog.isVisible() for dialog in person.window.findChildren(QDialog))
     assert "canceled" in person.status
-
-
-def click_show_me(person: Person) -> None:
-    person.window.panels["lessons"].view.buttons.show_me.click()
 
 
 @pytest.mark.slow

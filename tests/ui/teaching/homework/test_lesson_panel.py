@@ -6,8 +6,14 @@ from PySide6.QtWidgets import QLabel
 from raftviz.ui.base.widgets.labels import ElidedLabel
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.step_navigation import StepIndicator
-from tests.ui.teaching.homework.test_homework import answer, click_show_me, open_item, person, shown
-from tests.ui.teaching.lessons.test_shipped_lessons import Student
+from tests.ui.teaching.homework.homework_window import (
+    answer,
+    click_show_me,
+    open_item,
+    person,
+    shown,
+)
+from tests.ui.teaching.lessons.student import Student
 from tests.ui.user import Person
 
 # The assignment embeds no lesson. So the catalog has its lessons only in the first edition.

@@ -10,7 +10,7 @@ from raftviz.ui.teaching.homework.grade_tables import FactTable
 from raftviz.ui.teaching.homework.model import item_state
 from tests.teaching.homework.given_scores import gradebook_of, graded
 from tests.teaching.homework.graded_class import HEAD, assignment
-from tests.ui.teaching.homework.test_homework import cells
+from tests.ui.teaching.homework.homework_window import cells
 
 ROUNDS = f"{HEAD}- 1 point: [Practice](test:practice?topics=terms&questions=1)\n"
 

@@ -21,11 +21,11 @@ from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
 from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.share.homework_page import HomeworkPageExport
-from tests.cli.test_run import raftviz
+from tests.cli.command_line import raftviz
 from tests.teaching.homework.graded_class import HEAD, assignment, grade, hand_in, submission
-from tests.teaching.homework.test_page_form import as_page
-from tests.ui.teaching.homework.test_homework import answer, postpone_name, shown
-from tests.ui.teaching.share.test_homework_page import write_homework
+from tests.teaching.homework.page_form_helpers import as_page
+from tests.ui.teaching.homework.homework_window import answer, postpone_name, shown
+from tests.ui.teaching.share.homework_page_helpers import write_homework
 from tests.ui.user import Person, open_window
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("qapp")]

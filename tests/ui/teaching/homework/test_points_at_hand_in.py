@@ -11,7 +11,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.ui.teaching.homework.item_list import ItemList
-from tests.ui.teaching.homework.test_homework import identify, open_item, save_in, shown
+from tests.ui.teaching.homework.homework_window import identify, open_item, save_in, shown
 from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow

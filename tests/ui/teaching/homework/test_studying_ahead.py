@@ -1,26 +1,22 @@
 """What a student does before opening an assignment costs no points."""
 
 import sqlite3
-from collections.abc import Iterator
 from contextlib import closing
-from pathlib import Path
 
 import pytest
-from pytestqt.qtbot import QtBot
 
 from raftviz.compat.archived_lessons import first_edition
-from raftviz.core.session.session import Session
-from raftviz.core.sim.settings import Settings
 from raftviz.teaching.homework.hand_in import submission_of
-from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.source import GeneratedLesson, LessonText
-from raftviz.ui.shell import main_window
 from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.homework.item_list import ItemList
-from tests.ui.teaching.homework.test_fair_points import state
-from tests.ui.teaching.homework.test_homework import open_item, postpone_name, shown
-from tests.ui.user import Person, open_window
+from tests.ui.teaching.homework.fair_points_helpers import state
+from tests.ui.teaching.homework.homework_window import open_item, shown
+from tests.ui.teaching.homework.studying_ahead_helpers import person, receive
+from tests.ui.user import Person
+
+__all__ = ["person"]  # fixtures
 
 pytestmark = pytest.mark.slow
 
@@ -33,28 +29,11 @@ FAILURES = {
 }
 
 
-@pytest.fixture
-def person(qtbot: QtBot, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Person]:
-    store = ProgressStore(tmp_path / "progress.sqlite")
-    monkeypatch.setattr(main_window, "ProgressStore", lambda: store)
-    with open_window(qtbot, Session.of_settings(Settings())) as student:
-        yield student
-
-
 def study(person: Person):
     """Open the lesson outside of the homework, and return the controller of its steps."""
     name, text = first_edition("a-leader-falls")
     person.window.lessons.active.start(LessonText.read(GeneratedLesson(name, lambda: text)))
     return person.window.lessons.steps
-
-
-def receive(person: Person, folder: Path, title: str = "Week") -> None:
-    path = folder / f"{title}.plan.md"
-    item = "- 1 point: [A](lesson:a-leader-falls#do-you-remember)"
-    path.write_text(f"---\ntitle: {title}\n---\n\n{item}\n", encoding="utf-8")
-    person.drop(path)
-    postpone_name(person)
-    shown(person, ItemList).reject()
 
 
 def points_after(person: Person, answer: int) -> float:

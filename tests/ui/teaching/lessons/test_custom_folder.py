@@ -14,7 +14,7 @@ from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.ui.teaching.lessons.panel import LessonPanel
 from raftviz.ui.teaching.lessons.writing.own_lessons import MyLessonsDialog
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
-from tests.ui.base.files.test_save_and_open import choose_file, file_dialog
+from tests.ui.base.files.file_dialogs import choose_file, file_dialog
 from tests.ui.user import Person, SharedWindow
 
 

@@ -13,9 +13,9 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.final_test.numbers import name_of_test, question_id
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.final_tests import FinalTestDialog, open_final_test
-from raftviz.ui.teaching.lessons.panel import LessonPanel
-from tests.teaching.lessons.final_test.test_topic_scores import QUESTION
+from tests.teaching.lessons.final_test.topic_scores_helpers import QUESTION
 from tests.teaching.lessons.sample_lessons import HEAD
+from tests.ui.teaching.lessons.final_tests_helpers import panel
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -28,13 +28,6 @@ def person(shared_window: SharedWindow, tmp_path: Path) -> Person:
     user = shared_window.open(Session.of_settings(Settings(seed=4)))
     user.window.lessons.progress.store = ProgressStore(tmp_path / "progress.sqlite")
     return user
-
-
-def panel(person: Person) -> LessonPanel:
-    person.window.context.show_panel("lessons")
-    view = person.window.panels["lessons"].view
-    assert isinstance(view, LessonPanel)
-    return view
 
 
 def progress(person: Person) -> ProgressStore:

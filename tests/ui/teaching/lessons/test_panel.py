@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel, QWidget
+from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.selection import PickedServer
@@ -34,6 +34,7 @@ from tests.teaching.lessons.sample_lessons import (
     watching,
 )
 from tests.ui.answering import give_answer
+from tests.ui.teaching.lessons.panel_helpers import card, choice, click, play, runs, words
 from tests.ui.user import Person, SharedWindow, open_window
 
 pytestmark = pytest.mark.slow
@@ -59,33 +60,6 @@ def place(person: Person, file: Path) -> LessonPanel:
     view = person.window.panels["lessons"].view
     assert isinstance(view, LessonPanel)
     return view
-
-
-def card(place: LessonPanel) -> PredictCard:
-    return place.findChildren(PredictCard)[-1]
-
-
-def choice(place: LessonPanel, text: str) -> OptionButton:
-    """The answer with this text, wherever it stands."""
-    return next(button for button in card(place).choices if text in button.text().split())
-
-
-def words(place: LessonPanel) -> str:
-    return "\n".join(label.text() for label in place.findChildren(QLabel) if label.isVisible())
-
-
-def click(button: object) -> None:
-    QTest.mouseClick(button, Qt.MouseButton.LeftButton)
-
-
-def runs(person: Person, server: int) -> bool:
-    return person.state.hosts[server].is_up
-
-
-def play(person: Person) -> None:
-    """Play until playback pauses."""
-    while person.session.playback.playing:
-        person.wait(0.25, frames=1)
 
 
 def can_go_on(place: LessonPanel) -> bool:

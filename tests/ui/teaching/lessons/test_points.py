@@ -5,14 +5,13 @@ from pathlib import Path
 import pytest
 
 from raftviz.core.session.session import Session
-from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons.editions import work_keys
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.controller import LessonController
-from tests.teaching.lessons.final_test.test_topic_scores import QUESTION
+from tests.teaching.lessons.final_test.topic_scores_helpers import QUESTION
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
-from tests.ui.teaching.lessons.test_final_tests import panel
+from tests.ui.teaching.lessons.final_tests_helpers import panel
+from tests.ui.teaching.lessons.points_helpers import crash_leader, earned
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -36,16 +35,6 @@ def opened(person: Person, tmp_path: Path):
         return person.window.lessons
 
     return open_lesson
-
-
-def crash_leader(lessons: LessonController) -> None:
-    lessons.run.session.dispatch(Crash(1))
-    lessons.run.observe()
-    lessons.active.update()
-
-
-def earned(lessons: LessonController) -> int:
-    return len(lessons.progress.store.evidence.attempts(work_keys(lessons.run.lesson)))
 
 
 @pytest.mark.parametrize(

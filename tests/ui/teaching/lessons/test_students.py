@@ -22,7 +22,7 @@ from raftviz.ui.base.widgets.safe_html import PageBrowser
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.teaching.lessons.students import StudentsDialog, visible_name
 from tests.teaching.lessons.sample_lessons import complete_steps, shipped_ids
-from tests.ui.base.files.test_save_and_open import choose_file
+from tests.ui.base.files.file_dialogs import choose_file
 from tests.ui.user import ManualClock, Person
 
 pytestmark = pytest.mark.slow

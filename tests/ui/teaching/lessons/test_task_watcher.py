@@ -5,14 +5,13 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel
 
-from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Copy, Partition, Request
-from raftviz.core.sim.settings import Settings
 from raftviz.ui.teaching.lessons.cards import TaskCard
-from tests.teaching.lessons.running.test_outlook import IN_TIME
-from tests.teaching.lessons.running.test_ways import BOARD, LOSE
+from tests.teaching.lessons.running.outlook_helpers import IN_TIME
+from tests.teaching.lessons.running.ways_helpers import BOARD, LOSE
 from tests.teaching.lessons.sample_lessons import FIVE, lesson_file
-from tests.ui.teaching.lessons.test_shipped_lessons import Student
+from tests.ui.teaching.lessons.student import Student
+from tests.ui.teaching.lessons.task_watcher_helpers import at_step, look_ahead
 from tests.ui.user import SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -33,18 +32,6 @@ partition leader
 until leaders == 2 within 5s
 ```
 """
-
-
-def at_step(window: SharedWindow, lesson: str, step: str) -> Student:
-    student = Student(window.open(Session.of_settings(Settings())), lesson)
-    student.go_to(step)
-    look_ahead(student)
-    return student
-
-
-def look_ahead(student: Student) -> None:
-    while student.person.window.lessons.tasks.is_looking:
-        QApplication.processEvents()
 
 
 def test_the_main_button_plays_a_task_that_only_needs_time(shared_window: SharedWindow) -> None:

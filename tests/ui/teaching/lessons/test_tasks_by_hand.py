@@ -9,7 +9,7 @@ from raftviz.core.session.selection import PickedMessage
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.messages import ClientResponse
-from tests.ui.teaching.lessons.test_shipped_lessons import Student
+from tests.ui.teaching.lessons.student import Student
 from tests.ui.user import SharedWindow
 
 pytestmark = pytest.mark.slow

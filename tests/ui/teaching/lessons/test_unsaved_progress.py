@@ -13,7 +13,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.shell import main_window
-from tests.teaching.lessons.progress.test_evidence import NO, TWO_STEPS, Student
+from tests.teaching.lessons.progress.student import NO, TWO_STEPS, Student
 from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow

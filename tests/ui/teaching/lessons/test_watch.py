@@ -8,7 +8,7 @@ from PySide6.QtCore import Qt
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from tests.teaching.lessons.sample_lessons import CRASH, lesson_file, watching
-from tests.ui.teaching.lessons.test_shipped_lessons import Student
+from tests.ui.teaching.lessons.student import Student
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow

@@ -3,30 +3,20 @@
 from pathlib import Path
 
 import pytest
-from click.testing import CliRunner, Result
-from PIL import Image, ImageSequence
+from PIL import Image
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QProgressDialog, QPushButton
 from pytestqt.qtbot import QtBot
 
-from raftviz.cli.commands import main
 from raftviz.ui.base.files.controller import EXPORT_CANCELED
 from raftviz.ui.teaching.share import saving
 from raftviz.ui.teaching.share.animation_form import CALCULATING
 from raftviz.ui.teaching.share.dialog import ExportDialog
 from raftviz.ui.teaching.share.model import LAST_FRAME_MS, animation_times
-from tests.ui.base.files.test_save_and_open import FastClock, choose_file
+from tests.ui.base.files.file_dialogs import FastClock, choose_file
+from tests.ui.teaching.share.animation_helpers import durations_ms, export
 from tests.ui.user import Person, SharedWindow, quiet_session
-
-
-def export(*arguments: object) -> Result:
-    return CliRunner().invoke(main, ["export", *map(str, arguments)])
-
-
-def durations_ms(path: Path) -> list[int]:
-    with Image.open(path) as animation:
-        return [frame.info["duration"] for frame in ImageSequence.Iterator(animation)]
 
 
 class TestCommand:

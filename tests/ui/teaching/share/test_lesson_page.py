@@ -10,12 +10,12 @@ from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.ui.teaching.help.legend_model import TITLES
 from raftviz.ui.teaching.share.page_form import PageForm
 from tests.teaching.lessons.sample_lessons import lesson, watching
-from tests.ui.base.files.test_save_and_open import choose_file
-from tests.ui.teaching.classes import test_class
+from tests.ui.base.files.file_dialogs import choose_file
+from tests.ui.teaching.classes import class_window
 from tests.ui.teaching.share.pages import block_of, everything_in, write_page
 from tests.ui.user import Person
 
-person = test_class.person
+person = class_window.person
 
 REVEALED_BUG = """
 # What is wrong?

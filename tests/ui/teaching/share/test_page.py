@@ -28,7 +28,8 @@ from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.stage.ring import glyphs
 from raftviz.ui.teaching.share import saving
 from raftviz.ui.teaching.share.dialog import ExportDialog
-from tests.ui.base.files.test_save_and_open import choose_file
+from tests.ui.base.files.file_dialogs import choose_file
+from tests.ui.teaching.share.animation_helpers import durations_ms, export
 from tests.ui.teaching.share.pages import (
     block_of,
     everything_in,
@@ -38,7 +39,6 @@ from tests.ui.teaching.share.pages import (
     whole,
     write_page,
 )
-from tests.ui.teaching.share.test_animation import durations_ms, export
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.usefixtures("qapp")

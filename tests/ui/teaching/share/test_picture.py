@@ -19,8 +19,8 @@ from raftviz.ui.teaching.share.animation import SIZE, AnimationPicture
 from raftviz.ui.teaching.share.dialog import ExportDialog
 from raftviz.ui.teaching.share.export_form import ExportForm, RecordingForm
 from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PicturePainter
-from tests.cli.test_run import raftviz
-from tests.ui.base.files.test_save_and_open import choose_file, file_dialog, type_file
+from tests.cli.command_line import raftviz
+from tests.ui.base.files.file_dialogs import choose_file, file_dialog, type_file
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.usefixtures("qapp")

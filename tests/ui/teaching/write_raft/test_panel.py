@@ -5,10 +5,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import Qt
 from PySide6.QtGui import QDesktopServices
-from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QFileDialog, QPushButton
+from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
@@ -19,13 +17,13 @@ from raftviz.teaching.write_raft.duel import Duel, DuelRecord, code_of_rule, cod
 from raftviz.teaching.write_raft.exercises import ERROR, EXERCISES, SURVIVED, UNTRIED, VIOLATES
 from raftviz.teaching.write_raft.rule_search import RuleResult
 from raftviz.tools.search.results import SHRINKING, SearchFinding, SearchProgress
-from raftviz.tools.search.search_process import News, SearchFailed
+from raftviz.tools.search.search_process import SearchFailed
 from raftviz.ui.base.files import editor
 from raftviz.ui.teaching.write_raft.controller import LabController
 from raftviz.ui.teaching.write_raft.duel_card import DuelCard
 from raftviz.ui.teaching.write_raft.model import RuleRow
-from raftviz.ui.teaching.write_raft.panel import LabView
 from raftviz.ui.teaching.write_raft.trials import RuleTrials
+from tests.ui.teaching.write_raft.panel_helpers import Trial, choose, click, panel
 from tests.ui.tools.check.recorded_result import recorded_result
 from tests.ui.user import Person, open_window
 
@@ -39,20 +37,6 @@ def may_vote(voted_for, candidate_id):
     while True:
         pass
 """
-
-
-class Trial:
-    """A trial whose reports a test chooses."""
-
-    def __init__(self, request: object) -> None:
-        self.request = request
-        self.reports: list[News] = []
-
-    def poll(self) -> News | None:
-        return self.reports.pop(0) if self.reports else None
-
-    def stop(self) -> None:
-        pass
 
 
 @pytest.fixture
@@ -81,30 +65,8 @@ def trials(person: Person) -> dict[str, Trial]:
     return begun
 
 
-def panel(person: Person) -> LabView:
-    view = person.window.panels["write-raft"].view
-    assert isinstance(view, LabView)
-    return view
-
-
 def lab(person: Person) -> LabController:
     return person.window.lab
-
-
-def click(person: Person, name: str) -> None:
-    button = panel(person).findChild(QPushButton, name)
-    assert button is not None
-    assert button.isVisible(), f"{name} is hidden"
-    QTest.mouseClick(button, Qt.MouseButton.LeftButton)
-    QApplication.processEvents()
-
-
-def choose(person: Person, path: Path) -> None:
-    """Choose a file in the open dialog."""
-    (dialog,) = (d for d in person.window.findChildren(QFileDialog) if d.isVisible())
-    dialog.fileSelected.emit(str(path))
-    dialog.reject()
-    person.return_to_window()
 
 
 def row(person: Person, rule: str) -> RuleRow:

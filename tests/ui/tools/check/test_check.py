@@ -28,7 +28,7 @@ from raftviz.ui.tools.check.dialog import TargetDialog
 from raftviz.ui.tools.check.process import CheckProcess
 from raftviz.ui.tools.check.target import CheckTarget
 from tests.tools.check.simulated_program import SimulatedProgram
-from tests.ui.teaching.write_raft.test_panel import Trial, choose, click, panel
+from tests.ui.teaching.write_raft.panel_helpers import Trial, choose, click, panel
 from tests.ui.user import Person, open_window
 
 PATIENCE_MS = 120_000

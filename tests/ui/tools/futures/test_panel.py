@@ -5,7 +5,6 @@ import multiprocessing
 import pytest
 from PySide6.QtCore import QPointF, Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication
 
 from raftviz.core.explain.election_start import leader_at, win_of
 from raftviz.core.scenario.parser import parse_scenario
@@ -21,6 +20,7 @@ from raftviz.ui.tools.futures import inquiry, sentences
 from raftviz.ui.tools.futures.groups import WON, SectionKind
 from raftviz.ui.tools.futures.panel import EMPTY, FuturesView
 from tests.ui.panels.history.listed import click_link
+from tests.ui.tools.futures.panel_helpers import finish
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.usefixtures("shared_plots", "without_workers")
@@ -71,12 +71,6 @@ def opened(shared: SharedWindow, session: Session) -> tuple[Person, FuturesView]
     view.form.luck.setChecked(False)
     view.form.condition.clear()
     return person, view
-
-
-def finish(view: FuturesView) -> None:
-    while view.job.runs:
-        view.job.look()
-    QApplication.processEvents()
 
 
 def simulate(view: FuturesView) -> None:

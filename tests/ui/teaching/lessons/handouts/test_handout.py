@@ -28,7 +28,7 @@ from raftviz.ui.teaching.lessons.handouts.handout import (
     write_class_handout,
 )
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION, lesson
-from tests.ui.base.files.test_save_and_open import choose_file, file_dialog
+from tests.ui.base.files.file_dialogs import choose_file, file_dialog
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.usefixtures("qapp")

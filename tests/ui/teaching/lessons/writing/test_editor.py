@@ -1,7 +1,6 @@
 """Tests that a teacher can write a lesson in the window."""
 
 import errno
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -19,28 +18,13 @@ from raftviz.ui.teaching.lessons.writing.own_lessons import (
     MyLessonsDialog,
     edit_lesson,
 )
-from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
-from tests.ui.base.files.test_save_and_open import choose_file
-from tests.ui.user import Person, open_window, quiet_session
+from tests.teaching.lessons.sample_lessons import CRASH, HEAD
+from tests.ui.base.files.file_dialogs import choose_file
+from tests.ui.teaching.lessons.writing.editor_helpers import TEXT, DirectCheck, person
+from tests.ui.user import Person
 
-TEXT = HEAD + CRASH + PREDICTION
+__all__ = ["person"]  # fixtures
 WORDS = "Unsaved words."
-
-
-class DirectCheck:
-    """Checks a lesson when the test asks for the result, without a process."""
-
-    def __init__(self, path: Path) -> None:
-        self.poll = lambda: remarks_on(path)
-        self.stop = lambda: None
-
-
-@pytest.fixture
-def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
-    with open_window(qtbot, quiet_session()) as user:
-        user.window.context.preferences.lesson_folder = str(tmp_path)
-        yield user
-        editor_of(user.window.context).text.document().setModified(False)
 
 
 @pytest.fixture

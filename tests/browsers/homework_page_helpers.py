@@ -1,0 +1,17 @@
+"""Helpers and samples that `test_homework_page.py` shares with other tests."""
+
+from tests.teaching.lessons import point_lessons
+
+NUMBER = f"""{point_lessons.HEAD}
+# Term
+
+```{{predict}} Which term will S1 lead?
+answer: leader.term
+until: any_leader
+because: A candidate begins the next term.
+```
+
+```{{do}}
+timeout S1
+```
+"""

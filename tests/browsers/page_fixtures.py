@@ -1,0 +1,47 @@
+"""Helpers and samples that `test_pages.py` shares with other tests."""
+
+from collections.abc import Iterator
+
+import attrs
+import pytest
+
+from raftviz.core.explain.subject import subject_of
+from raftviz.ui.stage.layout import stage_layout
+from raftviz.ui.stage.model.frame import StageFrame, still_frame
+from raftviz.ui.stage.model.motion import AT_REST, MotionClock
+from raftviz.ui.teaching.share.page import STAGE
+from tests.browsers.browser import BROWSERS, LAPTOP, Browser
+
+PARTS = stage_layout(STAGE)
+
+EVENTFUL = """cluster 5 seed=3 loss=5%
+timeout S1
+at 100ms request x=1
+at 200ms partition S1 S2 | S3 S4 S5
+request lost=1 to S1 from C2
+at 600ms request y=2
+at 800ms heal
+bookmark "healed"
+at 900ms crash S4
+at 1000ms pause S2
+at 1100ms restart S4
+at 1200ms
+"""
+
+
+@pytest.fixture(scope="module", params=BROWSERS)
+def started(request: pytest.FixtureRequest) -> Iterator[Browser]:
+    browser = Browser(request.param)
+    yield browser
+    browser.close()
+
+
+@pytest.fixture
+def browser(started: Browser) -> Browser:
+    started.resize(LAPTOP)
+    return started
+
+
+def frame_of(session, clock: MotionClock = AT_REST) -> StageFrame:
+    told = session.milestones.told_moment(session.moment)
+    return attrs.evolve(still_frame(session.moment, subject=subject_of(told)), clock=clock)

@@ -1,0 +1,13 @@
+"""Helpers and samples that `test_popover.py` shares with other tests."""
+
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+
+LEFT, Key = Qt.MouseButton.LeftButton, Qt.Key
+
+
+def type_value(editor, text):
+    editor.field.setFocus()
+    editor.field.selectAll()
+    QTest.keyClicks(editor.field, text)
+    QTest.keyClick(editor.field, Key.Key_Return)

@@ -1,0 +1,10 @@
+"""Helpers and samples that `test_command_palette.py` shares with other tests."""
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QTreeWidgetItem
+
+from raftviz.ui.shell.palette.dialog import CommandPalette
+
+
+def rows(opened: CommandPalette) -> list[QTreeWidgetItem]:
+    return opened.rows.findItems("*", Qt.MatchFlag.MatchWildcard)

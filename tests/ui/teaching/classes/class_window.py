@@ -1,0 +1,93 @@
+"""Helpers and samples that `test_class.py` shares with other tests."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QLabel
+from pytestqt.qtbot import QtBot
+
+from raftviz.core.session.selection import PickedServer
+from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.slides.class_plan import read_plan
+from raftviz.ui.shell.presenter import mode as presenter_mode
+from raftviz.ui.teaching.classes.slide_dialog import SlideDialog
+from raftviz.ui.teaching.classes.slide_show import SlideShow
+from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
+from tests.ui.user import Person, open_window
+
+PLAN = """---
+title: My class
+---
+
+- 5 min: [Predict](lesson:mine#who-will-lead). SECRET
+- 10 min: On paper.
+"""
+
+
+@pytest.fixture
+def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
+    (tmp_path / "mine.md").write_text(HEAD + CRASH + PREDICTION, encoding="utf-8")
+    (tmp_path / "class.plan.md").write_text(PLAN, encoding="utf-8")
+    with open_window(qtbot, Session.of_settings(Settings(seed=4))) as user:
+        user.window.lessons.choose_folder(str(tmp_path))
+        yield user
+
+
+@pytest.fixture
+def one_screen(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(presenter_mode, "distinct_screens", lambda: QGuiApplication.screens()[:1])
+
+
+def begin(person: Person) -> SlideShow:
+    """Choose the plan on the home page."""
+    person.home("classes")["class.plan.md"].click()
+    return person.window.class_plans.show
+
+
+def press(person: Person, *commands: str) -> None:
+    for command in commands:
+        if command == "present-next":  # A hasty key does not pass a question.
+            person.clock.now_s += 2
+        person.window.command_actions[command].trigger()
+
+
+def dialog_of(person: Person) -> SlideDialog:
+    return next(dialog for dialog in person.window.findChildren(SlideDialog) if dialog.isVisible())
+
+
+def add_crash(person: Person, *, asks: bool = False) -> SlideShow:
+    """Crash the leader, select another server, and add this moment."""
+    leader = person.elect()
+    person.window.controller.dispatch(Crash(leader))
+    person.window.controller.select(PickedServer(leader % 5 + 1))
+    person.press("S")
+    dialog = dialog_of(person)
+    dialog.title.setText("The leader crashes")
+    dialog.note.setPlainText("SECRET")
+    dialog.question.list.setCurrentIndex(int(asks))
+    QTest.keyClick(dialog.title, Qt.Key.Key_Return)
+    person.window.filing.let_go()  # This window makes no automatic copies.
+    return person.window.class_plans.show
+
+
+def to_next_stop(person: Person) -> None:
+    press(person, "present-next")
+    for _ in range(200):
+        if person.session.playback.playing:
+            person.wait(1)
+
+
+def projected(person: Person) -> str:
+    return " ".join(
+        label.text() for label in person.window.findChildren(QLabel) if label.isVisible()
+    ).replace("\N{NO-BREAK SPACE}", " ")
+
+
+def titles(path: Path) -> list[str]:
+    return [slide.title for slide in read_plan(path.read_bytes()).slides]

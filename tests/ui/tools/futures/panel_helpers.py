@@ -1,0 +1,11 @@
+"""Helpers and samples that `test_panel.py` shares with other tests."""
+
+from PySide6.QtWidgets import QApplication
+
+from raftviz.ui.tools.futures.panel import FuturesView
+
+
+def finish(view: FuturesView) -> None:
+    while view.job.runs:
+        view.job.look()
+    QApplication.processEvents()
