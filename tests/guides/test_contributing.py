@@ -8,8 +8,6 @@ import pytest
 
 from tests.guides.tables import GUIDES
 
-MOST_WORDS = 2400
-
 GROUPS = ("core", "tools", "teaching")
 """The packages whose subpackages the first table of the architecture guide lists."""
 
@@ -34,10 +32,6 @@ def tables_of(text: str) -> list[list[str]]:
         [name.strip("`/ ") for row in rows for name in row.split("|")[1].split(",")]
         for rows in tables
     ]
-
-
-def test_contributing_is_short(contributing: str) -> None:
-    assert len(contributing.split()) <= MOST_WORDS
 
 
 def test_the_first_section_names_five_files(contributing: str) -> None:

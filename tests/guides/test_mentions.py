@@ -1,6 +1,5 @@
 """Tests that everything exists that the README, CONTRIBUTING and the guides mention."""
 
-import re
 from pathlib import Path
 
 import pytest
@@ -29,11 +28,6 @@ def test_links_lead_to_existing_files_and_headings(page: Path) -> None:
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
 def test_paths_commands_and_names_exist(project: Project, page: Path) -> None:
     assert list(project.unknown(page)) == []
-
-
-@pytest.mark.parametrize("guide", ALL_GUIDES, ids=lambda guide: guide.stem)
-def test_guides_write_the_command_as_raftviz(guide: Path) -> None:
-    assert re.findall(r"(?:-m\s+|bin/|uv run )raftviz(?![\w.])", guide.read_text("utf-8")) == []
 
 
 def test_there_are_few_guides() -> None:

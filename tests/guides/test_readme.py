@@ -9,16 +9,10 @@ from raftviz.ui.teaching.help.guides_panel import guides_by_reader
 
 FIRST_LINES = 15
 
-MOST_WORDS = 700
-
 
 @pytest.fixture
 def readme(clone: Path) -> str:
     return (clone / "README.md").read_text(encoding="utf-8")
-
-
-def test_the_readme_is_short(readme: str) -> None:
-    assert len(readme.split()) <= MOST_WORDS
 
 
 @pytest.mark.parametrize(

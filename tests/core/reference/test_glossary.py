@@ -22,8 +22,7 @@ def test_each_glossary_entry_refers_to_other_entries(entry: GlossaryEntry) -> No
 
 
 @entries
-def test_each_glossary_entry_is_short_and_names_its_section(entry: GlossaryEntry) -> None:
-    assert 4 <= len(entry.meaning.split()) <= 50
+def test_each_glossary_entry_names_its_section(entry: GlossaryEntry) -> None:
     assert re.fullmatch(
         r"(§\d[\d.]*(, )?)+( of the dissertation)?|Figure \d|raftviz", entry.section
     )

@@ -13,7 +13,7 @@ from raftviz.tools.futures.computation import Futures
 from raftviz.tools.futures.outcome import Fate
 from raftviz.tools.futures.question import FollowedEntry, FuturesQuestion
 from tests.teaching.lessons.lesson_steps import holds, step_of
-from tests.teaching.lessons.parsing.parser_helpers import lesson
+from tests.teaching.lessons.sample_lessons import lesson
 
 LUCK, ODD = "was-it-luck", "one-odd-server"
 

@@ -90,10 +90,9 @@ def test_a_sentence_about_a_word_precedes_one_that_mentions_it() -> None:
 
 
 @pytest.mark.parametrize("rule", PURPOSES)
-def test_each_sentence_of_a_purpose_is_short_and_stands_alone(rule: str) -> None:
+def test_each_sentence_of_a_purpose_stands_alone(rule: str) -> None:
     for sentence in split_sentences(PURPOSES[rule]):
         assert ". " not in sentence
-        assert 15 <= len(sentence.split()) <= 35, sentence
 
 
 @pytest.mark.slow

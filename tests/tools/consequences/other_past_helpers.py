@@ -1,11 +1,7 @@
 """Helpers and samples that `test_other_past.py` shares with other tests."""
 
-from raftviz.core.sim.decisions.decision import SAVE
 from tests.tools.consequences.campaign import session_after
 from tests.tools.consequences.moves_helpers import decisions_in
-
-__all__ = ["SAVE"]
-
 
 CALM = "raft 1\ncluster 5 seed=7\nrun 600ms\nrequest x=1\nrun 100ms"
 

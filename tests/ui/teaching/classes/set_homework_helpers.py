@@ -10,10 +10,7 @@ from raftviz.teaching.lessons.final_test import pool
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
 from raftviz.ui.teaching.classes.quiz_dialog import QuizDialog
-from tests.ui.teaching.classes.class_window import person
 from tests.ui.user import Person
-
-__all__ = ["person"]
 
 
 @pytest.fixture

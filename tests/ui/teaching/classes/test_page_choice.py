@@ -11,7 +11,8 @@ from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from tests.cli.command_line import raftviz
 from tests.teaching.homework.corrections_helpers import QUESTION
 from tests.teaching.homework.page_form_helpers import as_page
-from tests.ui.teaching.classes.set_homework_helpers import dialog, person, question_of, saved, tick
+from tests.ui.teaching.classes.class_window import person
+from tests.ui.teaching.classes.set_homework_helpers import dialog, question_of, saved, tick
 
 __all__ = ["dialog", "person"]
 

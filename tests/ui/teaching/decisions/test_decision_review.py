@@ -9,7 +9,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash, Decide, Timeout
-from raftviz.core.sim.decisions.decision import NO, VOTE, YES
+from raftviz.core.sim.decisions.decision import NO, SAVE, VOTE, YES
 from raftviz.core.sim.events import Acted
 from raftviz.raft.rules import RULES
 from raftviz.tools.consequences.future import HARMS
@@ -17,7 +17,7 @@ from raftviz.ui.teaching.decisions.endings import EndingsView
 from raftviz.ui.teaching.decisions.missing_rule import MissingRule
 from raftviz.ui.teaching.decisions.review import DecisionReview
 from raftviz.ui.teaching.decisions.takeover_page import TakeoverPage
-from tests.tools.consequences.other_past_helpers import CALM, SAVE, last_decision
+from tests.tools.consequences.other_past_helpers import CALM, last_decision
 from tests.ui.answering import give_answer
 from tests.ui.user import Person, SharedWindow
 
