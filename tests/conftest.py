@@ -35,6 +35,11 @@ from raftviz.system.platforms import IS_WINDOWS
 from raftviz.ui.qapplication import prepare_fonts
 from tests.course import shipped_course, use_sample_course
 
+# Show the compared values if an assertion fails in a helper module.
+pytest.register_assert_rewrite(
+    *(f"tests.{path.name}" for path in Path(__file__).parent.iterdir() if path.is_dir())
+)
+
 use_sample_course()
 
 # pytest-qt creates the QApplication of the tests.
