@@ -10,8 +10,8 @@ import attrs
 
 
 class Struct:
-    def __init_subclass__(cls, **options):
-        attrs.frozen(cls, slots=False)
+    def __init_subclass__(cls, *, frozen=False, **options):
+        attrs.define(cls, frozen=frozen, slots=False)
 
 
 def field(*, default_factory):
