@@ -200,10 +200,9 @@ def heartbeats_one_by_one(leader: Leader, others: tuple[int, ...]) -> tuple[int,
     Effect: the cluster makes no progress. If one follower does not respond, the next followers
     receive no heartbeats. They elect a new leader, but the same happens to the new leader.
 
-    Safe: this only delays heartbeats, as the network can. But while one follower is down, the next
-    followers get no heartbeats, and lost entries are not sent to them again. Without PreVote, this causes
-    one election after another. With PreVote, a follower that lacks an entry cannot start an election, so it
-    never gets the entry.
+    Safe: the change only delays heartbeats, and Raft tolerates delays. But while the leader waits for a
+    crashed follower, it sends no lost entry to the other followers again. Usually, they then replace the
+    leader. PreVote can prevent this election, so the entry is never committed.
     """
     for place, follower in enumerate(others, 1):
         if leader.flow[follower].in_flight:

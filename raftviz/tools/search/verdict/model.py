@@ -107,8 +107,13 @@ class Verdict:
     @property
     def story(self) -> HarmStory | None:
         """The first story that ends in harm, or else the one in which the cluster is stuck."""
+        return self.main_answer.story
+
+    @property
+    def main_answer(self) -> VerdictAnswer:
+        """The first answer that is unsafe, or else the basic one."""
         unsafe = (answer for answer in self.answers if answer.safety is Safety.UNSAFE)
-        return next(unsafe, self.basic).story
+        return next(unsafe, self.basic)
 
     @property
     def headline(self) -> str:
@@ -127,7 +132,7 @@ class Verdict:
             return ""
         return (
             "Your condition has two meanings. With whole-number division, as in Go, Java and C (5 / 2 = 2): "
-            + self.rounded.headline
+            f"“{self.rounded.main_answer.headline}”"
         )
 
     def as_json(self) -> dict[str, Any]:

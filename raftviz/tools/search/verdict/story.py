@@ -128,6 +128,8 @@ def stuck_story(changes: Sequence[str], script: StoryScript) -> ToldStory | None
         cause = " ".join(f"{title_of(change)}." for change in known)
     story, _ = _told(changed, raft)
     reason = "With Raft's rules, the same cluster makes progress."
+    if options.pre_vote:
+        reason += " PreVote is an option of Raft: a server starts an election only if it could win."
     return ToldStory(story, ending, f"Why it is stuck: {cause} {reason}" if cause else reason)
 
 
