@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import IO
 
 from raftviz.benchmarks.workload import Figures, seconds
-from raftviz.files.log_files import LogOpening
+from raftviz.extras.report.log_files import LogOpening
 
 LINES = 1_000_000
 _REPEATS = 3

@@ -11,7 +11,6 @@ import click
 from raftviz.benchmarks import BENCHMARKS, DEFAULT_BENCHMARKS, MissingLibraryError
 from raftviz.cli import CLUSTER_COMMANDS, option_types, output
 from raftviz.cli.analyze import analyze
-from raftviz.cli.check import check
 from raftviz.cli.desktop_entry import desktop
 from raftviz.cli.experiment import experiment
 from raftviz.cli.file_arguments import FILE_OR_NAME
@@ -20,7 +19,6 @@ from raftviz.cli.lab import lab
 from raftviz.cli.lessons import lessons
 from raftviz.cli.open_window import need_libraries, open_lesson, open_run, open_window
 from raftviz.cli.pictures import export, screenshot
-from raftviz.cli.report import report
 from raftviz.cli.run_source import lesson_named
 from raftviz.cli.runs import FAILED, run, trace
 from raftviz.cli.scenario_language import actions
@@ -28,6 +26,8 @@ from raftviz.cli.search import search_command
 from raftviz.cli.variants import variants
 from raftviz.cli.verdict import verdict
 from raftviz.core.scenario.typed_text import keyword
+from raftviz.extras.check.command import check
+from raftviz.extras.report.command import report
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.scenario_files import (
     path_exists,

@@ -11,8 +11,8 @@ import click
 
 from raftviz.cli.option_types import IntRange
 from raftviz.cli.output import print_warning
-from raftviz.cli.report import open_logs
 from raftviz.core.sim.details import USUAL_DETAILS, Details
+from raftviz.extras.report.command import open_logs
 from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file, several_files_fault
 from raftviz.files.page_file import PageOpening
 from raftviz.files.scenario_files import (

@@ -157,8 +157,8 @@ def _size_to_read(kind: OutputKind) -> int:
 
 def _is_plain_text(path: Path) -> bool:
     """Return whether a file is a .txt file, and neither a document of raftviz nor a log about Raft."""
-    from raftviz.tools.log_files.reading.log_file import UnknownLogError, find_pattern  # noqa: PLC0415 - rarely needed
-    from raftviz.tools.log_files.reading.log_source import LogSource  # noqa: PLC0415
+    from raftviz.extras.report.reading.log_file import UnknownLogError, find_pattern  # noqa: PLC0415 - rarely needed
+    from raftviz.extras.report.reading.log_source import LogSource  # noqa: PLC0415
 
     if path.resolve().suffix.lower() != ".txt" or kind_of_file(path) is not DocumentKind.LOG:
         return False

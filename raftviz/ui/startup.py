@@ -311,7 +311,7 @@ def _show_without_screen(session: "Session") -> int:
 
 
 def _print_report(names: Sequence[InputName]) -> int:
-    from raftviz.files.log_files import LogOpening
+    from raftviz.extras.report.log_files import LogOpening
 
     opening = LogOpening(names)
     for _ in opening.working():

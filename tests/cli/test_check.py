@@ -9,15 +9,15 @@ from pathlib import Path
 import attrs
 import pytest
 
+from raftviz.extras.check.program import Trouble
+from raftviz.extras.check.report import CheckProgress, Problem, Report, Verdict
+from raftviz.extras.check.report_text import rule_text
+from raftviz.extras.check.transcript import Transcript
 from raftviz.files.trace_files import open_recording
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.rounds.topics import TOPICS
-from raftviz.tools.check.program import Trouble
-from raftviz.tools.check.report import CheckProgress, Problem, Report, Verdict
-from raftviz.tools.check.report_text import rule_text
-from raftviz.tools.check.transcript import Transcript
 from tests.cli.command_line import raftviz
-from tests.tools.check.findings import finding_in
+from tests.extras.check.findings import finding_in
 
 MAPPING = '[vote_request]\ntype = "ask"\n'
 
@@ -48,7 +48,7 @@ def _in_folder_with_lab(tmp_path, monkeypatch):
 @pytest.fixture
 def fake(monkeypatch):
     fake = FakeCheck()
-    monkeypatch.setattr("raftviz.tools.check.check.check", fake)
+    monkeypatch.setattr("raftviz.extras.check.check.check", fake)
     return fake
 
 

@@ -20,24 +20,24 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.extras.check.check import check_program
+from raftviz.extras.check.window.target import CheckTarget
 from raftviz.raft.cluster import Options
 from raftviz.raft.variants import variant_rules
 from raftviz.resources import asset_path
 from raftviz.teaching.lessons.catalog import shipped_folder
 from raftviz.teaching.write_raft.starting_code import starting_file
-from raftviz.tools.check.check import check_program
 from raftviz.ui.base.session.arrangement import Place
 from raftviz.ui.base.theme.fonts import mono_font
 from raftviz.ui.screenshot import go_to, image_of
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.teaching.homework.grading_job import GradingJob
-from raftviz.ui.tools.check.target import CheckTarget
+from tests.extras.check.simulated_program import SimulatedProgram
+from tests.extras.report.sample_logs import write_etcd_logs
 from tests.guides import animation
 from tests.guides.code_blocks import blocks
 from tests.guides.tables import GUIDES
 from tests.teaching.homework import graded_class
-from tests.tools.check.simulated_program import SimulatedProgram
-from tests.tools.log_files.sample_logs import write_etcd_logs
 from tests.ui.screenshots import situations
 
 SIZE = (1024, 640)

@@ -15,8 +15,8 @@ from raftviz.cli.scenario_language import LANGUAGE
 from raftviz.core.reference.panel_titles import PANEL_TITLES, panel_for, panel_title
 from raftviz.core.reference.rulebook import CHAPTERS
 from raftviz.core.sim.server_fields import SERVER_FIELDS
+from raftviz.extras.report.patterns.log_facts import EVENTS, FACTS
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
-from raftviz.tools.log_files.patterns.log_facts import EVENTS, FACTS
 from tests.guides.limits import LIMITS, limit_value
 
 GUIDES = Path(__file__).parents[2] / "assets" / "guides"

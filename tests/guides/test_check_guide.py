@@ -4,13 +4,13 @@ import re
 
 import pytest
 
-from raftviz.tools.check.dialect.dialect import Meaning, MessagePart
-from raftviz.tools.check.dialect.mapping_file import read_mapping
-from raftviz.tools.check.program import Trouble
-from raftviz.tools.check.report import LabPart, PartState, Report, Severity, Verdict
-from raftviz.tools.check.report_text import report_json
+from raftviz.extras.check.dialect.dialect import Meaning, MessagePart
+from raftviz.extras.check.dialect.mapping_file import read_mapping
+from raftviz.extras.check.program import Trouble
+from raftviz.extras.check.report import LabPart, PartState, Report, Severity, Verdict
+from raftviz.extras.check.report_text import report_json
+from tests.extras.check.findings import finding_in
 from tests.guides.tables import GUIDES
-from tests.tools.check.findings import finding_in
 
 GUIDE = (GUIDES / "check-your-raft.md").read_text("utf-8")
 

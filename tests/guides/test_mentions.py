@@ -40,7 +40,7 @@ def test_there_are_few_guides() -> None:
     [
         "ui/widgets/link_label.py", "sim/rules.py", "no_such_file.py", "tests/nowhere", "ui/FEATURE/nothing.py",
         "NoSuchClass", "no_such_function()", "NO_SUCH_LIMIT", "Session.paintEvent", "raftviz.core.sim.Nothing", "raftviz.live.client.World",
-        "python -m tests.guides.nothing", "python -m tests.tools.nothing", "python -m tests.tools.check.nothing",
+        "python -m tests.guides.nothing", "python -m tests.tools.nothing", "python -m tests.extras.check.nothing",
         "pytest tests/nowhere", "raftviz nothing", "raftviz lessons nothing",
         "raftviz run --theme dark", "--no-such-option", "@no_such_decorator",
     ],

@@ -1,4 +1,4 @@
-"""Runs each row of the JSON files in ``tools/check/`` as a test. ``README.md`` there describes the rows."""
+"""Runs each row of the JSON files in ``extras/check/`` as a test. ``README.md`` there describes the rows."""
 
 import json
 from collections.abc import Callable

@@ -5,8 +5,8 @@ reader finds a reason by its id, or else by its sentence. If it finds no reason,
 and the values only if the id is not one of raftviz's reasons.
 """
 
-from raftviz.compat.recordings import reason_id_of
 from raftviz.core.recordings import json_validation as valid
+from raftviz.core.recordings.early_versions import reason_id_of
 from raftviz.core.recordings.field_converters import Told
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, need
 from raftviz.core.recordings.schema import MAX_TERM

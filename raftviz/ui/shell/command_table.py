@@ -3,6 +3,7 @@
 Each feature lists its own commands in a ``commands`` module.
 """
 
+from raftviz.extras.report.window import commands as log
 from raftviz.ui.base.files import commands as file
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand
@@ -27,7 +28,6 @@ from raftviz.ui.teaching.share import commands as share
 from raftviz.ui.teaching.write_raft import commands as lab
 from raftviz.ui.tools.futures import commands as futures
 from raftviz.ui.tools.live import commands as live
-from raftviz.ui.tools.log_files import commands as log
 
 
 def _show_palette(context: AppContext) -> None:

@@ -105,6 +105,7 @@ class MainWindow(WindowParts):
 
     def _create_controllers(self) -> None:
         """Create the controllers, and make them available to commands and panels."""
+        from raftviz.extras.report.window.controller import LogController
         from raftviz.ui.base.files.controller import DocumentController
         from raftviz.ui.base.files.recent_menu import RecentMenu
         from raftviz.ui.base.files.session_opener import SessionOpener
@@ -118,7 +119,6 @@ class MainWindow(WindowParts):
         from raftviz.ui.teaching.lessons.writing.action_recorder import ActionRecorder
         from raftviz.ui.teaching.write_raft.controller import LabController
         from raftviz.ui.tools.live.controller import LiveController
-        from raftviz.ui.tools.log_files.controller import LogController
 
         context, register = self.context, self.context.register
         preferred = context.preferences

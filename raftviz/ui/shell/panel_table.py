@@ -9,6 +9,7 @@ from functools import partial
 
 import attrs
 
+from raftviz.extras.report.window.controller import LogController
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.arrangement import Place
@@ -16,7 +17,6 @@ from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.tools.log_files.controller import LogController
 
 
 @attrs.frozen
@@ -160,7 +160,7 @@ def _write_raft(context: AppContext) -> View:
 
 
 def _log_report(context: AppContext) -> View:
-    from raftviz.ui.tools.log_files.panel import LogReportView
+    from raftviz.extras.report.window.panel import LogReportView
 
     return LogReportView(context.get(LogController))
 

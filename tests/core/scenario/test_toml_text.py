@@ -2,10 +2,10 @@
 
 import pytest
 
+from raftviz.extras.check.dialect.mapping_file import read_mapping
+from raftviz.extras.check.program import ProgramError
+from raftviz.extras.report.patterns.log_pattern import read_pattern
 from raftviz.system.input_errors import ScriptError
-from raftviz.tools.check.dialect.mapping_file import read_mapping
-from raftviz.tools.check.program import ProgramError
-from raftviz.tools.log_files.patterns.log_pattern import read_pattern
 
 BEFORE = "# a “comment”\xa0\r\nfirst = 'it’s “correct”'\r\n"
 

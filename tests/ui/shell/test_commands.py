@@ -30,7 +30,7 @@ from raftviz.ui.base.widgets.background_job import BackgroundJob
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.tools.live.controller import LiveController
-from tests.ui.tools.check.recorded_result import recorded_result
+from tests.ui.extras.check.recorded_result import recorded_result
 from tests.ui.user import ManualClock, Person
 
 pytestmark = pytest.mark.slow

@@ -26,11 +26,11 @@ from raftviz.ui.teaching.write_raft.duel_controller import DuelController
 
 if TYPE_CHECKING:
     from raftviz.core.session.session import Session
+    from raftviz.extras.check.window.controller import CheckController
     from raftviz.teaching.write_raft.rule_file import WrittenRule
     from raftviz.teaching.write_raft.rule_search import RuleResult
     from raftviz.ui.base.widgets.dialog import Answer
     from raftviz.ui.teaching.write_raft.trials import RuleTrials
-    from raftviz.ui.tools.check.controller import CheckController
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
@@ -113,7 +113,7 @@ class LabController(QObject):
 
     def ask_for_check(self) -> None:
         """Ask which implementation of Raft to check."""
-        from raftviz.ui.tools.check.controller import CheckController
+        from raftviz.extras.check.window.controller import CheckController
 
         if self.checks is None:
             self.checks = CheckController(self._context, self)

@@ -28,7 +28,7 @@ from raftviz.ui.teaching.write_raft.model import RuleRow, rule_rows, summary
 from raftviz.ui.teaching.write_raft.rule_list import RuleList, color_of
 
 if TYPE_CHECKING:
-    from raftviz.ui.tools.check.page import CheckPage
+    from raftviz.extras.check.window.page import CheckPage
 
 
 def exercise_html(row: RuleRow, failure: str, theme: Theme, note: str = "") -> str:
@@ -193,7 +193,7 @@ class LabView(View):
         checks = self.lab.checks
         is_shown = checks is not None and checks.runs.target is not None
         if checks is not None and self.check_page is None:
-            from raftviz.ui.tools.check.page import CheckPage  # noqa: PLC0415 - slow to import
+            from raftviz.extras.check.window.page import CheckPage  # noqa: PLC0415 - slow to import
 
             self.check_page = CheckPage(checks, self.rule_wanted.emit, self.practice_wanted.emit)
             self.check_page.set_theme(self._theme)

@@ -6,7 +6,7 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
-from raftviz.compat.recordings import faults_in
+from raftviz.core.recordings.early_versions import faults_in
 from raftviz.core.sim.actions.disks import NO_WRITE
 from raftviz.core.sim.disks import disk_image as platter
 from raftviz.core.sim.events import Wrote

@@ -11,7 +11,7 @@ from raftviz.files.session_file import SessionFile
 from raftviz.resources import lesson_path
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
-from tests.tools.log_files.sample_logs import IDS, write_etcd_logs
+from tests.extras.report.sample_logs import IDS, write_etcd_logs
 from tests.ui.user import quiet_session
 
 

@@ -19,7 +19,7 @@ from raftviz.ui.teaching.lessons.cards import WritingCard, WritingLink
 from raftviz.ui.teaching.lessons.panel import LessonPanel
 from raftviz.ui.teaching.write_raft.controller import LabController
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
-from tests.ui.tools.check.recorded_result import recorded_result
+from tests.ui.extras.check.recorded_result import recorded_result
 from tests.ui.user import ManualClock, Person
 
 pytestmark = pytest.mark.slow

@@ -19,7 +19,7 @@ from raftviz.ui.base.files.controller import nothing
 from raftviz.ui.panels.compare.difference_text import DIFFERENT_RULES
 from raftviz.ui.panels.compare.page import CompareView
 from raftviz.ui.teaching.write_raft.controller import LabController
-from tests.ui.tools.check.recorded_result import second_vote
+from tests.ui.extras.check.recorded_result import second_vote
 from tests.ui.user import Person, SharedWindow
 
 WRONG = """

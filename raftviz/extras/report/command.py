@@ -1,0 +1,69 @@
+"""The command ``raftviz report``, which says what happened in a cluster, according to its logs."""
+
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+
+import click
+
+from raftviz.cli.file_arguments import FILE_OR_NAME
+from raftviz.cli.option_types import FILE, json_option
+from raftviz.cli.output import exit_on, print_json
+from raftviz.extras.report.log_files import LogOpening
+from raftviz.extras.report.patterns.log_pattern import pattern_in
+from raftviz.files.document_kind import DocumentKind, kind_of_file
+from raftviz.files.scenario_files import UnreadableError, with_pipes_copied
+from raftviz.system.input_copy import InputName
+from raftviz.system.input_errors import ScriptError
+from raftviz.system.progress_bar import run_with_progress
+from raftviz.system.terminal_command import terminal_command
+from raftviz.system.text_rules import without_control_characters
+
+pattern_option = click.option(
+    "--pattern",
+    type=FILE,
+    help="A file with patterns for the lines of your logs. Without this option, raftviz recognizes the logs of "
+    "etcd, hashicorp/raft (such as Consul), openraft, NATS and Kafka.",
+)
+
+
+@click.command()
+@click.argument("files", nargs=-1, required=True, type=FILE_OR_NAME)
+@pattern_option
+@json_option
+@exit_on(UnreadableError)
+def report(files: tuple[str, ...], pattern: Path | None, json_wanted: bool) -> None:  # noqa: FBT001 - a flag of the command
+    """Say what happened in a Raft cluster, according to its logs.
+
+    FILES are the logs of a cluster: one file for each server, one file for all of them, a folder, or a zip or
+    tar archive. “-” is the standard input. The report says whether there is a leader, and lists the elections,
+    the times without a leader and their causes. If the logs prove that Raft was violated, the exit code is 1.
+    """
+    for name in files:
+        kind = kind_of_file(name)
+        is_run = kind in (DocumentKind.PAGE, DocumentKind.SCENARIO)
+        if is_run and name.lower().endswith(kind.ending) and Path(name).is_file():
+            command = terminal_command("run", name)
+            raise UnreadableError(
+                f"{name} is {kind.about}, not a log. For its result, run: {command}"
+            )
+    opening = open_logs(with_pipes_copied(files), pattern)
+    if json_wanted:
+        print_json(opening.report.as_json())
+    else:
+        for line in opening.report.as_text():
+            click.echo(without_control_characters(line))
+    if opening.report.violations:
+        sys.exit(1)
+
+
+def open_logs(
+    files: Sequence[InputName], pattern: Path | None = None, *, has_events: bool = False
+) -> LogOpening:
+    """Read logs. If this takes long, show a progress bar in the terminal. Raises UnreadableError."""
+    try:
+        opening = LogOpening(files, pattern_in(pattern) if pattern else None, has_events=has_events)
+    except (ScriptError, OSError) as error:
+        raise UnreadableError(f"{pattern}: {error}") from error
+    run_with_progress("Reading", opening)
+    return opening

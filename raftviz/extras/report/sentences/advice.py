@@ -1,0 +1,102 @@
+"""Say which logs would answer what the report leaves open."""
+
+from collections.abc import Iterator
+
+from raftviz.core.sim.units import US_PER_S
+from raftviz.extras.report.conclusions.evidence import CitedLine, time_of
+from raftviz.extras.report.sentences.wording import Wording, limit_text, moment
+from raftviz.extras.report.times.log_times import DAY_US
+from raftviz.system.word_lists import listed
+
+_BEFORE_US = 5 * US_PER_S
+"""The cause of an outage is usually within this time before its first sign."""
+
+_HARMLESS = ("started", "added")
+
+LEVEL_HIDES = (
+    "The level “{}” hides some lines about elections. If this is the level of {}, choose a more "
+    "detailed one."
+)
+
+
+def advice(words: Wording) -> Iterator[str]:
+    """Yield what to fetch next."""
+    story, log = words.story, words.story.log
+    removed = {event.server for event in story.events if event.kind == "removed"}
+    servers = [
+        server
+        for server in range(1, len(log.servers) + 1)
+        if server not in removed and log.servers[server - 1] in log.distinct_servers
+    ]
+    question = _open_question(words)
+    if missing := [server for server in servers if not log.has_own_log(server)]:
+        yield f"Fetch the {_logs(words, missing)}{_since(words, question, missing)}."
+    elif len(servers) == 1:
+        yield f"Fetch the logs of the other servers{_since(words, question, [])}, if the cluster has any."
+    if question and question.is_timed and not story.state.leader:
+        short = [
+            server
+            for server in servers
+            if server in story.last_lines and log.next_line_after(server, question.time_us) is None
+        ]
+        # The pieces of logs in one file can end anywhere.
+        if short := [server for server in short if story.last_lines[server].file != question.file]:
+            since = _since(words, question, short)
+            yield f"Check whether {words.names(short)} still {'run' if len(short) > 1 else 'runs'}, and fetch newer lines{since}."
+    pattern = log.files[0].pattern
+    if pattern.fetch and not (story.shows_roles or story.elections or story.views):
+        yield pattern.fetch
+    level = pattern.hiding_level
+    detailed = {file.source.name for file in log.files if file.is_detailed}
+    quiet = [
+        server
+        for server, line in story.last_lines.items()
+        if server not in story.shows_roles and line.file not in detailed
+    ]
+    if level and quiet:
+        yield LEVEL_HIDES.format(level, f"the {_logs(words, quiet)}")
+    if not all(line.is_timed for line in story.last_lines.values()):
+        yield "Fetch the logs with their times, to learn when each line was written."
+
+
+def _since(words: Wording, question: CitedLine | None, servers: list[int]) -> str:
+    """Return words about a time before the open question, and before the first trouble with some servers."""
+    if not (question and question.is_timed):
+        return ""
+    story, zone = words.story, " UTC" * words.is_utc
+    troubles = [
+        event
+        for event in story.events
+        if event.server in servers and event.kind not in _HARMLESS and event.first.is_timed
+    ]
+    first = min([question, *(event.first for event in troubles)], key=time_of)
+    silences = filter(None, (story.silences.longest([event]) for event in troubles))
+    # The margin covers a short time without a response.
+    starts = (
+        silence.start_us for silence in silences if silence.start_us < first.time_us - _BEFORE_US
+    )
+    start_us = min(starts, default=first.time_us)
+    time_us = max(0, start_us - _BEFORE_US)
+    time_us -= time_us % US_PER_S
+    if start_us == first.time_us or start_us // DAY_US == first.time_us // DAY_US:
+        return f" from {words.clock(time_us, US_PER_S)}{zone} on"
+    if story.has_dates:
+        return f" from {moment(time_us):%b %d %H:%M:%S}{zone} on"
+    length = limit_text(first.time_us - start_us + _BEFORE_US, is_upper=True)
+    return f" from {length} before {words.time_of(first)}{zone} on"
+
+
+def _logs(words: Wording, servers: list[int]) -> str:
+    names = listed([words.name(server) for server in sorted(servers)])
+    return f"logs of {names}" if len(servers) > 1 else f"log of {names}"
+
+
+def _open_question(words: Wording) -> CitedLine | None:
+    """Return the line with which the last trouble begins."""
+    story = words.story
+    if story.outages:
+        return story.outages[-1].first
+    if story.state.last and story.state.last.end:
+        return story.state.last.end
+    problems = (event for event in story.events if event.kind not in _HARMLESS)
+    return next((event.first for event in problems), None)

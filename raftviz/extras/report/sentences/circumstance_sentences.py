@@ -1,0 +1,53 @@
+"""Write the sentences about rising terms, missing voters, and candidates that are leaving."""
+
+from collections.abc import Iterator
+from itertools import groupby
+
+from raftviz.extras.report.conclusions.evidence import Statement
+from raftviz.extras.report.sentences.wording import Wording, span_text
+
+NO_VOTERS = "{} knew no voters{}. This is no fault by itself: an observer or a server that has yet to join starts so."
+
+RISING_TERM = "The term of {} rose from {} to {}{}. raftviz found no leader of these terms."
+
+LEAVING_CANDIDATE = "{} had begun to leave the cluster{} before it became a candidate{}."
+
+_FEWEST_TERMS = 3
+"""A server also passes through two terms in a usual election."""
+
+
+def circumstances(words: Wording) -> Iterator[Statement]:
+    """Yield the circumstances that can explain why a server has no leader."""
+    found = words.story.circumstances
+    for server, line in found.without_voters.items():
+        text = NO_VOTERS.format(words.name(server), words.when("at", line))
+        yield Statement(text, "seen", [line], server)
+    for leave, line in found.leaving_candidates:
+        span_us = line.time_us - leave.time_us
+        span = (
+            f" about {span_text(span_us)}" if span_us and leave.is_timed and line.is_timed else ""
+        )
+        text = LEAVING_CANDIDATE.format(words.name(line.server), span, words.when("at", line))
+        yield Statement(text, "seen", [line, leave], line.server)
+    # With hidden pre-votes, the term in a line can be only a proposed one.
+    if not words.story.log.files[0].pattern.candidate_may_pre_vote:
+        yield from _rising_terms(words)
+
+
+def _rising_terms(words: Wording) -> Iterator[Statement]:
+    """Yield the series of terms without a leader that the history lacks, the newest first."""
+    story = words.story
+    led = {leadership.term for leadership in story.leaderships}
+    told = {election.term for election in story.elections}
+    for rise in reversed(story.circumstances.rises):
+        for _, group in groupby(rise, lambda step: step.term in led):
+            steps = list(group)
+            first, last = steps[0], steps[-1]
+            if len(rise) < _FEWEST_TERMS or all(step.term in told for step in steps[1:]):
+                continue
+            if any(first.term <= term <= last.term for term in led):
+                continue
+            told.update(step.term for step in steps)
+            server, when = first.line.server, words.between(first.line, last.line)
+            text = RISING_TERM.format(words.name(server), first.term, last.term, when)
+            yield Statement(text, "seen", [first.line, last.line], server)

@@ -1,0 +1,411 @@
+"""Write the sentences about the state at the end, about outages, and about elections."""
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from raftviz.core.sim.units import US_PER_MS, US_PER_S
+from raftviz.extras.report.conclusions.elections import Election
+from raftviz.extras.report.conclusions.evidence import (
+    CitedLine,
+    Interval,
+    Statement,
+    time_between,
+)
+from raftviz.extras.report.conclusions.outages import Outage
+from raftviz.extras.report.conclusions.periods import LeaderlessView, Leadership
+from raftviz.extras.report.conclusions.server_events import (
+    EPISODE_US,
+    ServerEvent,
+    is_long_before,
+)
+from raftviz.extras.report.sentences.cause_sentences import Cause, CauseSentences
+from raftviz.extras.report.sentences.wording import Wording, interval_text
+from raftviz.raft.quorum import majority
+from raftviz.system.plurals import counted
+
+UNKNOWN_STATE = "raftviz found no line that shows whether there is a leader at the end."
+
+UNKNOWN_CAUSES = "For {}, raftviz found no line with the cause."
+
+UNKNOWN_TERMS = (
+    "If the history names a leader without a term, raftviz found no line that shows the term."
+)
+
+MIXED_GROUPS = (
+    "The lines of {} do not fit one group of Raft. They can be from several groups with the same id, or from "
+    "several runs. raftviz cannot tell these apart, so it does not know which of them have a leader."
+)
+
+RESIGNATIONS = {
+    "stop": ", because it was shut down",
+    "no-majority": ", because it could not reach a majority",
+}
+
+_USUAL_SIZE = 3
+
+
+class LeaderSentences:
+    """Writes the sentences about the leaders of a cluster."""
+
+    def __init__(self, words: Wording) -> None:
+        self._words, self._story, self._name = words, words.story, words.name
+        self._causes = CauseSentences(words)
+
+    # The state at the end
+
+    def state(self) -> Iterator[Statement]:
+        """Say whether there is a leader at the end of the logs."""
+        state = self._story.state
+        if mixed := self._story.mixed_lines:
+            server = mixed[0].server
+            yield Statement(MIXED_GROUPS.format(self._name(server)), "concluded", mixed, server)
+        elif state.outage:
+            yield from self._lasting(state.outage)
+        elif state.leader:
+            yield self._leading(state.leader)
+            for view in state.views:
+                text = f"But {self._name(view.server)} has known no leader{self._since(view)}."
+                yield Statement(text, "concluded", [view.last, view.first], view.server)
+        elif state.last:
+            why, lines = self._doubt(state.last)
+            text = (
+                f"{UNKNOWN_STATE} The last leader that it found is {self._title(state.last)}. {why}"
+            )
+            yield Statement(text, "concluded", [*lines, state.last.first], state.last.leader)
+        elif lines := list(self._story.last_lines.values()):
+            yield Statement(
+                UNKNOWN_STATE, "concluded", [max(lines, key=lambda evidence: evidence.time_us)]
+            )
+
+    def _title(self, leadership: Leadership) -> str:
+        return self._name(leadership.leader) + (
+            f" (term {leadership.term})" if leadership.term else ""
+        )
+
+    def _since(self, view: LeaderlessView) -> str:
+        since = self._words.when("since", view.first)
+        is_long = since and view.last.time_us > view.first.time_us
+        return f"{since}, until{self._words.when('its line at', view.last)}" if is_long else since
+
+    def _leading(self, leadership: Leadership) -> Statement:
+        since = self._words.when("since", leadership.first) if leadership.is_victory else ""
+        text = (
+            f"At the end, the leader is {self._title(leadership)}{since}, as far as the logs show."
+        )
+        if leadership.hand_over:
+            text += (
+                f" It began to hand over its role{self._words.when('at', leadership.hand_over)}."
+            )
+        if not leadership.is_own:
+            name, when = self._name(leadership.last.server), self._words.when("at", leadership.last)
+            if leadership.is_followed:
+                text += f" {name} followed it{when}."
+            else:
+                leader = self._name(leadership.leader)
+                text += (
+                    f" {name} regarded {leader} as the leader{when}, and can be this leader itself."
+                )
+        return Statement(text, "concluded", [leadership.last, leadership.first], leadership.leader)
+
+    def _doubt(self, last: Leadership) -> Cause:
+        doubt = self._story.state.doubt
+        if last.end:
+            return self._causes.ending(last)
+        if isinstance(doubt, Election):
+            return f"It found no winner of term {doubt.term}.", [doubt.first]
+        if isinstance(doubt, Outage):
+            return f"Later, {self._name(doubt.first.server)} lost contact with it.", [doubt.first]
+        if isinstance(doubt, CitedLine):
+            name = self._name(doubt.server) if doubt.server else "a server"
+            return f"Later, {name} knew no leader.", [doubt]
+        assert isinstance(doubt, ServerEvent)
+        if doubt.kind == "unreachable" or doubt.basis == "guess":
+            return f"Later, {self._name(doubt.first.server)} lost its connection to it.", [
+                doubt.first
+            ]
+        ending = "was removed" if doubt.kind == "removed" else "ended"
+        return f"Later, it {ending}.", [doubt.first]
+
+    def _lasting(self, outage: Outage) -> Iterator[Statement]:
+        story, words = self._story, self._words
+        views = story.state.views
+        since = words.when("since", outage.first)
+        old = outage.previous
+        end, begin = old.end if old and old.why == "no-majority" else None, outage.first
+        gives_up = end and (end.server, end.time_us) == (begin.server, begin.time_us)
+        if since and not (gives_up or (outage.view and outage.view.last_leader)):
+            since += " or earlier"  # no line shows the loss itself
+        length = f" ({interval_text(outage.duration or Interval())})" * _is_long(outage.duration)
+        if outage.view is None:
+            text = f"At the end, the cluster has no leader. The first server has known none{since}."
+            if length and outage.duration:
+                text += f" All have known none for {interval_text(outage.duration)}."
+        else:
+            server = outage.view.server
+            text = f"At the end, {self._name(server)} has no leader"
+            text += f", and has had none{since}{length}." if since else "."
+            text += " It asked for pre-votes." * outage.view.has_pre_votes
+            if others := [view.server for view in views if view.server != server]:
+                text += f" The last lines of {words.names(others)} also show no leader."
+        why, lines = self._causes.loss(outage)
+        first = [outage.last, *outage.lines, *lines]
+        yield Statement(f"{text} {why}".strip(), "concluded", first, outage.first.server)
+        if outage.view:
+            yield from self._others(outage.view)
+
+    def _others(self, view: LeaderlessView) -> Iterator[Statement]:
+        """Say what the view of one server means for the cluster."""
+        story = self._story
+        without = {leaderless_view.server for leaderless_view in story.state.views} | {view.server}
+        away = {
+            event.server: event.last
+            for event in story.events
+            if event.kind == "unreachable"
+            and not event.is_over
+            and event.last.time_us >= view.first.time_us
+        }
+        silent = {
+            server: line
+            for server, line in story.last_lines.items()
+            if story.log.has_own_log(server)
+            and line.file != view.first.file  # pasted pieces of logs end anywhere
+            and story.log.next_line_after(server, view.first.time_us) is None
+        }
+        members = {*(story.members or range(1, len(story.log.servers) + 1))}
+        rest = members - without - away.keys() - silent.keys()
+        # Without a list, the lines can name only some of the members.
+        is_known = len(members) >= (2 if story.members else _USUAL_SIZE)
+        is_minority = is_known and len(rest) < majority(len(members))
+        is_led = self._has_just_won(view, without | away.keys())
+        if is_minority and (silent or len(without) > 1) and not is_led:
+            text = "The whole cluster probably has no leader."
+            if quiet := silent.keys() & members - without:
+                text += f" The logs of {self._words.names(quiet)} end before that time."
+            yield Statement(text, "guess", [view.last, *silent.values(), *away.values()])
+        else:
+            text, lines = "Other servers can have a leader.", []
+            last = story.state.last
+            is_other = (
+                last and not last.is_own and without.isdisjoint((last.leader, last.last.server))
+            )
+            if last and is_other and last.last.is_timed and last.last.time_us >= view.first.time_us:
+                text = f"{self._name(last.last.server)} regarded {self._name(last.leader)} as the leader"
+                text, lines = f"{text}{self._words.when('at', last.last)}.", [last.last]
+            text = f"This is the view of {self._words.names(without)}. {text}"
+            yield Statement(text, "concluded", [view.last, *lines], view.server)
+
+    def _has_just_won(self, view: LeaderlessView, lost: set[int]) -> bool:
+        """Return whether the last leader can have won so recently that its silence means nothing."""
+        last = self._story.state.last
+        if last is None or last.end or last.leader in lost or 0 < last.term < view.asked_term - 1:
+            return False
+        age = time_between(self._story.log, last.first, view.last)
+        return age is None or age.min_us < US_PER_S
+
+    # Outages
+
+    def outage(self, outage: Outage) -> Statement:
+        """Say how long an outage that has ended lasted, why it began, and what ended it."""
+        why, lines = self._causes.loss(outage)
+        then = ""
+        if outage.next and outage.end:
+            verb = "became" if outage.next.is_victory else "was"
+            term = f" of term {outage.next.term}" if outage.next.term else ""
+            then = f"{self._then(outage, outage.end)} {self._name(outage.next.leader)} {verb} the leader{term}."
+        elif outage.view and not outage.view.is_end_seen:
+            then = "The logs do not show when it found a leader."
+        elif outage.end:
+            then = (
+                "Then it became a follower. raftviz found no line that shows whether a server won."
+            )
+        text = " ".join(filter(None, (self._length(outage), why, then)))
+        server = outage.next.leader if outage.next else outage.first.server
+        return Statement(text, "concluded", [outage.end, *outage.lines, *lines], server)
+
+    def _then(self, outage: Outage, end: CitedLine) -> str:
+        """Return the beginning of the sentence about the end. Between wide limits, the times of the lines help."""
+        most_us = outage.duration.max_us if outage.duration else None
+        if outage.duration is None or most_us is None or 2 * outage.duration.min_us > most_us:
+            return "Then"
+        span_us = end.time_us - outage.first.time_us
+        if span_us < max(1_000, self._words.story.log.precision_us + 1):
+            return "Then"
+        return f"{self._words.elapsed(span_us)} after the first sign,"
+
+    def _length(self, outage: Outage) -> str:
+        duration, view = outage.duration, outage.view
+        subject = self._name(view.server) if view else "the cluster"
+        is_other = outage.previous and outage.next and outage.previous.leader != outage.next.leader
+        change = "the leader changed" if is_other else "there was an election"
+        if duration is None:
+            return f"{change.capitalize()}." if outage.next else f"{subject} had no leader."
+        begin = f"{self._relation(outage)} {self._words.time_of(outage.first)},"
+        least = f" for {interval_text(Interval(duration.min_us))}" * _is_long(duration)
+        if duration.max_us is None:
+            if view or least:
+                return f"{begin} {subject} had no leader{least}."
+            return f"{begin} {change}."
+        clocks = ", if the clocks agree" * outage.assumes_clocks
+        if view is None:
+            return f"{begin} the cluster had no leader for {interval_text(duration)}{clocks}."
+        most = interval_text(Interval(0, duration.max_us))
+        known = f" {subject} knew none{least}." if duration.min_us >= US_PER_S else ""
+        return f"{begin} the cluster had no leader for {most}{clocks}.{known}"
+
+    def _relation(self, outage: Outage) -> str:
+        """Return how an outage relates to the time of its first line."""
+        if not outage.next or outage.next.is_victory or not outage.first.is_same(outage.end):
+            return "Around"
+        step_us = self._words.precision_us(outage.first)
+        if outage.view and outage.first.time_us - outage.view.first.time_us < step_us:
+            return "Around"
+        # No line shows the loss or the victory. Both can be long ago, or within the same rough time.
+        return "At or before" if step_us > US_PER_MS else "Before"
+
+    # Elections
+
+    def elections(self, elections: Sequence[Election]) -> Iterator[Statement]:
+        """Describe elections. Of many elections without a winner in a row, only the first one has details."""
+        for first, *rest in _in_a_row(elections):
+            is_folded = not (first.victory or first.is_doubtful) and len(rest) > 1
+            for election in (first, *([] if is_folded else rest)):
+                yield from self._election(election)
+            if is_folded:
+                yield self._series(rest)
+
+    def unknowns(self) -> Iterator[str]:
+        """Yield what the statements of the history leave open. This stands once, and not in each of them."""
+        started = (
+            election
+            for election in self._story.elections
+            if election.candidates and not election.is_doubtful
+        )
+        if count := sum(map(self._causes.is_unexplained, started)):
+            yield UNKNOWN_CAUSES.format(counted(count, "election"))
+        if not all(leadership.term for leadership in self._story.leaderships):
+            yield UNKNOWN_TERMS
+
+    def _series(self, elections: Sequence[Election]) -> Statement:
+        first, last = elections[0], elections[-1]
+        text = f"At least {len(elections):,} more elections followed, from term {first.term} to term {last.term}"
+        text += f"{self._words.when('at', last.first)}."
+        if candidates := {server for election in elections for server in election.candidates}:
+            text += f" {self._words.names(candidates)} asked for votes."
+        if first.failure:
+            text += f" No server won these {len(elections):,}."
+        else:
+            text += " raftviz found no winner."
+        return Statement(text, "concluded", [first.first, *last.lines], first.first.server)
+
+    def _election(self, election: Election) -> Iterator[Statement]:
+        """Say who started an election, and how it ended."""
+        names, server = self._words.names, election.first.server
+        if election.is_doubtful:
+            text = f"{names(election.candidates)} asked for votes or pre-votes for term {election.term}."
+            text += " raftviz found no line that shows the outcome."
+            yield Statement(text, "seen", election.lines, server)
+            return
+        if election.candidates:
+            yield from self._candidacies(election)
+        if election.victory:
+            yield self._victory(election, election.victory)
+        elif election.failure:
+            text = f"No server won the election of term {election.term}.{self._votes(election)}"
+            yield Statement(text, election.basis, election.lines, server)
+        else:
+            text = f"raftviz found no line that shows whether a server won term {election.term}.{self._votes(election)}"
+            yield Statement(text, election.basis, [election.first, *election.vote_lines], server)
+
+    def _candidacies(self, election: Election) -> Iterator[Statement]:
+        """Say who started an election. A server that reaches the term much later has its own statement."""
+        firsts = [candidacy.line for candidacy in election.candidates.values()]
+        late = [line for line in firsts if is_long_before(election.first, line)]
+        firsts = [line for line in firsts if line not in late]
+        why, lines = self._causes.election(election)
+        names = self._words.names(line.server for line in firsts)
+        text = f"{names} started the election of term {election.term}. {why}".rstrip()
+        yield Statement(text, "concluded", [election.first, *lines, *firsts], election.first.server)
+        for line in late:
+            text = f"{self._name(line.server)} asked for votes in term {election.term}, too."
+            yield Statement(text, "seen", [line], line.server)
+
+    def _victory(self, election: Election, victory: Leadership) -> Statement:
+        name = self._name(election.leader)
+        if not victory.is_own:
+            text = f"{self._name(victory.first.server)} regarded {name} as the leader, so {name} won term {election.term}."
+        else:
+            votes = f" with the votes of {self._words.names(election.voters)}" * (
+                len(election.voters) > 1
+            )
+            text = f"{name} {'became' if victory.is_victory else 'was'} the leader of term {election.term}{votes}."
+        return Statement(
+            text, election.basis, [victory.first, *election.vote_lines], election.leader
+        )
+
+    def victory(self, leadership: Leadership) -> Statement:
+        """Say that a server was the leader of an unknown term."""
+        name = self._name(leadership.leader)
+        if leadership.is_own:
+            text = f"{name} {'became' if leadership.is_victory else 'was'} the leader."
+        else:
+            text = f"{self._name(leadership.first.server)} regarded {name} as the leader."
+        return Statement(text, "seen", [leadership.first], leadership.leader)
+
+    def step_downs(self, leaderships: Sequence[Leadership]) -> Iterator[Statement]:
+        """Say when leaders had become followers. Without terms, no election shows this."""
+        for leadership in leaderships:
+            if leadership.is_own and leadership.end and leadership.why == "follower":
+                text = f"{self._name(leadership.leader)} was no longer the leader."
+                yield Statement(text, "seen", [leadership.end], leadership.leader)
+
+    def resignations(self) -> Iterator[Statement]:
+        """Say which leaders resigned, and why."""
+        for led in self._story.leaderships:
+            if led.resignation:
+                why = RESIGNATIONS.get(led.why, "")
+                text = f"{self._name(led.leader)} resigned as the leader of term {led.term}{why}."
+                lines = [led.resignation, led.stop or led.end]
+                yield Statement(text, "concluded", lines, led.leader)
+
+    def lost_roles(self) -> Iterator[Statement]:
+        """Say that a server lost the role of the leader, if no line shows it in this role."""
+        told = {leadership.leader for leadership in self._story.leaderships}
+        for line in self._story.lost_roles:
+            if line.server not in told:
+                told.add(line.server)
+                text = f"{self._name(line.server)} logged that it had lost the role of the leader."
+                yield Statement(text, "seen", [line], line.server)
+
+    def group_victories(self) -> Iterator[Statement]:
+        """Say which terms the servers won, if their groups cannot be told apart."""
+        for line, term in self._story.group_victories:
+            text = f"{self._name(line.server)} became the leader of term {term} in one of the groups or runs."
+            yield Statement(text, "seen", [line], line.server)
+
+    def _votes(self, election: Election) -> str:
+        names = self._words.names
+        return "".join(
+            f" {names(servers - {candidate})} {deed} {self._name(candidate)}."
+            for deed, votes in (
+                ("voted for", election.votes),
+                ("refused to vote for", election.refusals),
+            )
+            for candidate, servers in votes.items()
+            if servers - {candidate}
+        )
+
+
+def _in_a_row(elections: Sequence[Election]) -> list[list[Election]]:
+    """Group the elections that follow each other with the same outcome. A long pause can hide a leader."""
+    groups = [[election] for election in elections[:1]]
+    for old, new in pairwise(elections):
+        is_alike = (old.outcome, old.is_doubtful) == (new.outcome, new.is_doubtful)
+        if is_alike and new.first.time_us - old.first.time_us <= EPISODE_US:
+            groups[-1].append(new)
+        else:
+            groups.append([new])
+    return groups
+
+
+def _is_long(duration: Interval | None) -> bool:
+    return duration is not None and duration.min_us >= 1_000

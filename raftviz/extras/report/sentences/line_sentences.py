@@ -1,0 +1,201 @@
+"""Write what lines say from which raftviz concludes nothing: topics, and lines whose writer is unknown."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+import attrs
+
+from raftviz.core.sim.units import US_PER_S
+from raftviz.extras.report.conclusions.evidence import CitedLine, Statement
+from raftviz.extras.report.conclusions.server_events import EPISODE_US
+from raftviz.extras.report.observations import Sight
+from raftviz.extras.report.patterns.log_facts import TOPIC_VALUES
+from raftviz.extras.report.patterns.log_pattern import LineTopic
+from raftviz.extras.report.sentences.event_sentences import when_repeated
+from raftviz.extras.report.sentences.wording import Wording, span_text
+from raftviz.extras.report.times.log_times import read_duration
+
+WRITER_UNKNOWN = "The log does not say which server this is."
+
+_EVENTS = {
+    "lost-data": LineTopic("A server reported missing data{when}."),
+    "panic": LineTopic("A server ended with an error{when}. The error: “{subject}”", is_fatal=True),
+    "slow-disk": LineTopic("The disk of a server was slow{when}. A write took {delay}."),
+    "late-heartbeat": LineTopic(
+        "A leader sent heartbeats too late{when}. The longest delay was {delay}."
+    ),
+    "no-majority": LineTopic("A leader stepped down{when}, because it could not reach a majority."),
+    "not-leader": LineTopic("A server lost the role of the leader{when}."),
+    "removed-self": LineTopic("A server learned{when} that it is no longer a member."),
+    "leave": LineTopic("A server began to leave the cluster{when}."),
+    "stop": LineTopic("A server began its shutdown{when}."),
+}
+_VICTORY = LineTopic("A server won the election of term {subject}{when}.")
+_NO_LEADER = LineTopic("A server knew no leader{when}.")
+_FAILURE = LineTopic("Requests of a server to {subject} failed{when}.")
+_REFUSAL = LineTopic("A server refused {subject} a vote or pre-vote{when}.")
+
+_STRAY = (*_EVENTS.values(), _VICTORY, _NO_LEADER, _FAILURE, _REFUSAL)
+"""What lines without a writer can say, the most serious first."""
+
+_MOST_ALIKE = 3
+"""The number of statements about one topic."""
+
+_PLACEHOLDER = re.compile(r"\{(server|subject|error|delay|value|other_value|when)\}")
+
+
+@attrs.define
+class _Trend:
+    """How a number changes in the lines of an episode."""
+
+    first: int
+    last: int
+    has_changed: bool = False
+
+    def text(self, line_count: int) -> str:
+        if not self.has_changed:
+            return f"{'stayed at' if line_count > 1 else 'was'} {self.first}"
+        return f"{'grew' if self.last > self.first else 'went'} from {self.first} to {self.last}"
+
+
+@attrs.define
+class _Episode:
+    """Lines that say the same about one subject, without a long time between them."""
+
+    subject: str
+    first: CitedLine
+    last: CitedLine
+    longest: CitedLine
+    longest_us: int = 0
+    count: int = 0
+    trends: dict[str, _Trend] = attrs.Factory(dict)
+    error: tuple[str, CitedLine] | None = None
+    """The text of the first error, and its line."""
+
+
+class LineSentences:
+    """Collects the topics of a cluster and its lines without a writer, and writes the statements about them."""
+
+    def __init__(self, words: Wording) -> None:
+        self._words, self._story = words, words.story
+        story, log = self._story, self._story.log
+        self._episodes: dict[LineTopic, list[_Episode]] = defaultdict(list)
+        self._current: dict[tuple[LineTopic, int, str], _Episode] = {}
+        self._errors: dict[int, tuple[str, CitedLine]] = {}
+        """For each server, its last fatal error. The line about the consequence often has no reason."""
+        self._won = {election.term for election in story.elections if election.leader}
+        self._told = {(event.kind, event.server) for event in story.events}
+        for sight in log.sights(frozenset({"topic"})):
+            self._note(sight, *self._topic_of(sight))
+        for sight in log.stray_sights():
+            found = self._topic_of(sight) if "topic" in sight.facts else self._event_of(sight.facts)
+            if found:
+                self._note(sight, *found)
+
+    def _topic_of(self, sight: Sight) -> tuple[LineTopic, str]:
+        topics = self._story.log.files[sight.file].pattern.topics
+        return topics[int(sight.facts["topic"])], sight.facts.get("subject", "")
+
+    def _event_of(self, facts: Mapping[str, Any]) -> tuple[LineTopic, str] | None:
+        """Return what a line without a writer says, unless other lines already tell it."""
+        event = facts.get("event", "")
+        if event in _EVENTS:
+            return _EVENTS[event], facts.get("error", "") if event == "panic" else ""
+        if facts.get("role") == "leader" and facts.get("term") and facts["term"] not in self._won:
+            return _VICTORY, str(facts["term"])
+        if event in ("timeout", "no-leader") and not (self._story.views or self._story.elections):
+            return _NO_LEADER, ""
+        for topic, kind, other in (
+            (_FAILURE, "unreachable", facts.get("unreachable")),
+            (_REFUSAL, "refused", facts.get("refused") or facts.get("pre_refused")),
+        ):
+            if other and (kind, other) not in self._told:
+                return topic, self._words.name(other)
+        return None
+
+    def _note(self, sight: Sight, topic: LineTopic, subject: str) -> None:
+        line, key = self._story.evidence(sight), (topic, sight.server, subject)
+        episode = self._current.get(key)
+        if episode is None or line.time_us - episode.last.time_us > EPISODE_US:
+            episode = self._current[key] = _Episode(subject, line, line, line)
+            self._episodes[topic].append(episode)
+        episode.last, episode.count = line, episode.count + 1
+        episode.error = episode.error or self._error_of(sight, topic, line)
+        for name in sight.facts.keys() & TOPIC_VALUES:
+            value = int(sight.facts[name])
+            trend = episode.trends.setdefault(name, _Trend(value, value))
+            trend.last = value
+            trend.has_changed |= value != trend.first
+        delay_us = read_duration(sight.facts.get("delay") or sight.facts.get("duration", "")) or 0
+        if delay_us > episode.longest_us:
+            episode.longest, episode.longest_us = line, delay_us
+
+    def _error_of(
+        self, sight: Sight, topic: LineTopic, line: CitedLine
+    ) -> tuple[str, CitedLine] | None:
+        """Return the error in a line. A fatal line without one gets the fatal error just before it."""
+        error = (sight.facts["error"], line) if "error" in sight.facts else None
+        if not (topic.is_fatal and sight.server):
+            return error
+        if error:
+            self._errors[sight.server] = error
+        last = self._errors.get(sight.server)
+        return last if last and line.time_us - last[1].time_us <= US_PER_S else None
+
+    def fatal_errors(self) -> Iterator[Statement]:
+        """Yield the errors that have stopped the Raft of a server."""
+        return self._about((*_STRAY, *self._story.log.files[0].pattern.topics), is_fatal=True)
+
+    def strays(self) -> Iterator[Statement]:
+        """Yield the other problems in the lines whose writer is unknown, the most serious first."""
+        return self._about(_STRAY, is_fatal=False)
+
+    def topics(self) -> Iterator[Statement]:
+        """Yield what the other topics say, in the order of their pattern."""
+        return self._about(self._story.log.files[0].pattern.topics, is_fatal=False)
+
+    def _about(self, topics: Sequence[LineTopic], *, is_fatal: bool) -> Iterator[Statement]:
+        for topic in topics:
+            if topic.is_fatal == is_fatal:
+                yield from self._statements(topic)
+
+    def advice(self) -> list[str]:
+        """Return which lines tell more about the topics."""
+        return [*dict.fromkeys(topic.fetch for topic in self._episodes if topic.fetch)]
+
+    def _statements(self, topic: LineTopic) -> Iterator[Statement]:
+        """Yield the episodes with the longest delays, or else the last ones."""
+        episodes = self._episodes.get(topic, [])
+        chosen = sorted(episodes, key=lambda episode: episode.longest_us)[-_MOST_ALIKE:]
+        for at, episode in enumerate(sorted(chosen, key=lambda episode: episode.first.time_us), 1):
+            text = self._text(topic, episode)
+            if not episode.first.server:
+                text = f"{text.removesuffix('.')}. {WRITER_UNKNOWN}"
+            if at == len(chosen) < len(episodes):
+                text += f" The logs show at least {len(episodes) - at:,} more of this kind."
+            lines = [
+                episode.first,
+                episode.longest,
+                episode.last,
+                episode.error and episode.error[1],
+            ]
+            yield Statement(text, "seen", lines, episode.first.server)
+
+    def _text(self, topic: LineTopic, episode: _Episode) -> str:
+        """Fill in the sentences of a topic. A later sentence is left out if the lines lack its value."""
+        server = episode.first.server
+        values = {
+            "server": self._words.name(server) if server else "a server",
+            "subject": episode.subject,
+            "error": episode.error[0] if episode.error else "",
+            "delay": span_text(episode.longest_us) if episode.longest_us else "",
+            **dict.fromkeys(TOPIC_VALUES, ""),
+            **{name: trend.text(episode.count) for name, trend in episode.trends.items()},
+            "when": when_repeated(self._words, episode.first, episode.last, episode.count),
+        }
+        first, *later = re.split(r"(?<=\.) ", topic.says)
+        kept = [text for text in later if all(map(values.get, _PLACEHOLDER.findall(text)))]
+        text = _PLACEHOLDER.sub(lambda found: values[found[1]], " ".join([first, *kept]))
+        return text if server else text[:1].upper() + text[1:]

@@ -1,0 +1,80 @@
+"""Write violations of Raft, and lines that only look like one. For free text, suggest an exact pattern."""
+
+from collections.abc import Iterator
+from functools import cached_property
+
+from raftviz.extras.report.conclusions.evidence import Statement
+from raftviz.extras.report.conclusions.proofs import FREE_TEXT, Contradiction
+from raftviz.extras.report.patterns.pattern_draft import exact_draft
+from raftviz.extras.report.reading.log_file import quoted_lines
+from raftviz.extras.report.story import ClusterStory
+from raftviz.system.text_rules import for_display
+
+VIOLATED = "Raft was violated: "
+
+CHECK = "Two lines seem to say: "
+
+WRITE_A_PATTERN = (
+    "Free text proves nothing. To let raftviz check Raft, write a pattern for your lines, and use it with "
+    "--pattern or in Home › Build your own Raft › Import a log…"
+)
+
+DRAFT = "This draft fits the lines with a term. Keep only the parts in which it is the server's current term:"
+
+_MOST_SUSPICIONS = 10
+
+
+class ProofSentences:
+    """Writes what the comparison of the lines of a cluster has found."""
+
+    def __init__(self, story: ClusterStory) -> None:
+        self._story = story
+        self.suspicious = story.suspicions[:_MOST_SUSPICIONS]
+        self.is_free_text = story.log.files[0].pattern.trust != "exact"
+        self._texts: dict[int, dict[int, str]] = {}
+
+    def violation(self, finding: Contradiction, place: str = "") -> Statement:
+        """Return a violation. ``place`` names its cluster if the report is about another one."""
+        text = f"{VIOLATED}{finding.explanation}{f' This is in {place}.' if place else ''}"
+        lines = map(self._story.evidence, (finding.second, finding.first))
+        return Statement(
+            text, "concluded", lines, 0 if place else finding.second.server, is_violation=True
+        )
+
+    def suspicion(self, finding: Contradiction) -> Statement:
+        """Return what two lines seem to say, and why this is not certain."""
+        lines = map(self._story.evidence, (finding.second, finding.first))
+        return Statement(
+            f"{CHECK}{finding.explanation} This is no proof of a violation. {finding.doubt}",
+            "guess",
+            lines,
+            finding.second.server,
+        )
+
+    def quotes(self, finding: Contradiction) -> Iterator[str]:
+        """Yield the lines of a finding with their places."""
+        for file, line in dict.fromkeys(
+            (it.file, it.line) for it in (finding.first, finding.second)
+        ):
+            name = self._story.log.files[file].source.name
+            yield f"{name}:{line}: {for_display(self._lines(file)[line])}"
+
+    @cached_property
+    def draft(self) -> str:
+        """A pattern file for the free text of suspicious lines, or ""."""
+        sights = [
+            it
+            for finding in self.suspicious
+            if finding.doubt == FREE_TEXT
+            for it in (finding.first, finding.second)
+        ]
+        if not sights:
+            return ""
+        texts = [self._lines(sight.file)[sight.line] for sight in sights]
+        pattern = self._story.log.files[sights[0].file].pattern
+        return exact_draft(pattern, [*texts, *self._lines(sights[0].file).values()])
+
+    def _lines(self, file: int) -> dict[int, str]:
+        if file not in self._texts:
+            self._texts[file] = quoted_lines(self._story.log.files[file])
+        return self._texts[file]

@@ -1,0 +1,154 @@
+"""Opens the logs of a cluster, and reads them again while they grow."""
+
+from collections.abc import Sequence
+from itertools import islice
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, QTimer
+
+from raftviz.core.session.selection import PickedServer
+from raftviz.core.session.session import Session
+from raftviz.files.scenario_files import UnreadableError
+from raftviz.system.input_copy import InputName
+from raftviz.ui.base.files.controller import DocumentController
+from raftviz.ui.base.files.session_opener import SessionOpener
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+
+if TYPE_CHECKING:
+    from raftviz.extras.report.log_files import LogOpening
+    from raftviz.extras.report.log_report import LogReport
+    from raftviz.extras.report.patterns.log_pattern import LogPattern
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+_LOOK_MS = 1_000
+"""The time in ms between two checks whether the files have grown."""
+
+
+class LogController(QObject):
+    """Opens the logs of a cluster. The user can follow files that grow."""
+
+    def __init__(
+        self, context: AppContext, filing: DocumentController, opener: SessionOpener
+    ) -> None:
+        super().__init__(context.window)
+        self._context, self._session = context, context.session
+        self._filing, self._opener = filing, opener
+        self._opened: LogOpening | None = None
+        self._pattern: LogPattern | None = None
+        self._sizes: list[int] = []
+        """The sizes of the files when they were last read."""
+        self._next: LogOpening | None = None
+        self._texts: dict[tuple[InputName, ...], str] = {}
+        """The patterns that the user has written, by the names of the files."""
+        self._timer = QTimer(self, interval=_LOOK_MS)
+        self._timer.timeout.connect(self._look)
+        self._reading = BackgroundSteps(
+            self, self._session.clock, self._replace, (UnreadableError,)
+        )
+
+    def report_of(self, session: Session) -> "LogReport | None":
+        """Return the report about the logs that a session shows. For other sessions, return None."""
+        opened = self._opened
+        return opened.report if opened is not None and opened.session is session else None
+
+    def open(self, names: Sequence[InputName], pattern: "LogPattern | None" = None) -> None:
+        """Open logs as one run. If no pattern fits, let the user write a pattern."""
+        from raftviz.extras.report.log_files import LogOpening
+
+        opening = LogOpening(names, pattern)
+        sizes = _sizes(names)
+
+        def done() -> None:
+            self.follow(follows=False)
+            self._opened, self._pattern, self._sizes = opening, pattern, sizes
+            self._session.open(opening.session)
+            self._context.show_panel("what-happened")
+            self._session.show_status("")
+
+        def needs_pattern() -> bool:
+            return opening.unknown is not None
+
+        def otherwise() -> None:
+            if needs_pattern():
+                self._session.show_status("")
+                self.ask_for_pattern(names)
+
+        self._opener.read(opening, opening.title, done, otherwise, needs_pattern)
+
+    def ask_for_pattern(self, names: Sequence[InputName] = ()) -> None:
+        """Open the dialog in which the user describes the lines of a log."""
+        from raftviz.extras.report.window.import_dialog import ImportDialog
+
+        def go_on(names: Sequence[InputName], pattern: "LogPattern") -> None:
+            self._filing.keep_before(lambda: self.open(names, pattern))
+
+        self._session.pause()
+        self._context.open_dialog(
+            ImportDialog(self._context, self._filing.folder, names, self._texts, go_on)
+        )
+
+    def change_pattern(self) -> None:
+        """Show which lines of the open logs are recognized, and let the user change the pattern."""
+        self.ask_for_pattern(self._opened.names if self._opened else ())
+
+    # Follow growing files
+
+    @property
+    def follows(self) -> bool:
+        """Whether the files are read again when they grow."""
+        return self._timer.isActive()
+
+    def follow(self, *, follows: bool) -> None:
+        """Go to the end, and read the files again when they grow. Or stop this."""
+        self._reading.stop()
+        if follows:
+            self._timer.start()
+            self._session.end()
+        else:
+            self._timer.stop()
+
+    def _look(self) -> None:
+        """If the files have changed, read them again."""
+        from raftviz.extras.report.log_files import LogOpening
+
+        opened = self._opened
+        if opened is None or opened.session is not self._session.session:
+            self._timer.stop()
+        elif not self._reading.isActive() and self._sizes != (sizes := _sizes(opened.names)):
+            self._sizes = sizes
+            self._next = LogOpening(opened.names, self._pattern)
+            self._reading.begin(self._next.working())
+
+    def _replace(self, error: Exception | None) -> None:
+        """Show the new lines. If the window shows the end, show the new end. Otherwise, stay at the same time."""
+        if error is not None or self._next is None:
+            self._session.show_status(f"The logs could not be read again: {error}")
+            return
+        session, selected = self._session.session, self._session.selected
+        is_at_end, time_us = session.at_end, session.time_us
+        self._opened = self._next
+        self._session.open(self._next.session)
+        if is_at_end:
+            self._session.end()
+        else:
+            self._session.seek(time_us)
+        if isinstance(selected, PickedServer):
+            self._session.select(selected)
+
+
+def _sizes(names: Sequence[InputName]) -> list[int]:
+    """Return the sizes of the files, also of those in folders. If one is missing, return no sizes."""
+    from raftviz.extras.report.reading.source_search import MAX_FILES, entries_in
+
+    try:
+        return [
+            file.lstat().st_size if path.is_dir() else file.stat().st_size
+            for path in map(Path, names)
+            for file in (islice(entries_in(path), MAX_FILES) if path.is_dir() else [path])
+        ]
+    except OSError:
+        return []

@@ -1,6 +1,0 @@
-"""Run the Raft lab of MIT's course 6.5840 with the driver in ``assets/go-driver``."""
-
-from raftviz.tools.check.go_lab.lab_program import built_lab, seeded
-from raftviz.tools.check.go_lab.layout import source_files
-
-__all__ = ["built_lab", "seeded", "source_files"]

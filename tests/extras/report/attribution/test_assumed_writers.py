@@ -1,0 +1,66 @@
+"""Neither the name of a file nor a rough time proves how many servers or clusters there are."""
+
+import pytest
+
+from raftviz.extras.report.attribution.writers import ONE_WRITER
+from tests.extras.report.attribution.log_lines import campaign, follower, hclog
+from tests.extras.report.sample_logs import cluster_logs
+
+LEADING = "failed to contact: server-id=b time=300ms"
+
+TIMEOUT = "heartbeat timeout reached, starting election: last-leader-addr=a:1 last-leader-id="
+
+START = "==> Vault server configuration:"
+
+
+def warning(seconds, text):
+    return f"2026-05-06T07:08:{seconds:06.3f}Z [WARN]  storage.raft: {text}\n"
+
+
+def restart(address):
+    return f"{START}\n" + hclog(follower(10, address))
+
+
+@pytest.mark.slow
+def test_the_report_says_that_it_assumes_one_writer_in_a_file_without_names(tmp_path):
+    (log,) = cluster_logs(tmp_path, paste=warning(1, LEADING))
+    assert log.notes.count(ONE_WRITER.format("paste.log", "paste")) == 1
+
+
+@pytest.mark.parametrize(("again", "is_certain"), [(1.3, False), (9, True)])
+def test_a_timeout_between_close_lines_of_a_leader_shows_two_writers(tmp_path, again, is_certain):
+    text = warning(1, LEADING) + warning(1.1, TIMEOUT) + warning(again, LEADING)
+    (log,) = cluster_logs(tmp_path, n1=text)
+    assert {sight.is_certain for sight in log.sights()} == {is_certain}
+
+
+def test_a_restart_in_the_second_of_the_last_line_is_no_second_server(tmp_path):
+    lines = [
+        (1, warning(18.4, LEADING)),
+        (2, START + "\n"),
+        (2, warning(18.9, follower(0, "c:1")[1])),
+    ]
+    text = "".join(f"May 06 07:08:18 n3 vault[{pid}]: {line}" for pid, line in lines)
+    (log,) = cluster_logs(tmp_path, all=text)
+    assert sorted(log.servers) == ["b", "n3"]
+
+
+@pytest.mark.parametrize(("term", "count"), [(2, 2), (4, 1)])
+def test_without_a_start_of_each_server_only_a_low_term_shows_a_new_cluster(tmp_path, term, count):
+    logs = cluster_logs(
+        tmp_path,
+        n1=hclog(*campaign(2, "a:1", term)) + restart("a:1"),
+        n2=hclog(follower(1, "b:1")) + restart("b:1") + hclog(*campaign(12, "b:1", term)),
+        n3=hclog(follower(1, "c:1")),
+    )
+    assert len(logs) == count
+
+
+def test_candidates_that_time_out_in_the_same_seconds_are_two_servers(tmp_path):
+    text = "".join(
+        '{"@level":"info","@message":"entering candidate state","@module":"storage.raft",'
+        f'"@timestamp":"2026-05-06T07:08:0{term}Z","node":{{}},"term":{term}}}\n'
+        for term in range(2, 7)
+    )
+    (log,) = cluster_logs(tmp_path, birch=text, fjord=text)
+    assert log.servers == ["birch", "fjord"]

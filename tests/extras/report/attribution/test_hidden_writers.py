@@ -1,0 +1,124 @@
+"""A file can contain the lines of a second server that never names itself."""
+
+import pytest
+
+from raftviz.extras.report.attribution.writers import UNPROVEN
+from raftviz.extras.report.reading.file_notes import file_note
+from tests.extras.report.attribution.log_lines import (
+    campaign,
+    follower,
+    hclog,
+    library,
+    members,
+    pipelining,
+    winners,
+)
+from tests.extras.report.sample_logs import cluster_logs, report
+
+STEP_DOWN = 2, "failed to contact quorum of nodes, stepping down"
+
+NO_LEADER = 2, "not part of stable configuration, aborting election"
+
+
+def certainties(log):
+    return [sight.is_certain for sight in log.sights(frozenset({"event"}))]
+
+
+@pytest.mark.parametrize(("file", "is_certain"), [("all", False), ("n1", True), ("vault", True)])
+def test_a_line_after_the_last_name_needs_a_file_of_one_server(tmp_path, file, is_certain):
+    (log,) = cluster_logs(tmp_path, **{file: hclog(*campaign(1, "a:1", 2), STEP_DOWN)})
+    assert certainties(log) == [is_certain]
+    assert log.notes == ([] if is_certain else [file_note(UNPROVEN, "all.log")])
+
+
+def test_a_line_between_two_lines_that_name_the_server_is_certain(tmp_path):
+    text = hclog(*campaign(1, "a:1", 2), NO_LEADER, follower(3, "a:1"))
+    assert certainties(cluster_logs(tmp_path, all=text)[0]) == [True]
+
+
+@pytest.mark.parametrize(
+    "line",
+    ["Election timeout reached, restarting election", "failed to contact: server-id=b time=1s"],
+)
+def test_a_line_that_contradicts_the_role_shows_a_second_writer(tmp_path, line):
+    text = hclog(follower(1, "a:1"), (2, line), follower(3, "a:1"))
+    (log,) = cluster_logs(tmp_path, all=text)
+    assert {sight.line for sight in log.sights() if not sight.is_certain} == {2}
+
+
+def test_a_shutdown_at_the_moment_of_a_named_line_can_be_that_of_another_server(tmp_path):
+    text = hclog((1, "==> Vault shutdown triggered"), follower(1, "a:1"))
+    assert certainties(cluster_logs(tmp_path, all=text)[0]) == [False]
+
+
+def test_a_second_victory_of_a_leader_shows_a_second_writer(tmp_path):
+    text = hclog(*campaign(1, "[::]:8201", 2), *campaign(5, "[::]:8201", 3)[1:])
+    assert winners(cluster_logs(tmp_path, all=text)[0]) == []
+
+
+def test_a_heartbeat_after_a_campaign_without_a_victory_shows_a_second_writer(tmp_path):
+    heartbeat = 2, 'failed to heartbeat to: peer=b:1 error="EOF"'
+    text = hclog(campaign(1, "a:1", 2)[0], heartbeat, follower(3, "a:1"))
+    (log,) = cluster_logs(tmp_path, all=text)
+    assert {sight.line for sight in log.sights() if not sight.is_certain} == {2}
+
+
+def test_a_decreasing_term_shows_a_second_writer(tmp_path):
+    text = hclog(campaign(1, "[::]:8201", 9)[0], campaign(2, "[::]:8201", 4)[0])
+    assert not any(sight.is_certain for sight in cluster_logs(tmp_path, all=text)[0].sights())
+
+
+def test_the_name_in_a_cut_start_is_not_that_of_the_next_server(tmp_path):
+    start = 1, 'creating Raft: config="{LocalID:\\"x\\"}"'
+    (log,) = cluster_logs(tmp_path, all=hclog(start, *campaign(2, "b:1", 2)))
+    assert winners(log) == [(2, "b:1")]
+
+
+def test_the_name_in_a_cut_start_is_not_that_of_the_previous_server(tmp_path):
+    start = 3, 'creating Raft: config="{LocalID:\\"x\\"}"'
+    (log,) = cluster_logs(tmp_path, all=hclog(*campaign(2, "b:1", 2), start))
+    assert winners(log) == [(2, "b:1")]
+
+
+def test_only_a_leader_that_contacts_all_other_members_is_certainly_the_last_one(tmp_path):
+    text = hclog(
+        members(0, x="x:1", y="y:1", z="z:1"),
+        *campaign(1, "[::]:8201", 2),
+        pipelining(2, "x", "x:1"),
+        pipelining(2, "z", "z:1"),
+        follower(3, "[::]:8201"),
+        *campaign(4, "[::]:8201", 3),
+        pipelining(5, "z", "z:1"),
+    )
+    assert winners(cluster_logs(tmp_path, all=text)[0]) == [(2, "y")]
+
+
+def test_a_banner_between_two_joined_logs_can_belong_to_either(tmp_path):
+    first, second = (hclog(follower(0, name), follower(5, name)) for name in ("a:1", "b:1"))
+    text = f"{first}==> Vault server configuration:\n{second}"
+    assert certainties(cluster_logs(tmp_path, all=text)[0]) == [False]
+
+
+def test_joined_logs_in_whole_seconds_can_have_the_newest_line_first(tmp_path):
+    path = tmp_path / "all.log"
+    lines = (
+        (2, "1 became leader at term 4"),
+        (1, "1 became candidate at term 4"),
+        (1, "1 became pre-candidate at term 3"),
+        (2, "2 became follower at term 4"),
+    )
+    path.write_text(library(*lines))
+    assert report(path).violations == []
+
+
+def test_short_joined_logs_are_not_taken_for_a_reversed_one(tmp_path):
+    path = tmp_path / "all.log"
+    lines = (
+        (5, "1 became follower at term 2"),
+        (6, "1 became candidate at term 3"),
+        (4, "2 became follower at term 1"),
+        (4, "2 became candidate at term 2"),
+        (3, "3 became follower at term 2"),
+    )
+    path.write_text(library(*lines))
+    assert report(path).violations == []

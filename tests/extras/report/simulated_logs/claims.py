@@ -1,0 +1,87 @@
+"""Check what the sentences of a report claim. Most of this is also in its data, but the causes are not.
+
+The command of the campaign names each expression that matches no sentence, because its wording has changed.
+"""
+
+import re
+
+from tests.extras.report.simulated_logs.truth import Span
+
+_NAME = r"[\w.:\[\]/-]*[\w\]]"
+_NAMES = rf"(?:{_NAME}(?:, {_NAME})* and )?{_NAME}"
+
+
+def _won(truth, servers, term, until):
+    terms = [truth.terms.get(term)] if term else truth.terms.values()
+    return any(other_term and servers & other_term.leaders.keys() for other_term in terms)
+
+
+def _led(truth, servers, term, until):
+    return _won(truth, servers, 0, until)
+
+
+def _campaigned(truth, servers, term, until):
+    return term in truth.terms and servers & truth.terms[term].candidates
+
+
+def _voted(truth, servers, term, until):
+    return term in truth.terms and any(
+        servers & voters for voters in truth.terms[term].votes.values()
+    )
+
+
+def _had_no_winner(truth, servers, term, until):
+    return term not in truth.terms or not truth.terms[term].leaders
+
+
+def _had_no_leader_yet(truth, servers, term, until):
+    return truth.certain_outages[0].end >= until.start
+
+
+def _had(kind):
+    def check(truth, servers, term, until):
+        spans = [span for server in servers for span in truth.times_of(kind, server)]
+        return any(span.start <= until.end for span in spans)
+
+    return check
+
+
+CLAIMS = {
+    rf"(?P<names>{_NAME}) (?:became|was) the leader(?: of term (?P<term>\d+))?": _won,
+    rf"so (?P<names>{_NAME}) won term (?P<term>\d+)": _won,
+    rf"(?:leader is|they show is) (?P<names>{_NAME})(?: \(term (?P<term>\d+)\))?": _won,
+    rf"(?:from the leader|leader before was|regarded|last leader of {_NAME} was) (?P<names>{_NAME})": _led,
+    rf"The leader (?P<names>{_NAME}) (?:had|gave|handed|sent|was shut|was removed)": _led,
+    rf"(?P<names>{_NAMES}) started the election of term (?P<term>\d+)": _campaigned,
+    rf"term (?P<term>\d+) with the votes of (?P<names>{_NAMES})": _voted,
+    r"No server won the election of term (?P<term>\d+)": _had_no_winner,
+    r"term (?P<term>\d+) had no winner": _had_no_winner,
+    r"There was no leader yet": _had_no_leader_yet,
+    rf"(?P<names>{_NAME}) (?:had )?crashed or was killed": _had("crashed"),
+    rf"such requests, so (?P<names>{_NAMES}) led": _led,
+    rf"(?P<names>{_NAME}) (?:was|began to) shut down": _had("stopped"),
+    rf"\b(?!leader |it )(?P<names>{_NAME}) was removed": _had("removed"),
+    rf"(?P<names>{_NAME}) gave up its role, because it could not reach a majority": _had(
+        "lost majority"
+    ),
+    rf"(?:could not reach (?!a majority)|Requests of {_NAMES} to )(?P<names>{_NAME})": _had(
+        "unreachable"
+    ),
+    rf"The disk of (?P<names>{_NAME}) was slow": _had("slow_disk"),
+    rf"(?:likely|possible) cause: a write to the disk of (?P<names>{_NAME}) began": _had(
+        "slow_disk"
+    ),
+    rf"(?P<names>{_NAME}) (?:has lost|lacks) data": _had("lost_data"),
+}
+"""Expressions, each with the function that says whether the claim is true for one of the named servers."""
+
+
+def false_claims(text, truth, servers_named, cited: Span):
+    """Yield the false claims of a text, whose lines were written in the time ``cited``."""
+    for expression, check in CLAIMS.items():
+        for match in re.finditer(expression, text):
+            found = match.groupdict()
+            names = re.split(", | and ", found.get("names", ""))
+            term = int(found.get("term") or 0)
+            if not all(check(truth, servers_named(name), term, cited) for name in names):
+                yield re.sub(r"\d+", "T", match[0].replace(found.get("names", "X"), "X"))

@@ -1,0 +1,56 @@
+"""What the report says about a few lines from the middle of a log."""
+
+import pytest
+
+from raftviz.extras.report.log_choice import known_programs
+from raftviz.extras.report.log_report import LogReport
+from raftviz.extras.report.sentences.advice import LEVEL_HIDES
+from tests.extras.report.log_stories import story_of
+from tests.extras.report.sample_logs import _patterns
+
+
+@pytest.mark.parametrize(
+    "state",
+    ["Unattached(epoch=8, voters=[1, 2, 3])", "Voted(epoch=8, votedId=2, voters=[1, 2, 3])"],
+)
+def test_a_state_of_kafka_without_a_leader_does_not_end_an_outage(tmp_path, state):
+    line = "[2026-01-06 10:00:0{},000] INFO [RaftManager id=1] Completed transition to {}".format
+    lines = line(1, "CandidateState(localId=1, epoch=7, retries=1)"), line(2, state)
+    (outage,) = story_of(tmp_path, "kafka-kraft", *lines).outages
+    assert (outage.first.line, outage.end) == (1, None)
+
+
+@pytest.mark.parametrize(("level", "hides"), [("DEBUG", False), ("INFO", False), ("WARN", True)])
+def test_only_a_log_without_detailed_lines_can_have_the_wrong_level(tmp_path, level, hides):
+    line = f"2026-01-06T10:00:01.000Z [{level}] raft: failed to contact: server-id=b time=2s"
+    advice = LogReport(story_of(tmp_path, "hashicorp-raft", line)).advice()
+    assert any(sentence.startswith(LEVEL_HIDES.split("{}")[0]) for sentence in advice) == hides
+
+
+@pytest.mark.parametrize("error", ["no route to host", "network is unreachable"])
+def test_a_missing_route_is_a_way_to_fail(error):
+    line = f'raft: failed to heartbeat to: peer=b:1 error="connect: {error}"'
+    ((_, facts),) = _patterns()["hashicorp-raft"].facts_in([line.encode()])
+    assert facts[0]["how"] == "route"
+
+
+JUST_WON = [
+    f"09:00:00.{at}00000 [INFO] raft: Node at {server}:1 [{role}] entering {role} state"
+    for at, (server, role) in enumerate(
+        [("c", "Follower"), ("a", "Candidate"), ("a", "Leader"), ("b", "Candidate")]
+    )
+]
+
+
+def test_a_time_of_day_is_read_without_a_date(tmp_path):
+    story = story_of(tmp_path, "hashicorp-raft", *JUST_WON)
+    assert story.end_us - story.start_us == 300_000
+
+
+def test_the_silence_of_a_server_that_has_just_won_is_no_sign_of_an_outage(tmp_path):
+    report = LogReport(story_of(tmp_path, "hashicorp-raft", *JUST_WON))
+    assert "whole cluster" not in " ".join(report.as_text())
+
+
+def test_the_list_of_programs_says_which_part_of_nats_is_read():
+    assert f"({_patterns()['nats'].scope})" in known_programs()
