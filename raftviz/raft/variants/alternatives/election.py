@@ -86,10 +86,9 @@ def refusal_is_veto(role: Candidate, has_quorum: bool, configuration: Configurat
 def term_of_response_ignored(leader: Server, message: ServerMessage) -> bool:
     """A leader ignores a response with a higher term.
 
-    Safe: the effect is the same as if the network had lost the response, which Raft tolerates. Without
-    PreVote, an old leader only steps down later, when a request with the higher term arrives. With PreVote,
-    the old leader can prevent each election, so no such request comes. It then stays the leader, although
-    the others reject its entries.
+    Safe: the effect is the same as if the network had lost the response, which Raft tolerates. Usually,
+    the old leader steps down later, when a candidate asks for its vote. If no election starts, it stays the
+    leader, although the others reject its entries.
     """
     is_response = isinstance(message, AppendEntriesResponse | RequestVoteResponse)
     return message.term > leader.current_term and not is_response

@@ -103,7 +103,7 @@ def _with_extension_rule(others: Argument, variant: Variant) -> Argument:
     """Extend an argument by a change of a rule that Figure 2 does not have."""
     text = f"Such a cluster does not rely on the rule that you have changed (“{variant.title}”)."
     if variant.slowdown:
-        text = f"The safety of such a cluster does not rely on this rule. But the change increases {variant.slowdown}."
+        text = f"The safety of such a cluster does not rely on the changed rule. But one thing becomes worse: {variant.slowdown}."
     progress = variant.progress
     if progress is Liveness.UNKNOWN:
         progress = Liveness.SLOWER if variant.slowdown else Liveness.UNCHANGED

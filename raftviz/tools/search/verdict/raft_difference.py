@@ -114,9 +114,7 @@ class _ServerComparison:
         elif kept := tuple(entry for entry in missing if entry in old):
             yield self._in_raft(f"keeps {entry_names(kept)}")
         elif stayed := tuple(entry for entry in extra if entry in old):
-            kept_it = (
-                f"{self.name} kept {entry_names(stayed)}, although the leader's log differs there."
-            )
+            kept_it = f"{self.name} kept {entry_names(stayed)}, although the log of its leader {name(leader.id)} conflicts with this."
             yield self._in_raft(f"deletes {entry_names(stayed)}", kept_it)
         elif missing and extra and missing[0].text == extra[0].text:
             yield self._in_raft(f"stores {entry_names(missing[:1])} with term {missing[0].term}")

@@ -229,7 +229,7 @@ def _blame(changes: Sequence[str], script: StoryScript) -> str:
         others = [other for other in needed if other != change]
         if others and _Replay(script, others).harm:
             needed = others
-    return " ".join(f"{title_of(change)}." for change in needed)
+    return "Your change causes this: " + " ".join(f"{title_of(change)}." for change in needed)
 
 
 def _text(lines: Sequence[str]) -> str:
