@@ -66,7 +66,10 @@ def _ids_of_panels() -> dict[str, list[str]]:
     """Return the ids that open each panel, by the panel's title."""
     ids: dict[str, list[str]] = {}
     for panel in PANEL_TITLES:
-        ids.setdefault(panel_title(panel_for(panel)), []).append(code(panel))
+        title = panel_title(panel_for(panel))
+        names = ids.setdefault(title, [code(title.lower().replace(" ", "-"))])
+        if code(panel) not in names:
+            names.append(code(panel))
     return ids
 
 

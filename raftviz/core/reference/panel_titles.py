@@ -1,62 +1,89 @@
-"""The titles of the window's panels. All other code refers to panels by id.
+"""The titles of the window's panels. All other code refers to panels by ``PanelId``.
 
 Lessons can contain these titles. The titles are not in ``raftviz.ui``, so that lessons can be checked
 without Qt.
 """
 
+from enum import StrEnum
+
 from raftviz.core.scenario.typed_text import keyword
 
+
+class PanelId(StrEnum):
+    """The panels, named like their titles. Files store the values, so these never change."""
+
+    CLUSTER = "cluster"
+    HISTORY = "story"
+    SELECTION = "inspector"
+    LESSON = "lessons"
+    WHAT_HAPPENED = "what-happened"
+    RULES = "rules"
+    ELECTION_TIMEOUTS = "election-timeouts"
+    FUTURES = "futures"
+    WRITE_RAFT = "write-raft"
+    GUIDES = "guides"
+    GLOSSARY = "glossary"
+    SYMBOLS = "legend"
+    LOGS = "logs"
+    STATE_MACHINES = "state-machines"
+    TIMELINE = "timeline"
+    CLIENTS = "clients"
+    PLOTS = "plots"
+
+
 PANEL_TITLES: dict[str, tuple[str, ...]] = {
-    "cluster": ("Cluster",),  # this panel is always visible
-    "story": ("History", "Story"),
+    PanelId.CLUSTER: ("Cluster",),  # this panel is always visible
+    PanelId.HISTORY: ("History", "Story"),
     "moves": ("Moves",),
     "answers": ("Answers",),
-    "inspector": ("Selection", "Inspector"),
-    "lessons": ("Lesson",),
+    PanelId.SELECTION: ("Selection", "Inspector"),
+    PanelId.LESSON: ("Lesson",),
     "next-events": ("Next",),
     "why": ("Why",),
     "branches": ("Branches",),
-    "what-happened": ("What happened",),
-    "rules": ("Rules",),
+    PanelId.WHAT_HAPPENED: ("What happened",),
+    PanelId.RULES: ("Rules",),
     "variants": ("Bugs", "Variants"),
     "counterexample-search": ("Counterexamples", "Find"),
-    "election-timeouts": ("Election timeouts",),
-    "futures": ("Futures",),
-    "write-raft": ("Write Raft",),
+    PanelId.ELECTION_TIMEOUTS: ("Election timeouts",),
+    PanelId.FUTURES: ("Futures",),
+    PanelId.WRITE_RAFT: ("Write Raft",),
     "decisions": ("Decisions",),
-    "guides": ("Guides",),
-    "glossary": ("Glossary",),
-    "legend": ("Symbols", "Legend"),
-    "logs": ("Logs",),  # this panel is always visible, too
-    "state-machines": ("State machines", "State machine"),
-    "timeline": ("Timeline",),
-    "clients": ("Clients",),
-    "plots": ("Plots",),
+    PanelId.GUIDES: ("Guides",),
+    PanelId.GLOSSARY: ("Glossary",),
+    PanelId.SYMBOLS: ("Symbols", "Legend"),
+    PanelId.LOGS: ("Logs",),  # this panel is always visible, too
+    PanelId.STATE_MACHINES: ("State machines", "State machine"),
+    PanelId.TIMELINE: ("Timeline",),
+    PanelId.CLIENTS: ("Clients",),
+    PanelId.PLOTS: ("Plots",),
 }
 """The titles of each panel, by id. The window shows only the first title.
 
 To rename a panel, add the new title before the old titles. Lessons can still use the old titles.
 """
 
-PANEL_NAMES = frozenset(PANEL_TITLES).union(keyword(titles[0]) for titles in PANEL_TITLES.values())
+PANEL_NAMES = frozenset(map(str, PANEL_TITLES)).union(
+    keyword(titles[0]) for titles in PANEL_TITLES.values()
+)
 """The ids and current titles, among which an error message looks for a mistyped name."""
 
 MERGED_PANELS: dict[str, str] = {
-    "moves": "story",
-    "why": "story",
-    "branches": "story",
-    "answers": "inspector",
-    "decisions": "inspector",
-    "next-events": "inspector",
-    "variants": "rules",
-    "counterexample-search": "rules",
+    "moves": PanelId.HISTORY,
+    "why": PanelId.HISTORY,
+    "branches": PanelId.HISTORY,
+    "answers": PanelId.SELECTION,
+    "decisions": PanelId.SELECTION,
+    "next-events": PanelId.SELECTION,
+    "variants": PanelId.RULES,
+    "counterexample-search": PanelId.RULES,
 }
 """The ids that lessons, links and plans can use for a part of another panel, each with this panel's id."""
 
 
 def panel_for(panel: str) -> str:
     """Return the id of the panel that shows what ``panel`` stands for."""
-    return MERGED_PANELS.get(panel, panel)
+    return str(MERGED_PANELS.get(panel, panel))
 
 
 def panel_title(panel: str) -> str:
@@ -72,5 +99,5 @@ def panel_id(name: str) -> str | None:
     wanted = keyword(name)
     for panel, titles in PANEL_TITLES.items():
         if wanted in (panel, *map(keyword, titles)):
-            return panel
+            return str(panel)
     return None

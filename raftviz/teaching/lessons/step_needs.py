@@ -6,6 +6,7 @@ Challenges and bug hunts get all usual buttons.
 import re
 from collections.abc import Iterable
 
+from raftviz.core.reference.panel_titles import panel_id
 from raftviz.core.scenario.syntax_tree import ActionStatement
 from raftviz.core.sim.actions import types as acts
 from raftviz.teaching.lessons import model
@@ -71,7 +72,8 @@ def panels_of(step: model.LessonStep) -> set[str]:
 
 def uses_panel(step: model.LessonStep, panel: str) -> bool:
     """Return whether a step opens the panel with this id, or links to it."""
-    return panel in panels_of(step) or f"(view:{panel})" in _text_of(step.blocks)
+    linked = re.findall(r"\(view:([^)]+)\)", _text_of(step.blocks))
+    return panel in panels_of(step) or panel in map(panel_id, linked)
 
 
 def mentions_timeline(step: model.LessonStep) -> bool:

@@ -7,7 +7,7 @@ from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QApplication
 
 from raftviz.compat.layouts import open_panels_of
-from raftviz.core.reference.panel_titles import panel_for
+from raftviz.core.reference.panel_titles import PanelId, panel_for
 from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
 from raftviz.ui.base.session.arrangement import PAGES, Place, Situation, WindowMode
 from raftviz.ui.base.session.modes import Mode
@@ -98,7 +98,7 @@ class Layouts(QObject):
         self._window.context.session.comparing.stop()
         self._wants_tools = self.is_focused
         self.follow()
-        self._window.context.open_panel("lessons").focus_step()
+        self._window.context.open_panel(PanelId.LESSON).focus_step()
 
     def reset(self) -> None:
         """Close what the user has opened, and move the splitters to their default positions."""
@@ -116,7 +116,7 @@ class Layouts(QObject):
         """Show the panels that the current step of a lesson or the current slide names."""
         self._asked = panels
         # For a step, “rules” means the rule that decided. The page with this id would cover the stage.
-        ids = ("story" if panel == "rules" else panel_for(panel) for panel in panels)
+        ids = (PanelId.HISTORY if panel == "rules" else panel_for(panel) for panel in panels)
         self._named = tuple(panel for panel in ids if panel in self._arrangement.places)
         self._arrangement.names_rules = "rules" in panels
         self.follow()
@@ -208,7 +208,7 @@ class Layouts(QObject):
             is_seen = id_ in arrangement.shown
             if is_seen != panel.is_seen and (window.isVisible() or not is_seen):
                 panel.set_seen(is_seen)
-        if (lesson := window.panels["lessons"].view) is not None:
+        if (lesson := window.panels[PanelId.LESSON].view) is not None:
             top, *below = arrangement.column or [""]
             has_footer = top == "lessons" and below and not self.presenter.showing
             lesson.place_buttons(window.places.card_of(below[0]) if has_footer else None)
@@ -262,7 +262,7 @@ class Layouts(QObject):
     def remember(self) -> None:
         """Save the open tab of the drawer, and the position of the window."""
         preferences = self._window.preferences
-        preferences.drawer = self._arrangement.drawer_panel
+        preferences.drawer = str(self._arrangement.drawer_panel)
         preferences.window_area = self._window.normalGeometry()
         preferences.window_state = self._window.windowState()
 

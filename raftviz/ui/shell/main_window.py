@@ -7,6 +7,7 @@ from PySide6 import QtGui
 from PySide6.QtCore import QEvent, QPoint, QSignalBlocker, Qt, QTimer
 from PySide6.QtWidgets import QApplication
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.qt.button_keys import press_buttons_with_keys
@@ -191,7 +192,7 @@ class MainWindow(WindowParts):
 
     def _open_rules(self, file: str) -> None:
         """Open a Python file with the user's rules. If necessary, first ask whether its code can run."""
-        self.context.show_panel("write-raft")
+        self.context.show_panel(PanelId.WRITE_RAFT)
         self.lab.open_file(Path(file))
 
     def _show_for_lesson(self, panels: tuple[str, ...], marked: "list[Picked]") -> None:
@@ -215,7 +216,7 @@ class MainWindow(WindowParts):
     @guarded
     def keyPressEvent(self, event: QtGui.QKeyEvent) -> None:
         """Scroll the open lesson, or say why a key's command is disabled. Qt runs enabled commands."""
-        lesson = self.panels["lessons"].view
+        lesson = self.panels[PanelId.LESSON].view
         if lesson is not None and lesson.scroll_with(event):
             return
         self._commands.explain_key(QtGui.QKeySequence(event.keyCombination()))
@@ -253,7 +254,7 @@ class MainWindow(WindowParts):
         else:
             count = explained_count(self.controller.explained_moment)
             self.controller.pause()
-            self.context.show_in_panel("story", PickedEvent(count - 1) if count else None)
+            self.context.show_in_panel(PanelId.HISTORY, PickedEvent(count - 1) if count else None)
 
     def _connect(self) -> None:
         from raftviz.core.session.selection import PickedMessage
@@ -272,8 +273,12 @@ class MainWindow(WindowParts):
         timeline.event_picked.connect(controller.seek_event)
         self.branches.connect_timeline(timeline)
         self.caption.asked.connect(self._ask_of_last)
-        self.caption.steps_wanted.connect(lambda: self.context.open_panel("story").follow_rules())
-        self.caption.word_wanted.connect(lambda word: self.context.show_in_panel("glossary", word))
+        self.caption.steps_wanted.connect(
+            lambda: self.context.open_panel(PanelId.HISTORY).follow_rules()
+        )
+        self.caption.word_wanted.connect(
+            lambda word: self.context.show_in_panel(PanelId.GLOSSARY, word)
+        )
 
     def _connect_views(self, canvas: "ClusterCanvas", logs: "LogsView") -> None:
         """Connect the signals of the widgets that show one branch.

@@ -9,6 +9,7 @@ from functools import partial
 
 import attrs
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.extras.report.window.controller import LogController
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
@@ -40,8 +41,8 @@ class PanelRow:
         view.event_wanted.connect(session.seek_event)
         view.seek_wanted.connect(session.seek)
         view.picked.connect(session.select)
-        view.rule_wanted.connect(lambda rule: context.show_in_panel("rules", rule))
-        view.word_wanted.connect(lambda word: context.show_in_panel("glossary", word))
+        view.rule_wanted.connect(lambda rule: context.show_in_panel(PanelId.RULES, rule))
+        view.word_wanted.connect(lambda word: context.show_in_panel(PanelId.GLOSSARY, word))
         view.said.connect(session.show_status)
         return view
 
@@ -53,7 +54,7 @@ def _history(context: AppContext) -> View:
     view.highlighted.connect(partial(context.get(Stage).set_highlighted, by="window"))
     view.highlighted.connect(context.get(CompareController).light)
     view.explanation.likelihood_wanted.connect(
-        lambda win: context.open_panel("futures").ask_how_likely(win)
+        lambda win: context.open_panel(PanelId.FUTURES).ask_how_likely(win)
     )
     return view
 
@@ -116,7 +117,7 @@ def _plots(context: AppContext) -> View:
     view.show_selected(session.selected_server or 0)
     session.selection_changed.connect(lambda: view.show_selected(session.selected_server or 0))
     # During playback, plots are redrawn only from time to time. Redraw them when playback pauses.
-    panel = context.panels["plots"]
+    panel = context.panels[PanelId.PLOTS]
     session.playback_changed.connect(lambda: panel.show_time(session.session))
     return view
 
@@ -166,20 +167,20 @@ def _log_report(context: AppContext) -> View:
 
 
 PANELS = (
-    PanelRow("inspector", Place.SELECTION, _selection),
-    PanelRow("story", Place.HISTORY, _history, shows_run=True),
-    PanelRow("lessons", Place.LESSON, _lesson),
-    PanelRow("what-happened", Place.LOG_REPORT, _log_report),
-    PanelRow("write-raft", Place.WRITE_RAFT, _write_raft),
-    PanelRow("rules", Place.RULES, _rules),
-    PanelRow("futures", Place.WHAT_IF, _futures, shows_run=True),
-    PanelRow("election-timeouts", Place.WHAT_IF, _election_timeouts),
-    PanelRow("guides", Place.HELP, _guides),
-    PanelRow("glossary", Place.HELP, _glossary),
-    PanelRow("legend", Place.HELP, _legend),
-    PanelRow("timeline", Place.DRAWER, shows_run=True),
-    PanelRow("clients", Place.DRAWER, _clients, shows_run=True),
-    PanelRow("state-machines", Place.DRAWER, _machines, shows_run=True),
-    PanelRow("plots", Place.DRAWER, _plots, shows_run=True),
+    PanelRow(PanelId.SELECTION, Place.SELECTION, _selection),
+    PanelRow(PanelId.HISTORY, Place.HISTORY, _history, shows_run=True),
+    PanelRow(PanelId.LESSON, Place.LESSON, _lesson),
+    PanelRow(PanelId.WHAT_HAPPENED, Place.LOG_REPORT, _log_report),
+    PanelRow(PanelId.WRITE_RAFT, Place.WRITE_RAFT, _write_raft),
+    PanelRow(PanelId.RULES, Place.RULES, _rules),
+    PanelRow(PanelId.FUTURES, Place.WHAT_IF, _futures, shows_run=True),
+    PanelRow(PanelId.ELECTION_TIMEOUTS, Place.WHAT_IF, _election_timeouts),
+    PanelRow(PanelId.GUIDES, Place.HELP, _guides),
+    PanelRow(PanelId.GLOSSARY, Place.HELP, _glossary),
+    PanelRow(PanelId.SYMBOLS, Place.HELP, _legend),
+    PanelRow(PanelId.TIMELINE, Place.DRAWER, shows_run=True),
+    PanelRow(PanelId.CLIENTS, Place.DRAWER, _clients, shows_run=True),
+    PanelRow(PanelId.STATE_MACHINES, Place.DRAWER, _machines, shows_run=True),
+    PanelRow(PanelId.PLOTS, Place.DRAWER, _plots, shows_run=True),
 )
 """All panels. Panels with the same place are its tabs, in this order."""

@@ -6,6 +6,7 @@ is stored as a factor of the default size.
 
 from functools import partial
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.session.arrangement import Place, WindowMode
 from raftviz.ui.base.widgets.card import GAP
 from raftviz.ui.shell.places import Splitter
@@ -54,7 +55,7 @@ class PlaceSizes:
         has_charts = is_what_if or arrangement.wide == "plots"
         width, below_stage = self._column_width(), _CHARTS if has_charts else _DRAWER
         below_top, reserved, margin = _LOWER_CARD, 0.0, GAP
-        if arrangement.roomy and arrangement.column == ["inspector", "story"]:
+        if arrangement.roomy and arrangement.column == [PanelId.SELECTION, PanelId.HISTORY]:
             below_top = _HISTORY[arrangement.roomy]
         if (run := self._lessons.run) is not None and self._lessons.active.view.is_focused:
             from raftviz.ui.shell.lesson_view import sizes  # noqa: PLC0415 - not needed at start

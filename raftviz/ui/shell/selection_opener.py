@@ -1,5 +1,6 @@
 """Opens *Selection* for a click on the stage, if a lesson, a slide or a tool has the side column."""
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import Picked
 from raftviz.ui.shell.window_parts import WindowParts
 
@@ -17,14 +18,14 @@ class SelectionOpener:
         """Show the object that the user has clicked. The stage keeps the keyboard focus."""
         if picked is None or self._controller.selected is None:
             return
-        self._window.context.arrangement.open("inspector")
+        self._window.context.arrangement.open(PanelId.SELECTION)
 
     def focus_actions(self) -> None:
         """Give the keyboard focus to the actions of the selected object."""
         self.show(self._controller.selected)
-        is_shown = self._window.context.is_panel_shown("inspector")
+        is_shown = self._window.context.is_panel_shown(PanelId.SELECTION)
         if self._controller.selected is not None and is_shown:
-            self._window.context.open_panel("inspector").page.actions_row.take_focus()
+            self._window.context.open_panel(PanelId.SELECTION).page.actions_row.take_focus()
 
     def _follow_selection(self) -> None:
         if self._controller.selected is None:
@@ -38,4 +39,4 @@ class SelectionOpener:
 
     def _put_back(self) -> None:
         if self._controller.own_session.waits_before is None:  # *Take over* needs the panel.
-            self._window.context.hide_panel("inspector")
+            self._window.context.hide_panel(PanelId.SELECTION)

@@ -2,7 +2,7 @@
 
 from PySide6.QtCore import Qt
 
-from raftviz.core.reference.panel_titles import panel_title
+from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.session.selection import PickedServer
 from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
 from raftviz.ui.base.qt.license_notice import library_notice
@@ -94,7 +94,7 @@ def _show_about(context: AppContext) -> None:
 
 def show_guides(context: AppContext, guide: str = "", heading: str = "") -> None:
     """Open the guides, optionally at a heading of one guide."""
-    view = context.open_panel("guides")
+    view = context.open_panel(PanelId.GUIDES)
     if guide:
         view.show_section(guide, heading)
 
@@ -249,7 +249,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "glossary", "Glossary", "Help", ("Shift+F1",),
-        "Look up the meaning of words such as “heartbeat”.", lambda c: c.show_panel("glossary"),
+        "Look up the meaning of words such as “heartbeat”.", lambda c: c.show_panel(PanelId.GLOSSARY),
     ),
     WindowCommand(
         "guides", "Guides", "Help", ("Ctrl+Shift+G", "Ctrl+F3"),
@@ -261,16 +261,16 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "about", "About raftviz", "Help", ("Shift+F4", "Ctrl+F1"), "Show the version and a short description of raftviz.",
         _show_about,
     ),
-    WindowCommand.for_panel("story", "View", ("Ctrl+7",), "Show what has happened so far, term by term."),
-    WindowCommand.for_panel("inspector", "View", ("Ctrl+4",), "Show the state of the selected object, such as a server."),
+    WindowCommand.for_panel(PanelId.HISTORY, "View", ("Ctrl+7",), "Show what has happened so far, term by term."),
+    WindowCommand.for_panel(PanelId.SELECTION, "View", ("Ctrl+4",), "Show the state of the selected object, such as a server."),
     WindowCommand(
-        "logs", panel_title("logs"), "View", ("Ctrl+5",),
+        "logs", panel_title(PanelId.LOGS), "View", ("Ctrl+5",),
         "Move the keyboard focus to the logs. Then the arrow keys select a server.",
         lambda c: _logs(c).setFocus(),
     ),
-    WindowCommand.for_panel("timeline", "View", ("Ctrl+6",), "Show the events of each server over time."),
+    WindowCommand.for_panel(PanelId.TIMELINE, "View", ("Ctrl+6",), "Show the events of each server over time."),
     WindowCommand.for_panel(
-        "state-machines", "View", ("F3",),
+        PanelId.STATE_MACHINES, "View", ("F3",),
         "Show the state machine of each server, and how the state machines differ.",
         id="machines",
     ),
@@ -278,24 +278,24 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "sessions", "Client sessions", "View", ("Shift+F3",),
         "Show or hide the data that each server stores about each client: the number of the client's last "
         "command, and the response.",
-        lambda c: c.open_panel("state-machines").switch.toggle(), formerly=("Sessions of clients",),
+        lambda c: c.open_panel(PanelId.STATE_MACHINES).switch.toggle(), formerly=("Sessions of clients",),
     ),
     WindowCommand.for_panel(
-        "clients", "View", ("F5",),
+        PanelId.CLIENTS, "View", ("F5",),
         "Show the writes and reads of clients with their responses, and whether the responses are linearizable.",
     ),
     WindowCommand.for_panel(
-        "plots", "View", ("F6",), "Show terms, commits, log indexes and messages over time.",
+        PanelId.PLOTS, "View", ("F6",), "Show terms, commits, log indexes and messages over time.",
     ),
     WindowCommand.for_panel(
-        "election-timeouts", "View", ("Shift+F5",),
+        PanelId.ELECTION_TIMEOUTS, "View", ("Shift+F5",),
         "Measure how long a cluster has no leader after its leader crashes. Compare different "
         "election timeouts.",
     ),
     WindowCommand(
         "export-plots", "Export plots…", "File", ("Shift+F6",),
         "Save the plots as an image (PNG or SVG), or save their data as a table (CSV).",
-        lambda c: c.open_panel("plots").ask_export(),
+        lambda c: c.open_panel(PanelId.PLOTS).ask_export(),
     ),
-    WindowCommand.for_panel("legend", "Help", ("F8",), "Show the meaning of every symbol in the window."),
+    WindowCommand.for_panel(PanelId.SYMBOLS, "Help", ("F8",), "Show the meaning of every symbol in the window."),
 )  # fmt: skip

@@ -5,6 +5,7 @@ from pathlib import Path
 import attrs
 from PySide6.QtCore import QObject, Signal
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.reference.variant_pages import story_of
 from raftviz.extras.check.report import Finding, Report
 from raftviz.extras.check.report_text import summary
@@ -69,7 +70,7 @@ class CheckController(QObject):
     def _begin(self, target: CheckTarget) -> None:
         self._context.preferences.add_own_program(target.text)
         self.runs.begin(target)
-        self._context.show_panel("write-raft")
+        self._context.show_panel(PanelId.WRITE_RAFT)
 
     def check_again(self) -> None:
         """Check the same program again."""
@@ -128,7 +129,7 @@ class CheckController(QObject):
         def show() -> None:
             opening.session.seek(0)
             self._filing.take(SessionFile(opening.session))
-            self._context.show_panel("write-raft")
+            self._context.show_panel(PanelId.WRITE_RAFT)
             self._context.session.play()
 
         self._filing.keep_before(lambda: self._opener.read(opening, "the recording", show))

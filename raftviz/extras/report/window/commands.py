@@ -1,5 +1,6 @@
 """The commands for the logs of other Raft implementations."""
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.extras.report.window.controller import LogController
 from raftviz.ui.base.session.command_type import WindowCommand
 
@@ -10,7 +11,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: c.get(LogController).ask_for_pattern(),
     ),
     WindowCommand.for_panel(
-        "what-happened", "View", ("Shift+F7",),
+        PanelId.WHAT_HAPPENED, "View", ("Shift+F7",),
         "Show what happened in a cluster, according to its logs: the elections, the times without a leader, and "
         "violations of Raft.",
     ),

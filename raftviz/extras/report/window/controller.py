@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, QTimer
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
 from raftviz.files.scenario_files import UnreadableError
@@ -66,7 +67,7 @@ class LogController(QObject):
             self.follow(follows=False)
             self._opened, self._pattern, self._sizes = opening, pattern, sizes
             self._session.open(opening.session)
-            self._context.show_panel("what-happened")
+            self._context.show_panel(PanelId.WHAT_HAPPENED)
             self._session.show_status("")
 
         def needs_pattern() -> bool:

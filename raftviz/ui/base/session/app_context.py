@@ -12,7 +12,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QDialog, QFileDialog, QMainWindow, QWidget
 
-from raftviz.core.reference.panel_titles import panel_for
+from raftviz.core.reference.panel_titles import PanelId, panel_for
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.session.arrangement import Arrangement
 from raftviz.ui.base.session.controller import SessionController
@@ -120,7 +120,7 @@ class AppContext:
             if self.is_panel_shown(panel):  # A slide can refuse it.
                 self.panel_widgets[panel].setFocus()
 
-    def open_panel(self, panel: str) -> Any:
+    def open_panel(self, panel: PanelId) -> Any:
         """Show the panel with this id, and return its widget.
 
         The type checker does not know the class of the widget; see ``LazyPanel.view``.
@@ -136,6 +136,6 @@ class AppContext:
         """Return whether the user can see the panel with this id."""
         return panel_for(panel) in self.arrangement.shown
 
-    def show_in_panel(self, panel: str, thing: object) -> None:
+    def show_in_panel(self, panel: PanelId, thing: object) -> None:
         """Open a panel that shows details about an object, such as a rule or an event."""
         self.open_panel(panel).look_at(thing)

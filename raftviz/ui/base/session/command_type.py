@@ -58,7 +58,7 @@ class WindowCommand:
 
     The menus contain the most useful commands; see ``ui/shell/menu_bar.py``. Each command is described once, in the table ``COMMANDS`` of its feature. The class method
     ``for_panel`` creates the command that shows a panel. To call a method of a panel, write
-    ``lambda c: c.open_panel("story").look_at(None)``.
+    ``lambda c: c.open_panel(PanelId.HISTORY).look_at(None)``.
     """
 
     id: str
@@ -98,7 +98,7 @@ class WindowCommand:
 
         Its id and its title are those of the panel, unless ``fields`` contains others.
         """
-        names: dict[str, Any] = {"id": panel, "title": panel_title(panel)} | fields
+        names: dict[str, Any] = {"id": str(panel), "title": panel_title(panel)} | fields
         return cls(group=group, keys=keys, about=about, run=lambda c: c.show_panel(panel), **names)
 
     @property

@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtWidgets import QApplication
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 
@@ -52,7 +53,7 @@ class ClusterSettingsController:
             had_focus = self.popover.isAncestorOf(QApplication.focusWidget() or self.popover)
             self.popover.put_away()
             if had_focus:
-                self._context.show_panel("cluster")
+                self._context.show_panel(PanelId.CLUSTER)
             self._context.update_actions()
 
     def ask_for_cluster(self, settings: "Settings", create: "Callable[[Settings], object]") -> None:

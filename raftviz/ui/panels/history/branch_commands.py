@@ -1,5 +1,6 @@
 """Commands for branches and bookmarks."""
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.edits import bookmark_at_cursor
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.session.app_context import AppContext
@@ -42,7 +43,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "list-branches", "Choose a branch", "Branch", ("Alt+B", "Shift+B"),
         "Go to the next fork in History. Press Enter there to switch to its branch.",
-        lambda c: c.open_panel("story").focus_fork(), _has_several,
+        lambda c: c.open_panel(PanelId.HISTORY).focus_fork(), _has_several,
         formerly=("Show all branches", "Tree of branches", "Branch tree"),
     ),
     WindowCommand(

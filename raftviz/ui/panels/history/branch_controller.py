@@ -11,6 +11,7 @@ from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QDialog, QDialogButtonBox, QLineEdit, QMenu, QPlainTextEdit, QWidget
 
 from raftviz.core.explain.branch_titles import branch_title
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session import edits
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_tree import branch_tree_of
@@ -311,7 +312,7 @@ class BranchController(QObject):
             asked = target.subject
             if asked is not None:
                 yield self._action(
-                    "explain", "Why?", lambda: self._context.show_in_panel("story", asked)
+                    "explain", "Why?", lambda: self._context.show_in_panel(PanelId.HISTORY, asked)
                 )
             yield from self.instant_actions(self._way_to(target))
 

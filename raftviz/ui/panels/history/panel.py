@@ -11,7 +11,7 @@ from raftviz.core.explain.branch_titles import branch_title
 from raftviz.core.explain.hidden_ideas import shown_story
 from raftviz.core.explain.outcomes import explained_count
 from raftviz.core.explain.story import MOST_LINES, Story, StoryLine
-from raftviz.core.reference.panel_titles import panel_title
+from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_tree import shape_of
 from raftviz.core.session.milestone_index import moment_after
@@ -84,7 +84,7 @@ class HistoryView(View):
         self.empty = text_label(EMPTY, tone="muted")
         self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
         self.heading = text_label(
-            panel_title("story").upper(), tone="muted", scale=0.8, bold=True, wraps=False
+            panel_title(PanelId.HISTORY).upper(), tone="muted", scale=0.8, bold=True, wraps=False
         )
         parts = (
             row_layout(None, self.heading, 8, (self.branch_name, 1), margins=(0, 0, 6, 2)),
@@ -103,7 +103,9 @@ class HistoryView(View):
     def _show_heading(self) -> None:
         """Show the heading, unless the card has a header with the same word."""
         arrangement = self._context.arrangement
-        self.heading.setHidden("story" in arrangement.shown and arrangement.is_closable("story"))
+        self.heading.setHidden(
+            PanelId.HISTORY in arrangement.shown and arrangement.is_closable(PanelId.HISTORY)
+        )
 
     def _share_column(self) -> None:
         """Give room to an open explanation until the next selection, or else to a whiteboard's answers."""

@@ -2,6 +2,7 @@
 
 from raftviz.core.explain.pages.navigation import subject_at
 from raftviz.core.explain.vote_states import vote_title, votes_for
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import PickedEntry, PickedViolation, PickedVote
 from raftviz.core.sim.history import State
 from raftviz.core.sim.host import Host, Status
@@ -21,14 +22,14 @@ def _ask(context: AppContext) -> None:
         subject = subject_at(explained, None)
     else:
         subject = subject_at(controller.session.moment, controller.selected_or_important)
-    context.show_in_panel("story", subject)
+    context.show_in_panel(PanelId.HISTORY, subject)
 
 
 def _follow(context: AppContext, *, is_effect: bool) -> None:
     """Explain a cause or an effect of the open explanation, or else of the selected item."""
     if not _history_position(context)[0]:
         _ask(context)
-    context.open_panel("story").follow(is_effect=is_effect)
+    context.open_panel(PanelId.HISTORY).follow(is_effect=is_effect)
 
 
 def _last_violation(context: AppContext) -> PickedViolation | None:
@@ -45,12 +46,12 @@ def _show_contradiction(context: AppContext) -> None:
     violation = _last_violation(context)
     if violation is not None:
         context.session.pause()
-        context.open_panel("story").look_at(violation)
+        context.open_panel(PanelId.HISTORY).look_at(violation)
 
 
 def _history_position(context: AppContext) -> tuple[int, int]:
     """Return the number of the open explanation, and the number of explanations in the history."""
-    view = context.panels["story"].view
+    view = context.panels[PanelId.HISTORY].view
     walk = view and view.explanation.walk
     return (walk.place, len(walk.steps)) if walk is not None else (0, 0)
 
@@ -109,16 +110,16 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "why-back", "Back", "Why", ("Alt+Left",),
         "Go back to the previous explanation in History.",
-        lambda c: c.open_panel("story").explanation.turn(-1), _can_go(-1), formerly=("Back on the walk",),
+        lambda c: c.open_panel(PanelId.HISTORY).explanation.turn(-1), _can_go(-1), formerly=("Back on the walk",),
     ),
     WindowCommand(
         "why-forward", "Forward", "Why", ("Alt+Right",),
         "Go to the explanation that History showed before you went back.",
-        lambda c: c.open_panel("story").explanation.turn(1), _can_go(1), formerly=("Forward on the walk",),
+        lambda c: c.open_panel(PanelId.HISTORY).explanation.turn(1), _can_go(1), formerly=("Forward on the walk",),
     ),
     WindowCommand(
         "why-go", "Go to this event", "Why", ("Ctrl+Return",),
-        "Go to the time of the event that History explains.", lambda c: c.open_panel("story").explanation.go_there(),
+        "Go to the time of the event that History explains.", lambda c: c.open_panel(PanelId.HISTORY).explanation.go_there(),
         formerly=("Go there in time",),
     ),
 )  # fmt: skip

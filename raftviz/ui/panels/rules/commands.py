@@ -2,6 +2,7 @@
 
 from collections.abc import Generator
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.sim.actions import types as acts
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, has_server, requires
@@ -16,24 +17,24 @@ FIRST_TIME = "No earlier event uses this rule."
 
 def _title(context: AppContext) -> str:
     """Return the text of the toolbar's button. It counts the changes of the open page, or of the run."""
-    view = context.panels["rules"].view if context.is_panel_shown("rules") else None
+    view = context.panels[PanelId.RULES].view if context.is_panel_shown(PanelId.RULES) else None
     changes = view.changes if view else context.session.session.moment.named_variants
     return f"Rules · {len(changes)} changed" if changes else "Rules"
 
 
 def _searches(context: AppContext) -> bool:
-    view = context.panels["rules"].view
+    view = context.panels[PanelId.RULES].view
     return view is not None and view.searches.job.runs
 
 
 @requires("No counterexample has been found yet. Start a search on the page Rules.")
 def _has_found(context: AppContext) -> bool:
-    view = context.panels["rules"].view
+    view = context.panels[PanelId.RULES].view
     return view is not None and view.searches.finding is not None and not view.searches.is_secret()
 
 
 def _toggle_search(context: AppContext) -> None:
-    view = context.open_panel("rules")
+    view = context.open_panel(PanelId.RULES)
     if view.searches.job.runs:
         view.searches.stop()
     else:
@@ -49,18 +50,18 @@ def _deciding_rule(context: AppContext) -> str:
 
 
 def _toggle_code(context: AppContext) -> None:
-    rule = "" if context.is_panel_shown("rules") else _deciding_rule(context)
+    rule = "" if context.is_panel_shown(PanelId.RULES) else _deciding_rule(context)
     if rule:
-        context.show_in_panel("rules", rule)
+        context.show_in_panel(PanelId.RULES, rule)
     else:
-        context.open_panel("rules").toggle_code()
+        context.open_panel(PanelId.RULES).toggle_code()
 
 
 def _go_to_use(context: AppContext, *, back: bool) -> None:
     """Go to the next or the previous event in which a server uses the opened or the deciding rule."""
     from raftviz.core.reference.rulebook import fired
 
-    controller, view = context.session, context.panels["rules"].view
+    controller, view = context.session, context.panels[PanelId.RULES].view
     rule = view.rule.id if view is not None and view.rule else _deciding_rule(context)
     moment = controller.session.moment
     if not rule:
@@ -85,31 +86,31 @@ def _go_to_use(context: AppContext, *, back: bool) -> None:
 
     found: list[int] = []
     context.arrangement.uncover_stage()
-    context.open_panel("story").follow_rules()
+    context.open_panel(PanelId.HISTORY).follow_rules()
     context.run_task("Searching for the rule…", search(), done=go)
 
 
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand.for_panel(
-        "rules", "View", ("F2",), "Show the rules of Raft in plain sentences that you can change.",
+        PanelId.RULES, "View", ("F2",), "Show the rules of Raft in plain sentences that you can change.",
         says=_title,
     ),
     WindowCommand(
         "variants", "Change a rule…", "Cluster", ("Shift+V",),
         "Choose a typical bug or write your own condition, and see whether Raft is still safe.",
-        lambda c: c.show_panel("rules"), formerly=("Break a rule", "Enable bugs"),
+        lambda c: c.show_panel(PanelId.RULES), formerly=("Break a rule", "Enable bugs"),
     ),
     WindowCommand(
         "server-variants", "Change a rule on one server…", "Cluster", ("Alt+Shift+G",),
         "Choose changed rules, such as typical bugs, that only the selected server follows.",
-        lambda c: c.show_in_panel("rules", c.session.selected_server), has_server,
+        lambda c: c.show_in_panel(PanelId.RULES, c.session.selected_server), has_server,
         says=naming_server("Change a rule on {}…", "Change a rule on one server…"),
         acts=(acts.EnableVariant,), formerly=("Enable bugs on one server",),
     ),
     WindowCommand(
         "find", "Find a counterexample…", "Cluster", ("Shift+F",),
         "Show a short run in which the changed rules do harm.",
-        lambda c: c.show_panel("rules"), formerly=("Find where it matters",),
+        lambda c: c.show_panel(PanelId.RULES), formerly=("Find where it matters",),
     ),
     WindowCommand(
         "search", "Start or stop the search", "Cluster", ("Shift+S",),
@@ -121,7 +122,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "open-found", "Open the counterexample", "Cluster", ("Shift+E",),
         "Open the run that the random or the exhaustive search has found. A second branch shows the same "
         "actions with Raft's rules.",
-        lambda c: c.panels["rules"].view.searches.open_found(), _has_found,
+        lambda c: c.panels[PanelId.RULES].view.searches.open_found(), _has_found,
         formerly=("Open what was found",),
     ),
     WindowCommand(

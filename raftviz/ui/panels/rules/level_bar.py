@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.core.explain.moves.titles import move_title
 from raftviz.core.explain.visible_harm import visible_harm
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.moves import rests
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Action
@@ -45,7 +46,10 @@ class LevelBar(QWidget):
         self.undo = small_button("undo", "Undo", controller.undo, "Take back the last action")
         self.start_over = small_button("start", "Start over", controller.home, "Go to the start")
         self.back = small_button(
-            "rules", "Back to the rules", lambda: context.show_panel("rules"), "Show the page Rules"
+            "rules",
+            "Back to the rules",
+            lambda: context.show_panel(PanelId.RULES),
+            "Show the page Rules",
         )
         buttons = self.hint, self.undo, self.start_over, self.back
         first_line = row_layout(None, (self.goal, 1), *buttons, margins=0, spacing=6)

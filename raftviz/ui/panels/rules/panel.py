@@ -10,6 +10,7 @@ from PySide6.QtCore import QUrl, Signal
 
 from raftviz.core.explain.bug_text import title_of
 from raftviz.core.reference.catalogue import CLAUSES, place_of
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.reference.rulebook import RULES, Rule
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.variants import EnableVariant
@@ -248,7 +249,7 @@ class RulesView(View):
             self._discard_verdict()
         elif self.changes and not self.sheet.has_error and self.verdict is None:
             self.verdict = stored_verdict(self.changes)
-            if self.verdict is None and self._context.is_panel_shown("rules"):
+            if self.verdict is None and self._context.is_panel_shown(PanelId.RULES):
                 self._judging.begin(self._calculate())
         elif self._size and self._size_verdict is None:
             self._judging.begin(self._calculate())
@@ -324,4 +325,4 @@ class RulesView(View):
             self.word_wanted.emit(word_of(link))
 
     def _close(self) -> None:
-        self._context.show_panel("cluster")
+        self._context.show_panel(PanelId.CLUSTER)

@@ -7,6 +7,7 @@ import attrs
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QMenu, QPushButton
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.files.startup_document import FIRST_CLUSTER
@@ -111,6 +112,6 @@ class RunButtons(FlowRow):
         """Change the rules at the displayed time, and show the stage."""
         controller = self._context.session
         actions = [*actions_for(self._changes, controller.session.moment, server)]
-        self._context.show_panel("cluster")
+        self._context.show_panel(PanelId.CLUSTER)
         for action in actions:
             controller.dispatch(action)

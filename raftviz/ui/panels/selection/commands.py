@@ -3,6 +3,7 @@
 from typing import Any
 
 from raftviz.core.analysis.position import Position
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.sim.actions.types import Deliver, Whiteboard
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
@@ -35,7 +36,7 @@ def _ask(context: AppContext) -> Any:
     context.session.select(None)
     if not may_answer(context.session.session.moment):
         context.session.show_status(HIDDEN_ANSWERS)
-    return context.open_panel("inspector").ask()
+    return context.open_panel(PanelId.SELECTION).ask()
 
 
 def _analyze(context: AppContext) -> None:
@@ -43,7 +44,7 @@ def _analyze(context: AppContext) -> None:
     editor = _ask(context).editor
     if not _is_on(context):
         editor.open(_EXAMPLE)
-        context.show_panel("inspector")
+        context.show_panel(PanelId.SELECTION)
     editor.text.setFocus()
     editor.text.selectAll()
 
@@ -53,7 +54,7 @@ def open_position(context: AppContext, text: str) -> None:
     editor = _ask(context).editor
     editor.text.setPlainText(text)
     editor.read()
-    context.show_panel("inspector")
+    context.show_panel(PanelId.SELECTION)
 
 
 def _select_next(context: AppContext) -> None:
@@ -66,7 +67,7 @@ def _select_next(context: AppContext) -> None:
         return
     at = owners.index(controller.selected) + 1 if controller.selected in owners else 0
     controller.select(owners[at % len(owners)])
-    context.arrangement.open("inspector")
+    context.arrangement.open(PanelId.SELECTION)
 
 
 @requires("First select a message, a server or a client that has a pending event.")

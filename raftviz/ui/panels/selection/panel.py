@@ -12,7 +12,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from raftviz.core.reference.panel_titles import panel_title
+from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.session.selection import PickedClient, PickedEntry, PickedMessage, PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
@@ -49,7 +49,7 @@ class SelectionView(View):
         self._pages.addWidget(self.page)
         self._pages.addWidget(self._cover)
         self.setFocusProxy(self.page)
-        self.page.field_asked.connect(lambda field: context.show_in_panel("story", field))
+        self.page.field_asked.connect(lambda field: context.show_in_panel(PanelId.HISTORY, field))
         self.page.word_wanted.connect(self.word_wanted)
         self._is_seen = False
         self._controller.selection_changed.connect(self._refresh)
@@ -131,7 +131,7 @@ class SelectionPage(PageArea):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
-        self.setAccessibleName(panel_title("inspector"))
+        self.setAccessibleName(panel_title(PanelId.SELECTION))
         self._kind = text_label(tone="muted", scale=0.85, bold=True)
         capitals = self._kind.font()
         capitals.setCapitalization(QFont.Capitalization.AllUppercase)

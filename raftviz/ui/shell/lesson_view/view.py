@@ -3,6 +3,7 @@
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QBoxLayout
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.teaching.lessons import step_needs
 from raftviz.teaching.lessons.hidden_variants import is_bug_hunt
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
@@ -97,7 +98,7 @@ class LessonView(QObject):
         self.bar.title.show_text(item.title if item and run.number in item.steps else title)
         self.bar.course.setText(self._lessons.up_text)
         window.play_bar.show_tools(step_needs.tools_of(lesson, step))
-        if (panel := window.panels["lessons"].view) is not None:
+        if (panel := window.panels[PanelId.LESSON].view) is not None:
             panel.join((self.bar.course, self.bar.tools), window.play_bar.first_tool)
         window.caption.set_plain(plain=True, shows_steps=step_needs.uses_rules(lesson, step))
         is_known = step_needs.has_mentioned_bugs(lesson, run.number)

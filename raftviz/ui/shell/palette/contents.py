@@ -6,6 +6,7 @@ from contextlib import suppress
 import attrs
 
 from raftviz.core.analysis.position_text import read_position
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.edits import next_bookmark
 from raftviz.files.scenario_files import read_text
 from raftviz.system.input_errors import ScriptError
@@ -70,7 +71,7 @@ def searchable_passages(context: AppContext) -> Iterator[Iterable[Passage]]:
 def watch(context: AppContext, run: Passage) -> None:
     """Show the run of a scenario, a lesson or a bug."""
     if run.kind == "Bug":
-        context.open_panel("rules").watch(run.target)
+        context.open_panel(PanelId.RULES).watch(run.target)
     else:
         open_passage(context, run)
 
@@ -92,11 +93,11 @@ def open_passage(context: AppContext, passage: Passage) -> None:
             context.preferences.add_recent_command(passage.target)
             context.actions[passage.target].trigger()
         case "Glossary":
-            context.show_in_panel("glossary", passage.target)
+            context.show_in_panel(PanelId.GLOSSARY, passage.target)
         case "Rule":
-            context.show_in_panel("rules", passage.target)
+            context.show_in_panel(PanelId.RULES, passage.target)
         case "Bug":
-            context.open_panel("rules").describe(passage.target)
+            context.open_panel(PanelId.RULES).describe(passage.target)
         case "Scenario":
             text = read_text(passage.target)
             context.get(SessionOpener).open_text(

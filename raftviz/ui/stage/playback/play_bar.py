@@ -3,6 +3,7 @@
 from PySide6.QtCore import QEvent, QSize
 from PySide6.QtWidgets import QFrame, QSizePolicy, QToolButton, QWidget
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -99,7 +100,7 @@ class PlayBar(QFrame):
         if panel := self._drawer_panel():
             self._context.hide_panel(panel)
         else:
-            self._context.show_panel("timeline")
+            self._context.show_panel(PanelId.TIMELINE)
 
     def _fit(self) -> None:
         """If the slider would become too short, omit the speed, the drawer's button and then the time."""

@@ -5,7 +5,7 @@ from collections.abc import Callable, Generator
 import attrs
 from PySide6.QtWidgets import QDialogButtonBox, QFormLayout, QLineEdit, QPlainTextEdit
 
-from raftviz.core.reference.panel_titles import panel_id, panel_title
+from raftviz.core.reference.panel_titles import PanelId, panel_id, panel_title
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.session.session import Session
@@ -47,7 +47,7 @@ _WAYS = (
 
 _STILL = "Only this moment"
 
-_USUAL_PANELS = ("timeline", "inspector")
+_USUAL_PANELS = ("timeline", PanelId.SELECTION)
 
 
 class _FormDialog(ScrollingDialog):
@@ -305,7 +305,9 @@ def add_moment(context: AppContext, plans: ClassPlans) -> None:
         session, run = detour, None
     # The history and the selection are nearly always open, and need too much room on a projector.
     shown = context.arrangement.shown
-    visible = [panel for panel in shown if panel not in ("lessons", "story", "inspector")]
+    visible = [
+        panel for panel in shown if panel not in ("lessons", PanelId.HISTORY, PanelId.SELECTION)
+    ]
     settings = {"panels": ", ".join(visible), "select": moments.picked_text(controller.selected)}
     settings["show"] = ", ".join(sorted(session.spoilers.secrecy.details - USUAL_DETAILS))
     if show and show.shown:

@@ -5,6 +5,7 @@ from functools import partial
 from PySide6.QtGui import QCloseEvent
 from PySide6.QtWidgets import QWidget
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.raft.addresses import name
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -59,7 +60,7 @@ class TakeoverPage(QWidget):
         is_deciding = any(isinstance(widget, DecisionCard | ConsequenceView) for widget in widgets)
         self._context.arrangement.set_deciding(is_deciding=is_deciding)
         if self.takeover.question is not None:
-            self._context.arrangement.open("inspector")
+            self._context.arrangement.open(PanelId.SELECTION)
 
     def _widgets(self) -> list[QWidget]:
         takeover = self.takeover
@@ -77,7 +78,7 @@ class TakeoverPage(QWidget):
                 ]
             return widgets
         if answered is not None and review is not None:
-            show_rule = partial(self._context.show_in_panel, "rules")
+            show_rule = partial(self._context.show_in_panel, PanelId.RULES)
             rule = missing_rule(change_of(*answered), self._controller.session.moment, show_rule)
             self.consequences = ConsequenceView(review, takeover.go_on, *rule)
             review.changed.connect(self._show_buttons)

@@ -8,6 +8,7 @@ from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
 from shiboken6 import isValid
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.files.startup_document import FIRST_CLUSTER
 from raftviz.teaching.lessons.final_test.numbers import number_of_test
@@ -119,7 +120,7 @@ class HomeController(QObject):
         if self._lessons.run is None:
             self.show_at(LEARN)
         else:
-            self._context.show_panel("lessons")
+            self._context.show_panel(PanelId.LESSON)
 
     def leave(self) -> None:
         """Hide the page, and show what is open."""

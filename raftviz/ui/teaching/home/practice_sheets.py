@@ -8,6 +8,7 @@ from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QFrame, QWidget
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers, shipped_summaries
 from raftviz.teaching.practice.diagnosis import suspected_rule
@@ -75,7 +76,7 @@ class PracticeSheets:
                 show = partial(self._practice.show_case, suspected)
                 tiles.append(Tile(f"case/{rule.topic}", title, about, show).arrange())
                 if change := suspected.rule.change:
-                    show = partial(self._context.show_in_panel, "variants", change)
+                    show = partial(self._context.show_in_panel, PanelId.RULES, change)
                     title, about = (
                         "What does this rule cause?",
                         "Let a cluster follow it, and see the verdict.",
@@ -123,7 +124,7 @@ class PracticeSheets:
         learn = Tile("lesson", f"Lesson {number}", lesson.title, show)
         exercise = EXERCISES.get(place.exercise)
         about = exercise.title if exercise else "This rule has no exercise."
-        show = partial(self._context.show_in_panel, "write-raft", place.exercise)
+        show = partial(self._context.show_in_panel, PanelId.WRITE_RAFT, place.exercise)
         write = Tile("exercise", "Write Raft", about, show)
         write.setEnabled(exercise is not None)
         write.title.setProperty("tone", None if exercise else "muted")

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, QTimer
 from PySide6.QtWidgets import QFileDialog
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.files.document_kind import is_assignment_page
 from raftviz.files.scenario_files import path_exists
 from raftviz.system.input_errors import ScriptError
@@ -233,7 +234,7 @@ class HomeworkController(QObject):
             self._lessons.close()
             if (lab := self._lessons.lab).path is None and lab.last_file is not None:
                 lab.open_file(lab.last_file)
-            self._context.show_in_panel("write-raft", item.rule)
+            self._context.show_in_panel(PanelId.WRITE_RAFT, item.rule)
         elif item.kind is not ItemKind.TEST:
             start()
         elif student_id:
@@ -270,7 +271,7 @@ class HomeworkController(QObject):
         except LessonNotFoundError as error:
             self._show_error(error)
         else:
-            self._context.open_panel("lessons").focus_step()
+            self._context.open_panel(PanelId.LESSON).focus_step()
 
     # Ask before the student loses points
 

@@ -7,6 +7,7 @@ from pathlib import Path
 import attrs
 from PySide6.QtCore import QObject
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.undo import Cursor
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.homework.grading import GradingError, Replays
@@ -128,7 +129,7 @@ class GradingController(QObject):
             session.pause_at(end.branch, end.count)
             context.session.open(session)
             self._filing.let_go()  # The student's file contains the run, so it needs no automatic copy.
-            context.show_panel("cluster")
+            context.show_panel(PanelId.CLUSTER)
             self.bar.show_run(f"{name}: {run.task}")
             mode = Mode("Back to the grades", self.bar.isVisible, self.show_grades)
             context.modes.enter(mode, has_hint=True)

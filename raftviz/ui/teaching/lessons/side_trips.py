@@ -4,6 +4,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 
@@ -82,7 +83,7 @@ class SideTrips(QObject):
 
     def show_rule(self, change: str) -> None:
         """Show a changed rule on the page *Rules*."""
-        self._context.show_in_panel("rules", change)
+        self._context.show_in_panel(PanelId.RULES, change)
 
     def close(self) -> None:
         """End the review, and show the lesson's cluster."""

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Literal
 
 from PySide6.QtCore import QObject, Qt, Signal
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.system.input_errors import ScriptError
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.answer_forms import Mark
@@ -241,12 +242,12 @@ class StepController(QObject):
         from raftviz.teaching.lessons.blocks import FuturesTask, GraphTask  # noqa: PLC0415 - slow to import
 
         if isinstance(task, GraphTask):
-            self._context.open_panel("election-timeouts").measure(task.graph)
+            self._context.open_panel(PanelId.ELECTION_TIMEOUTS).measure(task.graph)
         elif isinstance(task, FuturesTask):
             position = run.current.position
             self._controller.pause()
             self._controller.go(position.branch, position.count, position.time_us)
-            self._context.open_panel("futures").ask(task.question)
+            self._context.open_panel(PanelId.FUTURES).ask(task.question)
 
     def _try(self, move: "Callable[[LessonRun], None]") -> None:
         if self._run is None:

@@ -1,5 +1,6 @@
 """The commands for writing rules."""
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.teaching.write_raft.controller import LabController
@@ -14,7 +15,7 @@ def _is_watching(context: AppContext) -> bool:
 
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand.for_panel(
-        "write-raft", "Lessons", ("Alt+Shift+W", "Ctrl+Alt+L"),
+        PanelId.WRITE_RAFT, "Lessons", ("Alt+Shift+W", "Ctrl+Alt+L"),
         "Write parts of the Raft algorithm yourself, in Python. raftviz tests your code, and can simulate "
         "a cluster that runs your code.",
     ),

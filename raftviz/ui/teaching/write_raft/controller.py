@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, QStandardPaths, Signal
 from PySide6.QtWidgets import QFileDialog
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import ms
 from raftviz.ui.base.files.controller import DocumentController, nothing
@@ -109,7 +110,7 @@ class LabController(QObject):
     def _raise_panel(self) -> None:
         """Show the panel, because the end of a lesson or of a comparison can have changed the layout."""
         self.close_check()
-        self._context.arrangement.open("write-raft")
+        self._context.arrangement.open(PanelId.WRITE_RAFT)
 
     def ask_for_check(self) -> None:
         """Ask which implementation of Raft to check."""

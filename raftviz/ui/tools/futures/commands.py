@@ -1,6 +1,7 @@
 """The commands that ask how likely the continuations of a run are."""
 
 from raftviz.core.explain.election_start import leader_at, win_of
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
 
@@ -12,7 +13,7 @@ def _leader(context: AppContext) -> int | None:
 def _ask_how_likely(context: AppContext) -> None:
     leader = _leader(context)
     win = None if leader is None else win_of(context.session.session.moment, leader)
-    context.open_panel("futures").ask_how_likely(win)
+    context.open_panel(PanelId.FUTURES).ask_how_likely(win)
 
 
 @requires("No server is the leader now. Go to a time after an election.")
@@ -27,7 +28,7 @@ def _comparing(context: AppContext) -> bool:
 
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand.for_panel(
-        "futures", "Branch", ("Shift+F8",),
+        PanelId.FUTURES, "Branch", ("Shift+F8",),
         "Simulate many continuations from the displayed time, and see how likely each outcome is.",
     ),
     WindowCommand(
@@ -38,6 +39,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "compare-futures", "Compare futures", "Branch", ("Shift+F12",),
         "Simulate many continuations of both compared branches, and show the results side by side.",
-        lambda c: c.open_panel("futures").compare_sides(), _comparing,
+        lambda c: c.open_panel(PanelId.FUTURES).compare_sides(), _comparing,
     ),
 )  # fmt: skip

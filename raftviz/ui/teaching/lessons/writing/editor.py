@@ -12,6 +12,7 @@ from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtGui import QKeySequence, QShortcut, QShowEvent, QTextCursor
 from PySide6.QtWidgets import QListWidget, QListWidgetItem, QPushButton
 
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.platforms.keyboard import native_keys
@@ -330,7 +331,7 @@ class LessonEditor(Dialog):
         if self._is_placed or event.spontaneous():
             return
         self._is_placed = True
-        self._context.arrangement.open("lessons")
+        self._context.arrangement.open(PanelId.LESSON)
         self._place.place()
 
     def _apply_theme(self) -> None:
