@@ -3,6 +3,9 @@
 import pytest
 
 from raftviz.core.reference.panel_titles import PanelId, panel_id, panel_title
+from raftviz.teaching.lessons.blocks import Prose
+from raftviz.teaching.lessons.model import LessonStep
+from raftviz.teaching.lessons.step_needs import uses_panel
 
 
 @pytest.mark.parametrize("panel", PanelId)
@@ -13,3 +16,9 @@ def test_a_panel_is_named_like_its_title(panel: PanelId) -> None:
 @pytest.mark.parametrize(("name", "stored"), [("history", "story"), ("selection", "inspector")])
 def test_a_title_is_read_as_the_stored_id(name: str, stored: str) -> None:
     assert panel_id(name) == panel_id(stored) == stored
+
+
+@pytest.mark.parametrize("name", ["selection", "inspector"])
+def test_a_step_uses_a_linked_panel_under_each_name(name: str) -> None:
+    step = LessonStep("Step", 1, (Prose(text=f"Open [it](view:{name}).", line=2),), "step")
+    assert uses_panel(step, PanelId.SELECTION)
