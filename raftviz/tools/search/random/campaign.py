@@ -12,6 +12,7 @@ further branch checks liveness with these settings. A last branch tries to elect
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing
 from functools import partial
+from typing import cast
 
 import attrs
 
@@ -26,6 +27,7 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.clients.client import SESSION_LOST
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import History, Record
+from raftviz.core.sim.host import Host
 from raftviz.core.sim.keyed_random import KeyedRandom
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S, ms
@@ -266,11 +268,13 @@ _EXTENSION_OF = {reason: name for name, reasons in EXTENSIONS.items() for reason
 
 def extensions_used(records: Iterable[Record]) -> tuple[str, ...]:
     """Return the names of the extensions that took effect in these events."""
-    used = {_extension_of(because) for record in records for because in record.because}
+    used = {_extension_of(record, because) for record in records for because in record.because}
     return tuple(name for name in EXTENSIONS if name in used)
 
 
-def _extension_of(because: Explanation) -> str | None:
-    if because.reason is why.APPEND_CONFIGURATION and "→" in str(because.values["members"]):
-        return "joint_consensus"
+def _extension_of(record: Record, because: Explanation) -> str | None:
+    if because.reason is why.APPEND_CONFIGURATION and isinstance(record.after, Host):
+        members = record.after.server.log.configuration_at(cast("int", because.values["index"]))
+        if members and members.outgoing:
+            return "joint_consensus"
     return _EXTENSION_OF.get(because.reason)

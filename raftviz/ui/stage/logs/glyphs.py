@@ -77,7 +77,7 @@ def _head(look: pieces.HeadLook, box: Box, theme: Theme, typeface: Typeface) -> 
             yield (words := typeface.in_box(label, lower, size, theme.accent, bold=True, align=-1))
             wide, label = words.width + 0.4 * size, ""
             lower = lower._replace(x=lower.x + wide, w=lower.w - wide)
-        texts = head.stored, head.stored.replace("term ", "t"), head.stored.partition(" · ")[0]
+        texts = head.stored_wordings
         stored = next((text for text in texts if typeface.width(text, size) <= lower.w), texts[-1])
         yield typeface.in_box(stored, lower, size, theme.muted, align=-1)
     elif head.term_text:

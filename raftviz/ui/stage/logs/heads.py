@@ -31,7 +31,15 @@ class RowHead(msgspec.Struct, frozen=True, gc=False):
     @property
     def stored(self) -> str:
         """The term and the vote, such as “term 3 · voted S1”."""
-        return " · ".join(filter(None, (self.term_text and f"term {self.term_text}", self.vote)))
+        return self.stored_wordings[0]
+
+    @property
+    def stored_wordings(self) -> tuple[str, ...]:
+        """The term and the vote, and then shorter wordings."""
+        if not self.term_text:
+            return (self.vote,)
+        term, vote = self.term_text, self.vote and f" · {self.vote}"
+        return f"term {term}{vote}", f"t{term}{vote}", f"term {term}"
 
 
 def head_of(state: StageState, host: Host) -> RowHead:

@@ -1,6 +1,5 @@
 """The notes that stand right of the tiles. A row has one note, whose most important line comes first."""
 
-import re
 from collections.abc import Iterator
 
 import msgspec
@@ -23,10 +22,14 @@ SAVING, DAMAGED_DISK = "saving", "disk: damaged"
 
 _LONGEST_MISTAKE = 80
 
-_COMPARISON = re.compile(r"(?:log )?(term|last term|length) (\d+ [<=>]) my (\d+)")
-"""A line of the reason for a vote."""
-
 Lines = tuple[str, ...]
+
+
+class Comparison(str):
+    """A line of the reason for a vote, which carries its two shorter wordings."""
+
+    __slots__ = ("shorter",)
+    shorter: tuple[str, str]
 
 
 class RowNote(msgspec.Struct, frozen=True, gc=False):
@@ -55,11 +58,10 @@ def wordings(lines: Lines) -> Iterator[Lines]:
 
     Half of the reason for a vote must not look like the whole, so the last wording omits all of it.
     """
-    yield lines
-    found = [(line, _COMPARISON.fullmatch(line)) for line in lines]
-    for short in (r"\1 \2 my \3", r"\1 \2 \3"):
-        yield tuple([match.expand(short) if match else line for line, match in found])
-    yield tuple([line for line, match in found if not match]) or lines
+    yield tuple(map(str, lines))
+    for at in range(2):
+        yield tuple([line.shorter[at] if isinstance(line, Comparison) else line for line in lines])
+    yield tuple([line for line in lines if not isinstance(line, Comparison)] or map(str, lines))
 
 
 def shows_saving(state: StageState, host: Host) -> bool:

@@ -10,7 +10,7 @@ from raftviz.core.sim.host import Host, shown_log
 from raftviz.raft import reasons as why
 from raftviz.raft.log import Log
 from raftviz.raft.server import Candidate, Leader
-from raftviz.ui.stage.logs.notes import Lines
+from raftviz.ui.stage.logs.notes import Comparison, Lines
 
 LEADS, CHANGED_RULE = "because I lead", "by the changed rule"
 
@@ -96,10 +96,12 @@ def compared_logs(last_index: int, last_term: int, of_voter: Log, *, both: bool 
     terms = _compared("last term", last_term, of_voter.last_term)
     if last_term != of_voter.last_term and not both:
         return (terms,)
-    return terms, _compared("log length", last_index, of_voter.last_index)
+    return terms, _compared("log length", last_index, of_voter.last_index, short="length")
 
 
-def _compared(what: str, of_candidate: int, of_voter: int) -> str:
-    if of_candidate == of_voter:
-        return f"{what} {of_candidate} = my {of_voter}"
-    return f"{what} {of_candidate} {'<' if of_candidate < of_voter else '>'} my {of_voter}"
+def _compared(what: str, of_candidate: int, of_voter: int, short: str = "") -> Comparison:
+    sign = "=" if of_candidate == of_voter else "<" if of_candidate < of_voter else ">"
+    line = Comparison(f"{what} {of_candidate} {sign} my {of_voter}")
+    start = f"{short or what} {of_candidate} {sign}"
+    line.shorter = f"{start} my {of_voter}", f"{start} {of_voter}"
+    return line

@@ -23,21 +23,23 @@ class TermSpan:
     leaders: tuple[int, ...]
     had_leader: bool
 
-    def text(self, moment: Moment) -> str:
-        """Return who leads the term, unless a lesson or an open question hides this at ``moment``."""
+    def wordings(self, moment: Moment) -> tuple[str, ...]:
+        """Return who leads the term, longest wording first, unless ``moment`` hides this."""
         if (
             not self.term
             or moment.secrecy.shows_only_facts
             or "roles" not in moment.secrecy.details
         ):
-            return ""
+            return ()
         if self.leaders:
-            verb = "leads" if len(self.leaders) == 1 else "lead"
-            return f"{moment.naming.names(self.leaders)} {verb} term {self.term}"
+            names = moment.naming.names(self.leaders)
+            if len(self.leaders) > 1:
+                return (f"{names} lead term {self.term}",)
+            return f"{names} leads term {self.term}", names
         # A recording can lack the event in which a server won.
         if moment.history.is_recording:
-            return f"term {self.term}"
-        return f"term {self.term}: {'leader gone' if self.had_leader else 'no leader yet'}"
+            return (f"term {self.term}",)
+        return (f"term {self.term}: {'leader gone' if self.had_leader else 'no leader yet'}",)
 
 
 class TermIndex(BranchIndex):

@@ -136,18 +136,18 @@ class TimeSlider(QWidget):
             return self.x_of(moves_after(self._move_ends, count))
         return self.x_of(self._moment.branch.time_at(count))
 
-    def parts(self) -> list[tuple[float, float, int, str]]:
-        """Return the left end, the right end, the term and the text of each part of the track."""
+    def parts(self) -> list[tuple[float, float, int, tuple[str, ...]]]:
+        """Return the left end, the right end, the term and the wordings of each part of the track."""
         secrecy, spans, head = self._moment.secrecy, self._spans, self.x_of(self._head)
         if secrecy.viewpoint or not secrecy.shows_terms or not spans:
-            return [(self.x_of(self._begin), head, 0, "")]
+            return [(self.x_of(self._begin), head, 0, ())]
         parts, left = [], self.x_of(self._begin)
         while left < head:
             # Skip the spans that are too narrow to see, because a run can have thousands of terms.
             following = bisect_right(spans, left + 1, key=lambda span: self._x_after(span.count))
             span = spans[max(0, following - 1)]
             right = self._x_after(spans[following].count) if following < len(spans) else head
-            parts.append((left, right, span.term, span.text(self._moment)))
+            parts.append((left, right, span.term, span.wordings(self._moment)))
             left = right
         return parts
 
@@ -220,14 +220,10 @@ class TimeSlider(QWidget):
             painter.setBrush(QColor(color.fill if term else self._theme.edge))
             painter.drawRoundedRect(QRectF(left, top, max(width - 2, width / 2), height), 5, 5)
             painter.setPen(QColor(color.on_fill))
-            for start, end, _, text in parts:
+            for start, end, _, texts in parts:
                 room = QRectF(start + 7, top, end - start - 12, height)
-                # If the whole text does not fit, the leader's name may fit.
-                choices = (text, text.partition(" leads")[0])
                 measure = painter.fontMetrics().horizontalAdvance
-                fitting = next(
-                    (choice for choice in choices if measure(choice) <= room.width()), ""
-                )
+                fitting = next((text for text in texts if measure(text) <= room.width()), "")
                 painter.drawText(room, Qt.AlignmentFlag.AlignVCenter, fitting)
 
     # Mouse and keys

@@ -28,6 +28,7 @@ from raftviz.ui.stage.logs.pieces import (
 )
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.logs.tile_marks import is_repeated
+from raftviz.ui.stage.logs.vote_notes import compared_logs
 from raftviz.ui.stage.model.frame import still_frame
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, board
 from tests.core.sim.worlds import a_world
@@ -165,7 +166,8 @@ def test_the_words_of_the_bracket_fit_and_stand_above_no_later_column(width):
 )
 def test_the_reason_for_a_vote_is_shortened_or_omitted_but_never_cut_off(text, spare):
     typeface = QtTypeface("")
-    note = RowNote(("✓ votes for S3", "last term 1 = my 1", "log length 4 = my 4"))
+    log = a_world(3, start=starting_with(*[[1] * 4] * 3)).hosts[1].server.log
+    note = RowNote(("✓ votes for S3", *compared_logs(4, 1, log)))
     box = Box(0, 0, typeface.width(text, 12) + spare, 15)
     assert [line.text for line in draw_look(NoteLook(note, 12), box, LIGHT, typeface)] == [text]
 

@@ -31,7 +31,7 @@ def slider(person: Person) -> TimeSlider:
 
 
 def texts(slider: TimeSlider) -> list[str]:
-    return [text for *_, text in slider.parts() if text]
+    return [wordings[0] for *_, wordings in slider.parts() if wordings]
 
 
 def click(slider: TimeSlider, position: float) -> None:
@@ -56,7 +56,7 @@ def test_the_slider_names_the_leader_of_each_term(slider: TimeSlider) -> None:
 
 
 def test_the_part_of_a_leader_ends_with_its_crash(slider: TimeSlider) -> None:
-    (right,) = (right for _, right, _, text in slider.parts() if text == "S1 leads term 1")
+    (right,) = (right for _, right, _, said in slider.parts() if said == ("S1 leads term 1", "S1"))
     assert right == slider.x_of(ms(600))
 
 
@@ -82,7 +82,7 @@ def test_an_open_question_hides_later_terms_and_marks(
     person.window.controller.seek(ms(400))
     hide(slider, OPEN_QUESTION, monkeypatch)
     now = slider.x_of(ms(400))
-    assert slider.parts()[-1][1:] == (now, 1, "")
+    assert slider.parts()[-1][1:] == (now, 1, ())
     assert max(x for x, _ in slider.marks()) <= now
 
 
@@ -93,7 +93,7 @@ def test_the_track_has_one_color_while_terms_are_hidden(
     slider: TimeSlider, secrecy: Secrecy, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     hide(slider, secrecy, monkeypatch)
-    assert [part[2:] for part in slider.parts()] == [(0, "")]
+    assert [part[2:] for part in slider.parts()] == [(0, ())]
 
 
 @pytest.mark.slow
