@@ -98,7 +98,9 @@ class Layouts(QObject):
         self._window.context.session.comparing.stop()
         self._wants_tools = self.is_focused
         self.follow()
-        self._window.context.open_panel(PanelId.LESSON).focus_step()
+        from raftviz.ui.teaching.lessons.panel import LessonPanel
+
+        self._window.context.open_panel(PanelId.LESSON, LessonPanel).focus_step()
 
     def reset(self) -> None:
         """Close what the user has opened, and move the splitters to their default positions."""

@@ -14,6 +14,7 @@ from raftviz.ui.base.qt.button_keys import press_buttons_with_keys
 from raftviz.ui.base.qt.menu_keys import keep_for_text
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import LIGHT, Theme
+from raftviz.ui.panels.history.why_commands import open_history
 from raftviz.ui.shell.window_parts import WindowParts, preferred_theme
 
 if TYPE_CHECKING:
@@ -273,9 +274,7 @@ class MainWindow(WindowParts):
         timeline.event_picked.connect(controller.seek_event)
         self.branches.connect_timeline(timeline)
         self.caption.asked.connect(self._ask_of_last)
-        self.caption.steps_wanted.connect(
-            lambda: self.context.open_panel(PanelId.HISTORY).follow_rules()
-        )
+        self.caption.steps_wanted.connect(lambda: open_history(self.context).follow_rules())
         self.caption.word_wanted.connect(
             lambda word: self.context.show_in_panel(PanelId.GLOSSARY, word)
         )

@@ -18,6 +18,7 @@ from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.tools.futures.commands import open_futures
 
 
 @attrs.frozen
@@ -54,7 +55,7 @@ def _history(context: AppContext) -> View:
     view.highlighted.connect(partial(context.get(Stage).set_highlighted, by="window"))
     view.highlighted.connect(context.get(CompareController).light)
     view.explanation.likelihood_wanted.connect(
-        lambda win: context.open_panel(PanelId.FUTURES).ask_how_likely(win)
+        lambda win: open_futures(context).ask_how_likely(win)
     )
     return view
 

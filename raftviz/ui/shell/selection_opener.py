@@ -2,6 +2,7 @@
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import Picked
+from raftviz.ui.panels.selection.commands import open_selection
 from raftviz.ui.shell.window_parts import WindowParts
 
 
@@ -25,7 +26,7 @@ class SelectionOpener:
         self.show(self._controller.selected)
         is_shown = self._window.context.is_panel_shown(PanelId.SELECTION)
         if self._controller.selected is not None and is_shown:
-            self._window.context.open_panel(PanelId.SELECTION).page.actions_row.take_focus()
+            open_selection(self._window.context).page.actions_row.take_focus()
 
     def _follow_selection(self) -> None:
         if self._controller.selected is None:

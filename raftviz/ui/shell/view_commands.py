@@ -94,9 +94,23 @@ def _show_about(context: AppContext) -> None:
 
 def show_guides(context: AppContext, guide: str = "", heading: str = "") -> None:
     """Open the guides, optionally at a heading of one guide."""
-    view = context.open_panel(PanelId.GUIDES)
+    from raftviz.ui.teaching.help.guides_panel import GuidesView  # noqa: PLC0415 - slow to import
+
+    view = context.open_panel(PanelId.GUIDES, GuidesView)
     if guide:
         view.show_section(guide, heading)
+
+
+def _toggle_sessions(context: AppContext) -> None:
+    from raftviz.ui.panels.state_machines.panel import MachinesView  # noqa: PLC0415 - slow to import
+
+    context.open_panel(PanelId.STATE_MACHINES, MachinesView).switch.toggle()
+
+
+def _export_plots(context: AppContext) -> None:
+    from raftviz.ui.panels.plots.panel import PlotsView  # noqa: PLC0415 - slow to import
+
+    context.open_panel(PanelId.PLOTS, PlotsView).ask_export()
 
 
 def _show_settings(context: AppContext) -> None:
@@ -278,7 +292,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "sessions", "Client sessions", "View", ("Shift+F3",),
         "Show or hide the data that each server stores about each client: the number of the client's last "
         "command, and the response.",
-        lambda c: c.open_panel(PanelId.STATE_MACHINES).switch.toggle(), formerly=("Sessions of clients",),
+        _toggle_sessions, formerly=("Sessions of clients",),
     ),
     WindowCommand.for_panel(
         PanelId.CLIENTS, "View", ("F5",),
@@ -295,7 +309,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "export-plots", "Export plots…", "File", ("Shift+F6",),
         "Save the plots as an image (PNG or SVG), or save their data as a table (CSV).",
-        lambda c: c.open_panel(PanelId.PLOTS).ask_export(),
+        _export_plots,
     ),
     WindowCommand.for_panel(PanelId.SYMBOLS, "Help", ("F8",), "Show the meaning of every symbol in the window."),
 )  # fmt: skip

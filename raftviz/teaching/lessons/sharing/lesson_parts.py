@@ -5,7 +5,7 @@ from enum import StrEnum
 from urllib.parse import unquote
 
 from raftviz.core.reference.glossary import GLOSSARY, GlossaryEntry, entry_of, words_in
-from raftviz.core.reference.panel_titles import PANEL_TITLES, panel_for, panel_title
+from raftviz.core.reference.panel_titles import PANEL_TITLES, PanelId, panel_for, panel_title
 from raftviz.teaching.lessons import model, step_needs
 from raftviz.teaching.lessons.parsing.markdown import markdown, text_of
 
@@ -30,7 +30,7 @@ def parts_of_step(lesson: model.Lesson, number: int, *, hides_bug: bool) -> froz
     panels = step_needs.panels_of(step)
     is_shown = {
         PagePart.TIMELINE: step_needs.mentions_timeline(step),
-        PagePart.STORY: "story" in panels,
+        PagePart.STORY: PanelId.HISTORY in panels,
         PagePart.REASONS: step_needs.uses_rules(lesson, step) or "why" in panels,
         PagePart.VIOLATIONS: "why" in panels,
         PagePart.BUGS: "variants" in panels,
@@ -41,7 +41,7 @@ def parts_of_step(lesson: model.Lesson, number: int, *, hides_bug: bool) -> froz
 
 def panels_below_stage(step: model.LessonStep) -> tuple[str, ...]:
     """Return the ids of the panels of a step that a page shows below its stage."""
-    panels = "clients", "state-machines", "inspector"
+    panels = PanelId.CLIENTS, PanelId.STATE_MACHINES, PanelId.SELECTION
     return tuple(panel for panel in panels if step_needs.uses_panel(step, panel))
 
 

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 import attrs
 
 from raftviz.core.explain.outcomes import headline
+from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.session import MAX_EVENTS_OF_A_LESSON, Session
@@ -40,7 +41,7 @@ MAX_SHARED_EVENTS = 100_000
 _MOST_ENTRIES = 3
 """The maximum number of log entries about which raftviz suggests a question."""
 
-_OWN_PANELS = ("story", "why", "rules", "variants", "legend")
+_OWN_PANELS = (PanelId.HISTORY, "why", PanelId.RULES, "variants", PanelId.SYMBOLS)
 """The panels whose contents a shared page shows in its own way."""
 
 

@@ -5,7 +5,7 @@ With this module, commands and controllers do not need to import the main window
 
 from collections.abc import Callable, Generator, Mapping
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any, TypeVar, overload
 
 import attrs
 from PySide6.QtCore import Qt
@@ -18,7 +18,7 @@ from raftviz.ui.base.session.arrangement import Arrangement
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.modes import Modes
 from raftviz.ui.base.widgets.chunked_task import ChunkedTask
-from raftviz.ui.base.widgets.panel import LazyPanel
+from raftviz.ui.base.widgets.panel import LazyPanel, View
 
 Feature = TypeVar("Feature")
 
@@ -120,13 +120,19 @@ class AppContext:
             if self.is_panel_shown(panel):  # A slide can refuse it.
                 self.panel_widgets[panel].setFocus()
 
-    def open_panel(self, panel: PanelId) -> Any:
-        """Show the panel with this id, and return its widget.
+    @overload
+    def open_panel(self, panel: PanelId) -> View: ...
+    @overload
+    def open_panel(self, panel: PanelId, kind: type[Feature]) -> Feature: ...
+    def open_panel(self, panel: PanelId, kind: type[object] = View) -> object:
+        """Show a panel, and return its widget, which has the class ``kind``.
 
-        The type checker does not know the class of the widget; see ``LazyPanel.view``.
+        The caller names the class, because this package may not import panels, not even for their types.
         """
         self.show_panel(panel)
-        return self.panels[panel_for(panel)].view
+        view = self.panels[panel_for(panel)].view
+        assert isinstance(view, kind)
+        return view
 
     def hide_panel(self, panel: str) -> None:
         """Close the panel with this id, unless it is a fixed part of the window in its present mode."""

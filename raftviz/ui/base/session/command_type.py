@@ -58,7 +58,7 @@ class WindowCommand:
 
     The menus contain the most useful commands; see ``ui/shell/menu_bar.py``. Each command is described once, in the table ``COMMANDS`` of its feature. The class method
     ``for_panel`` creates the command that shows a panel. To call a method of a panel, write
-    ``lambda c: c.open_panel(PanelId.HISTORY).look_at(None)``.
+    ``lambda c: c.show_panel(PanelId.HISTORY)``.
     """
 
     id: str

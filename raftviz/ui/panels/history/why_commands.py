@@ -1,5 +1,7 @@
 """Commands that explain the selected item and show its causes."""
 
+from typing import TYPE_CHECKING
+
 from raftviz.core.explain.pages.navigation import subject_at
 from raftviz.core.explain.vote_states import vote_title, votes_for
 from raftviz.core.reference.panel_titles import PanelId
@@ -11,6 +13,16 @@ from raftviz.raft.state_machine import command_words
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import Can, WindowCommand, requires
 from raftviz.ui.base.session.controller import SessionController
+
+if TYPE_CHECKING:
+    from raftviz.ui.panels.history.panel import HistoryView
+
+
+def open_history(context: AppContext) -> "HistoryView":
+    """Show *History*, and return its widget."""
+    from raftviz.ui.panels.history.panel import HistoryView  # noqa: PLC0415 - slow to import
+
+    return context.open_panel(PanelId.HISTORY, HistoryView)
 
 
 def _ask(context: AppContext) -> None:
@@ -29,7 +41,7 @@ def _follow(context: AppContext, *, is_effect: bool) -> None:
     """Explain a cause or an effect of the open explanation, or else of the selected item."""
     if not _history_position(context)[0]:
         _ask(context)
-    context.open_panel(PanelId.HISTORY).follow(is_effect=is_effect)
+    open_history(context).follow(is_effect=is_effect)
 
 
 def _last_violation(context: AppContext) -> PickedViolation | None:
@@ -46,7 +58,7 @@ def _show_contradiction(context: AppContext) -> None:
     violation = _last_violation(context)
     if violation is not None:
         context.session.pause()
-        context.open_panel(PanelId.HISTORY).look_at(violation)
+        open_history(context).look_at(violation)
 
 
 def _history_position(context: AppContext) -> tuple[int, int]:
@@ -110,16 +122,16 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "why-back", "Back", "Why", ("Alt+Left",),
         "Go back to the previous explanation in History.",
-        lambda c: c.open_panel(PanelId.HISTORY).explanation.turn(-1), _can_go(-1), formerly=("Back on the walk",),
+        lambda c: open_history(c).explanation.turn(-1), _can_go(-1), formerly=("Back on the walk",),
     ),
     WindowCommand(
         "why-forward", "Forward", "Why", ("Alt+Right",),
         "Go to the explanation that History showed before you went back.",
-        lambda c: c.open_panel(PanelId.HISTORY).explanation.turn(1), _can_go(1), formerly=("Forward on the walk",),
+        lambda c: open_history(c).explanation.turn(1), _can_go(1), formerly=("Forward on the walk",),
     ),
     WindowCommand(
         "why-go", "Go to this event", "Why", ("Ctrl+Return",),
-        "Go to the time of the event that History explains.", lambda c: c.open_panel(PanelId.HISTORY).explanation.go_there(),
+        "Go to the time of the event that History explains.", lambda c: open_history(c).explanation.go_there(),
         formerly=("Go there in time",),
     ),
 )  # fmt: skip

@@ -1,6 +1,7 @@
 """The commands that open the page *Rules*, control its searches, and find the uses of a rule."""
 
 from collections.abc import Generator
+from typing import TYPE_CHECKING
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.sim.actions import types as acts
@@ -8,11 +9,21 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, has_server, requires
 from raftviz.ui.stage.ring.commands import naming_server
 
+if TYPE_CHECKING:
+    from raftviz.ui.panels.rules.panel import RulesView
+
 # The rule book is not needed at the start.
 # ruff: noqa: PLC0415
 
 NO_RULE = "Open a rule first, or step to an event in which a server uses a rule."
 FIRST_TIME = "No earlier event uses this rule."
+
+
+def open_rules(context: AppContext) -> "RulesView":
+    """Show *Rules*, and return its widget."""
+    from raftviz.ui.panels.rules.panel import RulesView
+
+    return context.open_panel(PanelId.RULES, RulesView)
 
 
 def _title(context: AppContext) -> str:
@@ -34,7 +45,7 @@ def _has_found(context: AppContext) -> bool:
 
 
 def _toggle_search(context: AppContext) -> None:
-    view = context.open_panel(PanelId.RULES)
+    view = open_rules(context)
     if view.searches.job.runs:
         view.searches.stop()
     else:
@@ -54,7 +65,7 @@ def _toggle_code(context: AppContext) -> None:
     if rule:
         context.show_in_panel(PanelId.RULES, rule)
     else:
-        context.open_panel(PanelId.RULES).toggle_code()
+        open_rules(context).toggle_code()
 
 
 def _go_to_use(context: AppContext, *, back: bool) -> None:

@@ -1,6 +1,6 @@
 """The switch between the clock and the whiteboard, the questions about logs, and pending events."""
 
-from typing import Any
+from typing import TYPE_CHECKING
 
 from raftviz.core.analysis.position import Position
 from raftviz.core.reference.panel_titles import PanelId
@@ -10,11 +10,22 @@ from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.panels.selection.inspection import may_answer
 from raftviz.ui.panels.selection.pending import action_to_run, first_events
 
+if TYPE_CHECKING:
+    from raftviz.ui.panels.selection.answers import Answers
+    from raftviz.ui.panels.selection.panel import SelectionView
+
 HIDDEN_ANSWERS = (
     "The answers about the logs are hidden, because they would tell what you must find out."
 )
 
 _EXAMPLE = Position({1: (1, 1, 2), 2: (1, 1), 3: (1,)})
+
+
+def open_selection(context: AppContext) -> "SelectionView":
+    """Show *Selection*, and return its widget."""
+    from raftviz.ui.panels.selection.panel import SelectionView  # noqa: PLC0415 - slow to import
+
+    return context.open_panel(PanelId.SELECTION, SelectionView)
 
 
 def _is_on(context: AppContext) -> bool:
@@ -31,12 +42,12 @@ def _switch(context: AppContext) -> None:
     controller.dispatch(Whiteboard(is_on=not was_on))
 
 
-def _ask(context: AppContext) -> Any:
+def _ask(context: AppContext) -> "Answers":
     """Show the answers about the logs, and return their widget."""
     context.session.select(None)
     if not may_answer(context.session.session.moment):
         context.session.show_status(HIDDEN_ANSWERS)
-    return context.open_panel(PanelId.SELECTION).ask()
+    return open_selection(context).ask()
 
 
 def _analyze(context: AppContext) -> None:

@@ -16,6 +16,7 @@ from raftviz.teaching.lookup.passages import Passage
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
+from raftviz.ui.panels.rules.commands import open_rules
 from raftviz.ui.shell.hidden_answers import is_question_open
 from raftviz.ui.shell.view_commands import show_guides
 from raftviz.ui.teaching.help.guides_panel import guides_by_reader
@@ -71,7 +72,7 @@ def searchable_passages(context: AppContext) -> Iterator[Iterable[Passage]]:
 def watch(context: AppContext, run: Passage) -> None:
     """Show the run of a scenario, a lesson or a bug."""
     if run.kind == "Bug":
-        context.open_panel(PanelId.RULES).watch(run.target)
+        open_rules(context).watch(run.target)
     else:
         open_passage(context, run)
 
@@ -97,7 +98,7 @@ def open_passage(context: AppContext, passage: Passage) -> None:
         case "Rule":
             context.show_in_panel(PanelId.RULES, passage.target)
         case "Bug":
-            context.open_panel(PanelId.RULES).describe(passage.target)
+            open_rules(context).describe(passage.target)
         case "Scenario":
             text = read_text(passage.target)
             context.get(SessionOpener).open_text(

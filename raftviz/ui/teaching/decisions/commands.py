@@ -1,9 +1,9 @@
 """The command with which users make the decisions of a server."""
 
-from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.sim.actions import types as acts
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, has_server
+from raftviz.ui.panels.selection.commands import open_selection
 
 
 def _take_over(context: AppContext) -> None:
@@ -14,7 +14,7 @@ def _take_over(context: AppContext) -> None:
     if sentence := takeover.obstacle(context.session.session):
         context.session.show_status(sentence)
     else:
-        view, kind = context.open_panel(PanelId.SELECTION), takeover_page.TakeoverPage
+        view, kind = open_selection(context), takeover_page.TakeoverPage
         (view.findChild(kind) or kind(context, view)).takeover.begin(server)
 
 

@@ -271,7 +271,9 @@ class HomeworkController(QObject):
         except LessonNotFoundError as error:
             self._show_error(error)
         else:
-            self._context.open_panel(PanelId.LESSON).focus_step()
+            from raftviz.ui.teaching.lessons.panel import LessonPanel
+
+            self._context.open_panel(PanelId.LESSON, LessonPanel).focus_step()
 
     # Ask before the student loses points
 

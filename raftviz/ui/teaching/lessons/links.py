@@ -8,6 +8,7 @@ from raftviz.core.reference.panel_titles import PanelId, panel_id
 from raftviz.core.session.selection import PickedServer
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.panels.rules.commands import open_rules
 
 _PANELS = {"word": PanelId.GLOSSARY, "rule": PanelId.RULES}
 """The kinds of links that lead to an entry of a panel, and the ids of these panels."""
@@ -19,7 +20,7 @@ def follow_link(context: AppContext, open_lesson: Callable[[str, str], object], 
     if kind in _PANELS:
         context.show_in_panel(_PANELS[kind], target)
     elif kind == "variant":
-        context.open_panel(PanelId.RULES).describe(target)
+        open_rules(context).describe(target)
     elif kind == "server" and target[1:].isdigit():
         context.session.select(PickedServer(int(target[1:])))
     elif kind == "view" and (panel := panel_id(target)) is not None:

@@ -16,6 +16,7 @@ from raftviz.ui.teaching.lessons.homework_step import first_value
 from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.session_follower import ACTION_S
 from raftviz.ui.teaching.lessons.side_trips import SideTrips
+from raftviz.ui.tools.futures.commands import open_futures
 
 if TYPE_CHECKING:
     from raftviz.core.session.undo import Cursor
@@ -242,12 +243,14 @@ class StepController(QObject):
         from raftviz.teaching.lessons.blocks import FuturesTask, GraphTask  # noqa: PLC0415 - slow to import
 
         if isinstance(task, GraphTask):
-            self._context.open_panel(PanelId.ELECTION_TIMEOUTS).measure(task.graph)
+            from raftviz.ui.tools.experiments.panel import FailoverView  # noqa: PLC0415 - slow to import
+
+            self._context.open_panel(PanelId.ELECTION_TIMEOUTS, FailoverView).measure(task.graph)
         elif isinstance(task, FuturesTask):
             position = run.current.position
             self._controller.pause()
             self._controller.go(position.branch, position.count, position.time_us)
-            self._context.open_panel(PanelId.FUTURES).ask(task.question)
+            open_futures(self._context).ask(task.question)
 
     def _try(self, move: "Callable[[LessonRun], None]") -> None:
         if self._run is None:

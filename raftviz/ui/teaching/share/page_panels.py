@@ -9,7 +9,7 @@ from functools import partial
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QPainter
 
-from raftviz.core.reference.panel_titles import PANEL_TITLES
+from raftviz.core.reference.panel_titles import PANEL_TITLES, PanelId
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
@@ -52,10 +52,12 @@ class PagePanels:
             "clients": partial(self._clients, moment, is_at_rest=is_at_rest),
             "state-machines": partial(self._machines, moment),
             "timeline": partial(self._timeline, moment),
-            "inspector": partial(_selection, moment),
+            PanelId.SELECTION: partial(_selection, moment),
         }
         # A student who decides for a server sees only what this server knows.
-        shown = [id_ for id_ in self._ids if id_ == "inspector" or not moment.secrecy.viewpoint]
+        shown = [
+            id_ for id_ in self._ids if id_ == PanelId.SELECTION or not moment.secrecy.viewpoint
+        ]
         return tuple(("div.panel", contents[id_]()) for id_ in shown)
 
     def _clients(self, moment: Moment, *, is_at_rest: bool) -> Tree:
@@ -119,7 +121,7 @@ def _selection(moment: Moment) -> Tree:
     if not moment.secrecy.viewpoint:
         objects += map(PickedServer, seen.state.hosts)
     lines = (_inspected(seen, picked) for picked in objects)
-    return "details", ("summary", PANEL_TITLES["inspector"][0]), *lines
+    return "details", ("summary", PANEL_TITLES[PanelId.SELECTION][0]), *lines
 
 
 def _inspected(moment: Moment, picked: Picked) -> Tree:

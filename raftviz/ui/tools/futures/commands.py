@@ -1,9 +1,21 @@
 """The commands that ask how likely the continuations of a run are."""
 
+from typing import TYPE_CHECKING
+
 from raftviz.core.explain.election_start import leader_at, win_of
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
+
+if TYPE_CHECKING:
+    from raftviz.ui.tools.futures.panel import FuturesView
+
+
+def open_futures(context: AppContext) -> "FuturesView":
+    """Show *Futures*, and return its widget."""
+    from raftviz.ui.tools.futures.panel import FuturesView  # noqa: PLC0415 - slow to import
+
+    return context.open_panel(PanelId.FUTURES, FuturesView)
 
 
 def _leader(context: AppContext) -> int | None:
@@ -13,7 +25,7 @@ def _leader(context: AppContext) -> int | None:
 def _ask_how_likely(context: AppContext) -> None:
     leader = _leader(context)
     win = None if leader is None else win_of(context.session.session.moment, leader)
-    context.open_panel(PanelId.FUTURES).ask_how_likely(win)
+    open_futures(context).ask_how_likely(win)
 
 
 @requires("No server is the leader now. Go to a time after an election.")
@@ -39,6 +51,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "compare-futures", "Compare futures", "Branch", ("Shift+F12",),
         "Simulate many continuations of both compared branches, and show the results side by side.",
-        lambda c: c.open_panel(PanelId.FUTURES).compare_sides(), _comparing,
+        lambda c: open_futures(c).compare_sides(), _comparing,
     ),
 )  # fmt: skip
