@@ -47,7 +47,6 @@ class Detour(Session):
             decided_count=0,
             unmarked_servers=frozenset(),
             hides_moves=False,
-            offers_skip=False,
         )
         self.first_count = self.count
         """The number of events before the teacher's first action."""

@@ -86,6 +86,8 @@ class Session(HistoryCursor):
         """A function that returns whether playback must pause after an event. Used for one pause only."""
         self.before_action: Callable[[], None] = lambda: None
         """A function that is called before each action of the user. A lesson can move the cursor in it."""
+        self.plays_action: Callable[[], bool] = lambda: False
+        """Returns whether a lesson is playing its own action."""
         self.server_aliases: dict[str, int] = {}
         """The names that a lesson has given to servers."""
         self.named_positions: dict[str, Moment] = {}

@@ -61,8 +61,6 @@ class Secrecy:
     """Whether a step hides commits and conclusions for a question. Who still waits would answer it."""
     hides_moves: bool = False
     """Whether the rows have no buttons: a lesson waits, or the stage shows what a decision causes."""
-    offers_skip: bool = False
-    """Whether the button “Skip” stays although the moves are hidden, because a lesson plays its own."""
     is_slide: bool = False
     """Whether a class watches. Only the teacher names properties, and a row has at most one short note."""
 

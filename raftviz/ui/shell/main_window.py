@@ -293,6 +293,7 @@ class MainWindow(WindowParts):
             part.picked.connect(self._selection_opener.show)
         canvas.buttons_wanted.connect(self._selection_opener.focus_actions)
         logs.offers_moves = logs.adds_servers = True
+        logs.offers_skip = lambda: controller.session.plays_action()  # noqa: PLW0108
         logs.moves.command_wanted.connect(self._commands.run)
         logs.moves.move_wanted.connect(controller.dispatch)
         logs.moves.skip_wanted.connect(controller.finish_move)

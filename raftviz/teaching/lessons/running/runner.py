@@ -102,9 +102,8 @@ class LessonRun:
         step = self.current
         waits = step.action_to_play or (step.question and not step.question.about_bug)
         only_decides = step.decided_count and not step.step.tasks and session.is_on_whiteboard
-        plays = self.reveals.plays_action
-        if (waits or only_decides or plays) and not self.is_slide:
-            return attrs.evolve(secrecy, hides_moves=True, offers_skip=plays)
+        if (waits or only_decides or self.reveals.plays_action) and not self.is_slide:
+            return attrs.evolve(secrecy, hides_moves=True)
         return secrecy
 
     @property

@@ -1,6 +1,6 @@
 """The widget that shows a row for each server, with its state, its log and its buttons."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from functools import partial
 
 from PySide6.QtCore import QEvent, QPointF, QRect, QRectF, Qt, Signal
@@ -67,6 +67,8 @@ class LogsView(PaintedArea):
         self.moves.move_wanted.connect(self._deselect_entry)
         self.offers_moves = False
         """Whether the rows have buttons. Connect the signals of ``moves``, too."""
+        self.offers_skip: Callable[[], bool] = lambda: False
+        """Returns whether the button “Skip” stays although the moves are hidden."""
         self.adds_servers = False
         """Whether “Add a server” stands below the rows, except in a lesson."""
         self._offers = MoveOffers
@@ -286,7 +288,7 @@ class LogsView(PaintedArea):
         self._moves_itself = False
         self._grid, self.moves.offers = grid, None
         secrecy = state.moment.secrecy if state and not self._only_answers else None
-        is_free = secrecy and (secrecy.offers_skip or not secrecy.hides_moves)
+        is_free = secrecy and (not secrecy.hides_moves or self.offers_skip())
         if state and has_buttons and is_free:
             adds = (self.adds_servers and not self.is_in_lesson) or self._offers is EditOffers
             kind = self._offers if state.is_whiteboard else MoveOffers

@@ -123,6 +123,7 @@ class ActiveLesson(QObject):
         self._filing.lesson_session = run.session
         run.session.stops_at = run.questions.stops_at
         run.session.before_action = run.prepare_action
+        run.session.plays_action = lambda: run.reveals.plays_action
         run.session.spoilers.of_lesson = lambda: run.secrecy
         self.own_cluster.open_lesson(lambda: self._controller.open(run.session), keeps=not returns)
         self.opened.emit()
@@ -140,6 +141,7 @@ class ActiveLesson(QObject):
         if run is not None:
             run.session.stops_at = lambda _: True
             run.session.before_action = lambda: None
+            run.session.plays_action = lambda: False
             run.reveals.forget()
             run.session.spoilers.of_lesson, run.session.stop_context = None, StopContext
             run.session.leave_rest()
