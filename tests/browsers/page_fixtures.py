@@ -1,4 +1,4 @@
-"""Helpers and samples that `test_pages.py` shares with other tests."""
+"""Fixtures that start a browser, and a scenario and frames to compare pages with."""
 
 from collections.abc import Iterator
 

@@ -1,4 +1,4 @@
-"""Helpers and samples that `test_copies.py` shares with other tests."""
+"""A local web server that sends one page."""
 
 import threading
 from collections.abc import Iterator

@@ -23,12 +23,12 @@ from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.decide_card import DecidedCard, NextMessageCard
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from tests.browsers.browser import BROWSERS
-from tests.browsers.homework_page_helpers import NUMBER
 from tests.browsers.homework_tablet import Tablet
+from tests.browsers.sample_lessons import NUMBER
+from tests.ui.teaching.homework.assignment_steps import wait_for_list, window_of
 from tests.ui.teaching.homework.homework_window import identify, open_item, save_in, shown
 from tests.ui.teaching.homework.page_student import buttons_of, press, run_of
-from tests.ui.teaching.homework.whole_assignment_helpers import wait_for_list, window_of
-from tests.ui.teaching.share.homework_page_helpers import OWN_LESSON, write_homework
+from tests.ui.teaching.share.homework_pages import OWN_LESSON, write_homework
 from tests.ui.user import Person
 
 ITEMS = f"""{OWN_LESSON}- 4 points: [Split votes](lesson:split-votes)

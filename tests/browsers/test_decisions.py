@@ -8,7 +8,7 @@ from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtures
-from tests.teaching.lessons.slides.moment_decisions_helpers import slide_of
+from tests.teaching.lessons.slides.decision_slides import slide_of
 from tests.teaching.lessons.slides.prepared_slides import prepared
 from tests.ui.teaching.share.pages import write_page
 

@@ -16,12 +16,11 @@ from raftviz.teaching.homework.page_form import PageItem, hand_in_data
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import Submission, read_submission, submission_bytes
 from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtures
-from tests.teaching.homework.corrections_helpers import FOUR, QUESTION, THREE
 from tests.teaching.homework.graded_class import assignment
-from tests.teaching.homework.page_form_helpers import as_page, with_lessons
 from tests.teaching.homework.page_items import page_items
+from tests.teaching.homework.sample_assignments import FOUR, QUESTION, THREE, as_page, with_lessons
+from tests.ui.teaching.homework.assignment_steps import do_steps, wait_for_list, window_of
 from tests.ui.teaching.homework.homework_window import open_item
-from tests.ui.teaching.homework.whole_assignment_helpers import do_steps, wait_for_list, window_of
 
 # ruff: noqa: F811 - the arguments of tests name the imported fixtures
 

@@ -16,11 +16,11 @@ from raftviz.teaching.lessons.pointing import targets_of
 from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
 from raftviz.ui.teaching.share.stage_pictures import FINGER_PX
 from tests.browsers.browser import BROWSERS
-from tests.browsers.homework_page_helpers import NUMBER
 from tests.browsers.homework_tablet import SIDEWAYS, UPRIGHT, Tablet
 from tests.browsers.page_server import served
+from tests.browsers.sample_lessons import NUMBER
 from tests.teaching.lessons import point_lessons
-from tests.ui.teaching.share.homework_page_helpers import OWN_LESSON, write_homework
+from tests.ui.teaching.share.homework_pages import OWN_LESSON, write_homework
 from tests.ui.teaching.share.pages import block_of
 
 MARKUP = "<i>Łucja</i></script>"

@@ -35,7 +35,7 @@ from raftviz.ui.teaching.share.page import TEXT_SCALE
 from tests.browsers.browser import LAPTOP, PHONE, Browser
 from tests.browsers.page_fixtures import EVENTFUL, PARTS, browser, frame_of, started
 from tests.teaching.lessons import point_lessons, sample_lessons
-from tests.ui.teaching.share.homework_page_helpers import TWO_TASKS, WRITES
+from tests.ui.teaching.share.homework_pages import TWO_TASKS, WRITES
 from tests.ui.teaching.share.pages import session_of, step_of, whole, write_page
 from tests.ui.user import open_window
 

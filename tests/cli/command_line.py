@@ -1,10 +1,11 @@
-"""Helpers and samples that `test_run.py` shares with other tests."""
+"""Runs the command ``raftviz`` in the process of the test."""
 
 from pathlib import Path
 
 from click.testing import CliRunner, Result
 
 from raftviz.cli import commands as cli
+from raftviz.cli.lessons import lessons
 
 
 def raftviz(*args: str | Path) -> Result:
@@ -13,3 +14,8 @@ def raftviz(*args: str | Path) -> Result:
     if result.exception is not None and not isinstance(result.exception, SystemExit):
         raise result.exception
     return result
+
+
+def run(*arguments: str) -> tuple[int, str]:
+    result = CliRunner().invoke(lessons, list(arguments))
+    return result.exit_code, result.output

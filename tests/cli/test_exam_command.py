@@ -9,7 +9,7 @@ from click.testing import CliRunner
 from raftviz.cli.exam import exam
 from raftviz.teaching.exams.exam_file import read_exam
 from raftviz.teaching.rounds.recipes import RECIPES
-from tests.teaching.exams.exam_file_helpers import STORED
+from tests.teaching.exams.stored_exam import STORED
 
 
 def saved(sheets: Path, *options: str):

@@ -8,7 +8,7 @@ from click.testing import CliRunner
 
 from raftviz.cli.lessons import lessons
 from raftviz.teaching.homework import grading
-from tests.teaching.homework import corrections_helpers as texts
+from tests.teaching.homework import sample_assignments as texts
 from tests.teaching.homework.graded_class import hand_in
 
 ORIGINAL = texts.WITHOUT_ID + texts.OTHER

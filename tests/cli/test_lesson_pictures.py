@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.cli.lessons_helpers import run
+from tests.cli.command_line import run
 from tests.teaching.lessons.sample_lessons import lesson_file
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("qapp")]

@@ -9,7 +9,7 @@ import pytest
 
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from tests.cli.lessons_helpers import run
+from tests.cli.command_line import run
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 
 

@@ -17,7 +17,7 @@ from raftviz.teaching.write_raft.exercises import VIOLATES
 from raftviz.teaching.write_raft.rule_search import RuleResult
 from raftviz.tools.search.results import SearchFinding
 from tests.cli.command_line import raftviz
-from tests.cli.output_kinds_helpers import LOG, PATTERN, SCENARIO
+from tests.cli.sample_inputs import LOG, PATTERN, SCENARIO
 
 pytestmark = pytest.mark.usefixtures("qapp")
 links = pytest.mark.not_in_wine("Wine has no symbolic links")

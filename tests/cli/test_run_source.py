@@ -9,7 +9,7 @@ from raftviz.files.page_file import PageOpening, unpacked
 from raftviz.live.folder import create_or_open
 from raftviz.live.settings import live_settings
 from tests.cli.command_line import raftviz
-from tests.cli.output_kinds_helpers import LOG, PATTERN, SCENARIO
+from tests.cli.sample_inputs import LOG, PATTERN, SCENARIO
 
 pytestmark = pytest.mark.usefixtures("qapp")
 

@@ -15,7 +15,7 @@ from raftviz.files.backups import (
     UnsavedSession,
     unsaved_sessions,
 )
-from tests.files.backups_helpers import abandon
+from tests.files.session_files import abandon
 
 TEXT = "raft 1\ncluster 3\n"
 

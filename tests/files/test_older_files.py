@@ -15,7 +15,7 @@ from raftviz.core.session.session import Session
 from raftviz.files.scenario_files import read_scenario
 from raftviz.files.trace_files import open_recording
 from raftviz.tools.search.random.campaign import extensions_used
-from tests.files.older_files_helpers import FILES
+from tests.files.session_files import FILES
 
 SAVED_FILES = sorted(FILES.glob("version-*/*.raft"))
 

@@ -15,7 +15,7 @@ from raftviz.files.session_file import SessionFile, SessionLoader
 from raftviz.files.session_writer import outline_of
 from raftviz.system.input_errors import ScriptError
 from tests.core.session.random_editor import RandomEditor
-from tests.files.session_writer_helpers import written
+from tests.files.session_files import written
 
 
 def opened(text: str) -> SessionLoader:

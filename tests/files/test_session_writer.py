@@ -37,7 +37,7 @@ from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.server import Persistent
 from raftviz.system.text_rules import name_fault, without_control_characters
 from tests.core.session.random_editor import RandomEditor
-from tests.files.session_writer_helpers import written
+from tests.files.session_files import written
 from tests.system.unicode_samples import EMOJI, PERSIAN
 
 CLUSTER = (

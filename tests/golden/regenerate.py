@@ -29,8 +29,8 @@ def trace_of(name: str) -> str:
 
 def main() -> None:
     """Write all of them."""
-    from tests.core.explain.texts_helpers import explanations
-    from tests.core.scenario.errors_helpers import messages
+    from tests.core.explain.explained_run import explanations
+    from tests.core.scenario.invalid_scenarios import messages
 
     texts = {name: trace_of(name) for name in GOLDEN}
     texts |= {"explanations": explanations(), "scenario-errors": messages()}

@@ -16,7 +16,7 @@ from tests.raft.builders import (
     terms,
     vote_request,
 )
-from tests.raft.figure_7_helpers import FOLLOWERS, LEADER
+from tests.raft.figure_7_logs import FOLLOWERS, LEADER
 from tests.raft.manual_network import ManualNetwork
 
 REJECTIONS = {"a": 1, "b": 1, "c": 0, "d": 0, "e": 2, "f": 2}

@@ -13,8 +13,8 @@ from raftviz.raft.server import Leader, Server
 from raftviz.raft.transition import Transition
 from tests.raft.builders import PLAIN, request
 from tests.raft.figure_3_checker import PropertyChecker, PropertyError
-from tests.raft.interleavings_helpers import play
 from tests.raft.manual_network import ManualNetwork
+from tests.raft.random_interleavings import play
 from tests.random_runs import runs
 
 

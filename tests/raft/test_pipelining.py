@@ -24,7 +24,7 @@ from tests.raft.builders import (
     terms,
     win_election,
 )
-from tests.raft.figure_7_helpers import FOLLOWERS, LEADER
+from tests.raft.figure_7_logs import FOLLOWERS, LEADER
 from tests.raft.manual_network import ManualNetwork
 
 PIPE = Cluster.of_size(3, Options(pipeline=3))

@@ -21,7 +21,7 @@ from tests.raft.builders import (
     vote,
     vote_request,
 )
-from tests.raft.reasons_helpers import ONE_OF_EACH, REASONS
+from tests.raft.reason_examples import ONE_OF_EACH, REASONS
 
 
 def with_bug(variant: str, servers: int = 3) -> Cluster:

@@ -24,8 +24,8 @@ from tests.raft.builders import (
     receive,
     server,
 )
-from tests.raft.interleavings_helpers import play
-from tests.raft.reasons_helpers import (
+from tests.raft.random_interleavings import play
+from tests.raft.reason_examples import (
     ONE_OF_EACH,
     REASONS,
 )

@@ -24,7 +24,7 @@ from raftviz.tools.search.random.search import (
     search_seed_range,
 )
 from raftviz.tools.search.run_plan import SearchGoal
-from tests.system.worker_pools_helpers import killed_once
+from tests.system.dying_worker import killed_once
 from tests.tools.search.search_runner import run_to_end, search_for, stopped_clock
 
 pytestmark = pytest.mark.usefixtures("quick_processes")

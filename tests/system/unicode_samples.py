@@ -1,4 +1,4 @@
-"""Helpers and samples that `test_text_rules.py` shares with other tests."""
+"""Names in several writing systems, some with invisible characters."""
 
 PERSIAN = "علی\u200cرضا"  # with a zero-width non-joiner
 SINHALA = "ශ්\u200dරී"  # with a zero-width joiner

@@ -21,7 +21,7 @@ from raftviz.ui.base.preferences import Preferences, saved_settings
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.shell.main_window import MainWindow
 from tests.extras.report.sample_logs import write_etcd_logs
-from tests.files.backups_helpers import abandon
+from tests.files.session_files import abandon
 
 FILE = "tests/files/version-1/one-acknowledgement.raft"
 

@@ -12,7 +12,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.panels.history.branch_controller import NameAndNoteDialog
 from tests.ui.base.files.file_dialogs import choose_file
-from tests.ui.panels.compare.controller_helpers import go_on_and_rewind, request_with_one_follower
+from tests.ui.panels.compare.branch_points import go_on_and_rewind, request_with_one_follower
 from tests.ui.user import Person, SharedWindow
 
 

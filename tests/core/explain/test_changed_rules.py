@@ -9,7 +9,7 @@ from raftviz.core.explain.outcomes import headline
 from raftviz.core.explain.pages.page_builder import build_page
 from raftviz.core.session.selection import PickedEntry, PickedEvent
 from raftviz.core.sim.history import Moment
-from tests.core.explain.true_statements_helpers import story
+from tests.core.explain.story_lines import story
 from tests.core.session.stories import played
 from tests.core.sim.whiteboards import board, sentence
 

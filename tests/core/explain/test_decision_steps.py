@@ -23,7 +23,7 @@ from raftviz.files.trace_files import open_recording
 from raftviz.raft import reasons as why
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.server import Persistent
-from tests.core.explain.decision_steps_helpers import first, moments, outdated_candidate
+from tests.core.explain.moments import first, moments, outdated_candidate
 from tests.random_runs import runs
 from tests.tools.search.random_run import run_random
 

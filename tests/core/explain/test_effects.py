@@ -11,7 +11,7 @@ from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import last_move
 from raftviz.core.sim.secrecy import OPEN_QUESTION
-from tests.core.explain.story_helpers import lines
+from tests.core.explain.story_lines import lines
 from tests.core.session.stories import played
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_D, WRITTEN, board, sentence
 from tests.random_runs import runs

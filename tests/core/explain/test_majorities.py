@@ -21,7 +21,7 @@ from raftviz.raft.messages import RequestVoteRequest
 from raftviz.raft.quorum import is_quorum
 from raftviz.raft.server import Candidate
 from raftviz.system.generators import result_of
-from tests.core.explain.majorities_helpers import NEWER, REFUSED, SECOND
+from tests.core.explain.moments import NEWER, REFUSED, SECOND
 from tests.core.sim.move_campaign import random_session
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, WRITTEN, board, play
 

@@ -15,7 +15,7 @@ from raftviz.raft.addresses import mention
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.reasons import WIN_ELECTION
 from raftviz.raft.sentences import say
-from tests.core.explain.point_helpers import after
+from tests.core.explain.moments import after
 from tests.core.sim.whiteboards import board
 
 ELECTED = "timeout S1\nuntil leaders == 1"

@@ -15,7 +15,7 @@ from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.core.sim.units import duration_words
 from raftviz.raft.reasons import LEADER_COMMITS
 from raftviz.raft.variants import VARIANTS
-from tests.core.explain.story_helpers import lines
+from tests.core.explain.story_lines import lines
 from tests.core.session.stories import ELECTED, OVERWRITTEN, TRAFFIC, played, shipped
 
 

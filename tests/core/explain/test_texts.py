@@ -14,7 +14,7 @@ from raftviz.core.session.selection import (
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import STANDARD_NAMING
 from tests.as_text import as_text
-from tests.core.explain.texts_helpers import _lines, explanations
+from tests.core.explain.explained_run import _lines, explanations
 from tests.core.sim.worlds import a_world, do, led_by, run, wait
 from tests.golden.regenerate import golden_path
 

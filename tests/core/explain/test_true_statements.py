@@ -12,8 +12,7 @@ from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft.extensions.reasons import REFUSE_PRE_VOTE_LOG
 from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND, Explanation
 from raftviz.ui.stage.model.state import stage_state
-from tests.core.explain.story_helpers import lines
-from tests.core.explain.true_statements_helpers import story
+from tests.core.explain.story_lines import lines, story
 from tests.core.session.stories import ELECTED, played
 from tests.core.sim.whiteboards import FIGURE_8_C, WRITTEN, board
 from tests.random_runs import runs

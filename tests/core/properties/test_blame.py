@@ -6,8 +6,8 @@ from raftviz.core.properties.assumptions import MAYBE, NOT_THE_ALGORITHM, STABLE
 from raftviz.core.properties.checker import Checker
 from raftviz.core.recordings.reader import RecordingReader
 from raftviz.raft.cluster import Options
+from tests.core.properties.client_requests import stale_read
 from tests.core.properties.forged_records import watched_with_leader
-from tests.core.properties.odd_servers_helpers import stale_read
 from tests.core.recordings.recording_builder import write_recording
 from tests.core.sim.worlds import do, run, wait
 

@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.core.properties.client_operations import ResponseReader
 from raftviz.core.properties.properties import LINEARIZABILITY
-from tests.core.properties.client_operations_helpers import request
+from tests.core.properties.client_requests import request
 from tests.core.properties.forged_records import WatchedWorld, watched_with_leader
 
 

@@ -14,7 +14,7 @@ from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import ClientResponse
 from raftviz.raft.server import Persistent
 from raftviz.raft.state_machine import SESSION_EXPIRED
-from tests.core.properties.client_operations_helpers import request
+from tests.core.properties.client_requests import request
 from tests.core.properties.forged_records import WatchedWorld, watched_with_leader
 from tests.core.recordings.recording_builder import JsonObject, read
 from tests.core.sim.worlds import a_world, do, flights, run, wait

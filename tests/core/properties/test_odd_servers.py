@@ -8,8 +8,8 @@ from raftviz.core.properties.healing import setting_repairs
 from raftviz.core.properties.liveness import check_liveness, heal_all
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.raft.cluster import Options
+from tests.core.properties.client_requests import stale_read
 from tests.core.properties.forged_records import rules_with, watched, watched_with_leader
-from tests.core.properties.odd_servers_helpers import stale_read
 from tests.core.sim.worlds import do, run, wait
 
 ODD = [

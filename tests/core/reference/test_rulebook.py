@@ -18,7 +18,7 @@ from raftviz.raft.cluster import Options
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.reasons import Reason
 from tests.core.sim.worlds import a_world, do, led_by, wait
-from tests.raft.reasons_helpers import ONE_OF_EACH
+from tests.raft.reason_examples import ONE_OF_EACH
 from tests.ui.worlds import step_until, world
 
 REASONS = {

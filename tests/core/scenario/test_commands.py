@@ -12,7 +12,7 @@ from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.raft.state_machine import MACHINES, commands_text, standard_command
 from raftviz.system.input_errors import ScriptError
 from tests.core.sim.worlds import played
-from tests.files.older_files_helpers import FILES
+from tests.files.session_files import FILES
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,7 @@ from raftviz.core.sim.actions.network import NO_CUT_LINK
 from raftviz.core.sim.actions.types import BY_WORD
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import MAX_SIZE, decode_text
-from tests.core.scenario.errors_helpers import FIVE, WRONG, _refusal, messages
+from tests.core.scenario.invalid_scenarios import FIVE, WRONG, _refusal, messages
 from tests.core.sim.worlds import HEAD, played
 from tests.golden.regenerate import golden_path
 

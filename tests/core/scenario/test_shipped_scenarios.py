@@ -14,7 +14,7 @@ from raftviz.core.sim.host import Host
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.raft import reasons as why
 from raftviz.raft.server import Leader
-from tests.core.scenario.shipped_scenarios_helpers import COMPARISONS
+from tests.core.scenario.comparisons import COMPARISONS
 from tests.core.sim.worlds import commands, terms
 from tests.golden.regenerate import GOLDEN, golden_path, trace_of
 

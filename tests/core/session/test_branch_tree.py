@@ -8,7 +8,7 @@ from raftviz.core.session.branch_tree import BranchTree, branch_tree_of
 from raftviz.core.sim.history import Branch, History
 from raftviz.core.sim.lineage import divergence, lineage_of
 from raftviz.core.sim.units import NEVER, ms
-from tests.core.session.branch_tree_helpers import fork, grow, played
+from tests.core.session.branches import fork, grow, played
 from tests.core.sim.worlds import a_world
 
 

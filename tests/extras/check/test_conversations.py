@@ -17,8 +17,8 @@ from raftviz.raft.algorithm import step
 from raftviz.raft.rules import RULES, first_conflict
 from tests.extras.check.behaviors import program_with
 from tests.extras.check.correct_programs import PLAIN, REAL_TIME
+from tests.extras.check.program_settings import correct_settings, setting_of
 from tests.extras.check.real_cluster import assert_real
-from tests.extras.check.situations_helpers import correct_settings, setting_of
 from tests.extras.check.wrong_programs import wrong_program
 from tests.random_runs import runs
 

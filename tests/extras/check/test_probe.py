@@ -13,8 +13,8 @@ from raftviz.extras.check.transcript import EventKind
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest
 from tests.extras.check.behaviors import program_with
 from tests.extras.check.correct_programs import REAL_TIME
+from tests.extras.check.program_settings import Timed, setting_of
 from tests.extras.check.real_cluster import assert_real
-from tests.extras.check.situations_helpers import Timed, setting_of
 from tests.extras.check.wrong_programs import MUTANTS, wrong_program
 
 DELETES_TERM = MUTANTS["entries-after-rejection"]

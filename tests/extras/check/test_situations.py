@@ -22,14 +22,14 @@ from raftviz.raft.algorithm import step
 from raftviz.raft.cluster import Options
 from tests.extras.check.behaviors import program_with
 from tests.extras.check.correct_programs import REAL_TIME
-from tests.extras.check.real_cluster import assert_real
-from tests.extras.check.simulated_program import SimulatedGroup, SimulatedProgram
-from tests.extras.check.situations_helpers import (
+from tests.extras.check.program_settings import (
     Timed,
     correct_settings,
     dialect_of,
     setting_of,
 )
+from tests.extras.check.real_cluster import assert_real
+from tests.extras.check.simulated_program import SimulatedGroup, SimulatedProgram
 from tests.extras.check.wrong_programs import MUTANTS, wrong_program
 from tests.random_runs import runs
 

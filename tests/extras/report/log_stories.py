@@ -1,4 +1,4 @@
-"""Helpers and samples that `test_short_logs.py` shares with other tests."""
+"""Writes log lines, and reads the story of a cluster from them."""
 
 from raftviz.extras.report.cluster_log import clusters_in
 from raftviz.extras.report.reading.log_file import read_log
@@ -14,3 +14,7 @@ def story_of(folder, program, *lines):
     story = ClusterStory(_result(clusters_in([file]))[-1])
     list(story.reading())
     return story
+
+
+def at(seconds, text, source="raft"):
+    return f"2026-01-06 10:{int(seconds // 60):02}:{seconds % 60:09.6f} I | {source}: {text}"

@@ -3,8 +3,7 @@
 import pytest
 
 from raftviz.extras.report.log_report import LogReport
-from tests.extras.report.excerpts_helpers import at
-from tests.extras.report.log_stories import story_of
+from tests.extras.report.log_stories import at, story_of
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ from raftviz.extras.report.reading.log_file import UnknownLogError, find_pattern
 from raftviz.extras.report.reading.log_source import LogSource
 from raftviz.extras.report.sentences.event_sentences import HOW
 from tests.extras.report.log_stories import story_of
-from tests.extras.report.patterns.line_facts_helpers import KAFKA, META, facts_of
+from tests.extras.report.patterns.line_facts import KAFKA, META, facts_of
 from tests.extras.report.sample_logs import _patterns, _result, opened
 
 LEADS = 'raft: entering leader state: leader="Node at a:8300 [Leader]"'

@@ -6,7 +6,7 @@ import pytest
 from raftviz.raft.log import Entry
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.rules import RULES
-from tests.raft.extensions.incorrect_rules_helpers import (
+from tests.raft.extensions.incorrect_rules import (
     MISTAKES,
 )
 

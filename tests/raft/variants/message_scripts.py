@@ -18,7 +18,9 @@ Only ``replicate`` sends entries. Each write to disk completes immediately, so t
 for it are sent at once. The server is informed about the write just before its next input.
 """
 
+import json
 from collections.abc import Mapping
+from pathlib import Path
 from typing import Any
 
 import attrs
@@ -285,3 +287,10 @@ def _read(words: list[str]) -> Step:
 
 
 __all__ = ["Persistent", "ScriptError", "ScriptRunner", "Step", "parse_script"]
+
+
+Row = dict[str, Any]
+
+ROWS: list[Row] = json.loads(
+    (Path(__file__).parent / "broken_variants.json").read_text(encoding="utf-8")
+)

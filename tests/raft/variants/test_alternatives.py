@@ -13,7 +13,7 @@ from raftviz.raft.variants import VARIANTS, variant_named
 from raftviz.raft.variants.alternatives import ALTERNATIVES
 from raftviz.raft.variants.proofs.arguments import CONDITION_ARGUMENTS
 from tests.core.sim.whiteboards import board, play
-from tests.raft.variants.alternatives_helpers import (
+from tests.raft.variants.alternative_effects import (
     BOOKED,
     EFFECTS,
     HARM,

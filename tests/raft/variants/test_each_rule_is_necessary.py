@@ -11,11 +11,10 @@ from raftviz.raft.quorum import majority
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.variants import VARIANTS, variant_named
 from raftviz.raft.variants.variant import Replacement
-from tests.raft.extensions.incorrect_rules_helpers import MISTAKES
-from tests.raft.variants.alternatives_helpers import EFFECTS, HARM
-from tests.raft.variants.message_scripts import ScriptRunner, parse_script
-from tests.raft.variants.message_scripts_helpers import ROWS
-from tests.raft.variants.progress_helpers import CASES, VIOLATIONS
+from tests.raft.extensions.incorrect_rules import MISTAKES
+from tests.raft.variants.alternative_effects import EFFECTS, HARM
+from tests.raft.variants.message_scripts import ROWS, ScriptRunner, parse_script
+from tests.raft.variants.variant_scenarios import CASES, VIOLATIONS
 
 
 @attrs.frozen

@@ -4,8 +4,7 @@ import pytest
 
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.variants import variant_rules
-from tests.raft.variants.message_scripts import ScriptRunner
-from tests.raft.variants.message_scripts_helpers import ROWS, Row
+from tests.raft.variants.message_scripts import ROWS, Row, ScriptRunner
 
 each_script = pytest.mark.parametrize("row", ROWS, ids=[row["id"] for row in ROWS])
 

@@ -11,7 +11,7 @@ from raftviz.core.properties.properties import OVER_TIME
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.scenario.runner import ScenarioRunner
 from raftviz.raft.variants import VARIANTS
-from tests.raft.variants.progress_helpers import CASES, VIOLATIONS, WITH_LEADER, Case, elections
+from tests.raft.variants.variant_scenarios import CASES, VIOLATIONS, WITH_LEADER, Case, elections
 
 each_case = pytest.mark.parametrize("case", CASES, ids=[case.variant for case in CASES])
 

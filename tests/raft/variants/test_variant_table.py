@@ -8,8 +8,8 @@ import pytest
 
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.variants import PROGRESS, VARIANTS, Variant, variant_rules
-from tests.raft.variants.message_scripts_helpers import ROWS
-from tests.raft.variants.progress_helpers import CASES, VIOLATIONS
+from tests.raft.variants.message_scripts import ROWS
+from tests.raft.variants.variant_scenarios import CASES, VIOLATIONS
 
 RULE_NAMES = {field.name for field in attrs.fields(Rules)}
 each_variant = pytest.mark.parametrize("variant", [*VARIANTS.values()], ids=[*VARIANTS])

@@ -10,7 +10,7 @@ from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.exams.exam import EXAM_SUBJECTS, ExamChoices, draw_exam
 from raftviz.teaching.exams.exam_file import exam_data, read_exam
-from tests.teaching.exams.exam_file_helpers import STORED
+from tests.teaching.exams.stored_exam import STORED
 
 
 def test_a_stored_exam_is_read_without_any_loss() -> None:

@@ -14,7 +14,8 @@ from raftviz.teaching.homework.student_work import AnsweredQuestion, TaskRun, wo
 from raftviz.teaching.homework.submission import Submission
 from raftviz.teaching.homework.work_matching import version_of
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from tests.teaching.homework.corrections_helpers import (
+from tests.teaching.homework.graded_class import HEAD, assignment, hand_in, submission
+from tests.teaching.homework.sample_assignments import (
     FIVE,
     FOUR,
     KEY,
@@ -26,7 +27,6 @@ from tests.teaching.homework.corrections_helpers import (
     file_of,
     file_without_version,
 )
-from tests.teaching.homework.graded_class import HEAD, assignment, hand_in, submission
 
 REWORDED = ("Three", "3 servers")
 

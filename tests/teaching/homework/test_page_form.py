@@ -19,7 +19,6 @@ from raftviz.teaching.lessons.progress.evidence import (
     is_task_id,
 )
 from raftviz.teaching.lessons.slides.class_plan import read_plan
-from tests.teaching.homework.corrections_helpers import FOUR, KEY, QUESTION, THREE
 from tests.teaching.homework.graded_class import (
     HEAD,
     PLAN,
@@ -27,8 +26,15 @@ from tests.teaching.homework.graded_class import (
     submission,
     work,
 )
-from tests.teaching.homework.page_form_helpers import as_page, with_lessons
 from tests.teaching.homework.page_items import page_items
+from tests.teaching.homework.sample_assignments import (
+    FOUR,
+    KEY,
+    QUESTION,
+    THREE,
+    as_page,
+    with_lessons,
+)
 
 ROUNDS = f"{HEAD}- 2 points: [Rounds](test:practice?questions=2&edition=5)\n"
 

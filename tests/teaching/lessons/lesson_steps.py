@@ -1,4 +1,4 @@
-"""Helpers and samples that `test_lesson_facts.py` shares with other tests."""
+"""Opens a lesson at a step, checks conditions there, and runs a generator to its result."""
 
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.session.state_cursor import StateCursor
@@ -18,3 +18,11 @@ def holds(run: LessonRun, condition: str) -> bool:
     session = run.session
     scene = StateCursor(session.history, session.branch, session.count, session.count)
     return parse_condition(condition, run.lesson.settings.servers).holds(scene)
+
+
+def result(steps):
+    try:
+        while True:
+            next(steps)
+    except StopIteration as end:
+        return end.value

@@ -179,3 +179,7 @@ decision: delete
 The logs match again.
 """
 """S1 rejects a request, accepts the next one, and deletes its entry 2."""
+
+
+BUG, OTHER = "vote_not_persisted", "no_sessions"
+WITH_BUG = HEAD.replace("start: leader S1 in term 2", f"start: |\n  variant {BUG}\n  timeout S1")

@@ -32,7 +32,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.source import read_bytes
 from tests.as_text import as_text
 from tests.course import shipped_lessons
-from tests.teaching.lessons.bug_hunts_helpers import (
+from tests.teaching.lessons.sample_hunts import (
     BUGS,
     HEAD,
     QUESTIONS,

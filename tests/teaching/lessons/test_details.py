@@ -15,7 +15,7 @@ from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.teaching.lessons.slides.stop_pages import stop_pages
-from tests.teaching.lessons.details_helpers import result
+from tests.teaching.lessons.lesson_steps import result
 
 BASIC, NORMAL, FULL = LEVELS
 

@@ -6,8 +6,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.teaching.lessons.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
-from tests.teaching.lessons.hidden_variants_helpers import BUG, OTHER, WITH_BUG
-from tests.teaching.lessons.sample_lessons import HEAD, start_lesson
+from tests.teaching.lessons.sample_lessons import BUG, HEAD, OTHER, WITH_BUG, start_lesson
 
 FIX = "\n```{bugfix}\nwrong\n---\nright\n```\n"
 QUESTION = """

@@ -12,8 +12,8 @@ from raftviz.teaching.rounds.round import draw_round, tempting_answer
 from raftviz.teaching.rounds.seen_facts import SeenFacts
 from raftviz.teaching.rounds.situation import Round, RoundSituation
 from raftviz.teaching.rounds.topics import TOPICS
+from tests.teaching.rounds.all_recipes import RECIPES
 from tests.teaching.rounds.campaign import check_round, consequence_of, session_of
-from tests.teaching.rounds.rounds_helpers import RECIPES
 
 
 def test_each_reason_has_a_recipe_in_its_topic() -> None:

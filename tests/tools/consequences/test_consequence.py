@@ -8,7 +8,7 @@ from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.system.generators import result_of
 from raftviz.tools.consequences.consequence import NO_DELAY_FOUND, NO_HARM_FOUND, find_consequence
 from tests.teaching.lessons.lesson_steps import step_of
-from tests.tools.consequences.consequence_helpers import HEAD, consequence
+from tests.tools.consequences.decisions import HEAD, consequence
 
 OUTDATED = """timeout S1\nrun 50ms\npartition S1 S2\nrequest x=1 to S1\nrun 50ms
 partition S2 S3\ntimeout S3\nrun 5ms"""

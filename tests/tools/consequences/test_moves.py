@@ -11,7 +11,7 @@ from raftviz.core.sim.whiteboard import is_at_rest
 from raftviz.system.generators import result_of
 from raftviz.tools.consequences.consequence import find_consequence
 from tests.tools.consequences.campaign import session_after
-from tests.tools.consequences.moves_helpers import decisions_in
+from tests.tools.consequences.decisions import decisions_in
 
 WRITTEN = "elect S1 with S2 S3; request x=A to S1"
 COMMITTED = f"{WRITTEN}; copy S1 -> S2 S3"

@@ -9,7 +9,7 @@ from raftviz.tools.consequences.consequence import (
     find_plain_consequence,
 )
 from raftviz.tools.consequences.future import HARMS, Future
-from tests.tools.consequences.other_past_helpers import CALM, last_decision
+from tests.tools.consequences.decisions import CALM, last_decision
 from tests.tools.consequences.sentence_check import judged_sentences
 
 pytestmark = pytest.mark.slow

@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.core.sim.decisions.decision import NO, YES
 from tests.tools.consequences.campaign import free_decision, judged, round_decision
-from tests.tools.consequences.consequence_helpers import HEAD, consequence
+from tests.tools.consequences.decisions import HEAD, consequence
 
 ONLY_NO_OPS = """partition S1 S2\ntimeout S1\nrun 100ms
 timeout S3\nrun 50ms\npartition S2 S3\ntimeout S3\nrun 5ms"""

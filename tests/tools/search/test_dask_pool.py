@@ -31,7 +31,7 @@ from raftviz.tools.search.random import search as exploring
 from raftviz.tools.search.random.search import search_randomly
 from raftviz.tools.search.run_plan import SearchGoal
 from tests.conftest import use_fork_server
-from tests.system.worker_pools_helpers import killed_once
+from tests.system.dying_worker import killed_once
 from tests.tools.futures.moments import CRASH, session_at_end, summary_of
 from tests.tools.search.search_runner import run_to_end, search_for, stopped_clock
 

@@ -7,7 +7,7 @@ from PySide6.QtTest import QTest
 from raftviz.ui.base.session.command_type import always
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.palette.dialog import CommandPalette
-from tests.ui.shell.command_palette_helpers import rows
+from tests.ui.shell.palette_rows import rows
 from tests.ui.user import Person
 
 TITLES = {command.id: command.title for command in COMMANDS}

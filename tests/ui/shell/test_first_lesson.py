@@ -8,8 +8,8 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.ui.stage.model.clients import client_state
 from raftviz.ui.stage.ring.touch.offers import suitable_offers
 from tests.teaching.lessons.lesson_steps import step_of
-from tests.ui.shell.lesson_view_helpers import view_of
-from tests.ui.teaching.lessons.panel_helpers import play
+from tests.ui.shell.lesson_layout import view_of
+from tests.ui.teaching.lessons.lesson_panel import play
 from tests.ui.user import Person
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]

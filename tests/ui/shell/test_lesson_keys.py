@@ -7,7 +7,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QWidget
 
-from tests.ui.shell.lesson_view_helpers import LONG, file_with, view_of
+from tests.ui.shell.lesson_layout import LONG, file_with, view_of
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow

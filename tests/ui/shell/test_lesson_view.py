@@ -18,7 +18,7 @@ from raftviz.ui.teaching.lessons.recap_card import RecapCard
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_lessons import CRASH, PREDICTION, lesson
 from tests.ui.answering import give_answer
-from tests.ui.shell.lesson_view_helpers import LONG, file_with, view_of
+from tests.ui.shell.lesson_layout import LONG, file_with, view_of
 from tests.ui.user import Person
 
 slow = pytest.mark.slow

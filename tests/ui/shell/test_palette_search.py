@@ -15,8 +15,8 @@ from raftviz.ui.shell.palette import dialog
 from raftviz.ui.shell.palette.dialog import CommandPalette
 from raftviz.ui.teaching.help.guides_panel import GuidesView
 from raftviz.ui.teaching.home.controller import HomeController
-from tests.ui.shell.command_palette_helpers import rows
-from tests.ui.teaching.homework.studying_ahead_helpers import person, receive
+from tests.ui.shell.palette_rows import rows
+from tests.ui.teaching.homework.later_assignment import person, receive
 from tests.ui.user import Person
 
 __all__ = ["person"]

@@ -1,4 +1,4 @@
-"""Helpers and samples that `test_attribution.py` shares with other tests."""
+"""Writes log lines that name servers, and reads who won each term."""
 
 from datetime import timedelta
 

@@ -5,8 +5,7 @@ import pytest
 from raftviz.extras.report.conclusions import continuity, proofs
 from raftviz.extras.report.log_report import LogReport
 from raftviz.extras.report.sentences.leader_sentences import MIXED_GROUPS
-from tests.extras.report.excerpts_helpers import at
-from tests.extras.report.log_stories import story_of
+from tests.extras.report.log_stories import at, story_of
 
 FIRST = [at(1, "a1 received MsgVoteResp from b2 at term 4"), at(1, "a1 became leader at term 4")]
 

@@ -1,4 +1,4 @@
-"""Helpers and samples that `test_conclusions.py` shares with other tests."""
+"""Writes the log lines of elections, and creates reports about them."""
 
 import re
 from pathlib import Path

@@ -4,8 +4,7 @@ import pytest
 
 from raftviz.extras.report.log_report import LogReport
 from tests.extras.report.conclusions.log_lines import closed, etcd, start, victory
-from tests.extras.report.excerpts_helpers import at
-from tests.extras.report.log_stories import story_of
+from tests.extras.report.log_stories import at, story_of
 
 ELECTIONS = [*victory(1, "A", 5, "B"), *victory(20, "B", 6, "C")]
 

@@ -5,8 +5,7 @@ import pytest
 from raftviz.extras.report.log_report import LogReport
 from raftviz.raft.server import Follower
 from tests.extras.report.conclusions.log_lines import etcd, pre_vote
-from tests.extras.report.excerpts_helpers import at
-from tests.extras.report.log_stories import story_of
+from tests.extras.report.log_stories import at, story_of
 from tests.extras.report.sample_logs import opened
 
 LEADS = "Self is new JetStream cluster metadata leader"

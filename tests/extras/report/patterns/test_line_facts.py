@@ -5,7 +5,7 @@ import pytest
 from raftviz.extras.report.patterns.log_facts import EVENTS
 from raftviz.extras.report.patterns.log_pattern import read_pattern, shipped_patterns
 from raftviz.resources import asset_path
-from tests.extras.report.patterns.line_facts_helpers import KAFKA, META, facts_of
+from tests.extras.report.patterns.line_facts import KAFKA, META, facts_of
 
 A, B = "10.0.0.1:1", "10.0.0.2:1"
 METRICS = "report_metrics: Metrics{id:1, Follower, term:3, vote:%s, last_log:7, %s, membership:{%s"

@@ -11,7 +11,7 @@ from raftviz.extras.report.patterns.log_pattern import (
     read_pattern,
 )
 from raftviz.system.input_errors import ScriptError
-from tests.extras.report.patterns.line_facts_helpers import facts_of
+from tests.extras.report.patterns.line_facts import facts_of
 
 LINE = "[[line]]\nexpression = 'x'\n"
 

@@ -1,7 +1,7 @@
 """The result of a test for each lesson that explains an answer."""
 
 from raftviz.teaching.lessons.answers import result_of_test
-from tests.teaching.lessons.final_test.topic_scores_helpers import QUESTION
+from tests.teaching.lessons.final_test.sample_questions import QUESTION
 from tests.teaching.lessons.sample_lessons import lesson
 
 TEST = lesson(

@@ -1,4 +1,4 @@
-"""Helpers and samples that `test_evidence.py` shares with other tests."""
+"""A simulated student whose progress is stored after each change."""
 
 import random
 

@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.progress.student_progress import LessonProgress
-from tests.teaching.lessons.progress.progress_in_hunts_helpers import GUIDED, guided_progress
+from tests.teaching.lessons.progress.guided_hunts import GUIDED, guided_progress
 
 
 @pytest.mark.parametrize("name", GUIDED)

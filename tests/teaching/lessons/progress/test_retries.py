@@ -8,8 +8,8 @@ from raftviz.teaching.lessons.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.progress.evidence import Evidence
 from raftviz.teaching.lessons.progress.evidence_replay import replay
 from raftviz.teaching.lessons.running.step_progress import Poll
-from tests.teaching.lessons.bug_hunts_helpers import hunt
 from tests.teaching.lessons.progress.student import Student
+from tests.teaching.lessons.sample_hunts import hunt
 from tests.teaching.lessons.sample_lessons import lesson
 
 STEP = """

@@ -6,7 +6,7 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.secrecy import NO_SECRETS
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Poll
-from tests.teaching.lessons.running.open_questions_helpers import WHO
+from tests.teaching.lessons.running.sample_tasks import WHO
 from tests.teaching.lessons.sample_lessons import lesson, start_lesson
 
 TASK = "\n```{until} Elect S3.\nleader == S3\n```\n"

@@ -7,7 +7,7 @@ from raftviz.core.sim.actions.types import Action, Crash, Partition, Request, Re
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.running.outlook import Outlook
 from raftviz.teaching.lessons.running.runner import LessonRun
-from tests.teaching.lessons.running.outlook_helpers import IN_TIME
+from tests.teaching.lessons.running.sample_tasks import IN_TIME
 from tests.teaching.lessons.running.wanderer import act_and_watch, wait
 from tests.teaching.lessons.sample_lessons import FIVE, start_lesson
 

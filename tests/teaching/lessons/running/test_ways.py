@@ -8,8 +8,8 @@ from raftviz.core.sim.actions.types import Action, Copy, Crash, Elect, ReachVote
 from raftviz.teaching.lessons.running.hints import whiteboard_hints
 from raftviz.teaching.lessons.running.outlook import DeadEnd
 from raftviz.teaching.lessons.running.runner import LessonRun
+from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
 from tests.teaching.lessons.running.wanderer import follow_advice, make_move, outlook_of, wander
-from tests.teaching.lessons.running.ways_helpers import BOARD, LOSE
 from tests.teaching.lessons.sample_lessons import start_lesson
 
 

@@ -19,7 +19,7 @@ from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.teaching.lessons.slides.stop_pages import stop_pages
 from tests.teaching.lessons.progress.student import Student, results
-from tests.teaching.lessons.running.whiteboard_helpers import PATH
+from tests.teaching.lessons.running.sample_tasks import PATH
 
 TEXT = PATH.read_text(encoding="utf-8")
 LESSON = read_lesson(TEXT, "test")

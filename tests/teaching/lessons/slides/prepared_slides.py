@@ -1,4 +1,4 @@
-"""Helpers and samples that `test_slides.py` shares with other tests."""
+"""Prepares slides with all their stops."""
 
 from pathlib import Path
 

@@ -10,7 +10,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.slides.moment_decisions import suggested_decisions
 from raftviz.teaching.lessons.slides.moments import question_directive, reading_moment
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
-from tests.teaching.lessons.slides.moment_decisions_helpers import (
+from tests.teaching.lessons.slides.decision_slides import (
     INTRODUCTION,
     RUN,
     slide_of,

@@ -9,7 +9,7 @@ from raftviz.teaching.lessons.questions import DecisionQuestion
 from raftviz.teaching.lessons.slides import page_topics
 from raftviz.teaching.lessons.slides.page_topics import PageTopic
 from raftviz.teaching.rounds.situation import RoundSituation
-from tests.teaching.rounds.rounds_helpers import RECIPES
+from tests.teaching.rounds.all_recipes import RECIPES
 
 
 def posed(recipe) -> DecisionQuestion:

@@ -8,7 +8,7 @@ from raftviz.teaching.lessons.slides.class_plan import ClassPlan, Slide, read_pl
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from raftviz.teaching.lessons.slides.stop_choices import StopChoices, read_choices
 from raftviz.teaching.lessons.slides.stop_pages import stop_pages
-from tests.teaching.lessons.details_helpers import result
+from tests.teaching.lessons.lesson_steps import result
 from tests.teaching.lessons.slides.prepared_slides import moment, prepared
 
 

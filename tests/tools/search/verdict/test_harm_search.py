@@ -17,7 +17,7 @@ from raftviz.tools.search.verdict.model import HarmStory
 from raftviz.tools.search.verdict.story import StoryScript, ToldStory, harm_story, open_story
 from raftviz.tools.search.verdict.trial_run import TrialRun
 from tests.core.sim.whiteboards import board, play
-from tests.tools.search.verdict.story_helpers import harm_at_end
+from tests.tools.search.verdict.final_harm import harm_at_end
 
 LOST, TWO_LEADERS = HarmKind.LOST_BOOKING, HarmKind.TWO_LEADERS
 MAJORITY = "commits: copies > servers / 2 and"

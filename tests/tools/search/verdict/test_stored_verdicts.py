@@ -10,8 +10,8 @@ from raftviz.raft.variants.variant import Extension
 from raftviz.tools.search.verdict.model import Liveness, Safety
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import StoryScript, harm_story, open_story
+from tests.tools.search.verdict.final_harm import harm_at_end
 from tests.tools.search.verdict.stored_verdicts import calculated_again, needs_long_search
-from tests.tools.search.verdict.story_helpers import harm_at_end
 
 STORED = {change: stored_verdict((change,)) for change in CHANGES}
 WITH_STORY = [change for change, verdict in STORED.items() if verdict and verdict.story]

@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.tools.search.verdict.story import harm_story, open_story, stuck_story
-from tests.tools.search.verdict.story_helpers import harm_at_end
+from tests.tools.search.verdict.final_harm import harm_at_end
 from tests.tools.search.verdict.written_scripts import script_of, written_scripts
 
 LONGER_LOG = ("up_to_date: lastLogIndex >= myLastIndex",)

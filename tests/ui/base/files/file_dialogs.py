@@ -1,4 +1,4 @@
-"""Helpers and samples that `test_save_and_open.py` shares with other tests."""
+"""Operates file dialogs, and provides a clock that advances at each call."""
 
 import os
 from pathlib import Path

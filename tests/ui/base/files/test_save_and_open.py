@@ -34,7 +34,7 @@ from raftviz.ui.base.files.controller import KEPT, UNTITLED
 from raftviz.ui.base.files.session_opener import CANCELLED, NO_TEXT
 from raftviz.ui.base.preferences import MOST_RECENT
 from raftviz.ui.panels.cluster_settings.new_cluster_dialog import NewCluster
-from tests.files.backups_helpers import abandon
+from tests.files.session_files import abandon
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 from tests.ui.base.files.file_dialogs import FastClock, choose_file, file_dialog, type_file
 from tests.ui.user import Person, SharedWindow

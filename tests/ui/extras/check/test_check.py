@@ -28,7 +28,7 @@ from raftviz.raft.variants import variant_rules
 from raftviz.system.platforms.processes import memory_of
 from raftviz.ui.base.files import editor
 from tests.extras.check.simulated_program import SimulatedProgram
-from tests.ui.teaching.write_raft.panel_helpers import Trial, choose, click, panel
+from tests.ui.teaching.write_raft.trial_panel import Trial, choose, click, panel
 from tests.ui.user import Person, open_window
 
 PATIENCE_MS = 120_000

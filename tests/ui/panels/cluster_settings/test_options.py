@@ -13,7 +13,7 @@ from raftviz.files.trace_files import open_recording
 from raftviz.raft.cluster import READS
 from raftviz.resources import asset_path
 from raftviz.ui.panels.cluster_settings.new_cluster_dialog import NewCluster
-from tests.ui.panels.cluster_settings.popover_helpers import type_value
+from tests.ui.panels.cluster_settings.value_input import type_value
 from tests.ui.user import Person, SharedWindow
 
 

@@ -17,7 +17,7 @@ from raftviz.ui.panels.cluster_settings.effects import Effects
 from raftviz.ui.panels.cluster_settings.rows import ROWS
 from raftviz.ui.panels.selection.model import inspect_server
 from raftviz.ui.shell.context_menu import context_actions
-from tests.ui.panels.cluster_settings.popover_helpers import LEFT, Key, type_value
+from tests.ui.panels.cluster_settings.value_input import LEFT, Key, type_value
 from tests.ui.user import quiet_session
 from tests.ui.worlds import notes_in
 

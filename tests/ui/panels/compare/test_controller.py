@@ -33,7 +33,7 @@ from raftviz.ui.panels.compare.page import CompareView
 from raftviz.ui.panels.compare.pane import Pane
 from raftviz.ui.stage.logs.marks import OUTLINE
 from raftviz.ui.stage.logs.pieces import SUBJECT
-from tests.ui.panels.compare.controller_helpers import (
+from tests.ui.panels.compare.branch_points import (
     go_on_and_rewind,
     request_with_one_follower,
 )

@@ -11,7 +11,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.ui.panels.compare.page import CompareView
-from tests.core.scenario.shipped_scenarios_helpers import COMPARISONS
+from tests.core.scenario.comparisons import COMPARISONS
 from tests.ui.screenshots.misfits import misfits
 from tests.ui.user import Person, SharedWindow, open_window
 

@@ -11,7 +11,7 @@ from raftviz.core.sim.secrecy import Secrecy
 from raftviz.ui.panels.selection import answers
 from raftviz.ui.panels.selection.commands import HIDDEN_ANSWERS
 from tests.core.sim.whiteboards import WRITTEN, board, logs
-from tests.ui.stage.logs.whiteboard_window_helpers import click
+from tests.ui.stage.logs.whiteboard_clicks import click
 from tests.ui.user import open_window, quiet_session
 
 pytestmark = pytest.mark.slow

@@ -14,7 +14,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.stage.caption.widget import Caption
-from tests.core.explain.decision_steps_helpers import first, outdated_candidate
+from tests.core.explain.moments import first, outdated_candidate
 from tests.ui.worlds import world
 
 

@@ -9,7 +9,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.raft.server import Candidate
 from raftviz.ui.stage.logs.moves.offers import BoardCommand
 from tests.ui.stage.logs.tables import starting_with
-from tests.ui.stage.logs.whiteboard_window_helpers import LEFT, middle
+from tests.ui.stage.logs.whiteboard_clicks import LEFT, middle
 from tests.ui.user import open_window, quiet_session
 
 pytestmark = pytest.mark.slow

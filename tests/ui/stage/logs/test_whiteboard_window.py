@@ -12,7 +12,7 @@ from raftviz.ui.teaching.decisions.takeover_page import TakeoverPage
 from tests.core.sim.move_campaign import random_session
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, logs, play, server
 from tests.ui.panels.history.listed import click_row, rows
-from tests.ui.stage.logs.whiteboard_window_helpers import LEFT, click, middle, thing
+from tests.ui.stage.logs.whiteboard_clicks import LEFT, click, middle, thing
 from tests.ui.user import entries_of, open_window, quiet_session
 
 pytestmark = pytest.mark.slow

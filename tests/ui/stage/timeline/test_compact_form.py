@@ -20,7 +20,7 @@ from raftviz.ui.stage.timeline.bookmark_flags import flag_boxes
 from raftviz.ui.stage.timeline.labels import Saying, placed_words
 from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
 from raftviz.ui.stage.timeline.server_names import server_names
-from tests.ui.stage.timeline.flags_and_labels_helpers import SIZES, mark
+from tests.ui.stage.timeline.sample_bookmarks import SIZES, mark
 from tests.ui.worlds import leader, timeline_index, world
 
 HEIGHT = 100

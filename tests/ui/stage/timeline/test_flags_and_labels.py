@@ -28,8 +28,8 @@ from raftviz.ui.stage.timeline.labels import (
     placed_words,
 )
 from raftviz.ui.stage.timeline.scene import TimelinePicture, timeline_picture
-from tests.core.session.branch_tree_helpers import fork, grow, played
-from tests.ui.stage.timeline.flags_and_labels_helpers import SIZES, mark
+from tests.core.session.branches import fork, grow, played
+from tests.ui.stage.timeline.sample_bookmarks import SIZES, mark
 from tests.ui.worlds import timeline_index, world
 
 SCALE = TimeScale(start_us=0, us_per_px=1_000, width=1_000)

@@ -1,4 +1,4 @@
-"""Helpers and samples that `test_class.py` shares with other tests."""
+"""A window with the plan of a class, and what a teacher does in it."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -7,7 +7,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QLabel
+from PySide6.QtWidgets import QApplication, QLabel, QWidget
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.selection import PickedServer
@@ -91,3 +91,25 @@ def projected(person: Person) -> str:
 
 def titles(path: Path) -> list[str]:
     return [slide.title for slide in read_plan(path.read_bytes()).slides]
+
+
+def next_stop(person: Person) -> None:
+    press(person, "present-next")
+    if person.session.playback.playing:
+        press(person, "present-next")
+
+
+def resize(person: Person, width: int, height: int) -> None:
+    person.window.showNormal()
+    person.window.resize(width, height)
+    for _ in range(3):
+        QApplication.processEvents()
+
+
+def type_at(widget: QWidget, text: str) -> None:
+    """Give a widget the focus, and type a text. Each key goes to the widget that then has the focus."""
+    widget.activateWindow()
+    widget.setFocus()
+    for key in text:
+        QApplication.processEvents()
+        QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Return if key == "\n" else key)

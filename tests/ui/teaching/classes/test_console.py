@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QApplication
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.ui.teaching.classes.console import Console
 from tests.ui.teaching.classes.class_window import begin, one_screen, person, press, projected
-from tests.ui.teaching.classes.editing_slides_helpers import question_dialog, write_question
+from tests.ui.teaching.classes.slide_editing import question_dialog, write_question
 from tests.ui.user import Person, selection_buttons
 
 pytestmark = pytest.mark.slow

@@ -11,7 +11,7 @@ from raftviz.ui.teaching.classes.slide_dialog import edit_slide
 from raftviz.ui.teaching.classes.slide_list import SlideList
 from raftviz.ui.teaching.classes.step_preview import StepDialog
 from tests.ui.teaching.classes.class_window import PLAN, begin, dialog_of, person, press, titles
-from tests.ui.teaching.classes.editing_slides_helpers import (
+from tests.ui.teaching.classes.slide_editing import (
     adding,
     choose,
     question_dialog,

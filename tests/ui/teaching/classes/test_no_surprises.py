@@ -21,10 +21,9 @@ from raftviz.ui.stage.ring import shapes
 from raftviz.ui.teaching.classes.slide_list import SlideList
 from raftviz.ui.teaching.share import figure_painter
 from tests.ui.fixed_typeface import FixedTypeface
-from tests.ui.teaching.classes.class_window import one_screen, person, press, projected
-from tests.ui.teaching.classes.slide_layout_helpers import resize
-from tests.ui.teaching.classes.what_if_helpers import click, offered, present
-from tests.ui.teaching.classes.wrong_votes_helpers import decide, finish_search
+from tests.ui.teaching.classes.class_votes import decide, finish_search
+from tests.ui.teaching.classes.class_window import one_screen, person, press, projected, resize
+from tests.ui.teaching.classes.what_if_bar import click, offered, present
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow

@@ -14,10 +14,9 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.secrecy import NO_SECRETS, Viewpoint
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.panels.history.explanation import ANSWER_FIRST
-from tests.teaching.lessons.running.open_questions_helpers import WHO
+from tests.teaching.lessons.running.sample_tasks import WHO
 from tests.teaching.lessons.sample_lessons import HEAD
-from tests.ui.teaching.classes.class_window import begin
-from tests.ui.teaching.classes.open_questions_helpers import next_stop
+from tests.ui.teaching.classes.class_window import begin, next_stop
 from tests.ui.teaching.share.pages import BRANCHES, session_of
 from tests.ui.user import Person, open_window
 

@@ -8,10 +8,15 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.selection import PickedServer
 from raftviz.ui.teaching.classes.slide_dialog import edit_slide
-from tests.teaching.lessons.slides.moment_decisions_helpers import deciding
-from tests.ui.teaching.classes.class_window import dialog_of, one_screen, person, projected
-from tests.ui.teaching.classes.open_questions_helpers import next_stop
-from tests.ui.teaching.classes.wrong_votes_helpers import ask
+from tests.teaching.lessons.slides.decision_slides import deciding
+from tests.ui.teaching.classes.class_votes import ask
+from tests.ui.teaching.classes.class_window import (
+    dialog_of,
+    next_stop,
+    one_screen,
+    person,
+    projected,
+)
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow

@@ -9,10 +9,9 @@ from raftviz.files.scenario_files import UnreadableError
 from raftviz.teaching.lessons.slides.class_plan import read_plan_bytes
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from tests.cli.command_line import raftviz
-from tests.teaching.homework.corrections_helpers import QUESTION
-from tests.teaching.homework.page_form_helpers import as_page
+from tests.teaching.homework.sample_assignments import QUESTION, as_page
+from tests.ui.teaching.classes.assignment_dialog import dialog, question_of, saved, tick
 from tests.ui.teaching.classes.class_window import person
-from tests.ui.teaching.classes.set_homework_helpers import dialog, question_of, saved, tick
 
 __all__ = ["dialog", "person"]
 

@@ -13,8 +13,8 @@ from raftviz.teaching.lessons.slides.class_plan import Slide
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.teaching.classes.own_question_dialog import OwnQuestionDialog
 from raftviz.ui.teaching.classes.quiz_dialog import QuizDialog, quiz_slide
+from tests.ui.teaching.classes.assignment_dialog import dialog, saved, tick
 from tests.ui.teaching.classes.class_window import person
-from tests.ui.teaching.classes.set_homework_helpers import dialog, saved, tick
 
 __all__ = ["dialog", "person"]  # fixtures
 

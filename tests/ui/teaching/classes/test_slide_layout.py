@@ -9,9 +9,7 @@ from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from raftviz.ui.teaching.lessons.scrolling import StepArea
-from tests.ui.teaching.classes.class_window import one_screen, person, press, projected
-from tests.ui.teaching.classes.slide_layout_helpers import resize
-from tests.ui.teaching.classes.wrong_votes_helpers import (
+from tests.ui.teaching.classes.class_votes import (
     DECISION,
     ask,
     decide,
@@ -19,6 +17,7 @@ from tests.ui.teaching.classes.wrong_votes_helpers import (
     skip_to_endings,
     vote,
 )
+from tests.ui.teaching.classes.class_window import one_screen, person, press, projected, resize
 from tests.ui.user import Person
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("one_screen")]

@@ -8,9 +8,16 @@ from PySide6.QtWidgets import QApplication, QLineEdit
 from raftviz.core.sim.actions.types import Crash, Request
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from tests.teaching.lessons.sample_lessons import HEAD
-from tests.ui.teaching.classes.class_window import PLAN, begin, dialog_of, one_screen, person, press
-from tests.ui.teaching.classes.editing_slides_helpers import question_dialog, write_question
-from tests.ui.teaching.classes.stumbles_helpers import type_at
+from tests.ui.teaching.classes.class_window import (
+    PLAN,
+    begin,
+    dialog_of,
+    one_screen,
+    person,
+    press,
+    type_at,
+)
+from tests.ui.teaching.classes.slide_editing import question_dialog, write_question
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow

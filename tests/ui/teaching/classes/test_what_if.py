@@ -24,10 +24,10 @@ from tests.ui.teaching.classes.class_window import (
     person,
     press,
     projected,
+    type_at,
 )
-from tests.ui.teaching.classes.recorded_moments_helpers import add_and_open, logs
-from tests.ui.teaching.classes.stumbles_helpers import type_at
-from tests.ui.teaching.classes.what_if_helpers import click, offered, present
+from tests.ui.teaching.classes.log_slides import add_and_open, logs
+from tests.ui.teaching.classes.what_if_bar import click, offered, present
 from tests.ui.user import Person, selection_buttons
 
 pytestmark = pytest.mark.slow

@@ -7,21 +7,21 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.lessons.slides.class_vote import NOT_PLAYABLE
-from tests.teaching.lessons.slides.moment_decisions_helpers import INTRODUCTION, deciding
-from tests.ui.teaching.classes.class_window import (
-    one_screen,
-    person,
-    press,
-    projected,
-)
-from tests.ui.teaching.classes.open_questions_helpers import next_stop
-from tests.ui.teaching.classes.wrong_votes_helpers import (
+from tests.teaching.lessons.slides.decision_slides import INTRODUCTION, deciding
+from tests.ui.teaching.classes.class_votes import (
     DECISION,
     ask,
     decide,
     finish_search,
     skip_to_endings,
     vote,
+)
+from tests.ui.teaching.classes.class_window import (
+    next_stop,
+    one_screen,
+    person,
+    press,
+    projected,
 )
 from tests.ui.user import Person
 

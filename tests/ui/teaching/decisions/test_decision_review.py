@@ -17,7 +17,7 @@ from raftviz.ui.teaching.decisions.endings import EndingsView
 from raftviz.ui.teaching.decisions.missing_rule import MissingRule
 from raftviz.ui.teaching.decisions.review import DecisionReview
 from raftviz.ui.teaching.decisions.takeover_page import TakeoverPage
-from tests.tools.consequences.other_past_helpers import CALM, last_decision
+from tests.tools.consequences.decisions import CALM, last_decision
 from tests.ui.answering import give_answer
 from tests.ui.user import Person, SharedWindow
 

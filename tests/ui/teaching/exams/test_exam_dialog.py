@@ -9,7 +9,7 @@ from raftviz.teaching.exams.exam_file import read_exam
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.teaching.exams.dialog import ExamDialog
 from raftviz.ui.teaching.exams.pages import local_paper
-from tests.teaching.exams.exam_file_helpers import STORED
+from tests.teaching.exams.stored_exam import STORED
 from tests.ui.teaching.classes.class_window import person
 from tests.ui.user import Person
 

@@ -1,4 +1,4 @@
-"""Helpers and samples that `test_homework.py` shares with other tests."""
+"""A window with an assignment, and what a student does and sees in it."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -102,3 +102,10 @@ def cells(table: QTableWidget) -> list[list[str]]:
 
 def click_show_me(person: Person) -> None:
     person.window.panels["lessons"].view.buttons.show_me.click()
+
+
+def state(person: Person, number: int):
+    person.window.homework.bar.list.click()
+    items = shown(person, ItemList)
+    items.reject()
+    return items.states[number]

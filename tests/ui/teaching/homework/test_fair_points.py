@@ -18,8 +18,13 @@ from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.question_card import NO_MISTAKE
 from raftviz.ui.teaching.share.page_form import PageForm
-from tests.ui.teaching.homework.fair_points_helpers import state
-from tests.ui.teaching.homework.homework_window import identify, open_item, postpone_name, shown
+from tests.ui.teaching.homework.homework_window import (
+    identify,
+    open_item,
+    postpone_name,
+    shown,
+    state,
+)
 from tests.ui.teaching.lessons.student import Student
 from tests.ui.user import Person, open_window
 

@@ -23,9 +23,9 @@ from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.share.homework_page import HomeworkPageExport
 from tests.cli.command_line import raftviz
 from tests.teaching.homework.graded_class import HEAD, assignment, grade, hand_in, submission
-from tests.teaching.homework.page_form_helpers import as_page
+from tests.teaching.homework.sample_assignments import as_page
 from tests.ui.teaching.homework.homework_window import answer, postpone_name, shown
-from tests.ui.teaching.share.homework_page_helpers import write_homework
+from tests.ui.teaching.share.homework_pages import write_homework
 from tests.ui.user import Person, open_window
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("qapp")]

@@ -11,9 +11,8 @@ from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.source import GeneratedLesson, LessonText
 from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.homework.item_list import ItemList
-from tests.ui.teaching.homework.fair_points_helpers import state
-from tests.ui.teaching.homework.homework_window import open_item, shown
-from tests.ui.teaching.homework.studying_ahead_helpers import person, receive
+from tests.ui.teaching.homework.homework_window import open_item, shown, state
+from tests.ui.teaching.homework.later_assignment import person, receive
 from tests.ui.user import Person
 
 __all__ = ["person"]  # fixtures

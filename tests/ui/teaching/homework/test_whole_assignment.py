@@ -11,13 +11,13 @@ from raftviz.teaching.homework.grading import grade_files
 from raftviz.teaching.lessons.final_test import generator, pool
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from tests.teaching.homework.graded_class import with_pools
+from tests.ui.teaching.homework.assignment_steps import do_steps, wait_for_list, window_of
 from tests.ui.teaching.homework.homework_window import (
     identify,
     open_item,
     points,
     save_in,
 )
-from tests.ui.teaching.homework.whole_assignment_helpers import do_steps, wait_for_list, window_of
 
 ASSIGNMENT = b"""---
 title: Week 4

@@ -14,12 +14,12 @@ from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.homework_step import first_tries
 from tests.teaching.homework.graded_class import HEAD
-from tests.teaching.homework.page_form_helpers import as_page, with_lessons
+from tests.teaching.homework.sample_assignments import as_page, with_lessons
 from tests.teaching.lessons import point_lessons
 from tests.ui.answering import give_answer
+from tests.ui.teaching.homework.assignment_steps import window_of
 from tests.ui.teaching.homework.homework_window import open_item, points
 from tests.ui.teaching.homework.page_student import buttons_of, press, run_of, watch
-from tests.ui.teaching.homework.whole_assignment_helpers import window_of
 from tests.ui.user import Person
 
 CRASHES = f"""{point_lessons.HEAD}

@@ -1,8 +1,11 @@
-"""Helpers and samples that `test_shipped_lessons.py` shares with other tests."""
+"""A simulated student who works through a lesson in the window."""
 
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication
 
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.theme.theme import LIGHT
@@ -10,7 +13,7 @@ from raftviz.ui.base.widgets.markdown import rich_sentences
 from raftviz.ui.teaching.lessons.panel import LessonPanel
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from tests.ui.answering import give_answer
-from tests.ui.user import Person
+from tests.ui.user import Person, SharedWindow
 
 _FRAMES = 800
 """The maximum number of frames, a quarter of a second each, that a student waits."""
@@ -86,3 +89,15 @@ class Student:
         """Check that the step is done, and open the next step or the next lesson."""
         assert self.place.buttons.on.isEnabled(), f"step {self.run.number + 1} is not done"
         QTest.mouseClick(self.place.buttons.on, Qt.MouseButton.LeftButton)
+
+
+def at_step(window: SharedWindow, lesson: str, step: str) -> Student:
+    student = Student(window.open(Session.of_settings(Settings())), lesson)
+    student.go_to(step)
+    look_ahead(student)
+    return student
+
+
+def look_ahead(student: Student) -> None:
+    while student.person.window.lessons.tasks.is_looking:
+        QApplication.processEvents()

@@ -17,8 +17,8 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from tests.course import shipped_lessons
-from tests.teaching.lessons.bug_hunts_helpers import BUGS, HEAD, QUESTIONS, TASK, explained_bugs
-from tests.teaching.lessons.progress.progress_in_hunts_helpers import guided_progress
+from tests.teaching.lessons.progress.guided_hunts import guided_progress
+from tests.teaching.lessons.sample_hunts import BUGS, HEAD, QUESTIONS, TASK, explained_bugs
 from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow

@@ -20,7 +20,7 @@ from raftviz.ui.teaching.lessons.decide_card import DecideCard, DecidedCard, Nex
 from raftviz.ui.teaching.lessons.handouts.handout import handout
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD, lesson
 from tests.ui.answering import give_answer
-from tests.ui.teaching.lessons.panel_helpers import card
+from tests.ui.teaching.lessons.lesson_panel import card
 
 pytestmark = pytest.mark.slow
 

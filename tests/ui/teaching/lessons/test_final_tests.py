@@ -13,9 +13,9 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.final_test.numbers import name_of_test, question_id
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.final_tests import FinalTestDialog, open_final_test
-from tests.teaching.lessons.final_test.topic_scores_helpers import QUESTION
+from tests.teaching.lessons.final_test.sample_questions import QUESTION
 from tests.teaching.lessons.sample_lessons import HEAD
-from tests.ui.teaching.lessons.final_tests_helpers import panel
+from tests.ui.teaching.lessons.lesson_panel import panel
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow

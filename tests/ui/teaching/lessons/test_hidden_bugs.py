@@ -9,7 +9,7 @@ from pytestqt.qtbot import QtBot
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.variants import VARIANTS
-from tests.teaching.lessons.hidden_variants_helpers import BUG, WITH_BUG
+from tests.teaching.lessons.sample_lessons import BUG, WITH_BUG
 from tests.ui.user import Person, open_window
 
 pytestmark = pytest.mark.slow

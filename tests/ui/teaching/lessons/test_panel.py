@@ -34,7 +34,7 @@ from tests.teaching.lessons.sample_lessons import (
     watching,
 )
 from tests.ui.answering import give_answer
-from tests.ui.teaching.lessons.panel_helpers import card, choice, click, play, runs, words
+from tests.ui.teaching.lessons.lesson_panel import card, choice, click, play, runs, words
 from tests.ui.user import Person, SharedWindow, open_window
 
 pytestmark = pytest.mark.slow

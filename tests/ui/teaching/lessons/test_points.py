@@ -8,10 +8,9 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.controller import LessonController
-from tests.teaching.lessons.final_test.topic_scores_helpers import QUESTION
+from tests.teaching.lessons.final_test.sample_questions import QUESTION
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
-from tests.ui.teaching.lessons.final_tests_helpers import panel
-from tests.ui.teaching.lessons.points_helpers import crash_leader, earned
+from tests.ui.teaching.lessons.lesson_panel import crash_leader, earned, panel
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow

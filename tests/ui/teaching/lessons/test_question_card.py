@@ -8,7 +8,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.ui.teaching.lessons.cards import DepartureCard
 from raftviz.ui.teaching.lessons.question_card import NO_MISTAKE, RESTART_FIRST, TASK_FIRST
 from tests.teaching.lessons.sample_lessons import ANY_FOLLOWER, CRASH, FIVE
-from tests.ui.teaching.lessons.panel_helpers import card, choice, click, play, runs, words
+from tests.ui.teaching.lessons.lesson_panel import card, choice, click, play, runs, words
 
 pytestmark = pytest.mark.slow
 

@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.sim.actions.types import Timeout
 from raftviz.teaching.lessons.sharing.picture_pages import shown_page
 from tests.teaching.lessons.sample_lessons import HEAD, lesson_file
-from tests.ui.teaching.lessons.task_watcher_helpers import at_step, look_ahead
+from tests.ui.teaching.lessons.student import at_step, look_ahead
 
 pytestmark = pytest.mark.slow
 

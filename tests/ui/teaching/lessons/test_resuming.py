@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.controller import LessonController
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD, PREDICTION
-from tests.ui.teaching.lessons.points_helpers import crash_leader, earned
+from tests.ui.teaching.lessons.lesson_panel import crash_leader, earned
 from tests.ui.user import SharedWindow
 
 pytestmark = pytest.mark.slow

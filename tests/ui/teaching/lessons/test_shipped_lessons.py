@@ -14,7 +14,7 @@ from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.tools.experiments.panel import FailoverView
 from tests.course import shipped_lessons
 from tests.ui.stage.logs.tables import table_at
-from tests.ui.teaching.homework.whole_assignment_helpers import do_steps
+from tests.ui.teaching.homework.assignment_steps import do_steps
 from tests.ui.teaching.lessons.student import Student
 from tests.ui.user import Person, SharedWindow
 

@@ -7,11 +7,9 @@ from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.sim.actions.types import Copy, Partition, Request
 from raftviz.ui.teaching.lessons.cards import TaskCard
-from tests.teaching.lessons.running.outlook_helpers import IN_TIME
-from tests.teaching.lessons.running.ways_helpers import BOARD, LOSE
+from tests.teaching.lessons.running.sample_tasks import BOARD, IN_TIME, LOSE
 from tests.teaching.lessons.sample_lessons import FIVE, lesson_file
-from tests.ui.teaching.lessons.student import Student
-from tests.ui.teaching.lessons.task_watcher_helpers import at_step, look_ahead
+from tests.ui.teaching.lessons.student import Student, at_step, look_ahead
 from tests.ui.user import SharedWindow
 
 pytestmark = pytest.mark.slow

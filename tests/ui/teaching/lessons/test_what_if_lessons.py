@@ -12,9 +12,9 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.parsing.futures_tasks import DRAW_TIMERS
 from raftviz.ui.tools.futures.groups import SectionKind, sections_of
 from tests.teaching.lessons.sample_lessons import FIVE
-from tests.ui.panels.cluster_settings.popover_helpers import type_value
+from tests.ui.panels.cluster_settings.value_input import type_value
 from tests.ui.teaching.lessons.student import Student
-from tests.ui.tools.futures.panel_helpers import finish
+from tests.ui.tools.futures.waiting import finish
 
 pytestmark = pytest.mark.usefixtures("shared_plots")
 

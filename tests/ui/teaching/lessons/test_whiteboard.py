@@ -12,9 +12,9 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.shell.lesson_view.resting_pictures import WindowStudent
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.teaching.lessons.cards import TaskCard
-from tests.core.explain.point_helpers import after
-from tests.teaching.lessons.running.whiteboard_helpers import PATH
-from tests.ui.teaching.lessons.final_tests_helpers import panel
+from tests.core.explain.moments import after
+from tests.teaching.lessons.running.sample_tasks import PATH
+from tests.ui.teaching.lessons.lesson_panel import panel
 
 pytestmark = pytest.mark.slow
 

@@ -15,7 +15,7 @@ from raftviz.ui.teaching.share.animation_form import CALCULATING
 from raftviz.ui.teaching.share.dialog import ExportDialog
 from raftviz.ui.teaching.share.model import LAST_FRAME_MS, animation_times
 from tests.ui.base.files.file_dialogs import FastClock, choose_file
-from tests.ui.teaching.share.animation_helpers import durations_ms, export
+from tests.ui.teaching.share.animations import durations_ms, export
 from tests.ui.user import Person, SharedWindow, quiet_session
 
 

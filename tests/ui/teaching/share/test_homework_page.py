@@ -8,7 +8,7 @@ import pytest
 
 from raftviz.ui.teaching.share.stage_pictures import FINGER_PX
 from tests.teaching.lessons import point_lessons, sample_lessons
-from tests.ui.teaching.share.homework_page_helpers import (
+from tests.ui.teaching.share.homework_pages import (
     OWN_LESSON,
     TWO_TASKS,
     WRITES,

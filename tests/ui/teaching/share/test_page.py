@@ -29,7 +29,7 @@ from raftviz.ui.stage.ring import glyphs
 from raftviz.ui.teaching.share import saving
 from raftviz.ui.teaching.share.dialog import ExportDialog
 from tests.ui.base.files.file_dialogs import choose_file
-from tests.ui.teaching.share.animation_helpers import durations_ms, export
+from tests.ui.teaching.share.animations import durations_ms, export
 from tests.ui.teaching.share.pages import (
     block_of,
     everything_in,

@@ -24,7 +24,7 @@ from raftviz.ui.teaching.write_raft.duel_card import DuelCard
 from raftviz.ui.teaching.write_raft.model import RuleRow
 from raftviz.ui.teaching.write_raft.trials import RuleTrials
 from tests.ui.extras.check.recorded_result import recorded_result
-from tests.ui.teaching.write_raft.panel_helpers import Trial, choose, click, panel
+from tests.ui.teaching.write_raft.trial_panel import Trial, choose, click, panel
 from tests.ui.user import Person, open_window
 
 MAY_VOTE = """

@@ -20,7 +20,7 @@ from raftviz.ui.tools.futures import inquiry, sentences
 from raftviz.ui.tools.futures.groups import WON, SectionKind
 from raftviz.ui.tools.futures.panel import EMPTY, FuturesView
 from tests.ui.panels.history.listed import click_link
-from tests.ui.tools.futures.panel_helpers import finish
+from tests.ui.tools.futures.waiting import finish
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.usefixtures("shared_plots", "without_workers")

@@ -11,7 +11,7 @@ from pytestqt.qtbot import QtBot
 from raftviz.ui.teaching.lessons.writing.drafts import NO_COPIES, LessonDrafts
 from raftviz.ui.teaching.lessons.writing.editor import CHANGED_ELSEWHERE, LessonEditor, editor_of
 from tests.ui.base.files.file_dialogs import choose_file
-from tests.ui.teaching.lessons.writing.editor_helpers import TEXT, DirectCheck, person
+from tests.ui.teaching.lessons.writing.editor_window import TEXT, DirectCheck, person
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow

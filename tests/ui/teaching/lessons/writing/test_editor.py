@@ -20,7 +20,7 @@ from raftviz.ui.teaching.lessons.writing.own_lessons import (
 )
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 from tests.ui.base.files.file_dialogs import choose_file
-from tests.ui.teaching.lessons.writing.editor_helpers import TEXT, DirectCheck, person
+from tests.ui.teaching.lessons.writing.editor_window import TEXT, DirectCheck, person
 from tests.ui.user import Person
 
 __all__ = ["person"]  # fixtures

@@ -1,5 +1,0 @@
-"""Helpers and samples that `test_output_kinds.py` shares with other tests."""
-
-SCENARIO = "raft 1\ncluster 3 seed=5\ntimeout S1\nrun 400ms\n"
-LOG = "raft2024/05/01 10:00:00 INFO: {0} became follower at term 1\n"
-PATTERN = "[[line]]\nexpression = '(?P<server>\\w+) became (?P<role>\\w+) at term (?P<term>\\d+)'\n"

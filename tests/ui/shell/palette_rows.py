@@ -1,0 +1,10 @@
+"""Reads the rows of the command palette."""
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QTreeWidgetItem
+
+from raftviz.ui.shell.palette.dialog import CommandPalette
+
+
+def rows(opened: CommandPalette) -> list[QTreeWidgetItem]:
+    return opened.rows.findItems("*", Qt.MatchFlag.MatchWildcard)

@@ -1,0 +1,28 @@
+"""Presents a slide, and operates the buttons with which a teacher tries an action."""
+
+from PySide6.QtWidgets import QApplication, QPushButton, QWidget
+
+from raftviz.teaching.lessons.catalog import shipped_folder
+from raftviz.ui.teaching.classes.slide_show import SlideShow
+from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
+from tests.ui.teaching.classes.class_window import press
+from tests.ui.user import Person
+
+
+def present(person: Person, plan: str, slide: int, stop: int = 0) -> SlideShow:
+    plans = person.window.class_plans
+    plans.open(str(shipped_folder() / f"{plan}.plan.md"))
+    plans.show.open(slide, stop)
+    press(person, "present")
+    QApplication.processEvents()
+    return plans.show
+
+
+def offered(widget: QWidget) -> list[QPushButton]:
+    """Return the buttons with which the teacher chooses an action."""
+    rows = (bar.choices for bar in widget.window().findChildren(WhatIfBar) if bar.isVisible())
+    return [button for row in rows if row for button in row.findChildren(QPushButton)]
+
+
+def click(person: Person, button: str) -> None:
+    person.window.findChild(WhatIfBar).buttons[button].click()
