@@ -4,6 +4,7 @@ import json
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
 import threading
 import time
@@ -87,7 +88,7 @@ class UnpackedApp:
             errors="replace",
         )
 
-    def run(self, *words: str) -> str:
+    def run(self, *words: str, exit_code: int = 0) -> str:
         """Run a command, and return its output. Raise AppError if it fails."""
         process = self.start(*words)
         try:
@@ -96,7 +97,7 @@ class UnpackedApp:
             process.kill()
             raise AppError(f"“{' '.join(words)}” did not end in {_LIMIT_S} seconds") from None
         _expect(
-            process.returncode == 0 and "Traceback" not in errors,
+            process.returncode == exit_code and "Traceback" not in errors,
             f"“{' '.join(words)}” ended with the code {process.returncode}:\n{output}{errors}",
         )
         return output
@@ -176,6 +177,15 @@ def _check_lab(app: UnpackedApp) -> None:
     app.run("lab", "check", "lösung.py", "--rule", "may_vote", "--runs", "20")
 
 
+def _check_extras(app: UnpackedApp) -> None:
+    """The app reports on a log, and starts a program to check it."""
+    line = "raft2024/05/01 10:00:01 INFO: a1 became leader at term 2\n"
+    (app.work / "etcd.log").write_text(line, encoding="utf-8")
+    _expect("a1" in app.run("report", "etcd.log"), "the report names no leader")
+    report = app.run("check", "--json", "--", sys.executable, "-c", "exit('ab' * 3)", exit_code=2)
+    _expect("ababab" in report, "the check does not quote the program's error")
+
+
 def _check_search(app: UnpackedApp) -> None:
     """The app finds a counterexample in two processes."""
     app.run("search", "--variant", "votes_counted_not_set", "--jobs", "2", "--out", "found.raft")
@@ -230,6 +240,7 @@ _CHECKS: tuple[Callable[[UnpackedApp], None], ...] = (
     _check_lesson,
     _check_whiteboard,
     _check_lab,
+    _check_extras,
     _check_search,
     _check_futures,
     _check_cluster,

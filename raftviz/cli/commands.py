@@ -8,6 +8,7 @@ from typing import Any
 
 import click
 
+from raftviz import extras_table
 from raftviz.benchmarks import BENCHMARKS, DEFAULT_BENCHMARKS, MissingLibraryError
 from raftviz.cli import CLUSTER_COMMANDS, option_types, output
 from raftviz.cli.analyze import analyze
@@ -26,8 +27,6 @@ from raftviz.cli.search import search_command
 from raftviz.cli.variants import variants
 from raftviz.cli.verdict import verdict
 from raftviz.core.scenario.typed_text import keyword
-from raftviz.extras.check.command import check
-from raftviz.extras.report.command import report
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.scenario_files import (
     path_exists,
@@ -257,12 +256,12 @@ _OTHERS = (
     search_command,
     experiment,
     lab,
-    check,
+    *extras_table.parts("terminal command"),
     screenshot,
     export,
     desktop,
 )
-for other_command in (run, trace, actions, report, futures_command, *_OTHERS):
+for other_command in (run, trace, actions, futures_command, *_OTHERS):
     main.add_command(other_command)
 _add_alias("acts", actions)
 _add_alias("explore", search_command)

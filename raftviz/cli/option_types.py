@@ -118,3 +118,11 @@ def _options_of(group: click.Group) -> Iterator[str]:
         yield from (name for parameter in command.params for name in parameter.opts)
         if isinstance(command, click.Group):
             yield from _options_of(command)
+
+
+pattern_option = click.option(
+    "--pattern",
+    type=FILE,
+    help="A file with patterns for the lines of your logs. Without this option, raftviz recognizes the logs of "
+    "etcd, hashicorp/raft (such as Consul), openraft, NATS and Kafka.",
+)

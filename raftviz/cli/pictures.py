@@ -8,13 +8,12 @@ import click
 
 from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.open_window import need_libraries
-from raftviz.cli.option_types import FILE, IntRange, TimeRange
+from raftviz.cli.option_types import FILE, IntRange, TimeRange, pattern_option
 from raftviz.cli.output import checked, exit_on, exit_with_error, print_saved, writing
 from raftviz.cli.run_source import NoClusterError, RunSource, step_option
 from raftviz.core.scenario.typed_text import keyword, whole_number
 from raftviz.core.sim.details import BASIC_DETAILS, DETAIL_TITLES, NAMED_LEVELS, Details
 from raftviz.core.sim.units import ms
-from raftviz.extras.report.command import pattern_option
 from raftviz.files.document_kind import LESSONS, DocumentKind, is_assignment_page
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError

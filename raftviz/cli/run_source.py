@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 import attrs
 import click
 
+from raftviz import extras_table
 from raftviz.cli.option_types import IntRange
 from raftviz.cli.output import print_warning
 from raftviz.core.sim.details import USUAL_DETAILS, Details
-from raftviz.extras.report.command import open_logs
 from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file, several_files_fault
 from raftviz.files.page_file import PageOpening
 from raftviz.files.scenario_files import (
@@ -27,6 +27,7 @@ from raftviz.files.startup_document import open_session
 from raftviz.system.generators import result_of
 from raftviz.system.input_copy import InputName
 from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.system.progress_bar import run_with_progress
 from raftviz.teaching.lessons import catalog
 from raftviz.teaching.lessons.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.parsing.pictures import picture_files
@@ -154,7 +155,8 @@ class RunSource:
 
     def _opened(self, warn: Callable[[str], object]) -> "Session":
         if self.kind is DocumentKind.LOG:
-            opening = open_logs(self.names, self.pattern, has_events=True)
+            opening = extras_table.log_opening(self.names, self.pattern, has_events=True)
+            run_with_progress("Reading", opening)
             for note in opening.notes:
                 warn(str(note))
             return opening.session

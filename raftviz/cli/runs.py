@@ -9,6 +9,7 @@ import click
 
 from raftviz.cli import option_types, output
 from raftviz.cli.file_arguments import FILE_OR_NAME
+from raftviz.cli.option_types import pattern_option
 from raftviz.cli.run_source import RunSource, step_option
 from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.parser import parse_scenario
@@ -17,7 +18,6 @@ from raftviz.core.scenario.runner import ScenarioRunner
 from raftviz.core.scenario.syntax_tree import Trace
 from raftviz.core.scenario.trace_text import trace_lines
 from raftviz.core.session.session import Session
-from raftviz.extras.report.command import pattern_option
 from raftviz.files.document_kind import DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError

@@ -18,10 +18,10 @@ from typing import BinaryIO
 
 import attrs
 
+from raftviz import extras_table
 from raftviz.core.recordings.schema import SCHEMA
 from raftviz.files.document_kind import ASSIGNMENT_ELEMENT, EXAM_START, DocumentKind, kind_of_file
 from raftviz.system.atomic_write import check_replaceable
-from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import MAX_SIZE, encoding_of
 
 _STANDARD_OUTPUTS = (1, 2)
@@ -157,17 +157,9 @@ def _size_to_read(kind: OutputKind) -> int:
 
 def _is_plain_text(path: Path) -> bool:
     """Return whether a file is a .txt file, and neither a document of raftviz nor a log about Raft."""
-    from raftviz.extras.report.reading.log_file import UnknownLogError, find_pattern  # noqa: PLC0415 - rarely needed
-    from raftviz.extras.report.reading.log_source import LogSource  # noqa: PLC0415
-
     if path.resolve().suffix.lower() != ".txt" or kind_of_file(path) is not DocumentKind.LOG:
         return False
-    try:
-        for _ in find_pattern(LogSource.of(path)):
-            pass
-    except ScriptError as error:
-        return isinstance(error, UnknownLogError)
-    return False
+    return extras_table.is_unknown_log(path)
 
 
 def _refusal(reason: str) -> OSError:

@@ -311,9 +311,9 @@ def _show_without_screen(session: "Session") -> int:
 
 
 def _print_report(names: Sequence[InputName]) -> int:
-    from raftviz.extras.report.log_files import LogOpening
+    from raftviz.extras_table import log_opening
 
-    opening = LogOpening(names)
+    opening = log_opening(names)
     for _ in opening.working():
         pass
     for line in opening.report.as_text():

@@ -1,30 +1,19 @@
 """The command ``raftviz report``, which says what happened in a cluster, according to its logs."""
 
 import sys
-from collections.abc import Sequence
 from pathlib import Path
 
 import click
 
 from raftviz.cli.file_arguments import FILE_OR_NAME
-from raftviz.cli.option_types import FILE, json_option
+from raftviz.cli.option_types import json_option, pattern_option
 from raftviz.cli.output import exit_on, print_json
-from raftviz.extras.report.log_files import LogOpening
-from raftviz.extras.report.patterns.log_pattern import pattern_in
+from raftviz.extras.report.log_files import LogOpening, read_pattern
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.scenario_files import UnreadableError, with_pipes_copied
-from raftviz.system.input_copy import InputName
-from raftviz.system.input_errors import ScriptError
 from raftviz.system.progress_bar import run_with_progress
 from raftviz.system.terminal_command import terminal_command
 from raftviz.system.text_rules import without_control_characters
-
-pattern_option = click.option(
-    "--pattern",
-    type=FILE,
-    help="A file with patterns for the lines of your logs. Without this option, raftviz recognizes the logs of "
-    "etcd, hashicorp/raft (such as Consul), openraft, NATS and Kafka.",
-)
 
 
 @click.command()
@@ -47,7 +36,8 @@ def report(files: tuple[str, ...], pattern: Path | None, json_wanted: bool) -> N
             raise UnreadableError(
                 f"{name} is {kind.about}, not a log. For its result, run: {command}"
             )
-    opening = open_logs(with_pipes_copied(files), pattern)
+    opening = LogOpening(with_pipes_copied(files), read_pattern(pattern))
+    run_with_progress("Reading", opening)
     if json_wanted:
         print_json(opening.report.as_json())
     else:
@@ -55,15 +45,3 @@ def report(files: tuple[str, ...], pattern: Path | None, json_wanted: bool) -> N
             click.echo(without_control_characters(line))
     if opening.report.violations:
         sys.exit(1)
-
-
-def open_logs(
-    files: Sequence[InputName], pattern: Path | None = None, *, has_events: bool = False
-) -> LogOpening:
-    """Read logs. If this takes long, show a progress bar in the terminal. Raises UnreadableError."""
-    try:
-        opening = LogOpening(files, pattern_in(pattern) if pattern else None, has_events=has_events)
-    except (ScriptError, OSError) as error:
-        raise UnreadableError(f"{pattern}: {error}") from error
-    run_with_progress("Reading", opening)
-    return opening

@@ -1,6 +1,7 @@
 """Open the logs of other Raft implementations as a session, and report what happened in the cluster."""
 
 from collections.abc import Generator, Sequence
+from pathlib import Path
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.recordings.reader import RecordingReader
@@ -10,7 +11,7 @@ from raftviz.extras.report.cluster_log import clusters_in
 from raftviz.extras.report.log_choice import LogChoice, UnknownLogsError
 from raftviz.extras.report.log_recording import QuotingEvents, recording_of
 from raftviz.extras.report.log_report import LogReport
-from raftviz.extras.report.patterns.log_pattern import LogPattern
+from raftviz.extras.report.patterns.log_pattern import LogPattern, pattern_in
 from raftviz.extras.report.reading.file_notes import FileNote
 from raftviz.extras.report.reading.log_file import LogFile, align_days, note_zones
 from raftviz.extras.report.reading.log_reader import read_logs
@@ -111,3 +112,11 @@ class LogOpening:
             yield
         self.session = Session(reader.history, checkers[0], self.title)
         return events
+
+
+def read_pattern(path: Path | None) -> LogPattern | None:
+    """Read the user's pattern file, if there is one. Raises UnreadableError."""
+    try:
+        return pattern_in(path) if path else None
+    except (ScriptError, OSError) as error:
+        raise UnreadableError(f"{path}: {error}") from error

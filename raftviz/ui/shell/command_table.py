@@ -3,7 +3,7 @@
 Each feature lists its own commands in a ``commands`` module.
 """
 
-from raftviz.extras.report.window import commands as log
+from raftviz import extras_table
 from raftviz.ui.base.files import commands as file
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand
@@ -66,7 +66,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     *exams.COMMANDS,
     *writing.COMMANDS,
     *lab.COMMANDS,
-    *log.COMMANDS,
+    *(command for commands in extras_table.parts("window commands") for command in commands),
     WindowCommand(
         "palette", "Search…", "Help", ("Ctrl+P", "Ctrl+Shift+P"),
         "Ask a question, find a command, or paste logs.", _show_palette,

@@ -7,6 +7,7 @@ from PySide6 import QtGui
 from PySide6.QtCore import QEvent, QPoint, QSignalBlocker, Qt, QTimer
 from PySide6.QtWidgets import QApplication
 
+from raftviz import extras_table
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.preferences import Preferences
@@ -107,7 +108,6 @@ class MainWindow(WindowParts):
 
     def _create_controllers(self) -> None:
         """Create the controllers, and make them available to commands and panels."""
-        from raftviz.extras.report.window.controller import LogController
         from raftviz.ui.base.files.controller import DocumentController
         from raftviz.ui.base.files.recent_menu import RecentMenu
         from raftviz.ui.base.files.session_opener import SessionOpener
@@ -127,7 +127,8 @@ class MainWindow(WindowParts):
         self.filing = register(DocumentController(context))
         self.opener = register(SessionOpener(context, self.filing))
         self.live = register(LiveController(context, self.filing))
-        self.cluster_logs = register(LogController(context, self.filing, self.opener))
+        for create in extras_table.parts("controller"):
+            register(create(context))
         self.lab = register(LabController(context, self.filing, self.opener))
         self.lessons = register(LessonController(context, self.progress))
         self.students = register(Students(context, self.lessons))
@@ -153,7 +154,6 @@ class MainWindow(WindowParts):
         self.opener.lesson_wanted.connect(self.lessons.resume)
         self.opener.exam_wanted.connect(lambda name: show_exam(self.context, name))
         self.opener.decks_wanted.connect(self._add_decks)
-        self.opener.logs_wanted.connect(self.cluster_logs.open)
         self.opener.position_wanted.connect(lambda text: open_position(self.context, text))
         self.opener.rules_wanted.connect(self._open_rules)
         self.lessons.changed.connect(self.update_actions)

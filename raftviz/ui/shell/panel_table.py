@@ -9,8 +9,8 @@ from functools import partial
 
 import attrs
 
+from raftviz import extras_table
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.extras.report.window.controller import LogController
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.arrangement import Place
@@ -162,9 +162,8 @@ def _write_raft(context: AppContext) -> View:
 
 
 def _log_report(context: AppContext) -> View:
-    from raftviz.extras.report.window.panel import LogReportView
 
-    return LogReportView(context.get(LogController))
+    return extras_table.report_view_class()(context)
 
 
 PANELS = (

@@ -32,12 +32,11 @@ _LOOK_MS = 1_000
 class LogController(QObject):
     """Opens the logs of a cluster. The user can follow files that grow."""
 
-    def __init__(
-        self, context: AppContext, filing: DocumentController, opener: SessionOpener
-    ) -> None:
+    def __init__(self, context: AppContext) -> None:
         super().__init__(context.window)
         self._context, self._session = context, context.session
-        self._filing, self._opener = filing, opener
+        self._filing, self._opener = context.get(DocumentController), context.get(SessionOpener)
+        self._opener.logs_wanted.connect(self.open)
         self._opened: LogOpening | None = None
         self._pattern: LogPattern | None = None
         self._sizes: list[int] = []

@@ -13,6 +13,7 @@ from raftviz.extras.report.log_report import LogReport
 from raftviz.extras.report.window.controller import LogController
 from raftviz.extras.report.window.rows import ReportRow, ReportRows
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import CheckBox, link_button
@@ -94,8 +95,9 @@ def _wrapping(row: ReportRow) -> Qt.TextFlag:
 class LogReportView(View):
     """Shows the report about the open logs. A click on a statement goes to its moment, and shows its lines."""
 
-    def __init__(self, logs: LogController) -> None:
+    def __init__(self, context: AppContext) -> None:
         super().__init__()
+        logs = context.get(LogController)
         self._logs = logs
         self._report: LogReport | None = None
         self._maker: ReportRows | None = None

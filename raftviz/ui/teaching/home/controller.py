@@ -181,7 +181,12 @@ class HomeController(QObject):
         wanted.tools.connect(lambda: self._filing.keep_before(self._open_cluster, tells=True))
         wanted.way_back.connect(self.leave)
         page.sheet_shown.connect(self._complete_sheet)
-        page.shortcuts = [key for id_ in STAYING for key in context.actions[id_].shortcuts()]
+        page.shortcuts = [
+            key
+            for id_ in STAYING
+            if id_ in context.actions
+            for key in context.actions[id_].shortcuts()
+        ]
         for id_ in context.actions.keys() - STAYING:
             context.actions[id_].triggered.connect(self.leave)
         context.before_showing_panel.append(self.leave)

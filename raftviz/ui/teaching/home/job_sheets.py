@@ -68,9 +68,9 @@ def job_sheet(
         scenarios = _scenario_tiles(SCENARIOS, wanted)
         sheet.add_section("Watch a scenario", scenarios, narrowest=270, most=4)
     for heading, commands in entrance.sections.items():
-        sheet.add_section(
-            heading, [command_tile(context.actions[command], wanted) for command in commands]
-        )
+        # The commands of an extra exist only with this extra.
+        if actions := [context.actions[id_] for id_ in commands if id_ in context.actions]:
+            sheet.add_section(heading, [command_tile(action, wanted) for action in actions])
     sheet.column.addStretch(1)
     return sheet
 

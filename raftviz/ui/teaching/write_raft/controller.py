@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, QStandardPaths, Signal
 from PySide6.QtWidgets import QFileDialog
 
+from raftviz import extras_table
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import ms
@@ -27,7 +28,6 @@ from raftviz.ui.teaching.write_raft.duel_controller import DuelController
 
 if TYPE_CHECKING:
     from raftviz.core.session.session import Session
-    from raftviz.extras.check.window.controller import CheckController
     from raftviz.teaching.write_raft.rule_file import WrittenRule
     from raftviz.teaching.write_raft.rule_search import RuleResult
     from raftviz.ui.base.widgets.dialog import Answer
@@ -71,7 +71,7 @@ class LabController(QObject):
         for cluster in (self.cluster, self.duels.cluster):
             cluster.changed.connect(self.changed)
             cluster.opened.connect(self._raise_panel)
-        self.checks: CheckController | None = None
+        self.checks: extras_table.CheckController | None = None
         """Checks the user's own implementation. It is None until the user asks for a check."""
         self._watched: Session | None = None
         self._last_verdict: RuleResult | None = None
@@ -114,10 +114,8 @@ class LabController(QObject):
 
     def ask_for_check(self) -> None:
         """Ask which implementation of Raft to check."""
-        from raftviz.extras.check.window.controller import CheckController
-
         if self.checks is None:
-            self.checks = CheckController(self._context, self)
+            self.checks = extras_table.check_controller_class()(self._context, self)
             self.checks.runs.target_changed.connect(self.changed)
         self.checks.ask_for_target()
 

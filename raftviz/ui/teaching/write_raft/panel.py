@@ -1,11 +1,11 @@
 """The *Write Raft* panel: the student's file, the exercises with their results, and the selected exercise."""
 
 from html import escape
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtWidgets import QWidget
 
+from raftviz import extras_table
 from raftviz.core.session.session import Session
 from raftviz.teaching.write_raft.exercises import MARKS, correct_results, exercise_of
 from raftviz.teaching.write_raft.starting_code import signature_of
@@ -26,9 +26,6 @@ from raftviz.ui.teaching.write_raft.controller import LabController
 from raftviz.ui.teaching.write_raft.duel_card import DuelCard
 from raftviz.ui.teaching.write_raft.model import RuleRow, rule_rows, summary
 from raftviz.ui.teaching.write_raft.rule_list import RuleList, color_of
-
-if TYPE_CHECKING:
-    from raftviz.extras.check.window.page import CheckPage
 
 
 def exercise_html(row: RuleRow, failure: str, theme: Theme, note: str = "") -> str:
@@ -132,7 +129,7 @@ class LabView(View):
             context.actions["check-implementation"].trigger,
             context.actions["check-implementation"].statusTip(),
         )
-        self.check_page: CheckPage | None = None
+        self.check_page: extras_table.CheckPage | None = None
         self.duel = DuelCard(context, lab.duels)
         for button in (self.continue_button, self.cluster_button, self.watch_button):
             set_style_property(button, "primary", "true")
@@ -193,9 +190,9 @@ class LabView(View):
         checks = self.lab.checks
         is_shown = checks is not None and checks.runs.target is not None
         if checks is not None and self.check_page is None:
-            from raftviz.extras.check.window.page import CheckPage  # noqa: PLC0415 - slow to import
-
-            self.check_page = CheckPage(checks, self.rule_wanted.emit, self.practice_wanted.emit)
+            self.check_page = extras_table.check_page_class()(
+                checks, self.rule_wanted.emit, self.practice_wanted.emit
+            )
             self.check_page.set_theme(self._theme)
             self._pages.addWidget(self.check_page)
         if self.check_page is not None:

@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.extras.report.window.controller import LogController
 from raftviz.extras.report.window.import_dialog import ImportDialog
 from tests.extras.report.sample_logs import write_etcd_logs
 from tests.ui.user import Person, SharedWindow
@@ -118,19 +119,19 @@ def test_a_closed_dialog_keeps_the_text(person: Person, dialog: ImportDialog) ->
     dialog.editor.setPlainText(WINS)
     names = dialog.names
     dialog.reject()
-    person.window.cluster_logs.ask_for_pattern(names)
+    person.window.context.get(LogController).ask_for_pattern(names)
     assert shown(person).editor.toPlainText() == WINS
 
 
 def test_the_pattern_of_a_known_program_is_chosen(person: Person, tmp_path: Path) -> None:
-    person.window.cluster_logs.ask_for_pattern([str(write_etcd_logs(tmp_path)[0])])
+    person.window.context.get(LogController).ask_for_pattern([str(write_etcd_logs(tmp_path)[0])])
     assert shown(person).kinds.currentData() == "etcd"
 
 
 def test_html_in_a_log_is_shown_as_text(person: Person, tmp_path: Path) -> None:
     line = "<b>srv 0</b> & <img src='x'>"
     (tmp_path / "own.log").write_text(line)
-    person.window.cluster_logs.ask_for_pattern([str(tmp_path / "own.log")])
+    person.window.context.get(LogController).ask_for_pattern([str(tmp_path / "own.log")])
     assert shown(person).lines.toPlainText() == line
 
 

@@ -12,6 +12,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.extras.report import log_files
 from raftviz.extras.report.conclusions.evidence import Statement
+from raftviz.extras.report.window.controller import LogController
 from raftviz.extras.report.window.panel import LogReportView
 from raftviz.extras.report.window.rows import TOO_LONG, ReportRows
 from raftviz.ui.base.widgets.row_list import ROW
@@ -182,7 +183,7 @@ def test_open_takes_a_folder(person: Person, tmp_path: Path) -> None:
 def test_pasted_lines_are_opened(person: Person) -> None:
     QApplication.clipboard().setText(etcd_lines("n1"))
     person.press("Ctrl+V")
-    assert person.window.cluster_logs.report_of(person.session)
+    assert person.window.context.get(LogController).report_of(person.session)
 
 
 class TestFollowing:
@@ -191,7 +192,7 @@ class TestFollowing:
         line = paths[1].read_text("utf-8").splitlines(keepends=True)[-1]
         with paths[1].open("a") as file:
             file.write(line.replace("became leader at term 3", "became follower at term 9"))
-        person.window.cluster_logs._look()
+        person.window.context.get(LogController)._look()
         QTest.qWait(1)
         QApplication.processEvents()
 
@@ -222,8 +223,8 @@ class TestFollowing:
         open_logs(person, tmp_path)
         self.follow(person)
         person.window.controller.open(Session.of_settings(Settings()))
-        person.window.cluster_logs._look()
-        assert not person.window.cluster_logs.follows
+        person.window.context.get(LogController)._look()
+        assert not person.window.context.get(LogController).follows
 
 
 def test_a_paste_without_known_writers_shows_its_panic(person: Person, tmp_path: Path) -> None:

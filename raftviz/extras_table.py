@@ -1,0 +1,69 @@
+"""The only way to ``extras/``. Each part is imported when it is needed, so that raftviz starts sooner."""
+
+from collections.abc import Sequence
+from pathlib import Path
+from pkgutil import resolve_name
+from typing import TYPE_CHECKING, Any, Literal
+
+from raftviz.system.input_copy import InputName
+
+if TYPE_CHECKING:
+    from raftviz.extras.check.window.controller import CheckController as CheckController
+    from raftviz.extras.check.window.page import CheckPage as CheckPage
+    from raftviz.extras.report.log_files import LogOpening as LogOpening
+    from raftviz.extras.report.window.panel import LogReportView
+
+# Other modules use the types above in annotations.
+# ruff: noqa: PLC0414, PLC0415
+
+PartKind = Literal["terminal command", "window commands", "controller"]
+
+PARTS: tuple[tuple[PartKind, str], ...] = (
+    ("terminal command", "raftviz.extras.check.command:check"),
+    ("terminal command", "raftviz.extras.report.command:report"),
+    ("window commands", "raftviz.extras.report.window.commands:COMMANDS"),
+    ("controller", "raftviz.extras.report.window.controller:LogController"),
+)
+"""What the terminal and the window add at their start. A controller is created with the ``AppContext``."""
+
+
+def parts(kind: PartKind) -> list[Any]:
+    """Import and return the parts of one kind."""
+    return [resolve_name(name) for other, name in PARTS if other == kind]
+
+
+def check_controller_class() -> "type[CheckController]":
+    """Return the class with which *Write Raft* checks a program."""
+    from raftviz.extras.check.window.controller import CheckController
+
+    return CheckController
+
+
+def check_page_class() -> "type[CheckPage]":
+    """Return the class with which *Write Raft* shows the findings."""
+    from raftviz.extras.check.window.page import CheckPage
+
+    return CheckPage
+
+
+def report_view_class() -> "type[LogReportView]":
+    """Return the class of the panel *What happened*."""
+    from raftviz.extras.report.window.panel import LogReportView
+
+    return LogReportView
+
+
+def log_opening(
+    names: Sequence[InputName], pattern: Path | None = None, *, has_events: bool = False
+) -> "LogOpening":
+    """Prepare to read logs, perhaps with a pattern file. Raises UnreadableError."""
+    from raftviz.extras.report.log_files import LogOpening, read_pattern
+
+    return LogOpening(names, read_pattern(pattern), has_events=has_events)
+
+
+def is_unknown_log(path: Path) -> bool:
+    """Return whether a file is readable, and no pattern for logs recognizes it."""
+    from raftviz.extras.report import log_choice
+
+    return log_choice.is_unknown_log(path)
