@@ -12,8 +12,8 @@ from functools import partial
 from pathlib import Path
 from typing import IO
 
-from raftviz import extras_table
 from raftviz.benchmarks.workload import Figures, seconds
+from raftviz.extras_table.logs import log_opening
 
 LINES = 1_000_000
 _REPEATS = 3
@@ -65,7 +65,7 @@ def _search_lines(path: Path) -> None:
 
 
 def _report(path: Path) -> None:
-    for _ in extras_table.log_opening([str(path)]).working():
+    for _ in log_opening([str(path)]).working():
         pass
 
 

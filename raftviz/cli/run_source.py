@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 import attrs
 import click
 
-from raftviz import extras_table
 from raftviz.cli.option_types import IntRange
 from raftviz.cli.output import print_warning
 from raftviz.core.sim.details import USUAL_DETAILS, Details
+from raftviz.extras_table.logs import log_opening
 from raftviz.files.document_kind import LESSONS, DocumentKind, kind_of_file, several_files_fault
 from raftviz.files.page_file import PageOpening
 from raftviz.files.scenario_files import (
@@ -155,7 +155,7 @@ class RunSource:
 
     def _opened(self, warn: Callable[[str], object]) -> "Session":
         if self.kind is DocumentKind.LOG:
-            opening = extras_table.log_opening(self.names, self.pattern, has_events=True)
+            opening = log_opening(self.names, self.pattern, has_events=True)
             run_with_progress("Reading", opening)
             for note in opening.notes:
                 warn(str(note))

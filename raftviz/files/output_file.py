@@ -18,8 +18,8 @@ from typing import BinaryIO
 
 import attrs
 
-from raftviz import extras_table
 from raftviz.core.recordings.schema import SCHEMA
+from raftviz.extras_table.logs import is_unknown_log
 from raftviz.files.document_kind import ASSIGNMENT_ELEMENT, EXAM_START, DocumentKind, kind_of_file
 from raftviz.system.atomic_write import check_replaceable
 from raftviz.system.text_file import MAX_SIZE, encoding_of
@@ -159,7 +159,7 @@ def _is_plain_text(path: Path) -> bool:
     """Return whether a file is a .txt file, and neither a document of raftviz nor a log about Raft."""
     if path.resolve().suffix.lower() != ".txt" or kind_of_file(path) is not DocumentKind.LOG:
         return False
-    return extras_table.is_unknown_log(path)
+    return is_unknown_log(path)
 
 
 def _refusal(reason: str) -> OSError:

@@ -311,7 +311,7 @@ def _show_without_screen(session: "Session") -> int:
 
 
 def _print_report(names: Sequence[InputName]) -> int:
-    from raftviz.extras_table import log_opening
+    from raftviz.extras_table.logs import log_opening
 
     opening = log_opening(names)
     for _ in opening.working():

@@ -91,5 +91,5 @@ def test_a_dialog_that_grows_stays_on_the_screen(window: MainWindow) -> None:
 
 
 def test_all_dialogs_use_the_base_class_that_fits_them_to_the_screen(clone: Path) -> None:
-    files = (clone / "raftviz" / "ui").rglob("*.py")
+    files = (clone / "raftviz").rglob("*.py")
     assert [file.name for file in files if "(QDialog)" in file.read_text("utf-8")] == ["dialog.py"]

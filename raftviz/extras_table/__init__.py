@@ -1,20 +1,15 @@
 """The only way to ``extras/``. Each part is imported when it is needed, so that raftviz starts sooner."""
 
-from collections.abc import Sequence
-from pathlib import Path
 from pkgutil import resolve_name
 from typing import TYPE_CHECKING, Any, Literal
-
-from raftviz.system.input_copy import InputName
 
 if TYPE_CHECKING:
     from raftviz.extras.check.window.controller import CheckController as CheckController
     from raftviz.extras.check.window.page import CheckPage as CheckPage
-    from raftviz.extras.report.log_files import LogOpening as LogOpening
     from raftviz.extras.report.window.panel import LogReportView
 
 # Other modules use the types above in annotations.
-# ruff: noqa: PLC0414, PLC0415
+# ruff: noqa: PLC0415
 
 PartKind = Literal["terminal command", "window commands", "controller"]
 
@@ -51,19 +46,3 @@ def report_view_class() -> "type[LogReportView]":
     from raftviz.extras.report.window.panel import LogReportView
 
     return LogReportView
-
-
-def log_opening(
-    names: Sequence[InputName], pattern: Path | None = None, *, has_events: bool = False
-) -> "LogOpening":
-    """Prepare to read logs, perhaps with a pattern file. Raises UnreadableError."""
-    from raftviz.extras.report.log_files import LogOpening, read_pattern
-
-    return LogOpening(names, read_pattern(pattern), has_events=has_events)
-
-
-def is_unknown_log(path: Path) -> bool:
-    """Return whether a file is readable, and no pattern for logs recognizes it."""
-    from raftviz.extras.report import log_choice
-
-    return log_choice.is_unknown_log(path)
