@@ -15,7 +15,6 @@ from raftviz.ui.base.qt.button_keys import press_buttons_with_keys
 from raftviz.ui.base.qt.menu_keys import keep_for_text
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import LIGHT, Theme
-from raftviz.ui.panels.history.why_commands import open_history
 from raftviz.ui.shell.window_parts import WindowParts, preferred_theme
 
 if TYPE_CHECKING:
@@ -259,6 +258,7 @@ class MainWindow(WindowParts):
 
     def _connect(self) -> None:
         from raftviz.core.session.selection import PickedMessage
+        from raftviz.ui.panels.history.why_commands import open_history
         from raftviz.ui.shell.saved_file_buttons import SavedFileButtons
         from raftviz.ui.shell.selection_opener import SelectionOpener
 
