@@ -21,6 +21,12 @@ from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import run_with_progress
 from raftviz.teaching.lessons.catalog import find_lesson
+from raftviz.teaching.lessons.sharing.shared_run import (
+    SharedRun,
+    ShareError,
+    shared_session,
+    sides_of,
+)
 from raftviz.teaching.lessons.source import LessonNotFoundError
 from raftviz.ui.base.layout_names import LAYOUTS, PRESENTER
 from raftviz.ui.base.theme.theme import LIGHT, THEMES
@@ -28,7 +34,6 @@ from raftviz.ui.base.theme.theme import LIGHT, THEMES
 if TYPE_CHECKING:
     from raftviz.core.session.session import Session
     from raftviz.teaching.homework.assignment import Assignment
-    from raftviz.teaching.lessons.sharing.shared_run import SharedRun
 
 # Import Qt only when one of these commands runs, because the import is slow.
 # ruff: noqa: PLC0415
@@ -263,7 +268,6 @@ def export(
 
 def _export_run(source: RunSource, options: _ExportOptions, file: OutputFile) -> None:
     need_libraries()
-    from raftviz.teaching.lessons.sharing.shared_run import ShareError
     from raftviz.ui.qapplication import application
     from raftviz.ui.teaching.share.model import AnimationError
 
@@ -286,7 +290,6 @@ def _export_run(source: RunSource, options: _ExportOptions, file: OutputFile) ->
 
 def _export_homework(assignment: "Assignment", file: OutputFile) -> None:
     need_libraries()
-    from raftviz.teaching.lessons.sharing.shared_run import ShareError
     from raftviz.ui.qapplication import application
     from raftviz.ui.teaching.share.homework_page import HomeworkPageExport
 
@@ -357,13 +360,12 @@ def _save_picture(source: RunSource, options: _ExportOptions, out: Path) -> str:
 
 def _run(
     session: "Session", from_ms: float | None, to_ms: float | None, choices_ms: float | None
-) -> "SharedRun":
+) -> SharedRun:
     from raftviz.teaching.lessons.sharing.run_choices import (
         omission_text,
         position_at,
         with_choices,
     )
-    from raftviz.teaching.lessons.sharing.shared_run import shared_session, sides_of
 
     if not session.end_of(session.branch):
         session.simulate_until(ms(_FIRST_MS))

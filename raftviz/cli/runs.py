@@ -22,6 +22,7 @@ from raftviz.files.document_kind import DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.trace_files import FORMATS, Export, format_of
+from raftviz.raft.variants import with_variant
 from raftviz.system.atomic_write import atomic_file
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
@@ -225,8 +226,6 @@ def play_scenario(
 @output.exit_on(ValueError)
 def _with_variants(on: tuple[str, ...], names: tuple[str, ...]) -> tuple[str, ...]:
     """Also enable the bugs ``names``. If a name is unknown, or if two bugs change the same rule, exit."""
-    from raftviz.raft.variants import with_variant  # noqa: PLC0415 - most runs need no variants
-
     for name in names:
         on = with_variant(on, name)
     return on

@@ -11,6 +11,7 @@ import attrs
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.actions.types import Action, ExchangeMove, Hold, Whiteboard
 from raftviz.core.sim.events import Acted
@@ -68,8 +69,6 @@ class Detour(Session):
         return False
 
     def _prepare(self, acts: Sequence[Action]) -> None:
-        from raftviz.core.sim.actions.apply import perform  # noqa: PLC0415 - slow to import
-
         for act in acts:
             perform(self._world(), act)
         if acts:

@@ -18,6 +18,7 @@ from raftviz.core.session.moves import rests
 from raftviz.core.session.playback import LONGEST_TICK_S, Playback
 from raftviz.core.session.undo import Cursor, Edit, EditError, checked_name, free_name
 from raftviz.core.sim.actions.action import ActionError
+from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.moves import whiteboard_obstacle
 from raftviz.core.sim.actions.types import Action, Crash, ExchangeMove, Request, Whiteboard
 from raftviz.core.sim.history import Branch, BranchLabel, History, Moment, Record
@@ -267,7 +268,6 @@ class Session(HistoryCursor):
             raise ActionError(RECORDING)
         act.check_names(self.history.settings.servers)
         from raftviz.core.scenario.action_grammar import act_to_text
-        from raftviz.core.sim.actions.apply import perform
 
         self.before_action()
         if isinstance(act, Crash):

@@ -15,6 +15,7 @@ from raftviz.ui.panels.rules import commands as rules
 from raftviz.ui.panels.selection import commands as selection
 from raftviz.ui.shell import undo_commands as edit
 from raftviz.ui.shell import view_commands as view
+from raftviz.ui.shell.command_search import ShortcutsDialog
 from raftviz.ui.stage.playback import commands as time
 from raftviz.ui.stage.ring import commands as cluster
 from raftviz.ui.teaching.classes import commands as classes
@@ -37,8 +38,6 @@ def _show_palette(context: AppContext) -> None:
 
 
 def _show_shortcuts(context: AppContext) -> None:
-    from raftviz.ui.shell.command_search import ShortcutsDialog  # noqa: PLC0415 - rarely needed
-
     context.open_dialog(ShortcutsDialog(COMMANDS, context.window))
 
 

@@ -17,6 +17,7 @@ from raftviz.ui.shell.appearance import AppearanceController
 from raftviz.ui.shell.layouts import Layouts
 from raftviz.ui.shell.menu_bar import MenuBar
 from raftviz.ui.shell.presenter.mode import PresenterMode
+from raftviz.ui.shell.settings_dialog import SettingsDialog
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.timeline.widget import TimelineView
 from raftviz.ui.stage.widget import Stage
@@ -114,8 +115,6 @@ def _export_plots(context: AppContext) -> None:
 
 
 def _show_settings(context: AppContext) -> None:
-    from raftviz.ui.shell.settings_dialog import SettingsDialog  # noqa: PLC0415 - rarely needed
-
     context.open_dialog(SettingsDialog(context))
 
 

@@ -15,6 +15,7 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.world import World
 from raftviz.raft.log import Entry
 from raftviz.raft.server import Follower
+from raftviz.raft.variants import variant_named
 from raftviz.teaching.lessons.requirements import Requirement, requirement_of
 from raftviz.teaching.lessons.running.obstacles import holds
 from raftviz.teaching.lessons.running.trials import Plan, action_of
@@ -44,8 +45,6 @@ class _Proofs:
     """Each method returns a clause that says why something can never become true, or ""."""
 
     def __init__(self, world: World, solution: Plan) -> None:
-        from raftviz.raft.variants import variant_named  # noqa: PLC0415 - slow to import
-
         planned = [*filter(None, map(action_of, solution))]
         rules = {variant_named(bug).rule for bug in world.network.all_variants}
         self._world = world

@@ -23,9 +23,11 @@ from raftviz.files.document_kind import (
 )
 from raftviz.files.homework_search import contains_homework
 from raftviz.files.scenario_files import UnreadableError
+from raftviz.files.startup_document import FIRST_CLUSTER
 from raftviz.system.input_copy import InputCopy, InputName
 from raftviz.system.input_errors import ScriptError
 from raftviz.ui.base.files.controller import DocumentController, Then, nothing
+from raftviz.ui.base.files.open_dialog import OpenDialog
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.base.widgets.plain_text import with_full_stop
@@ -94,8 +96,6 @@ class SessionOpener(QObject):
 
     def new_cluster(self, *, on_whiteboard: bool = False) -> None:
         """Ask for the settings of a new cluster, and start the cluster."""
-        from raftviz.files.startup_document import FIRST_CLUSTER
-
         self._controller.pause()
         # The open session can be a lesson, whose settings would surprise the user.
         settings = self._settings or FIRST_CLUSTER
@@ -126,8 +126,6 @@ class SessionOpener(QObject):
 
     def open(self) -> None:
         """Ask for a file, several files or a folder, and open them."""
-        from raftviz.ui.base.files.open_dialog import OpenDialog
-
         dialog = OpenDialog(self._window, self._filing.folder)
         dialog.filesSelected.connect(self.open_paths)
         self._controller.pause()

@@ -1,7 +1,5 @@
 """Commands that explain the selected item and show its causes."""
 
-from typing import TYPE_CHECKING
-
 from raftviz.core.explain.pages.navigation import subject_at
 from raftviz.core.explain.vote_states import vote_title, votes_for
 from raftviz.core.reference.panel_titles import PanelId
@@ -13,15 +11,11 @@ from raftviz.raft.state_machine import command_words
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import Can, WindowCommand, requires
 from raftviz.ui.base.session.controller import SessionController
-
-if TYPE_CHECKING:
-    from raftviz.ui.panels.history.panel import HistoryView
+from raftviz.ui.panels.history.panel import HistoryView
 
 
-def open_history(context: AppContext) -> "HistoryView":
+def open_history(context: AppContext) -> HistoryView:
     """Show *History*, and return its widget."""
-    from raftviz.ui.panels.history.panel import HistoryView  # noqa: PLC0415 - slow to import
-
     return context.open_panel(PanelId.HISTORY, HistoryView)
 
 

@@ -3,7 +3,9 @@
 from collections.abc import Generator
 from typing import TYPE_CHECKING
 
+from raftviz.core.explain.decision_steps import deciding_rule
 from raftviz.core.reference.panel_titles import PanelId
+from raftviz.core.reference.rulebook import fired
 from raftviz.core.sim.actions import types as acts
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, has_server, requires
@@ -54,8 +56,6 @@ def _toggle_search(context: AppContext) -> None:
 
 def _deciding_rule(context: AppContext) -> str:
     """Return the id of the rule that has just decided."""
-    from raftviz.core.explain.decision_steps import deciding_rule
-
     last = context.session.explained_moment.last
     return deciding_rule(last) if last is not None else ""
 
@@ -70,8 +70,6 @@ def _toggle_code(context: AppContext) -> None:
 
 def _go_to_use(context: AppContext, *, back: bool) -> None:
     """Go to the next or the previous event in which a server uses the opened or the deciding rule."""
-    from raftviz.core.reference.rulebook import fired
-
     controller, view = context.session, context.panels[PanelId.RULES].view
     rule = view.rule.id if view is not None and view.rule else _deciding_rule(context)
     moment = controller.session.moment

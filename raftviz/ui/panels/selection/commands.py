@@ -8,11 +8,11 @@ from raftviz.core.sim.actions.types import Deliver, Whiteboard
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.panels.selection.inspection import may_answer
+from raftviz.ui.panels.selection.panel import SelectionView
 from raftviz.ui.panels.selection.pending import action_to_run, first_events
 
 if TYPE_CHECKING:
     from raftviz.ui.panels.selection.answers import Answers
-    from raftviz.ui.panels.selection.panel import SelectionView
 
 HIDDEN_ANSWERS = (
     "The answers about the logs are hidden, because they would tell what you must find out."
@@ -21,10 +21,8 @@ HIDDEN_ANSWERS = (
 _EXAMPLE = Position({1: (1, 1, 2), 2: (1, 1), 3: (1,)})
 
 
-def open_selection(context: AppContext) -> "SelectionView":
+def open_selection(context: AppContext) -> SelectionView:
     """Show *Selection*, and return its widget."""
-    from raftviz.ui.panels.selection.panel import SelectionView  # noqa: PLC0415 - slow to import
-
     return context.open_panel(PanelId.SELECTION, SelectionView)
 
 

@@ -1,20 +1,17 @@
 """The line below the sentence, which shows the steps of the server's decision with their values."""
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QFont, QFontMetrics, QPainter, QPaintEvent
 from PySide6.QtWidgets import QLabel, QLayout, QSizePolicy, QWidget
 
+from raftviz.core.explain.decision_steps import ARROW, SEPARATOR, Decision
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.plain_text import set_plain
-
-if TYPE_CHECKING:
-    from raftviz.core.explain.decision_steps import Decision
 
 _SMALLER = (1.0, 0.92, 0.85)
 """The text sizes to try before steps are omitted. 1 is the usual size."""
@@ -68,7 +65,7 @@ class DecisionLine(QWidget):
         return "" if self.isHidden() else "".join(label.text() for label in self._labels)
 
     def show_decision(
-        self, decision: "Decision | None", usual: QFont, width: int, below: int = 0
+        self, decision: Decision | None, usual: QFont, width: int, below: int = 0
     ) -> None:
         """Show as many steps as fit into ``width``. If not even one step fits, hide the line.
 
@@ -95,13 +92,11 @@ class DecisionLine(QWidget):
         self.hide()
 
 
-def _choices(decision: "Decision | None") -> Iterator[tuple[_Texts, float]]:
+def _choices(decision: Decision | None) -> Iterator[tuple[_Texts, float]]:
     """Yield ways to show a decision, the best one first. The step that matters most is never omitted."""
     steps = decision.main_steps if decision is not None else []
     if decision is None or not steps:
         return
-    from raftviz.core.explain.decision_steps import ARROW, SEPARATOR  # noqa: PLC0415 - not needed at the start
-
     wrong = [at for at, step in enumerate(steps) if step.correct]
     failed = [at for at, step in enumerate(steps) if step.phrase.holds is False]
     at = (*wrong, *failed, len(steps) - 1)[0]

@@ -4,12 +4,11 @@ Its second line shows the steps of the server's decision, or for a few seconds a
 the section of the Raft paper that describes this behavior.
 """
 
-from typing import TYPE_CHECKING
-
 from PySide6.QtCore import QEvent, QRect, Qt, Signal
 from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy
 
+from raftviz.core.explain.decision_steps import Decision, decision_at
 from raftviz.core.explain.outcomes import silence
 from raftviz.core.explain.point import StagePoint
 from raftviz.core.session.moves import rests
@@ -26,9 +25,6 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.stage.caption.decision_line import DecisionLine
-
-if TYPE_CHECKING:
-    from raftviz.core.explain.decision_steps import Decision
 
 _SCALE = 1.3
 """The text size of the sentence, as a factor of the normal text size in the window."""
@@ -357,7 +353,7 @@ def _age_text(old_us: int) -> str:
     return f"{old_us // US_PER_MS} ms ago" if old_us >= US_PER_MS else ""
 
 
-def _decision_at(moment: Moment) -> "Decision | None":
+def _decision_at(moment: Moment) -> Decision | None:
     # Most decisions compare terms.
     if not moment.count or not moment.secrecy.shows_terms or moment.secrecy.viewpoint:
         return None
@@ -365,8 +361,6 @@ def _decision_at(moment: Moment) -> "Decision | None":
         if rests(moment):
             return None
         moment = last_step(moment)
-    from raftviz.core.explain.decision_steps import decision_at  # noqa: PLC0415 - not needed for the first frame
-
     return decision_at(moment)
 
 

@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QMenu
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.plain_text import literal
+from raftviz.ui.stage.ring.dialogs import ActPrompt
 from raftviz.ui.stage.ring.partition_planner import PartitionPlanner
 from raftviz.ui.stage.ring.planned_partition import Direction
 from raftviz.ui.stage.ring.touch.controller import connect_pointer
@@ -105,8 +106,6 @@ class ClusterController:
 
     def ask_action(self) -> None:
         """Open the dialog in which the user types an action, and perform this action."""
-        from raftviz.ui.stage.ring.dialogs import ActPrompt  # noqa: PLC0415 - rarely needed
-
         session = self._context.session
         history = session.session.history
         machine = history.settings.options.machine

@@ -10,9 +10,11 @@ from raftviz.teaching.lessons.slides.example_tests import with_example_test
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from raftviz.teaching.lessons.slides.slide_pictures import ExportedSlide, SlidePicture
 from raftviz.teaching.lessons.slides.slides import SharedSlides
+from raftviz.teaching.lessons.slides.stop_pages import StopPage, stop_pages
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.share.stop_painter import StopsExport
 
 # Imports inside functions make a class plan open faster.
 # ruff: noqa: PLC0415
@@ -80,9 +82,7 @@ def ask_for_handout(context: AppContext, plans: ClassPlans) -> None:
 
 def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None) -> None:
     """Ask for a file name. Save the stops of the slide in ``row``, or of all slides, as pages of a PDF file."""
-    from raftviz.teaching.lessons.slides.stop_pages import StopPage, stop_pages
     from raftviz.ui.teaching.share.saving import chosen_theme, run_export
-    from raftviz.ui.teaching.share.stop_painter import StopsExport
 
     pages: list[StopPage] = []
 

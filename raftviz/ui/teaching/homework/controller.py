@@ -19,13 +19,14 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
 from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.homework.bar import HomeworkBar
 from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.homework_step import OpenedItem, open_steps
 from raftviz.ui.teaching.lessons.step_controller import Loss
 
 if TYPE_CHECKING:
     from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
     from raftviz.teaching.lessons.model import Lesson
-    from raftviz.ui.teaching.homework.bar import HomeworkBar
     from raftviz.ui.teaching.homework.grading_controller import GradingController
     from raftviz.ui.teaching.homework.model import ItemState
 
@@ -162,8 +163,6 @@ class HomeworkController(QObject):
         return self.assignment
 
     def _show_bar(self, title: str) -> None:
-        from raftviz.ui.teaching.homework.bar import HomeworkBar
-
         self.bar = self.bar or HomeworkBar(self._context, self.close)
         self._lessons.homework_title = title
         self.bar.title.show_text(title)
@@ -247,7 +246,6 @@ class HomeworkController(QObject):
         from raftviz.teaching.homework.assignment import ItemKind
         from raftviz.teaching.lessons.source import LessonNotFoundError
         from raftviz.ui.teaching.homework.model import next_step, text_of
-        from raftviz.ui.teaching.lessons.homework_step import OpenedItem
 
         lessons, store = self._lessons, self._lessons.progress.store
         assert self.assignment is not None
@@ -298,8 +296,6 @@ class HomeworkController(QObject):
         return self.assignment is not None and self.assignment.is_page
 
     def _steps_at_stake(self, lesson: "Lesson | None") -> set[int]:
-        from raftviz.ui.teaching.lessons.homework_step import open_steps
-
         counted_steps = self._counted_steps(lesson)
         if lesson is None or not counted_steps:
             return set()

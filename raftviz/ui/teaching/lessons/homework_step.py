@@ -4,6 +4,7 @@ from typing import TYPE_CHECKING
 
 import attrs
 
+from raftviz.teaching.lessons.editions import work_keys
 from raftviz.teaching.lessons.progress.evidence import is_task_id, step_ids, task_id
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 
@@ -38,15 +39,11 @@ class OpenedItem:
 
 def first_tries(store: ProgressStore, lesson: "Lesson") -> "dict[str, FirstTry]":
     """Return the questions and tasks whose points can no longer change, by their ids."""
-    from raftviz.teaching.lessons.editions import work_keys  # noqa: PLC0415 - slow to import
-
     return store.evidence.stored(work_keys(lesson))
 
 
 def first_value(store: ProgressStore, lesson: "Lesson", question: "Question") -> float | None:
     """Return the student's first answer to a question, or None. It is the last answer of its attempt."""
-    from raftviz.teaching.lessons.editions import work_keys  # noqa: PLC0415 - slow to import
-
     attempts = (own for own in store.evidence.attempts(work_keys(lesson)) if question.id in own.ids)
     moves = (move for attempt in attempts for move in reversed(attempt.moves))
     return next((move.value for move in moves if move.kind == "answer"), None)

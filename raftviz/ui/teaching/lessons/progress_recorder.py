@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 from weakref import ref
 
+from raftviz.teaching.lessons.editions import edition_of, work_keys
 from raftviz.teaching.lessons.parsing.outline import LessonIds
 from raftviz.teaching.lessons.progress.evidence import Forfeit, is_task_id, step_ids
 from raftviz.teaching.lessons.progress.place import LessonPlace
@@ -67,7 +68,6 @@ class ProgressRecorder:
 
         Raises LessonNotFoundError if the file contains no text.
         """
-        from raftviz.teaching.lessons.editions import edition_of
         from raftviz.teaching.lessons.source import errors_of
 
         with errors_of(text.source):
@@ -75,7 +75,6 @@ class ProgressRecorder:
 
     def save_place(self, run: "LessonRun", text: "LessonText") -> None:
         """Store where the student is, if this has changed."""
-        from raftviz.teaching.lessons.editions import edition_of
         from raftviz.teaching.lessons.progress.resuming import place_of
 
         if not self._stores(run) or run.is_slide:
@@ -147,8 +146,6 @@ class ProgressRecorder:
 
     def save_shown_tasks(self, run: "LessonRun") -> None:
         """Store that the open tasks earn nothing in other homework, because the lesson does them now."""
-        from raftviz.teaching.lessons.editions import work_keys
-
         tasks = filter(is_task_id, step_ids(run.current.step))
         self.store.evidence.forfeit(work_keys(run.lesson), tasks, Forfeit.SHOW_ME)
 

@@ -10,10 +10,12 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.system.text_rules import LONGEST_NAME
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore, StudentNameError
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import ConfirmDialog, Dialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.safe_html import PageBrowser
 from raftviz.ui.teaching.lessons.controller import LessonController
 
 if TYPE_CHECKING:
@@ -104,9 +106,7 @@ class Students:
     def show_report(self) -> None:
         """Show the students' wrong beliefs about Raft, and how many of their answers are correct."""
         from raftviz.teaching.lessons.progress.class_report import class_report, report_text
-        from raftviz.ui.base.theme.theme import LIGHT
         from raftviz.ui.base.widgets.markdown import rich_text
-        from raftviz.ui.base.widgets.safe_html import PageBrowser
 
         text = report_text(class_report(self._lessons.known_lessons(), [self.progress]))
         self._lessons.progress.show_problem()

@@ -65,6 +65,7 @@ from raftviz.ui.teaching.help.legend_panel import paint_timeline_sample
 from raftviz.ui.teaching.share.chart_tracks import ChartSymbols, timelines
 from raftviz.ui.teaching.share.drawings import Drawings, Table, Track
 from raftviz.ui.teaching.share.page_html import page_html, text_tree
+from raftviz.ui.teaching.share.page_panels import PagePanels
 from raftviz.ui.teaching.share.sentence_tracks import SentenceTracks
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 from raftviz.ui.teaching.share.stage_tracks import StageTracks
@@ -245,8 +246,6 @@ class PageExport:
     def _panels(self, run: SharedRun, stretch: Stretch) -> Generator[None, None, Track]:
         if not run.panels:
             return Track()
-        from raftviz.ui.teaching.share.page_panels import PagePanels  # noqa: PLC0415 - slow to import
-
         panels, track = PagePanels(self._charts, stretch.cursor, run.panels), Track()
         for moment in run.moments(stretch):
             is_at_rest = run.stop_context_at(moment, stretch) is not None

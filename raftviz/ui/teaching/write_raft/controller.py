@@ -12,9 +12,17 @@ from PySide6.QtCore import QObject, QStandardPaths, Signal
 from PySide6.QtWidgets import QFileDialog
 
 from raftviz import extras_table
+from raftviz.core.compare.event_differences import ComparedBranch, Comparison
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import ms
+from raftviz.teaching.write_raft.duel import read_duel
+from raftviz.teaching.write_raft.rule_file import (
+    RuleFileError,
+    WrittenRule,
+    changed_rules,
+    read_rules,
+)
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.files.editor import edit_file
 from raftviz.ui.base.files.session_opener import SessionOpener
@@ -23,14 +31,13 @@ from raftviz.ui.base.qt.file_watcher import FileWatcher, version_of
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.widgets.dialog import Answer, ConfirmDialog
 from raftviz.ui.teaching.write_raft.cluster import OwnRulesCluster
 from raftviz.ui.teaching.write_raft.duel_controller import DuelController
 
 if TYPE_CHECKING:
     from raftviz.core.session.session import Session
-    from raftviz.teaching.write_raft.rule_file import WrittenRule
     from raftviz.teaching.write_raft.rule_search import RuleResult
-    from raftviz.ui.base.widgets.dialog import Answer
     from raftviz.ui.teaching.write_raft.trials import RuleTrials
 
 # Imports inside functions make the window open faster.
@@ -163,9 +170,6 @@ class LabController(QObject):
         If the user has not confirmed this file yet, first ask whether raftviz can run the file. For a
         duel, always ask, because another student may have changed the file.
         """
-        from raftviz.teaching.write_raft.duel import read_duel
-        from raftviz.teaching.write_raft.rule_file import RuleFileError, read_rules
-
         path, duel, window = path.resolve(), None, self._context.window
         with suppress(RuleFileError):  # ``_take`` reports the error
             duel = read_duel(read_rules(path)) if path.is_file() else None
@@ -218,7 +222,6 @@ class LabController(QObject):
             )
 
     def _add_rule(self, rule: str, variant: str) -> None:
-        from raftviz.teaching.write_raft.rule_file import RuleFileError, read_rules
         from raftviz.teaching.write_raft.starting_code import with_starting_code
 
         assert self.path is not None
@@ -280,7 +283,6 @@ class LabController(QObject):
 
     def _try_rules(self, text: str) -> None:
         """Test the rules in the student's file that have changed, or whose test has not ended."""
-        from raftviz.teaching.write_raft.rule_file import changed_rules
         from raftviz.ui.teaching.write_raft.trials import RuleTrials
 
         if self._trials is None:
@@ -381,9 +383,7 @@ class LabController(QObject):
         else:
             self.cluster.show()
 
-    def _ask(self, question: str, details: str, *answers: "Answer") -> None:
-        from raftviz.ui.base.widgets.dialog import ConfirmDialog
-
+    def _ask(self, question: str, details: str, *answers: Answer) -> None:
         ConfirmDialog(question, details, answers, self._context.window).open()
 
 
@@ -397,7 +397,6 @@ def _compare_before_divergence(session: "Session") -> None:
     Show the time shortly before the first difference between the two runs. ``session`` is the
     recording of a ``RuleResult``.
     """
-    from raftviz.core.compare.event_differences import ComparedBranch, Comparison
     from raftviz.tools.search.counterexample_session import CORRECT, OWN
 
     branches = {branch.name: branch for branch in session.history.visible}

@@ -1,16 +1,12 @@
 """Runs a duel, in which a player tries to make the rule of another student violate a property."""
 
-from typing import TYPE_CHECKING
-
 import attrs
 from PySide6.QtCore import QObject
 
+from raftviz.teaching.write_raft.duel import Duel, DuelRecord, code_of_rule
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.teaching.write_raft.cluster import OwnRulesCluster
-
-if TYPE_CHECKING:
-    from raftviz.teaching.write_raft.duel import Duel, DuelRecord
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
@@ -37,12 +33,10 @@ class DuelController:
 
     def offer(self, text: str, rule: str) -> None:
         """Begin a duel with a rule in the text of a file. If it is the last duel, keep its record."""
-        from raftviz.teaching.write_raft.duel import Duel, code_of_rule
-
         code, last = code_of_rule(text, rule), self.duel
         self.begin(last if last and (last.rule, last.code) == (rule, code) else Duel(rule, code))
 
-    def begin(self, duel: "Duel") -> None:
+    def begin(self, duel: Duel) -> None:
         """Show a new cluster that runs the code of a duel. The user must have confirmed this code."""
         from raftviz.teaching.write_raft.rule_file import RuleFileError, find_rules
 
@@ -70,7 +64,7 @@ class DuelController:
         if self.duel is not None:
             self.begin(attrs.evolve(self.duel, servers=servers))
 
-    def note_violation(self, record: "DuelRecord") -> None:
+    def note_violation(self, record: DuelRecord) -> None:
         """Make an attempt that has violated a property the record, if no earlier attempt was better."""
         if self.duel is not None:
             self.duel = self.duel.after(record)

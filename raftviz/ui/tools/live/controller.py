@@ -7,6 +7,7 @@ from PySide6.QtCore import QObject, QTimer
 
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.sim.units import US_PER_S
+from raftviz.live.event_file import EventError, EventFileReader
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.player import FRAME_MS
@@ -20,7 +21,6 @@ if TYPE_CHECKING:
     from raftviz.core.sim.history import History
     from raftviz.core.sim.settings import Settings
     from raftviz.live.background_cluster import BackgroundCluster
-    from raftviz.live.event_file import EventFileReader
     from raftviz.live.session import LiveSession
     from raftviz.ui.stage.timeline.index import TimelineIndex
 
@@ -89,7 +89,6 @@ class LiveController(QObject):
         If ``folder`` is None, use a temporary folder.
         """
         from raftviz.live.background_cluster import BackgroundCluster
-        from raftviz.live.event_file import EventFileReader
 
         self.stop()
         self._cluster = BackgroundCluster(settings, folder)
@@ -99,8 +98,6 @@ class LiveController(QObject):
         self._slow_timer.start()
 
     def _read_events(self) -> None:
-        from raftviz.live.event_file import EventError
-
         try:
             if self._session is None:
                 self._wait_for_servers()
