@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from raftviz.raft.addresses import Naming
+from raftviz.raft.quorum import read_members
 from raftviz.raft.sentences import (
     Phrase,
     Text,
@@ -64,18 +65,18 @@ def entries_text(first: int, last: int) -> Phrase:
 
 def members_words(text: str) -> str:
     """Write the members of a cluster as a phrase, such as “S1, S2 and S3” for “S1 S2 S3”."""
-    voters, _, learners = text.partition(" + learner ")
-    old, _, new = voters.rpartition(" → ")
-    words = listed(new.split(" "))
+    old, new, learners = read_members(text)
+    words = listed(new)
     if old:
-        words = f"the old members ({listed(old.split(' '))}) and the new members ({words})"
-    return f"{words}, plus {listed(learners.split(' '))} without a vote" if learners else words
+        words = f"the old members ({listed(old)}) and the new members ({words})"
+    return f"{words}, plus {listed(learners)} without a vote" if learners else words
 
 
 def members_phrase(text: str) -> Phrase:
     """Return ``members_words`` for the notation in which events and recordings store members."""
     phrase = about_servers(members_words(text), map(int, re.findall(r"\bS(\d{1,9})\b", text)))
-    return needing("roles", phrase) if " + learner " in text else phrase
+    *_, learners = read_members(text)
+    return needing("roles", phrase) if learners else phrase
 
 
 # Elections

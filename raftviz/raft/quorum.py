@@ -71,6 +71,13 @@ class Configuration:
         return f"{text} + learner {' '.join(map(name, learners))}" if learners else text
 
 
+def read_members(text: str) -> tuple[list[str], list[str], list[str]]:
+    """Return the outgoing voters, the voters and the learners in a ``Configuration.text``, which runs store."""
+    voting, _, learners = text.partition(" + learner ")
+    old, _, new = voting.rpartition(" → ")
+    return old.split(" ") if old else [], new.split(" "), learners.split(" ") if learners else []
+
+
 def majority(size: int) -> int:
     """Return how many servers are a majority in a cluster of this size. For example, 3 of 4 or 3 of 5."""
     return size // 2 + 1

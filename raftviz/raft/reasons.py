@@ -50,6 +50,11 @@ class Reason(msgspec.Struct, frozen=True, gc=False):
         return hash(self.id)
 
 
+def cited_sections(section: str) -> tuple[str, ...]:
+    """Return the parts of a citation such as ``§5.3, §7``. Recordings store citations in this form."""
+    return tuple(section.split(", "))
+
+
 EXCEPTION = {"exception": 1}
 """Add this to the values of an ``Explanation`` to show ``Reason.exception``."""
 

@@ -39,7 +39,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Naming
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
-from raftviz.raft.reasons import Explanation
+from raftviz.raft.reasons import Explanation, cited_sections
 from raftviz.raft.sentences import ENTRY_NUMBER, Phrase, Text, about_entries, as_phrase, say
 from raftviz.raft.server import Follower
 from raftviz.raft.state_machine import command_words
@@ -341,7 +341,7 @@ def _main_reason(record: Record) -> Explanation:
 
 
 def _section(because: Explanation) -> str:
-    return because.reason.section.partition(", ")[0]
+    return cited_sections(because.reason.section)[0]
 
 
 def _with_content(sentence: Phrase, record: Record) -> Phrase:

@@ -16,7 +16,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.time_display import TimeDisplay
 from raftviz.raft.addresses import Address
-from raftviz.raft.reasons import Explanation
+from raftviz.raft.reasons import Explanation, cited_sections
 from raftviz.raft.sentences import Phrase, Text, capitalized, joined
 
 MAX_LINKS_SHOWN = 12
@@ -53,8 +53,7 @@ class ReasonText:
     def of(cls, because: Explanation) -> "ReasonText":
         """Return the sentence for an explanation, with its sections of the paper and its rule."""
         reason = because.reason
-        sections = tuple(reason.section.split(", "))
-        return cls(because.phrase, reason.rule, sections)
+        return cls(because.phrase, reason.rule, cited_sections(reason.section))
 
 
 @attrs.frozen

@@ -19,6 +19,7 @@ from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
+from raftviz.raft.reasons import cited_sections
 from raftviz.raft.sentences import Text, capitalized, say
 from raftviz.raft.server import Leader
 
@@ -132,7 +133,7 @@ def violation_page(
     """Build the explanation page of a violated property."""
     kind = violation.property
     verb = "Found" if violation.is_difference else "Violated"
-    sections = tuple(kind.section.split(", "))
+    sections = cited_sections(kind.section)
     return page.ExplanationPage(
         picked,
         violation.heading,

@@ -40,12 +40,12 @@ def safe_words(argument: Argument) -> str:
     return " ".join(filter(None, ("Safe", sizes, without)))
 
 
-def unsafe_headline(ending: str, servers: int, sizes: Sequence[SizeAnswer]) -> str:
-    """Return the headline for a story with this number of servers. If the size decides, name the safe sizes."""
+def unsafe_ending(ending: str, servers: int, sizes: Sequence[SizeAnswer]) -> str:
+    """Return the ending of a story with this number of servers. If the size decides, name the safe sizes."""
     safe = [size.quorums.servers for size in sizes if size.safety is Safety.SAFE]
     if max(safe, default=0) < 3:
-        return f"Unsafe: {ending}."
-    return f"Unsafe: with {sizes_words([servers])}, {ending}. Safe for {sizes_words(safe)}."
+        return f"{ending}."
+    return f"with {sizes_words([servers])}, {ending}. Safe for {sizes_words(safe)}."
 
 
 def limits_sentence(limits: SearchLimits) -> str:

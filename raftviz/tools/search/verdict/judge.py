@@ -99,8 +99,10 @@ def calculated_verdict(
     else:
         harm = yield from _basic_harm(changes, scripts, servers)
         if isinstance(harm, ToldStory):
-            headline = headlines.unsafe_headline(harm.ending, harm.story.servers, sizes)
-            basic = VerdictAnswer(Safety.UNSAFE, headline, harm.reason, harm.story)
+            end = headlines.unsafe_ending(harm.ending, harm.story.servers, sizes)
+            basic = VerdictAnswer(
+                Safety.UNSAFE, f"Unsafe: {end}", harm.reason, harm.story, ending=end
+            )
             return Verdict(changes, basic, _progress_without_story(changes), (), sizes, servers)
         basic = VerdictAnswer(Safety.UNKNOWN, "No harm found", headlines.limits_sentence(harm))
     extensions = yield from _extension_answers(changes, scripts, argument, servers)
@@ -143,9 +145,12 @@ def _extension_answers(
         ):
             harm = yield from find_harm(changes, servers)
         if isinstance(harm, ToldStory):
-            headline = f"Unsafe if {extension}: {harm.ending}."
+            end = f"{harm.ending}."
+            headline = f"Unsafe if {extension}: {end}"
             reason = f"{headlines.MEANINGS[extension]} {harm.reason}"
-            answers.append(VerdictAnswer(Safety.UNSAFE, headline, reason, harm.story, extension))
+            answers.append(
+                VerdictAnswer(Safety.UNSAFE, headline, reason, harm.story, extension, end)
+            )
         elif argument:
             headline = f"If {extension}, safety is unknown."
             reason = "raftviz has neither a proof nor a counterexample for that case."
@@ -163,9 +168,10 @@ def _with_progress(
         known = yield from _first_story(changes, tried, stuck_story)
         stuck = known or (yield from find_stuck(changes, verdict.servers))
         if isinstance(stuck, ToldStory):
-            headline = f"{basic.headline}, but stuck: {stuck.ending}."
+            end = f"{stuck.ending}."
+            headline = f"{basic.headline}, but stuck: {end}"
             basic = VerdictAnswer(
-                basic.safety, headline, f"{basic.reason} {stuck.reason}", stuck.story
+                basic.safety, headline, f"{basic.reason} {stuck.reason}", stuck.story, ending=end
             )
             return attrs.evolve(verdict, basic=basic, progress=Liveness.STUCK)
         progress = Liveness.UNKNOWN

@@ -1,6 +1,7 @@
 """A verdict on changed rules, and the story that shows their harm."""
 
 from enum import StrEnum
+from itertools import dropwhile
 from typing import Any
 
 import attrs
@@ -65,6 +66,8 @@ class VerdictAnswer:
     """Why the harm happens, why the rules are safe, or how far the search went."""
     story: HarmStory | None = None
     extension: Extension | None = None
+    ending: str = ""
+    """What the headline says about the story, such as “Bob loses his ticket.”"""
 
 
 @attrs.frozen
@@ -119,6 +122,12 @@ class Verdict:
     def headline(self) -> str:
         """The headlines of all answers."""
         return " ".join(answer.headline for answer in self.answers)
+
+    @property
+    def ending(self) -> str:
+        """How the first story ends, and the headlines of the later answers. The verdict must have a story."""
+        first, *later = dropwhile(lambda answer: not answer.story, self.answers)
+        return " ".join([first.ending, *(answer.headline for answer in later)])
 
     @property
     def reason(self) -> str:

@@ -15,7 +15,7 @@ from raftviz.core.session.moves import rests
 from raftviz.core.session.steps import age_us, last_step
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import US_PER_MS, US_PER_S
-from raftviz.raft.reasons import Explanation
+from raftviz.raft.reasons import Explanation, cited_sections
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
@@ -367,6 +367,6 @@ def _decision_at(moment: Moment) -> Decision | None:
 def sections(because: tuple[Explanation, ...]) -> str:
     """Return the sections of the Raft paper that these explanations mention, such as ``"§5.1 · §5.2"``."""
     seen = dict.fromkeys(
-        section for reason in because for section in reason.reason.section.split(", ")
+        section for reason in because for section in cited_sections(reason.reason.section)
     )
     return " · ".join(seen)

@@ -22,11 +22,7 @@ class RowHead(msgspec.Struct, frozen=True, gc=False):
     label: str = ""
     is_crashed: bool = False
     is_broken: bool = False
-
-    @property
-    def is_leader(self) -> bool:
-        """Whether the server has a crown."""
-        return self.role == "leader"
+    is_leader: bool = False
 
     @property
     def stored(self) -> str:
@@ -59,6 +55,7 @@ def head_of(state: StageState, host: Host) -> RowHead:
         "you" if is_own or viewpoint else "",
         host.status is CRASHED,
         host.id in state.harm.servers,
+        is_leader=shown.role == "leader" and not shown.word and "roles" in state.details,
     )
 
 

@@ -82,7 +82,7 @@ def of_belief(home: Session, variant: str, details: Details | None = None) -> Pl
     verdict = stored_verdict([variant])
     if verdict is not None and verdict.story is not None:
         text, moves = verdict.story.scenario, verdict.story.moves
-        ending = str(capitalized(verdict.headline.partition(": ")[2]))
+        ending = str(capitalized(verdict.ending))
     else:
         statements, ending = _WITHOUT_STORY[variant]
         text, moves = f"raft 1\n{statements}\n", ()

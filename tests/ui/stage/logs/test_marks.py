@@ -265,7 +265,7 @@ def test_the_whiteboard_tells_members_from_other_servers():
 
 def test_the_word_you_never_takes_the_place_of_the_crown(qapp) -> None:
     def crowns(label):
-        look = HeadLook(RowHead("S1", "leader", 1, "1", label=label), 12)
+        look = HeadLook(RowHead("S1", "leader", 1, "1", label=label, is_leader=True), 12)
         drawings = (
             draw_look(look, Box(0, 0, width, 40), LIGHT, QtTypeface(QFont().family()))
             for width in range(60, 200, 4)
