@@ -18,7 +18,7 @@ from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import GROUP_SIZE, History, Moment
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.recorded_position import continuing_history
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy import Secrecy, Staging
 from raftviz.core.sim.world import World
 
 
@@ -42,12 +42,7 @@ class Detour(Session):
             self.restore_cursor(Cursor(self.branch, moment.count, moment.time_us))
             self._prepare([Hold(selector_of(flight)) for flight in _waiting_flights(moment)])
         self._of_slide = attrs.evolve(
-            moment.secrecy,
-            viewpoint=None,
-            own_server=0,
-            decided_count=0,
-            unmarked_servers=frozenset(),
-            hides_moves=False,
+            moment.secrecy, viewpoint=None, unmarked_servers=frozenset(), staging=Staging()
         )
         self.first_count = self.count
         """The number of events before the teacher's first action."""
@@ -83,12 +78,13 @@ def _waiting_flights(moment: Moment) -> list[Flight]:
     """
     secrecy, flights = moment.secrecy, moment.state.flights.values()
     moving = [flight for flight in flights if not isinstance(flight, HeldFlight)]
-    is_undecided = secrecy.own_server and moment.count <= secrecy.decided_count
+    own = secrecy.staging.own_server
+    is_undecided = own and moment.count <= secrecy.staging.decided_count
     if moment.network.is_whiteboard:
         return moving
     if secrecy.viewpoint:
         return [flight for flight in moving if flight.id == secrecy.viewpoint.flight_id]
-    return [flight for flight in moving if is_undecided and flight.target == secrecy.own_server]
+    return [flight for flight in moving if is_undecided and flight.target == own]
 
 
 def _checked_past(moment: Moment) -> Checker:

@@ -40,7 +40,8 @@ class SpoilerGuard:
         if hidden := self.of_slide.hidden:
             secrecy = attrs.evolve(secrecy, withheld=secrecy.withheld | hidden)
         if self.decided_count:
-            secrecy = attrs.evolve(secrecy, decided_count=self.decided_count)
+            staging = attrs.evolve(secrecy.staging, decided_count=self.decided_count)
+            secrecy = attrs.evolve(secrecy, staging=staging)
         if self.is_slide:
             secrecy = attrs.evolve(secrecy, is_slide=True)
         if self.viewpoint:

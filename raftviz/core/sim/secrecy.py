@@ -31,6 +31,18 @@ class Viewpoint:
 
 
 @attrs.frozen
+class Staging:
+    """The student's part on the stage. It hides no answer, but must reach each picture that a secrecy reaches."""
+
+    own_server: int = 0
+    """The server for which the student has decided, or 0. The stage labels it “you”."""
+    decided_count: int = 0
+    """The number of events before the student's last decision, or 0. Their partitions form no islands."""
+    hides_moves: bool = False
+    """Whether the rows have no buttons: a lesson waits, or the stage shows what a decision causes."""
+
+
+@attrs.frozen
 class Secrecy:
     """What the window, the projector, pages and handouts omit. The owner is ``SpoilerGuard``."""
 
@@ -47,10 +59,6 @@ class Secrecy:
     """The details that the stage shows. It omits all others."""
     viewpoint: Viewpoint | None = None
     """The server whose knowledge is all that can be shown. Set it with ``seen_from``."""
-    own_server: int = 0
-    """The server for which the student has decided, or 0. The stage labels it “you”."""
-    decided_count: int = 0
-    """The number of events before the student's last decision, or 0. Their partitions form no islands."""
     shows_only_facts: bool = False
     """Whether a question waits for its answer. Set it with ``only_facts``."""
     given: Details = frozenset()
@@ -59,8 +67,7 @@ class Secrecy:
     """The details that a step hides by name. The stage omits them even where it would add them by itself."""
     hides_clients: bool = False
     """Whether a step hides commits and conclusions for a question. Who still waits would answer it."""
-    hides_moves: bool = False
-    """Whether the rows have no buttons: a lesson waits, or the stage shows what a decision causes."""
+    staging: Staging = Staging()
     is_slide: bool = False
     """Whether a class watches. Only the teacher names properties, and a row has at most one short note."""
 

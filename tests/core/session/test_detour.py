@@ -7,7 +7,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash, Elect, Timeout
-from raftviz.core.sim.secrecy import Secrecy, Viewpoint
+from raftviz.core.sim.secrecy import Secrecy, Staging, Viewpoint
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 
@@ -42,7 +42,7 @@ def test_the_message_of_an_open_decision_does_not_arrive_by_itself(
     flight = next(iter(origin.moment.state.flights.values()))
     if sees_all:  # before the server follows a wrong vote
         origin.spoilers.of_lesson = lambda: Secrecy(
-            own_server=flight.target, decided_count=origin.count
+            staging=Staging(own_server=flight.target, decided_count=origin.count)
         )
     else:
         origin.spoilers.viewpoint = Viewpoint(flight.target, flight.id)

@@ -6,7 +6,7 @@ from functools import lru_cache
 import attrs
 
 from raftviz.core.sim.details import Details
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy import Secrecy, Staging
 from raftviz.teaching.lessons.blocks import ViewDirective
 from raftviz.teaching.lessons.pointing import ServerTarget, targets_of, without_answers
 from raftviz.teaching.lessons.questions import Question
@@ -56,8 +56,7 @@ def secrecy_of(progress: StepProgress, servers: int, level: Details) -> Secrecy:
         withheld=change.hidden,
         details=change.applied_to(level),
         given=frozenset(detail for directive in directives for detail in directive.details.shown),
-        decided_count=progress.decided_count,
-        own_server=_own_server(progress),
+        staging=Staging(_own_server(progress), progress.decided_count),
     )
     if not questions:
         return secrecy

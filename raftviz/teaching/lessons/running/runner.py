@@ -103,7 +103,7 @@ class LessonRun:
         waits = step.action_to_play or (step.question and not step.question.about_bug)
         only_decides = step.decided_count and not step.step.tasks and session.is_on_whiteboard
         if (waits or only_decides or self.reveals.plays_action) and not self.is_slide:
-            return attrs.evolve(secrecy, hides_moves=True)
+            return attrs.evolve(secrecy, staging=attrs.evolve(secrecy.staging, hides_moves=True))
         return secrecy
 
     @property

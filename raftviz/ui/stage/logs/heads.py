@@ -44,7 +44,7 @@ def head_of(state: StageState, host: Host) -> RowHead:
     if moment.secrecy.viewpoint and host.unknown:
         return _seen_head(state, host)
     recording = moment.history.recording
-    is_own = host.id in (moment.secrecy.own_server, recording and recording.own_server)
+    is_own = host.id in (moment.secrecy.staging.own_server, recording and recording.own_server)
     viewpoint = moment.secrecy.viewpoint
     return RowHead(
         shown.name,

@@ -288,7 +288,7 @@ class LogsView(PaintedArea):
         self._moves_itself = False
         self._grid, self.moves.offers = grid, None
         secrecy = state.moment.secrecy if state and not self._only_answers else None
-        is_free = secrecy and (not secrecy.hides_moves or self.offers_skip())
+        is_free = secrecy and (not secrecy.staging.hides_moves or self.offers_skip())
         if state and has_buttons and is_free:
             adds = (self.adds_servers and not self.is_in_lesson) or self._offers is EditOffers
             kind = self._offers if state.is_whiteboard else MoveOffers

@@ -78,7 +78,7 @@ def watched_islands(
     def groups_at(count: int) -> Groups:
         return groups_of(servers, moment.history.network_at(moment.branch, count))
 
-    decided, last = moment.secrecy.decided_count, _regrouping(moment, servers, groups)
+    decided, last = moment.secrecy.staging.decided_count, _regrouping(moment, servers, groups)
     if not decided:
         return groups, last
     actions = moment.branch.act_numbers(decided, moment.count)

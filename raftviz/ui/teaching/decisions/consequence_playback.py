@@ -19,7 +19,7 @@ from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Branch, Record
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy import Secrecy, Staging
 from raftviz.tools.consequences.consequence import Continuation
 from raftviz.tools.consequences.future import HARMS
 
@@ -91,9 +91,7 @@ class ContinuationSession(Session):
             hides_terms=known.hides_terms,
             details=known.details if details is None else details,
             withheld=known.withheld,
-            own_server=me,
-            decided_count=stops[0].count,
-            hides_moves=True,
+            staging=Staging(own_server=me, decided_count=stops[0].count, hides_moves=True),
         )
         session = cls(checker, stops, continuation.texts, secrecy)
         session.title = home.title
@@ -156,7 +154,7 @@ class ContinuationSession(Session):
 
     def go_to_answer(self) -> None:
         """Go to the moment at which the server has just followed the answer."""
-        branch, me = self._start.branch, self.moment.secrecy.own_server
+        branch, me = self._start.branch, self.moment.secrecy.staging.own_server
         first, end = self._start.count, self._ends[0].count
         count = next((at + 1 for at in range(first, end) if branch[at].part == me), end)
         self.restore_cursor(Cursor(branch, count, branch.time_at(count)))

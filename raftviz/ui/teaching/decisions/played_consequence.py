@@ -11,7 +11,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.details import Details
-from raftviz.core.sim.secrecy import Secrecy
+from raftviz.core.sim.secrecy import Secrecy, Staging
 from raftviz.raft.addresses import name, names
 from raftviz.raft.sentences import capitalized
 from raftviz.tools.consequences.consequence import Consequence
@@ -88,7 +88,9 @@ def of_belief(home: Session, variant: str, details: Details | None = None) -> Pl
         text, moves = f"raft 1\n{statements}\n", ()
     known = home.spoilers.secrecy
     shown = known.details if details is None else details
-    secrecy = Secrecy(hides_terms=known.hides_terms, details=shown, hides_moves=True)
+    secrecy = Secrecy(
+        hides_terms=known.hides_terms, details=shown, staging=Staging(hides_moves=True)
+    )
     broken, correct = (_end_of(text, variants, secrecy) for variants in ((variant,), ()))
     first = next((at for at, move in enumerate(moves) if move.in_raft), len(moves))
     first = max(0, min(first, len(moves) - _LEAST_MOVES))

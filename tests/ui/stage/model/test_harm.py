@@ -13,7 +13,7 @@ from raftviz.core.properties.properties import (
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.moves import moves_until
 from raftviz.core.session.session import Session
-from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
+from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy, Staging
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_D, board, sentence
 from tests.ui.worlds import picture
@@ -110,13 +110,17 @@ def test_a_client_keeps_its_place_during_a_partition():
 
 def test_a_partition_from_before_a_decision_has_barriers_instead_of_islands():
     moment = run(PARTITIONED).moment
-    shown = picture(attrs.evolve(moment, secrecy=Secrecy(decided_count=moment.count)))
+    shown = picture(
+        attrs.evolve(moment, secrecy=Secrecy(staging=Staging(decided_count=moment.count)))
+    )
     assert shown.plan.servers == picture(run(WRITTEN).moment).plan.servers
     assert [(link.source, link.target) for link in shown.links] == [(1, 2), (1, 3)]
 
 
 def test_a_partition_after_a_decision_has_islands():
-    moment = attrs.evolve(run(PARTITIONED).moment, secrecy=Secrecy(decided_count=1))
+    moment = attrs.evolve(
+        run(PARTITIONED).moment, secrecy=Secrecy(staging=Staging(decided_count=1))
+    )
     assert len(picture(moment).islands) == 2
 
 

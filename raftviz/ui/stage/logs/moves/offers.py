@@ -86,7 +86,7 @@ class MoveOffers:
         self._leaders = sorted(leaders, key=lambda leader: leader != selected)
         self._plus = CapsuleLook(("+",), "slot", round(1.7 * self._size))
         self._rests = not state.is_whiteboard or rests(state.moment)
-        rows = () if state.moment.secrecy.hides_moves else grid.places.visible
+        rows = () if state.moment.secrecy.staging.hides_moves else grid.places.visible
         self.all = [offer for at in rows for offer in self._of_row(at)]
         if rows and adds_servers and not grid.room.is_slide:
             self.all += self._below_rows()

@@ -71,7 +71,7 @@ class ServerClicks(QObject):
         canvas, moment = self._stage.canvas, self._stage.canvas.moment
         if moment is None:
             return 0
-        is_asking = canvas.only_answers or moment.secrecy.hides_moves
+        is_asking = canvas.only_answers or moment.secrecy.staging.hides_moves
         if not (is_asking or self._is_small or moment.history.is_recording):
             return 0
         found = canvas.picked_at(at)
