@@ -41,14 +41,14 @@ LIMITS = {
     },
     "Limits of log files": {
         "maximum number of files, including those in folders and archives": (
-            "tools.log_files.reading.source_search.MAX_FILES",
+            "extras.report.reading.source_search.MAX_FILES",
             "",
         ),
         "maximum size of all files": ("system.packed_files.MAX_BYTES", "GB"),
         "maximum size of the data from a pipe": ("system.input_copy.MAX_COPY", "GB"),
         "maximum size of all archives after unpacking": ("system.archives.MAX_UNPACKED", "GB"),
         "maximum size of a line of a log file; longer lines are skipped": (
-            "tools.log_files.reading.log_blocks.LONGEST_LINE",
+            "extras.report.reading.log_blocks.LONGEST_LINE",
             "MB",
         ),
         "maximum number of lines about Raft that the window shows as events": (
@@ -78,7 +78,7 @@ LIMITS = {
     },
     "Limits of checks": {
         "longest election timeout of a program, in seconds": (
-            "tools.check.dialect.observation.LONGEST_TIMEOUT_S",
+            "extras.check.dialect.observation.LONGEST_TIMEOUT_S",
             "",
         ),
     },
