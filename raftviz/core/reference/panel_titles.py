@@ -1,4 +1,4 @@
-"""The titles of the window's panels. All other code refers to panels by ``PanelId``.
+"""The ids and the titles of the window's panels.
 
 Lessons can contain these titles. The titles are not in ``raftviz.ui``, so that lessons can be checked
 without Qt.
