@@ -52,7 +52,7 @@ LIMITS = {
             "MB",
         ),
         "maximum number of lines about Raft that the window shows as events": (
-            "files.log_files.MAX_SHOWN",
+            "extras.report.log_files.MAX_SHOWN",
             "",
         ),
     },
