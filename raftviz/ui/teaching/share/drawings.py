@@ -10,6 +10,7 @@ from operator import attrgetter
 from typing import Any, NamedTuple, cast
 
 import attrs
+import msgspec
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import qt_path
@@ -123,6 +124,8 @@ def _whole_numbers(pattern: object) -> Iterator[str]:
 @cache
 def _reader(kind: Hashable) -> Callable[[object], tuple[object, ...]] | None:
     """Return the function that returns the class and the compared fields of an object, if it has fields."""
+    if isinstance(kind, type) and issubclass(kind, msgspec.Struct):
+        return attrgetter("__class__", *kind.__struct_fields__)
     names = [field.name for field in getattr(kind, "__attrs_attrs__", ()) if field.eq]
     return attrgetter("__class__", *names) if names else None
 

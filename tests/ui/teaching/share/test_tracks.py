@@ -247,6 +247,13 @@ def test_shortened_texts_share_a_drawing_if_their_visible_digits_are_equal(words
     assert written(drawings, 2) == [f"{words[:3]}…"]
 
 
+def test_structs_that_differ_only_in_digits_share_a_drawing():
+    drawings = Drawings()
+    for (label,) in map(labeled, ("x=56", "x=34")):
+        drawings.symbol(label, Box(0, 0, 9, 9), lambda _, label=label: [label])
+    assert drawings.data["symbols"][-1][-1] == {"56": "34"}
+
+
 def test_texts_that_were_already_shortened_in_their_keys_share_a_drawing():
     drawings = Drawings()
     for text in ("…123", "…124"):
