@@ -40,6 +40,15 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     is_rejected: bool = False
 
     @property
+    def status(self) -> str:
+        """The line below the name: what the client waits for or got."""
+        if self.is_rejected:
+            return f"rejected by {self.asked}"
+        if self.receipts:
+            return "got " + ", then ".join(self.receipts)
+        return f"waits at {self.asked}" if self.asked else ""
+
+    @property
     def wordings(self) -> tuple[tuple[str, ...], ...]:
         """The possible lines of the symbol, from the longest to the shortest."""
         name, command = self.name, self.command
