@@ -78,7 +78,7 @@ def drawn_facts(drawn):
     for sign in drawn.ring.servers:
         face = sign.face
         term = next((int(line.strip("term ")) for line in face.lines if line[-1].isdigit()), None)
-        yield "disc", sign.id, face.status, face.has_crown, bool(face.votes), term
+        yield "disc", sign.id, face.status, face.has_crown, "candidate" in face.role, term
     for piece in drawn.pieces:
         x, y = piece.box.at(0.5, 0.5)
         if (row := drawn.grid.row_at(y)) is None:

@@ -13,7 +13,6 @@ from raftviz.core.explain.conflicts import harm_at
 from raftviz.core.explain.harm import NO_HARM, Harm
 from raftviz.core.explain.receipts import rival_receipts
 from raftviz.core.explain.setting_text import badges_at
-from raftviz.core.explain.vote_states import Votes
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Moment, State
@@ -36,7 +35,6 @@ from raftviz.ui.stage.model.islands import (
 from raftviz.ui.stage.model.servers import (
     ServerState,
     Surroundings,
-    is_candidate,
     seen_state,
     server_state,
 )
@@ -120,7 +118,7 @@ def stage_state(
     cluster = _shown_part(whole, secrecy.details)
     network, hosts = preview or cluster.network, cluster.hosts
     setting = _setting(moment, tuple(hosts), network, harm)
-    servers = _servers(moment, whole, setting.around)
+    servers = _servers(moment, cluster, setting.around)
     return StageState(
         moment,
         cluster,
@@ -178,13 +176,7 @@ def _details(secrecy: Secrecy) -> Details:
 
 
 def _servers(moment: Moment, cluster: State, around: Surroundings) -> tuple[ServerState, ...]:
-    votes, servers = None, []
-    shown = _shown_part(cluster, around.details)
-    for host in shown.hosts.values():
-        # The votes of a candidate also depend on the other servers, and on the messages in flight.
-        if is_candidate(host):
-            votes = votes or Votes.of(cluster)
-        servers.append(server_state(moment, host, around, votes))
+    servers = [server_state(moment, host, around) for host in cluster.hosts.values()]
     if moment.secrecy.viewpoint:
         return tuple([seen_state(moment, state) for state in servers])
     return tuple(servers)

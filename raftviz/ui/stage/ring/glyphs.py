@@ -14,7 +14,6 @@ from raftviz.ui.base.theme.primitives import (
     Point,
     Stroke,
     Typeface,
-    arc,
     circle,
     oval,
     polygon,
@@ -24,7 +23,7 @@ from raftviz.ui.base.theme.primitives import (
 )
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.ring import symbol_data
-from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, line_height
+from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, line_height, small_font
 
 
 def tick(size: float, at: Point) -> Contour:
@@ -51,16 +50,14 @@ def crown(face: symbol_data.ServerFace, theme: Theme) -> Drawing:
 
 def crown_size(face: symbol_data.ServerFace) -> float:
     """Return the width of a leader's crown."""
-    return 1.5 * face.font if face.has_crown_inside else 0.8 * face.radius
+    return 1.05 * face.font if face.has_crown_inside else 0.8 * face.radius
 
 
 def server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw a server: a disc in the color of its term, which is filled for a leader, and pale otherwise."""
     colors, disc = theme.term(face.color), circle(0, 0, face.radius)
     fill, ink = (colors.solid, colors.on_solid) if face.has_crown else (colors.fill, colors.on_fill)
-    outline = round_stroke(
-        blend(fill, colors.line, 1.0 if theme.stroke > 1 else 0.15), theme.stroke
-    )
+    outline = round_stroke(blend(fill, colors.line, 0.5), 1.0) if theme.stroke > 1 else None
     if face.status is Status.CRASHED:
         fill, ink = theme.surface, theme.muted
         outline = round_stroke(theme.muted, 1.6 * theme.stroke, 0.01, 3)
@@ -70,18 +67,19 @@ def server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Dr
     if face.stripes and face.status is not Status.CRASHED:
         paler = blend(fill, theme.surface, 0.3 if face.has_crown else 0.9)
         yield Figure(disc, fill=paler, stripes=face.stripes)
-    yield Figure(disc, round_stroke(theme.broken, 3 * theme.stroke) if face.is_broken else outline)
+    if outline:
+        yield Figure(disc, outline)
+    if face.is_broken:
+        yield Figure(circle(0, 0, face.radius + 5), round_stroke(theme.broken, 2.6 * theme.stroke))
     yield from _write_in_server(face, typeface, ink)
-    if face.votes:
-        yield from _votes(face, theme)
 
 
 def _write_in_server(face: symbol_data.ServerFace, typeface: Typeface, ink: str) -> Drawing:
     if face.radius < 0.6 * SMALLEST_FONT:
         return
-    room, pitch = face.radius / face.font, (1.12 if len(face.lines) > 1 else 1.2) * face.font
-    size = face.font * min(1.4, max(1.0, 0.55 * room))
-    y = pitch * (face.has_crown_inside - len(face.lines)) / 2 - 0.5
+    room, pitch = face.radius / face.font, (0.95 if len(face.lines) > 1 else 1.0) * face.font
+    size = face.font * min(1.4, max(1.0, 0.52 * room))
+    y = pitch * (0.6 * face.has_crown_inside - len(face.lines)) / 2 - 0.5
     name, most = face.name, (1.5 if len(face.lines) > 1 else 1.8) * face.radius
     # The names in recordings can be long.
     if (wide := typeface.width(name, size, bold=True)) > most:
@@ -89,23 +87,7 @@ def _write_in_server(face: symbol_data.ServerFace, typeface: Typeface, ink: str)
         name = typeface.without_middle(name, size, max(most + 4, 2.2 * size), bold=True)
     yield typeface.around(name, (0, y - 1.5 * bool(face.lines)), size, ink, bold=True)
     for at, line in enumerate(face.lines, start=1):
-        yield typeface.around(line, (0, y + at * pitch + 0.5), face.font, ink)
-
-
-def _votes(face: symbol_data.ServerFace, theme: Theme) -> Drawing:
-    """Draw a segment for each vote on the rim of a candidate. As many as the majority needs are thick."""
-    radius, thick, share = face.vote_radius, max(3.0, 0.15 * face.radius), 360 / len(face.votes)
-    rim, gap = Box.around(0, 0, radius, radius), min(share / 3, 600 / radius)
-    line, empty = theme.term(face.color).line, blend(theme.surface, theme.muted, 0.3)
-    for at, vote in enumerate(face.votes):
-        contour = arc(rim, 90 - at * share - gap / 2, gap - share)
-        if vote == "granted":
-            yield Figure(contour, round_stroke(line, thick))
-            if face.role == "pre-candidate":
-                yield Figure(contour, round_stroke(theme.surface, 0.4 * thick))
-        else:
-            is_needed = at < (face.needed or len(face.votes))
-            yield Figure(contour, round_stroke(empty, thick if is_needed else 0.3 * thick))
+        yield typeface.around(line, (0, y + at * pitch + 0.5), small_font(face.font), ink)
 
 
 def pause(at: Point, half: float, color: str) -> Drawing:

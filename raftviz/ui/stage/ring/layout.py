@@ -28,7 +28,7 @@ from raftviz.ui.stage.ring.layout_types import (
 _MARGIN = 5.0
 """The minimum distance in pixels between the edge of the diagram and its contents."""
 
-_TALLEST, _TALLEST_ISLAND, _WIDEST = 0.8, 0.4, 1.55
+_TALLEST, _TALLEST_ISLAND, _WIDEST = 0.65, 0.4, 1.55
 """The limits for the ratio of a ring's width to its height."""
 
 _MOST_WITH_LABELS = 12
@@ -40,7 +40,7 @@ _TINY_RADIUS = 12.0
 _FONT = 13.4
 """The text size in pixels, unless the diagram is very large or very small. The projector makes it 18."""
 
-_RADIUS = 2.75
+_RADIUS = 2.2
 """The radius of a server that has room, in text sizes."""
 
 _CAPTION = 8.6
@@ -76,9 +76,10 @@ def layout(
     low = (3.2 if wraps else 1.9) * font * bool(badge)
     footer = Box(_MARGIN, height - low, width - 2 * _MARGIN, max(0.0, low - 2))
     row = Box(_MARGIN, _MARGIN, footer.w, min(2 * line_height(font) + 4, 0.12 * height))
-    top = row.y + row.h + _MARGIN
+    # The messages of clients need a lane to the uppermost server.
+    top = row.y + row.h + max(_MARGIN, min(4 * font, 0.25 * (height - 22 * font)))
     room = Box(_MARGIN, top, footer.w, footer.y - _MARGIN - top)
-    share = 0.2 + 0.004 * len(servers)
+    share = 0.19 + 0.004 * len(servers)
     radius = _largest_radius([(servers, room)], _RADIUS * font, share, _TALLEST)
     ring, spots = _on_ring(len(servers), room, radius, _TALLEST)
     pills = dict(
@@ -134,11 +135,12 @@ def _on_ring(count: int, box: Box, radius: float, tallest: float) -> tuple[Ring,
     """Return the largest ring whose servers fit in a box, and the positions of these servers."""
     reach = radius + rim_room(radius)
     wide, high = max(1.0, box.w - 2 * reach), max(1.0, box.h - 2 * reach)
-    ratio = round(min(_WIDEST, max(tallest, wide / high)), 1)
+    filling = wide / high * (sin(pi / 3) if count == 3 else 1)  # A triangle is wider than high.
+    ratio = round(min(_WIDEST, max(tallest, filling)), 2)
     shape = _ring_shape(count, ratio)
     xs, ys = [spot.x for spot in shape], [spot.y for spot in shape]
     b = min(wide / max(0.01, max(xs) - min(xs)), high / max(0.01, max(ys) - min(ys)))
-    b = min(b, (4.5 if count < 3 else 99) * radius)
+    b = min(b, (5.5 if count < 3 else 99) * radius)
     ring = Ring(box.x + box.w / 2, box.y + (box.h - b * (max(ys) + min(ys))) / 2, ratio * b, b)
     return ring, [s._replace(x=round(ring.x + b * s.x), y=round(ring.y + b * s.y)) for s in shape]
 

@@ -1,7 +1,7 @@
 """The cluster diagram at one time, without Qt. It also finds the object at a point."""
 
 from itertools import combinations
-from math import atan2, dist, hypot, inf, pi
+from math import dist, hypot, inf
 from operator import itemgetter
 
 import msgspec
@@ -98,8 +98,6 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
                 return next((sign for sign in self.servers if sign.id == number), None)
             case selection.PickedClient():
                 every += self.clients
-            case selection.PickedVote():
-                every += [vote for server in self.servers for vote in server.vote_signs]
         return next((sign for sign in every if sign.picked == picked), None)
 
     @property
@@ -118,15 +116,11 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
         with_text = (sign for sign in self.capsules if sign.face.font)
         if capsule := next((sign for sign in with_text if sign.box.contains(x, y)), None):
             return capsule.picked
-        # Tokens can overlap each other, and the votes on the rim of a candidate.
-        small: list[Sign] = [*messages, *server.vote_signs]
-        if hits := [sign for sign in small if sign.box.contains(x, y)]:
+        # Tokens can overlap each other.
+        if hits := [sign for sign in messages if sign.box.contains(x, y)]:
             return min(hits, key=lambda sign: hypot(x - sign.x, y - sign.y)).picked
         if client := next((sign for sign in self.clients if sign.box.contains(x, y)), None):
             return client.picked
-        if server.votes and away <= server.reach:
-            turn = atan2(x - server.x, server.y - y) / (2 * pi) % 1
-            return server.votes[int(turn * len(server.votes)) % len(server.votes)]
         rim = server.picked if away <= self.plan.reach else None
         return (
             self._barrier_at(x, y)

@@ -139,7 +139,7 @@ class RingScene:
                 from_x, from_y = signs.crown_offset(self._still.plan, server, sign)
                 crown = rest * from_x, rest * from_y
             x, y = sign.x + dx, sign.y + dy
-            yield ServerSign(sign.id, sign.face, x, y, sign.words, sign.votes, timer, crown)
+            yield ServerSign(sign.id, sign.face, x, y, sign.words, timer, crown)
 
 
 def still_parts(plan: RingLayout, frame: StageFrame, marks: Marks = NO_MARKS) -> ClusterPicture:

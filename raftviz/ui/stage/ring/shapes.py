@@ -24,7 +24,7 @@ from raftviz.ui.base.theme.primitives import (
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import glyphs, message_glyphs, symbol_data
 from raftviz.ui.stage.ring.group_areas import GroupsSign, draw_groups
-from raftviz.ui.stage.ring.layout_types import RingLayout, rim_room
+from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import LaneSign, MessageFace, MessageSign
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.symbol_data import ServerFace, ServerSign, Sign
@@ -52,7 +52,7 @@ Placed = tuple[Shape, float, float]
 
 @lru_cache(maxsize=256)
 def _disc(face: ServerFace) -> Shape:
-    side = 2 * (face.radius + (rim_room(face.radius) if face.votes else 0) + 4)
+    side = 2 * (face.radius + (8 if face.is_broken else 4))
     return Shape(face, side, side, lambda *look: glyphs.server(face, *look))
 
 
@@ -71,7 +71,7 @@ def crown(sign: ServerSign) -> Placed:
 
 def timer(face: ServerFace, left: float = 1.0) -> tuple[float, Shape, Shape]:
     """Return the radius of a server's timer, its arc, and the round end of the arc. ``left`` is from 1 to 0."""
-    radius, thick = face.radius, max(1.4, 0.08 * face.radius)
+    radius, thick = face.radius, max(1.4, min(3.0, 0.08 * face.radius))
 
     def rest(theme: Theme, _: Typeface) -> Drawing:
         stroke = round_stroke(theme.term(face.color).line, thick * min(theme.stroke, 1.3))

@@ -22,11 +22,10 @@ Servers
 term | Term | Each term has a color and a number. Servers, messages, log entries and the timeline
     use the same colors. If two terms in the picture have the same color, the lower term has stripes.
 role:follower | Follower | A pale disc.
-role:candidate | Candidate | A server that asks for votes. Its rim has a segment for each vote. It wins
-    when the thick segments are filled.
+role:candidate | Candidate | A server that asks for votes. Its disc is pale, and its card counts the votes.
 role:leader | Leader | A filled disc with a crown.
 role:pre-candidate | Pre-candidate | Before the server becomes a candidate, it asks whether it could win
-    an election. Its segments are hollow, because the other servers have not voted yet.
+    an election. The other servers have not voted yet.
 role:learner | Learner | The server receives all log entries, but does not vote yet.
 role:not a member | Not a member | An empty disc: the server's own log does not list it as a member.
     A new or removed server keeps its role until the new list of members reaches it.
@@ -42,11 +41,6 @@ highlighted | Subject | A dark outline: the sentence below the picture, or the c
     this object.
 groups | Two majorities | Each tinted area is a group of servers, with its name beside it. The server
     in both groups has a dark outline, and the sentence below the picture says what follows from this.
-
-Votes on the rim of a candidate
-vote:granted | Granted | A segment in the color of the term: a server has voted for the candidate.
-vote:coming, vote:cannot, vote:refused | Missing | A gray segment: the candidate lacks this vote. Point at
-    it to see why.
 
 Messages between servers
 lane | Message | A message travels on its lane, from the solid line towards the arrowhead. If its words
@@ -212,7 +206,6 @@ def kinds_in(picture: ClusterPicture) -> Iterator[str]:
         yield f"status:{face.status.value}"
         if face.status is not Status.CRASHED:
             yield f"role:{face.role}"
-        yield from (f"vote:{vote}" for vote in face.votes)
         yield from ["broken"] * face.is_broken
     yield from (kind_of(sign.way.look) for sign in picture.messages)
     for sign in picture.clients:

@@ -4,7 +4,6 @@ from typing import Any, Literal, get_args
 
 from msgspec.structs import replace
 
-from raftviz.core.explain.vote_states import VoteState
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
@@ -46,13 +45,9 @@ def _alone(**face: Any) -> ClusterPicture:
 
 
 def _with_role(role: ClusterRole) -> ClusterPicture:
-    if "candidate" not in role:
-        return (
-            _alone(role=role, radius=23.0, lines=(role,))
-            if role == "learner"
-            else _alone(role=role)
-        )
-    return _alone(role=role, votes=("granted", "granted", *["coming"] * 3), needed=3)
+    if role == "learner":
+        return _alone(role=role, radius=23.0, lines=(role,))
+    return _alone(role=role)
 
 
 _TEXTS: dict[Shape, str] = {
@@ -124,7 +119,6 @@ RING_SAMPLES: dict[str, ClusterPicture] = {
     "broken": _alone(is_broken=True),
     "selected": _cluster(servers=(_server(),), marks=Marks(PickedServer(3))),
     "highlighted": _cluster(servers=(_server(),), subjects=(PickedServer(3),)),
-    **{f"vote:{vote}": _alone(role="candidate", votes=(vote,) * 5) for vote in get_args(VoteState)},
     **{f"shape:{shape}": _message(shape) for shape in SHAPES},
     "lane": _message("stack", has_lane=True),
     "held": _message("stack", is_held=True, has_lane=True),

@@ -2,7 +2,6 @@
 
 from typing import get_args
 
-from raftviz.core.explain.vote_states import VoteState
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
 from raftviz.system.class_fields import fields_of
@@ -41,7 +40,6 @@ SHOWN = {
         "stripes": {"term"},
         "role": {f"role:{role}" for role in get_args(ClusterRole)},
         "status": {f"status:{status.value}" for status in Status if status is not Status.UP},
-        "votes": {f"vote:{state}" for state in get_args(VoteState)},
         "needed": {"role:candidate"},
         "is_broken": {"broken"},
     },
@@ -110,7 +108,7 @@ def test_the_legend_begins_with_the_symbols_in_the_diagram() -> None:
     rows = rows_for(picture(election_world()))
     first = rows[1 : rows.index("Servers")]
     kinds = {kind for row in first if isinstance(row, LegendRow) for kind in row.kinds}
-    assert {"term", "status:crashed", "role:candidate", "vote:coming", "timer:election"} <= kinds
+    assert {"term", "status:crashed", "role:candidate", "timer:election"} <= kinds
     assert not {"role:leader", "island", "cell:committed"} & kinds
 
 
