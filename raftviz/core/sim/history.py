@@ -141,6 +141,9 @@ class Branch:
         """The cache of ``find_proof``, with the number of events up to the last action that it covers."""
         self.naming: Naming | None = None
         """The cache of ``History.naming_in``. Each action of a client clears it."""
+        self.skips: dict[int, list[tuple[int, tuple[int, ...]]]] = {}
+        self.skips_read = fork
+        """The index of ``repeats.py``: for each server, its skipped entries after each event that changed them."""
         self._records: list[Record] = []
         self._times: list[int] = []
         self._by_part: dict[Address, array[int]] = defaultdict(partial(array, "q"))

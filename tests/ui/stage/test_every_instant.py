@@ -16,12 +16,12 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.pieces import HeadLook
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.move_campaign import random_session
-from tests.ui.stage.random_runs import random_run
+from tests.ui.stage.random_runs import random_run, random_sale
 from tests.ui.stage.resting.picture_check import SeenPicture, text_faults
 from tests.ui.worlds import now
 
 PARTS, RUNS, PAUSES = 5, 10, 50
-"""With the clock and with moves, these are 5,000 pauses."""
+"""With the clock and with moves, these are 5,000 pauses. Sales add 2,500."""
 
 ROLES = {
     Follower: "follower",
@@ -42,6 +42,10 @@ def stage(qtbot):
 
 def with_clock(random):
     return now(random_run(random.choice((3, 4, 5, 5, 7)), random))
+
+
+def with_sale(random):
+    return now(random_sale(random))
 
 
 def with_moves(random):
@@ -103,6 +107,9 @@ def true_facts(moment, unfolded, saying_paused):
         has_word = is_crashed or (host.status is PAUSED and host.id in saying_paused)
         yield "disc", host.id, host.status, leads, campaigns, None if has_word else term
         role = ROLES[type(server.role)] if host.is_up else host.status.value
+        members = log.configuration or moment.history.settings.cluster.configuration
+        if role == "follower" and host.id not in (*members.voters, *members.outgoing):
+            role = "learner" if host.id in members.learners else "not a member"
         yield "row", host.id, role, str(term)
         for entry in (entry for entry in log if entry.index in unfolded):
             is_known = not is_crashed and entry.index <= server.commit_index
@@ -122,7 +129,7 @@ def differences(drawn, moment):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("run", [with_clock, with_moves])
+@pytest.mark.parametrize("run", [with_clock, with_moves, with_sale])
 @pytest.mark.parametrize("part", range(PARTS))
 def test_the_stage_draws_the_state_at_random_times(stage, run, part):
     random = Random(part)

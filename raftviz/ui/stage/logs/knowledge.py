@@ -1,15 +1,10 @@
-"""What a row shows of its server's knowledge: the commit index, and the values of the state machine."""
-
-from heapq import nsmallest
+"""What a row shows of its server's knowledge: the commit index, and the reads that wait."""
 
 from raftviz.core.sim.host import CRASHED, Host, shown_log
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.server import Follower, FollowerRead, Leader, Server
-from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.model.state import StageState
-
-_MOST_VALUES = 2
 
 READ_WAITS = "a read waits"
 READ_INDEX = "read index: #{}"
@@ -35,31 +30,6 @@ def known_commit(state: StageState, host: Host) -> int | None:
         # A crash erases the commit index, but a snapshot contains only committed entries (§7).
         return 0 if "entries" in host.unknown else shown_log(host).snapshot_index
     return host.server.commit_index
-
-
-def shows_values(state: StageState) -> bool:
-    """Return whether the values matter: for the harm, for reads that avoid the log, or for a lesson's step."""
-    if state.harm.values:
-        return True
-    if state.setting.around.cluster.options.reads != "log" and not state.moment.secrecy.hides_terms:
-        return True
-    return "commit_index" in state.moment.secrecy.given
-
-
-def value_lines(host: Host, key: str) -> tuple[str, ...]:
-    """Return the value of ``key`` on a server, such as “x is 1”. Without a key, return the first values."""
-    if "replica" in host.unknown:
-        return ()
-    values = host.server.replica.values
-    if host.status is CRASHED or not (values or key):
-        return ("–",)
-    if key:
-        return (for_display(f"{key} is {values[key]}" if key in values else f"no {key}"),)
-    names = nsmallest(_MOST_VALUES, values)
-    lines = [for_display(f"{name} is {values[name]}") for name in names]
-    if len(values) > _MOST_VALUES:
-        lines[-1] += " …"
-    return tuple(lines)
 
 
 def read_indexes(state: StageState) -> dict[int, int]:

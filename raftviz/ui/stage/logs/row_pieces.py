@@ -21,7 +21,7 @@ from raftviz.ui.stage.logs.pieces import (
     PointerLook,
     TextLook,
 )
-from raftviz.ui.stage.logs.tile_marks import TileMarks, is_repeated
+from raftviz.ui.stage.logs.tile_marks import TileMarks
 
 POINTER_WORDS = {"match_index": "matchIndex", "next_index": "nextIndex", "read_index": "read index"}
 
@@ -65,7 +65,7 @@ def body_pieces(
                 commit=commitment(index, body.known),
                 is_in_memory=index > body.durable,
                 serial=serial_text(entry) if "sessions" in details else "",
-                is_repeated=marks.shows_repeats and is_repeated(log, entry),
+                is_repeated=index in body.skipped,
                 is_harmed=index in marks.harmed,
                 is_previous=entry.command is PREVIOUS,
             )

@@ -6,7 +6,6 @@ from PySide6.QtGui import QFont
 
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.sim.secrecy import Secrecy
-from raftviz.raft.log import Command, Entry, Log
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
@@ -27,7 +26,6 @@ from raftviz.ui.stage.logs.pieces import (
     TextLook,
 )
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.logs.tile_marks import is_repeated
 from raftviz.ui.stage.logs.vote_notes import compared_logs
 from raftviz.ui.stage.model.frame import still_frame
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, board
@@ -70,7 +68,7 @@ def test_a_question_that_builds_on_a_commit_does_not_show_who_knows_it():
     secrecy = Secrecy(given=frozenset({"commits"})).only_facts
     table = logs_table(still_frame(attrs.evolve(board(COMMITTED).moment, secrecy=secrecy)).state)
     assert drawn(table, BracketLook)
-    assert not any(row.body.known or row.values for row in table.rows)
+    assert not any(row.body.known or row.machine for row in table.rows)
 
 
 @pytest.mark.parametrize(
@@ -140,7 +138,7 @@ def test_a_stale_read_counts_seats_and_tears_no_ticket():
 
 def test_the_column_of_the_values_is_as_wide_as_its_texts():
     grid = grid_for(stale_read(), LogsRoom(900, 500))
-    assert grid.values.w > text_width("seat 2 is Bob", grid.shape.small)
+    assert grid.values.w > text_width("Bob", grid.shape.small)
 
 
 @pytest.mark.parametrize("width", [450, 600, 900])
@@ -194,7 +192,7 @@ def test_a_lost_command_shows_its_receipt_its_replacement_and_both_values():
     table = after(REPLACED, BUG)
     assert words(table, "harm") == ["ok: x=A", "ok: x=B"]
     assert "x=B" in {tile.look.text for tile in drawn(table, TileLook) if tile.look.is_harmed}
-    assert words(table, "conflict") == ["x is A", "x is B"]
+    assert words(table, "conflict") == ["x=A", "x=B"]
 
 
 def test_a_leader_without_a_committed_entry_has_a_gap():
@@ -214,14 +212,6 @@ def test_a_legal_deletion_is_not_red():
     moment = next(moment for moment in moments(repair()) if table_at(moment).focus.deletions)
     for piece in pieces(moment):
         assert LIGHT.broken not in repr([*draw_look(piece.look, piece.box, LIGHT, QtTypeface(""))])
-
-
-def test_only_the_same_request_of_the_same_client_is_a_repetition():
-    requests = (-1, 1), (-2, 1), (-1, 1), (-1, 2), (-1, 1), (-1, 2), (0, 0), (0, 0)
-    log = Log(
-        [Entry(index, 1, Command("x=1", *request)) for index, request in enumerate(requests, 1)]
-    )
-    assert [entry.index for entry in log if is_repeated(log, entry)] == [3, 5, 6]
 
 
 @pytest.mark.parametrize("given", [frozenset(), frozenset({"commits"})])
