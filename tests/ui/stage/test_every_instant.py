@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from raftviz.core.explain.point import event_point
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import CRASHED, PAUSED, shown_log
+from raftviz.core.sim.host import CRASHED, shown_log
 from raftviz.raft.server import Candidate, Follower, Leader, PreCandidate
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.pieces import HeadLook
@@ -95,8 +95,8 @@ def drawn_facts(drawn):
             yield "tile", row + 1, index, look.term, look.commit == "known", look.is_in_memory
 
 
-def true_facts(moment, unfolded, saying_paused):
-    """A disc has one line. If there is room for the word, a paused server leaves its term to its row."""
+def true_facts(moment, unfolded, disc_lines):
+    """A disc has one line. If there is room for the word, a learner or a paused server leaves its term to its row."""
     for flight in moment.state.flights.values():
         yield "message", flight.id, flight.source, flight.target
     for host in moment.state.hosts.values():
@@ -104,12 +104,12 @@ def true_facts(moment, unfolded, saying_paused):
         leads = isinstance(server.role, Leader) and not is_crashed
         campaigns = isinstance(server.role, Candidate | PreCandidate) and not is_crashed
         term = (host.disk.durable if is_crashed else server).current_term
-        has_word = is_crashed or (host.status is PAUSED and host.id in saying_paused)
-        yield "disc", host.id, host.status, leads, campaigns, None if has_word else term
         role = ROLES[type(server.role)] if host.is_up else host.status.value
         members = log.configuration or moment.history.settings.cluster.configuration
         if role == "follower" and host.id not in (*members.voters, *members.outgoing):
             role = "learner" if host.id in members.learners else "not a member"
+        has_word = is_crashed or (role in ("paused", "learner") and disc_lines[host.id] == (role,))
+        yield "disc", host.id, host.status, leads, campaigns, None if has_word else term
         yield "row", host.id, role, str(term)
         for entry in (entry for entry in log if entry.index in unfolded):
             is_known = not is_crashed and entry.index <= server.commit_index
@@ -122,9 +122,9 @@ def true_facts(moment, unfolded, saying_paused):
 
 def differences(drawn, moment):
     """Return the facts that the stage has added, and those that it lacks."""
-    saying_paused = {sign.id for sign in drawn.ring.servers if sign.face.lines == ("paused",)}
+    disc_lines = {sign.id: sign.face.lines for sign in drawn.ring.servers}
     shown = Counter(drawn_facts(drawn))
-    true = Counter(true_facts(moment, drawn.grid.indexes, saying_paused))
+    true = Counter(true_facts(moment, drawn.grid.indexes, disc_lines))
     return [*(shown - true)], [*(true - shown)]
 
 
