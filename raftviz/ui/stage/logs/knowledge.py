@@ -1,16 +1,9 @@
 """What a row shows of its server's knowledge: the commit index, and the reads that wait."""
 
 from raftviz.core.sim.host import CRASHED, Host, shown_log
-from raftviz.core.sim.secrecy import Secrecy
 from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.server import Follower, FollowerRead, Leader, Server
 from raftviz.ui.stage.model.state import StageState
-
-READ_WAITS = "a read waits"
-READ_INDEX = "read index: #{}"
-AWAITS_READ_INDEX = "waits for a read index"
-AWAITS_MAJORITY = "waits for a majority"
-AWAITS_APPLY = "waits to apply #{}"
 
 
 def shows_knowledge(state: StageState) -> bool:
@@ -49,16 +42,3 @@ def waiting_read(server: Server) -> PendingRead | FollowerRead | None:
     if type(role) is Leader and role.tasks.reads:
         return role.tasks.reads[0]
     return role.reads[0] if type(role) is Follower and role.reads else None
-
-
-def read_words(server: Server, secrecy: Secrecy) -> tuple[str, ...]:
-    """Return the read index of the server's oldest unanswered read, and what this read waits for."""
-    if (read := waiting_read(server)) is None:
-        return ()
-    if secrecy.shows_only_facts:
-        return (READ_WAITS,)
-    index = read.index
-    if index is None:
-        return (AWAITS_READ_INDEX,)
-    awaited = AWAITS_APPLY.format(index) if server.last_applied < index else AWAITS_MAJORITY
-    return READ_INDEX.format(index), awaited

@@ -43,8 +43,9 @@ from raftviz.ui.stage.logs.machine import (
     snapshot_values,
 )
 from raftviz.ui.stage.logs.news import news_of, seen_news
-from raftviz.ui.stage.logs.notes import Lines, RowNote, note_of, shows_saving
+from raftviz.ui.stage.logs.notes import Lines, RowNote, facts_of, note_of, uses_facts
 from raftviz.ui.stage.logs.replication import ConsistencyCheck, check_of
+from raftviz.ui.stage.logs.waits import shows_saving
 from raftviz.ui.stage.model.state import StageState
 
 _MOST_TICKETS = 30
@@ -81,6 +82,7 @@ class LogRow(msgspec.Struct, frozen=True, gc=False):
     pointers: Pointers = ()
     machine: MachineView | None = None
     incoming: IncomingSnapshot | None = None
+    facts: Lines = ()
 
     @property
     def values(self) -> tuple[str, ...]:
@@ -140,6 +142,8 @@ class LogsTable:
     """The entries that the receiver of the selected request will compare."""
     faults: str = ""
     """The partition, the cut links and the enabled bugs in one line, for a picture without a ring."""
+    has_facts: bool = False
+    """Whether this run or step uses the first line below the logs."""
 
     @property
     def last_index(self) -> int:
@@ -184,7 +188,7 @@ def logs_table(
     focus = focus_of(moment, subject)
     election = _election(state, subject)
     pointers = _pointers(state, leaders, selected, request)
-    news = news_of(state, focus, election, tallies)
+    news = news_of(state, focus, election)
     title = machine_title(state)
     rows = tuple(
         [_row(state, host, news, pointers, has_values=bool(title)) for host in hosts.values()]
@@ -205,6 +209,7 @@ def logs_table(
         election=election,
         selected_check=check_of(request, hosts[request.target]) if request else None,
         faults="   ·   ".join(_faults(state)),
+        has_facts=uses_facts(state),
     )
 
 
@@ -265,7 +270,7 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     ends = {(named or 0) + 1, me.commit_index + 1, *[log.last_index for log in logs]} - {0, 1}
     found = extent_of(logs)
     extent = Extent(found.logs, found.last_index, tuple(sorted(ends)), 0, found.has_snapshot)
-    return LogsTable(tuple(rows), extent, details=details, you=you)
+    return LogsTable(tuple(rows), extent, details=details, you=you, has_facts=uses_facts(state))
 
 
 def _row(
@@ -286,6 +291,7 @@ def _row(
         pointers.get(host.id, ()),
         machine_view(state, host, skipped) if has_values else None,
         incoming_snapshot(state, host),
+        facts=facts_of(state, host),
     )
 
 

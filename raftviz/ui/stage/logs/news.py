@@ -1,17 +1,14 @@
 """Tells the part of each server in what has just happened, for the note of its row."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
-from raftviz.core.explain.copy_tally import CopyTally
 from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.message_words import stage_words
 from raftviz.core.explain.moves.election import Prospect, ShownElection
 from raftviz.core.explain.vote_states import votes_of
 from raftviz.core.sim.links.network import Flight
-from raftviz.core.sim.server_cluster import with_rules
 from raftviz.core.sim.viewpoint import asked_flight, has_confirmed, named_index
 from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest, RequestVoteResponse
-from raftviz.raft.rules import RULES
 from raftviz.system.plurals import counted
 from raftviz.ui.stage.logs.focus import LogsFocus
 from raftviz.ui.stage.logs.notes import Lines
@@ -19,17 +16,12 @@ from raftviz.ui.stage.logs.replication import ConsistencyCheck
 from raftviz.ui.stage.logs.vote_notes import vote_lines
 from raftviz.ui.stage.model.state import StageState
 
-OLD_TERM = "old term: not counted"
-
 
 def news_of(
-    state: StageState,
-    focus: LogsFocus,
-    election: ShownElection | None,
-    tallies: Sequence[CopyTally],
+    state: StageState, focus: LogsFocus, election: ShownElection | None
 ) -> dict[int, Lines]:
-    """Return the lines of each server that has voted, checked or deleted entries, or counted copies."""
-    news = dict(_copies(state, focus, tallies))
+    """Return the lines of each server that has voted, or has checked or deleted entries."""
+    news: dict[int, Lines] = {}
     if focus.check and "terms" in state.details:
         news[focus.check.follower] = (_check_words(focus.check),)
     for deletion in focus.deletions:
@@ -63,38 +55,6 @@ def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Li
     elif not election.is_going_on:
         when = " now" if election.prospect is Prospect.UNREACHABLE else ""
         yield election.candidate, (f"{candidate} cannot win{when}",)
-
-
-def _copies(
-    state: StageState, focus: LogsFocus, tallies: Sequence[CopyTally]
-) -> Iterator[tuple[int, Lines]]:
-    """Yield how many copies a leader knows of, for its entry that the sentence is about."""
-    for tally in tallies:
-        index = tally.next_to_commit if tally.leader in focus.servers else 0
-        for entry in focus.entries[-1:]:
-            if entry.index >= tally.first and tally.log.term_at(entry.index) == entry.term:
-                index = entry.index
-        # In a committed column, the count of an old leader would seem to be about a committed entry.
-        if not index or index <= state.moment.committed.last_index:
-            continue
-        variants = state.moment.network.variants_of(tally.leader)
-        rules = with_rules(state.moment.history.settings.cluster, variants, {}).rules
-        has_other_rule = rules.leader_commit_index is not RULES.leader_commit_index
-        is_changed = has_other_rule or rules.replicated_index is not RULES.replicated_index
-        if tally.is_old(index) and not has_other_rule:
-            if "terms" in state.details:
-                yield tally.leader, (f"entry {index}", OLD_TERM)
-            continue
-        copies = [*tally.copies(index)]
-        # Until the leader has saved its own copy, there is nothing to count. A class counts the tiles.
-        if any(known for known, _ in copies) and not state.moment.secrecy.is_slide:
-            ages = (" old", " new") if copies[1:] else (" confirmed",)
-            counts = (
-                f"{known}{age}" if is_changed else f"{known}{age}, needs {needed}"
-                for age, (known, needed) in zip(ages, copies, strict=True)
-            )
-            title = f"#{index} confirmed by" if copies[1:] else f"copies of entry {index}"
-            yield tally.leader, (title, *counts)
 
 
 def seen_news(state: StageState, you: int) -> dict[int, Lines]:
