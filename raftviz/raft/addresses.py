@@ -71,7 +71,7 @@ class Naming:
         phrase = as_phrase(text)
         if not self.clients:
             return phrase
-        if phrase.kind == NAME and phrase.subject in self.clients:
+        if phrase.kind == NAME and phrase.parts == (standard_name(phrase.subject),):
             return replace(phrase, parts=(self.name(phrase.subject),))
         parts = (part if isinstance(part, str) else self.renamed(part) for part in phrase.parts)
         return replace(phrase, parts=tuple(parts))

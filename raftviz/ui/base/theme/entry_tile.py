@@ -5,7 +5,7 @@ from typing import Literal
 
 import msgspec
 
-from raftviz.raft.addresses import standard_name
+from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.state_machine import passenger_of
@@ -63,10 +63,10 @@ def tile_text(entry: Entry) -> str:
     return _shown(entry.command.text) if entry.command else ""
 
 
-def serial_text(entry: Entry) -> str:
+def serial_text(entry: Entry, naming: Naming) -> str:
     """Return the client and the serial number of an entry's command, such as “C1·2”, if it has them."""
     command = entry.command
-    return f"{standard_name(command.client)}·{command.serial}" if command and command.client else ""
+    return f"{naming.name(command.client)}·{command.serial}" if command and command.client else ""
 
 
 @lru_cache(maxsize=64)

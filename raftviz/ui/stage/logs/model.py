@@ -26,6 +26,7 @@ from raftviz.core.sim.links.network import NOTHING, Flight
 from raftviz.core.sim.secrecy import Viewpoint
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.viewpoint import asked_flight, has_confirmed, named_index
+from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.server import Follower, Leader
@@ -70,6 +71,7 @@ class RowBody(msgspec.Struct, frozen=True, gc=False):
     unknown: frozenset[str] = NOTHING
     first: int = 0
     skipped: frozenset[int] = frozenset()
+    naming: Naming = STANDARD_NAMING
 
 
 class LogRow(msgspec.Struct, frozen=True, gc=False):
@@ -254,7 +256,7 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     for server in dict.fromkeys(filter(None, (sender, you, *(hosts if counts else ())))):
         host = hosts[server]
         log = host.server.log
-        body = RowBody(log, first=named or 0)
+        body = RowBody(log, first=named or 0, naming=state.moment.naming)
         pointers: Pointers = ()
         if server == you:
             has_commits = "commits" in details and viewpoint.decision != "vote"
@@ -298,7 +300,14 @@ def _row(
 def _body(state: StageState, host: Host, known: int | None) -> RowBody:
     durable = durable_index(host) if shows_saving(state, host) else NEVER
     log, values = shown_log(host), snapshot_values(state, host)
-    return RowBody(log, known, durable if durable < log.last_index else NEVER, values, host.unknown)
+    return RowBody(
+        log,
+        known,
+        durable if durable < log.last_index else NEVER,
+        values,
+        host.unknown,
+        naming=state.moment.naming,
+    )
 
 
 def _logs(rows: tuple[LogRow, ...]) -> list[Log]:

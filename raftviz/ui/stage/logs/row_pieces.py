@@ -64,7 +64,7 @@ def body_pieces(
                 is_no_op=has_text and entry.content is None,
                 commit=commitment(index, body.known),
                 is_in_memory=index > body.durable,
-                serial=serial_text(entry) if "sessions" in details else "",
+                serial=serial_text(entry, body.naming) if "sessions" in details else "",
                 is_repeated=index in body.skipped,
                 is_harmed=index in marks.harmed,
                 is_previous=entry.command is PREVIOUS,

@@ -220,7 +220,7 @@ class LogTracks:
         return self._symbol(look, wide, high, about)
 
     def _about(self, entry: Entry, state: str) -> str:
-        words = entry_words(entry, self._stretch.history.naming)
+        words = entry_words(entry, self._stretch.history.naming_in(self._stretch.branch))
         has_terms = self._table is not None and "terms" in self._table.details
         return str(words if has_terms else words.without("terms")) + state
 

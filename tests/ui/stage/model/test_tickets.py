@@ -18,7 +18,7 @@ SEATS = "3 machine=seats"
 
 
 @pytest.mark.parametrize(
-    ("moves", "words"), [(BOOKED, "Ann waits at S1"), (SOLD, "Ticket for Ann: seat 1")]
+    ("moves", "words"), [(BOOKED, "Ann waits at S1"), (SOLD, "Ann got seat 1")]
 )
 def test_a_client_is_named_after_its_passenger(moves, words):
     moment = board(moves, SEATS).moment
@@ -51,8 +51,8 @@ def test_a_client_shows_a_torn_ticket_exactly_if_its_booking_is_lost():
     session = board(f"{sold}; {resold}", f"{SEATS}\nvariant no_log_check")
     state = stage_state(session.moment, session.violations)
     words = {client.words for client in state.clients}
-    assert {"Torn ticket for Dan: seat 2", "Torn ticket for Eve: seat 3"} <= words
-    assert not any("Bob" in text and "Torn" in text for text in words)
+    assert {"Dan got seat 2 (broken)", "Eve got seat 3 (broken)"} <= words
+    assert not any("Bob" in text and "broken" in text for text in words)
 
 
 def test_a_question_before_terms_keeps_the_tickets_as_they_were():
