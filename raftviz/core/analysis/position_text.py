@@ -29,7 +29,7 @@ from raftviz.core.analysis.typed_row import (
     numbers_in,
     read_row,
 )
-from raftviz.core.analysis.typed_words import without_signs
+from raftviz.core.analysis.typed_words import without_empty_column, without_signs
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_rules import without_control_characters
 from raftviz.system.word_lists import listed
@@ -40,6 +40,7 @@ COUNTING_ROW = (
     "The first row is read as the log of S1. If it has the indexes, write “index:” before it."
 )
 BLANK_LINE = "Lines without entries are skipped. Write “-” for an empty log."
+EMPTY_COLUMN = "The empty cells before the logs are skipped. They are not read as missing entries."
 COUNTING_COLUMN = (
     "The first number of each row is read as a term. If it names the server, write “S1:” instead."
 )
@@ -63,6 +64,16 @@ def read_position(text: str) -> Position:
     """Return the position in a text. Raises ScriptError with the place of a mistake."""
     if _is_too_long(text):
         raise ScriptError(f"this text is too long for a position. {EXAMPLE}")
+    try:
+        return _read_any_form(text)
+    except ScriptError as error:
+        if error.message != HOLE:
+            raise
+    position = _read_any_form(without_empty_column(text))
+    return attrs.evolve(position, doubts=(*position.doubts, EMPTY_COLUMN))
+
+
+def _read_any_form(text: str) -> Position:
     try:
         position = _read_known_form(text)
     except ScriptError as error:
@@ -91,7 +102,7 @@ def _read_known_form(text: str) -> Position:
     _check_size(rows)
     doubts = (*_doubts_about_separators(rows), *_doubts_about_unnamed(rows, lines))
     servers = _numbered(rows)
-    assumed = _first_index(rows, lines.indexes) - 1
+    assumed = _first_index(rows, lines.indexes, text.splitlines()) - 1
     term_in = _term_reader(rows, assumed)
     logs = {server: tuple(map(term_in, row.entries)) for server, row in servers.items()}
     for server, row in servers.items():
@@ -170,7 +181,13 @@ def _joined(rows: list[TypedRow]) -> tuple[list[TypedRow], dict[str, str]]:
             raise row.piece.error("this term lacks its log. Write “- term 3” for an empty log")
         else:
             everyone.add(row)
-    return servers, everyone.notes
+    return _without_role_labels(servers), everyone.notes
+
+
+def _without_role_labels(rows: list[TypedRow]) -> list[TypedRow]:
+    """Remove the word “follower” if it stands before each of several logs. Elsewhere, it is an empty log."""
+    labels = [{*row.notes} == {"follower"} and not (row.name or row.has_log) for row in rows]
+    return rows[1::2] if rows[2:] and labels == [True, False] * (len(rows) // 2) else rows
 
 
 def _doubts_about_separators(rows: list[TypedRow]) -> Iterator[str]:
@@ -298,7 +315,7 @@ def _fits_place(row: TypedRow, server: int) -> bool:
     )
 
 
-def _first_index(rows: list[TypedRow], indexes: TextPiece | None) -> int:
+def _first_index(rows: list[TypedRow], indexes: TextPiece | None, typed_lines: list[str]) -> int:
     if indexes is None:
         return 1
     numbers = numbers_in(indexes.text)
@@ -316,6 +333,8 @@ def _first_index(rows: list[TypedRow], indexes: TextPiece | None) -> int:
             columns[0] in starts
             and row.piece.column + len(before) in columns[1:]
             and before.endswith("   ")
+            # The marks of a bold entry have become spaces in the row.
+            and not typed_lines[row.piece.line - 1].startswith(("*", "`"), columns[0] - 1)
         ):
             raise row.error_at_entry(HOLE)
         if len(row.entries) > len(numbers) and numbers[0] > 1:

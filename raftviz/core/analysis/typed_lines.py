@@ -233,7 +233,9 @@ def _read_header(found: TypedLines, lines: list[TextPiece]) -> None:
     )
     if numbered and numbered["numbers"]:
         below = next(line for line in lines[header.line :] if line.text.strip())
-        is_ruled = bool("|" in header.text and RULER.fullmatch(below.text))
+        longest = max((len(row.entries) for row in map(readable_row, rest) if row), default=0)
+        is_table = "|" in below.text or len(cells) > 1 or len(numbers_in(header.text)) >= longest
+        is_ruled = bool(is_table and "|" in header.text and RULER.fullmatch(below.text))
         if _labeled_indexes(header) or _numbers_columns(numbered, rest, is_ruled=is_ruled):
             _remove_indexes(found, numbered)
     elif (

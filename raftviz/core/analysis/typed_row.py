@@ -226,7 +226,8 @@ class _RowReader:
         if not self._take(_EMPTY):
             return False
         self.row.has_log = True
-        if re.match(r"[-–—∅_\s,;|]*t?[0-9]", self._text[self._at :]):
+        is_bullet = not self.row.name and re.match(r" +[0-9]+:\s", self._text[self._at :])
+        if not is_bullet and re.match(r"[-–—∅_\s,;|]*t?[0-9]", self._text[self._at :]):
             raise self.row.piece.error(HOLE, start)
         return True
 

@@ -18,7 +18,8 @@ _NEXT_LOG = pattern(r"[|/;] | (?<=[\s,])(?=s[0-9]+\b|\([a-z]\))")
 _NEXT_BRACKET = pattern(r"(?<=\])[\s,]*(?=\[)")
 _UNCLEAR_LOGS = pattern(r"[|/;]\s*[|/;] | [0-9];[0-9].*[|/] | [|/].*[0-9];[0-9]")
 _TERM_COLUMN = pattern(r"(?=.*\bterm\b)(?=.*\blog\b)\D*")
-_MISSING_ENTRY = pattern(r"[0-9]\ *([,;|\t])\ *\1[\s,;|]*[0-9]")
+_MISSING_ENTRY = pattern(r"[0-9]\ *([,;|\t])\ *\1(?:[,;|]|[^\S\r\n])*[0-9]")
+_EMPTY_CELLS = pattern(r"""(?P<sign>[,;|\t])(?:[ "]*(?P=sign)){1,9}(?=\W*$)""")
 
 _Words = dict[str, list[str]]
 
@@ -40,6 +41,23 @@ def without_signs(text: str) -> str:
     if not all(_is_log(row, has_names=has_names) for row in rows):
         return ""
     return "\n".join(_usual_rows(rows))
+
+
+def without_empty_column(text: str) -> str:
+    """Replace the empty cells before the logs with spaces, unless an entry or an index is in their column."""
+    lines = text.splitlines()
+    heads, middles = {}, []
+    for at, line in enumerate(lines):
+        if entries := [word for word in _WORD.finditer(line) if word["entry"]]:
+            heads[at] = line[: entries[0].start()]
+            middles.append(line[entries[0].end() : entries[-1].start()])
+    for at, head in heads.items():
+        if len(heads) > 1 and (gap := _EMPTY_CELLS.search(head)):
+            sign = gap["sign"]
+            is_log_one_cell = any(middles) and sign not in "".join(middles)
+            if is_log_one_cell or len({other.count(sign) for other in heads.values()}) == 1:
+                lines[at] = head[: gap.start() + 1].ljust(gap.end()) + lines[at][gap.end() :]
+    return "\n".join(lines)
 
 
 def _words_in(line: str) -> _Words:
