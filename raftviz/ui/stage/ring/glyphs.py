@@ -61,6 +61,8 @@ def server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Dr
     if face.status is Status.CRASHED:
         fill, ink = theme.surface, theme.muted
         outline = round_stroke(theme.muted, 1.6 * theme.stroke, 0.01, 3)
+    elif face.has_crown and theme.dark:
+        outline = round_stroke(colors.line, theme.stroke)
     elif face.role == "not a member":
         fill, outline = theme.surface, round_stroke(theme.faint, theme.stroke)
     yield Figure(disc, fill=fill)
@@ -143,19 +145,19 @@ def rules_mark(mark: symbol_data.RulesMark, theme: Theme, typeface: Typeface) ->
 
 
 def client(sign: symbol_data.ClientSign, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw a client as a pill with the longest of its texts that fits. A broken receipt is red."""
-    (wide, high), is_broken, step = sign.half, sign.client.is_broken, line_height(sign.font)
-    fill = theme.broken if is_broken else blend(theme.surface, theme.muted, 0.1 + 0.08 * theme.dark)
-    outline = round_stroke(theme.edge, theme.stroke) if theme.stroke > 1 else None
-    yield Figure(
-        rounded(Box.around(0, 0, wide, high), min(wide, high, 1.2 * sign.font)), outline, fill
-    )
-
-    def fits(lines: tuple[str, ...]) -> bool:
-        widest = max(typeface.width(line, sign.font, bold=is_broken) for line in lines)
-        return widest <= 2 * wide - 6 and len(lines) * sign.font <= 2 * high
-
-    lines = next(filter(fits, sign.client.wordings), ())
-    for at, line in enumerate(lines):
-        y, ink = (at + 0.5 - len(lines) / 2) * step, theme.surface if is_broken else theme.text
-        yield typeface.around(line, (0, y), sign.font, ink, bold=is_broken)
+    """Draw a client: its name, and below it what it waits for or got. A broken receipt is red."""
+    (wide, high), state, size = sign.half, sign.client, small_font(sign.font)
+    fill, edge, inks = theme.raised, theme.edge, (theme.text, theme.muted)
+    if state.is_broken:
+        fill, edge, inks = theme.broken, theme.broken, (theme.surface, theme.surface)
+    contour = rounded(Box.around(0, 0, wide, high), min(wide, high))
+    yield Figure(contour, round_stroke(edge, theme.stroke), fill)
+    most, texts = 2 * wide - 8, (state.status, ", ".join(state.receipts))
+    if 2 * high < size or most < size:
+        return
+    fitting = (text for text in texts if high >= 1.1 * size and typeface.width(text, size) <= most)
+    status = next(fitting, "")
+    y = 0.58 * size * bool(status)
+    yield typeface.around(state.name, (0, -y), size, inks[0], bold=True, most=most + 4)
+    if status:
+        yield typeface.around(status, (0, y), size, inks[1])

@@ -13,6 +13,7 @@ from raftviz.core.session.selection import (
     PickedLink,
     PickedMessage,
     PickedServer,
+    server_of,
 )
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.host import Host
@@ -158,9 +159,15 @@ def still_parts(plan: RingLayout, frame: StageFrame, marks: Marks = NO_MARKS) ->
     is_resting = frame.subject.messages is not None
     if is_resting or not any(isinstance(picked, PickedServer) for picked in subjects):
         subjects += [PickedServer(actor) if actor > 0 else PickedClient(actor) for actor in actors]
+    # The outline of a selection or an answer replaces the red one. The card still shows the harm.
+    outlined = {PickedServer(server_of(marks.selected) or 0), *dict(marks.answers)}
+    servers = (
+        replace(server, is_broken=False) if PickedServer(server.id) in outlined else server
+        for server in state.servers
+    )
     return ClusterPicture(
         plan,
-        tuple([signs.server_sign(plan, state, server) for server in state.servers]),
+        tuple([signs.server_sign(plan, state, server) for server in servers]),
         signs.client_signs(plan, state, actors),
         signs.island_signs(plan, state),
         tuple(links),

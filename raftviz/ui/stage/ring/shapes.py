@@ -9,6 +9,7 @@ from functools import lru_cache, partial
 from math import cos, pi, sin
 from typing import Literal, NamedTuple
 
+from raftviz.core.session.selection import Picked
 from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark, answer_ring
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
@@ -176,17 +177,29 @@ def _lane(sign: LaneSign, passed: float) -> Placed:
 
 
 def outlines(picture: ClusterPicture) -> list[Placed]:
-    """Return the outlines of the subject, of the selection, and of the objects that answer a question."""
-    marks = picture.marks
-    selected = picture.selected_signs if marks.selected else []
-    subjects = [
-        sign for sign in map(picture.sign, picture.subjects) if sign and sign not in selected
-    ]
-    placed = [*map(outline, subjects), *(outline(sign, "selected") for sign in selected)]
-    if marks.hovered != marks.selected and (hovered := picture.sign(marks.hovered)):
-        placed.append(outline(hovered, "pointed" if marks.answers else "hovered"))
-    answers = ((picture.sign(picked), mark) for picked, mark in marks.answers)
-    return placed + [answer_mark(sign, mark) for sign, mark in answers if sign]
+    """Return at most one outline for each object: that of an answer, the selection, the subject or the mouse.
+
+    A harmed server has its red outline instead of the last two.
+    """
+    marks, placed = picture.marks, dict[Picked, Placed]()
+    hovered = picture.sign(marks.hovered)
+    if hovered and not _is_harmed(hovered):
+        placed[hovered.picked] = outline(hovered, "hovered")
+    for sign in map(picture.sign, picture.subjects):
+        if sign and not _is_harmed(sign):
+            placed[sign.picked] = outline(sign)
+    for sign in picture.selected_signs if marks.selected else ():
+        placed[sign.picked] = outline(sign, "selected")
+    for picked, mark in marks.answers:
+        if sign := picture.sign(picked):
+            placed[picked] = answer_mark(sign, mark)
+    # The focus of the keyboard must not hide whether an answer is chosen.
+    focus = [outline(hovered, "pointed")] if hovered and marks.answers else []
+    return [*placed.values(), *focus]
+
+
+def _is_harmed(sign: Sign) -> bool:
+    return isinstance(sign, ServerSign) and sign.face.is_broken
 
 
 def whole(picture: ClusterPicture) -> Iterator[Placed]:

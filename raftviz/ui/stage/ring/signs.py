@@ -8,6 +8,7 @@ from raftviz.core.sim.links.network import Network
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
+from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.islands import Groups
 from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.model.state import StageState
@@ -41,9 +42,24 @@ def layout_of(
     groups = setting.ring_groups if groups is None else groups
     addresses = tuple(cluster.hosts), tuple(cluster.clients)
     harmed = tuple([client.id for client in state.clients if client.is_broken])
+    contacts = tuple([_contact(state, client) for client in state.clients]) if groups else ()
     return layout(
-        size, *addresses, text_scale, groups, harmed, badge="".join(setting.bug_words[:1])
+        size,
+        *addresses,
+        text_scale,
+        groups,
+        harmed,
+        badge="".join(setting.bug_words[:1]),
+        contacts=contacts,
     )
+
+
+def _contact(state: StageState, shown: ClientState) -> int:
+    """Return the server that a client waits at, or that has answered it. For an idle client, return 0."""
+    client = state.cluster.clients[shown.id]
+    if shown.is_idle:
+        return 0
+    return (client.operation.asked if client.operation else client.leader) or state.servers[0].id
 
 
 def server_sign(plan: RingLayout, state: StageState, server: ServerState) -> ServerSign:

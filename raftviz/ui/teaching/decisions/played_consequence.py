@@ -90,7 +90,9 @@ def of_belief(home: Session, variant: str, details: Details | None = None) -> Pl
     known = home.spoilers.secrecy
     shown = known.details if details is None else details
     secrecy = Secrecy(
-        hides_terms=known.hides_terms, details=shown, staging=Staging(hides_moves=True)
+        hides_terms=known.hides_terms,
+        details=shown,
+        staging=Staging(hides_moves=True, is_lesson=True),
     )
     broken, correct = (_end_of(text, variants, secrecy) for variants in ((variant,), ()))
     first = next((at for at, move in enumerate(moves) if move.in_raft), len(moves))

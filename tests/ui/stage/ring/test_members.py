@@ -11,6 +11,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.server import Leader, PreCandidate
+from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from tests.ui.user import Person, SharedWindow
@@ -170,20 +171,16 @@ def is_asking(record: Record) -> bool:
     return isinstance(record.after, Host) and isinstance(record.after.server.role, PreCandidate)
 
 
-def test_a_pre_candidate_shows_one_symbol_for_each_member(shared_window: SharedWindow) -> None:
+def test_a_pre_candidate_asks_each_other_member(shared_window: SharedWindow) -> None:
     person = shared_window.open(session_of_three(pre_vote=True))
     person.press("K")
     assert person.session.step_to(is_asking)
     shown = picture(person)
     (asking,) = (server for server in shown.servers if server.face.role == "pre-candidate")
-    assert sorted(vote.voter for vote in asking.votes) == [1, 2, 3]
-    assert all(vote.is_pre_vote for vote in asking.votes)
+    rows = inspect(person.session.moment, asking.picked).rows
+    votes = [row.field for row in rows if row.name == "vote"]
+    assert {vote.voter for vote in votes if vote.is_pre_vote} == {1, 2, 3} - {asking.id}
     assert {"pre_vote"} == {sign.way.look.shape for sign in shown.messages}
-    assert (asking.votes[0].voter, asking.face.votes[0], asking.face.needed) == (
-        asking.id,
-        "granted",
-        2,
-    )
 
 
 @pytest.mark.slow

@@ -34,11 +34,10 @@ from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
 from raftviz.ui.stage.ring.scene import RingScene
 from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.stage.ring.shapes import outlines
 from tests.core.sim.worlds import SEPARATE_MAJORITIES, a_world, do, led_by, played
 from tests.ui.worlds import (
     SIZE,
-    candidate,
-    election_world,
     frame_at,
     leader,
     notes_in,
@@ -317,36 +316,30 @@ def test_a_server_that_violates_a_property_is_marked() -> None:
     assert [sign.id for sign in shown.servers if sign.face.is_broken] == [3]
 
 
-# Votes
+@pytest.mark.parametrize("is_harmed", [False, True])
+@pytest.mark.parametrize("selected", [None, PickedServer(3)])
+def test_a_disc_has_at_most_one_outline(is_harmed, selected) -> None:
+    seen, server = led_by(), PickedServer(3)
+    marks = Marks(selected, highlighted=frozenset({server}), hovered=server)
+    shown = picture(seen, violations=violated(seen, 3) if is_harmed else (), marks=marks)
+    assert len(outlines(shown)) + shown.server(3).face.is_broken == 1
 
 
-def _votes(seen: World) -> dict[int, str]:
-    signs = picture(seen).server(candidate(seen)).vote_signs
-    return {sign.picked.voter: sign.state for sign in signs}
+def test_three_servers_use_the_area_of_the_ring() -> None:
+    top, right, left = ring.layout((400, 540), (1, 2, 3)).servers.values()
+    assert min((right.x - left.x) / 400, (left.y - top.y) / 540) > 0.65
 
 
-def test_a_candidate_has_a_segment_for_each_voter_and_its_own_vote_comes_first() -> None:
-    seen = election_world()
-    assert sorted(_votes(seen)) == [1, 2, 3, 4, 5]
-    assert next(iter(_votes(seen).items())) == (candidate(seen), "granted")
-
-
-def test_the_segment_of_a_crashed_server_shows_that_it_cannot_vote() -> None:
-    seen = election_world()
-    assert _votes(seen)[next(host.id for host in seen.hosts.values() if not host.is_up)] == "cannot"
-
-
-def test_votes_are_shown_as_coming_while_their_requests_are_in_flight() -> None:
-    seen = election_world()
-    seen.run_until(seen.time_us + ms(5))
-    assert [*_votes(seen).values()].count("coming") == 3
-
-
-@pytest.mark.parametrize(("servers", "needed"), [(1, 1), (4, 3), (5, 3), (9, 5)])
-def test_the_rim_of_a_candidate_marks_the_majority(servers: int, needed: int) -> None:
-    seen = a_world(servers)
-    do(seen, "timeout S1")
-    assert picture(seen).server(1).face.needed == needed
+@pytest.mark.parametrize("groups", ["S1 S2 | S3 S4 S5", "S1 | S2 | S3 | S4 S5"])
+@pytest.mark.parametrize("asked", [(1, 3, 2), (4, 1, 3), (2, 2, 2, 2, 2)])
+def test_a_client_stands_above_the_island_that_it_talks_to(groups, asked) -> None:
+    seen = a_world()
+    do(seen, f"partition {groups}", *(f"request x=1 to S{server}" for server in asked))
+    shown = picture(seen, size=(320, 540))
+    for client, server in zip(shown.clients, asked, strict=True):
+        x, y = client.box.at(0.5, 1)
+        (below,) = (island for island in shown.islands if island.box.contains(x, y + 26))
+        assert server in below.servers
 
 
 # Partitions and cut links
@@ -523,13 +516,6 @@ def test_the_hit_test_finds_a_link() -> None:
 def test_the_hit_test_finds_a_client() -> None:
     shown = picture(quiet_world())
     assert shown.at(shown.clients[0].x, shown.clients[0].y) == PickedClient(-1)
-
-
-def test_the_hit_test_finds_each_vote() -> None:
-    seen = election_world()
-    shown = picture(seen)
-    for vote in shown.server(candidate(seen)).vote_signs:
-        assert shown.at(vote.x, vote.y) == vote.picked
 
 
 def test_the_tooltip_of_a_message_shows_when_it_arrives() -> None:

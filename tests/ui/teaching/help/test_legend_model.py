@@ -40,7 +40,6 @@ SHOWN = {
         "stripes": {"term"},
         "role": {f"role:{role}" for role in get_args(ClusterRole)},
         "status": {f"status:{status.value}" for status in Status if status is not Status.UP},
-        "needed": {"role:candidate"},
         "is_broken": {"broken"},
     },
     ServerSign: {"timer": {"timer:election"}, "crown": {"role:leader"}},
