@@ -120,7 +120,7 @@ def _extensions(moment: Moment) -> Iterator[SelectionRow]:
         for name, servers in users.items()
     ]
     if names:
-        yield SelectionRow("extensions", ", ".join(names))
+        yield SelectionRow("extensions", ", ".join(names), name="extensions")
 
 
 def _extension_names(options: Options) -> list[str]:

@@ -25,7 +25,7 @@ _UNSET = ("0", "empty", "none known", NO_VALUE)
 """The texts of values that no event has set."""
 
 _FIELDS: dict[Detail, tuple[str, ...]] = {
-    "roles": ("leader", "leader_id", "next_index", "durable"),
+    "roles": ("leader", "leader_id", "next_index", "durable", "extensions"),
     "timers": ("timer", "setting"),
     "votes": ("voted_for", "granted", "refused", "vote"),
     "voted_for": ("voted_for",),

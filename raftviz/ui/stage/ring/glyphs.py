@@ -57,7 +57,7 @@ def server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Dr
     """Draw a server: a disc in the color of its term, which is filled for a leader, and pale otherwise."""
     colors, disc = theme.term(face.color), circle(0, 0, face.radius)
     fill, ink = (colors.solid, colors.on_solid) if face.has_crown else (colors.fill, colors.on_fill)
-    outline = round_stroke(blend(fill, colors.line, 0.5), 1.0) if theme.stroke > 1 else None
+    outline = round_stroke(blend(fill, colors.line, 0.8 if theme.stroke > 1 else 0.25), 1.0)
     if face.status is Status.CRASHED:
         fill, ink = theme.surface, theme.muted
         outline = round_stroke(theme.muted, 1.6 * theme.stroke, 0.01, 3)
@@ -69,8 +69,7 @@ def server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Dr
     if face.stripes and face.status is not Status.CRASHED:
         paler = blend(fill, theme.surface, 0.3 if face.has_crown else 0.9)
         yield Figure(disc, fill=paler, stripes=face.stripes)
-    if outline:
-        yield Figure(disc, outline)
+    yield Figure(disc, outline)
     if face.is_broken:
         yield Figure(circle(0, 0, face.radius + 5), round_stroke(theme.broken, 2.6 * theme.stroke))
     yield from _write_in_server(face, typeface, ink)
@@ -152,7 +151,7 @@ def client(sign: symbol_data.ClientSign, theme: Theme, typeface: Typeface) -> Dr
         fill, edge, inks = theme.broken, theme.broken, (theme.surface, theme.surface)
     contour = rounded(Box.around(0, 0, wide, high), min(wide, high))
     yield Figure(contour, round_stroke(edge, theme.stroke), fill)
-    most, texts = 2 * wide - 8, (state.status, ", ".join(state.receipts))
+    most, texts = 2 * wide - 8, state.statuses
     if 2 * high < size or most < size:
         return
     fitting = (text for text in texts if high >= 1.1 * size and typeface.width(text, size) <= most)

@@ -40,7 +40,7 @@ _TINY_RADIUS = 12.0
 _FONT = 13.4
 """The text size in pixels, unless the diagram is very large or very small. The projector makes it 18."""
 
-_RADIUS = 2.2
+_RADIUS = 2.3
 """The radius of a server that has room, in text sizes."""
 
 _CAPTION = 8.6

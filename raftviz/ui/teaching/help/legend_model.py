@@ -41,6 +41,7 @@ highlighted | Subject | A dark outline: the sentence below the picture, or the c
     this object.
 groups | Two majorities | Each tinted area is a group of servers, with its name beside it. The server
     in both groups has a dark outline, and the sentence below the picture says what follows from this.
+    With the clock, the areas appear only in lessons, or if you enable the detail Majorities or ask why an entry is safe.
 
 Messages between servers
 lane | Message | A message travels on its lane, from the solid line towards the arrowhead. If its words

@@ -20,7 +20,7 @@ def candidate_rows():
 
 def changing_world():
     world = led_by(1, 3)
-    do(world, "members S1 S2")
+    do(world, "members S2")
     wait(world, "joint_consensus")
     return world
 
@@ -39,7 +39,7 @@ def test_a_server_says_what_it_waits_for():
 
 def test_a_joint_configuration_is_spelled_out():
     shown = rows(changing_world(), PickedEntry(1, 2, 1))
-    assert (shown["old voters"], shown["new voters"]) == ("S1, S2 and S3", "S1 and S2")
+    assert (shown["old voters"], shown["new voters"]) == ("S1, S2 and S3", "S2")
 
 
 def test_a_server_lists_the_voters_of_its_own_log():
@@ -57,5 +57,5 @@ def test_the_cluster_names_its_extensions():
 
 def test_the_cluster_names_its_loss():
     world = a_world()
-    do(world, "network loss=20%")
+    do(world, "loss 20%")
     assert rows(world)["message loss"].startswith("20")
