@@ -117,7 +117,7 @@ def test_a_question_or_an_author_hides_the_argument(secrecy):
     assert safety_argument(hidden, PickedEntry(3, 2, 2)) is None
 
 
-def test_a_refusal_with_the_clock_shows_the_argument():
+def test_a_refusal_with_the_clock_shows_the_argument_in_a_lesson():
     session = play(board(f"{NEWER}; elect S5"), "whiteboard off; timeout S5")
     first = session.count
     session.advance_to(session.time_us + 100_000)
@@ -126,7 +126,8 @@ def test_a_refusal_with_the_clock_shows_the_argument():
         for number in range(first, session.count)
         if session.branch[number].has(why.REFUSE_VOTE_LOG_BEHIND)
     )
-    point = event_point(moment_after(session.moment, number + 1), ())
+    moment = attrs.evolve(session.moment, secrecy=Secrecy(staging=Staging(is_lesson=True)))
+    point = event_point(moment_after(moment, number + 1), ())
     assert groups(point.subject.argument)["have x=B"] == {1, 2, 3}
     assert point.phrase == point.subject.argument.phrase
 

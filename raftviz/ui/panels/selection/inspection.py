@@ -32,6 +32,7 @@ _FIELDS: dict[Detail, tuple[str, ...]] = {
     "commits": ("commit_index", "last_applied", "leader_commit"),
     "commit_index": ("commit_index", "last_applied"),
     "indexes": ("next_index",),
+    "values": ("machine",),
     "other_servers": ("holders",),
 }
 """The fields that would reveal a detail which an author hides."""

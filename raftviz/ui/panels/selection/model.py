@@ -45,6 +45,7 @@ from raftviz.ui.panels.selection.inspection import (
     first_lines,
     paper_row,
 )
+from raftviz.ui.stage.logs.machine import machine_view, shown_skips
 from raftviz.ui.stage.logs.notes import note_of
 from raftviz.ui.stage.model.state import stage_state
 
@@ -353,10 +354,14 @@ def _server_subtitle(host: Host, role: str) -> Text:
 
 
 def _card_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
-    """Yield what a server waits for, in the full words of its card."""
+    """Yield what a server waits for and its sessions, in the full words of its card."""
     state = stage_state(moment)
-    if host.id in state.cluster.hosts and (note := note_of(state, host, ())):
+    if host.id not in state.cluster.hosts:
+        return
+    if note := note_of(state, host, ()):
         yield SelectionRow("now", " · ".join(note.lines))
+    if (machine := machine_view(state, host, shown_skips(state, host))) and machine.sessions:
+        yield SelectionRow("sessions", "\n".join(machine.sessions))
 
 
 def _vote_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:

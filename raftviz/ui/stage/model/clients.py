@@ -60,11 +60,6 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
         return self.statuses[0]
 
     @property
-    def wordings(self) -> tuple[tuple[str, ...], ...]:
-        """The possible lines of the symbol, from the longest to the shortest."""
-        return *((self.name, status) for status in self.statuses if status), (self.name,)
-
-    @property
     def words(self) -> str:
         """What the symbol says, such as “Client C1 got ok: x=1”."""
         status = self.status.removesuffix(" ✗") + " (broken)" * self.is_broken

@@ -81,7 +81,8 @@ shape:hint | Not the leader | A response from a server that is not the leader. I
 
 Links
 island | Partition | Servers on different islands cannot exchange messages. Each island says how many
-    voters it has, and whether it can elect a leader and commit entries.
+    voters it has, and whether it can elect a leader and commit entries. A client stands above the
+    island that it talks to.
 cut:both | Cut link | A long barrier: all messages on this link are lost.
 cut:one way | Link cut in one direction | A short barrier: messages in the direction of the arrow are lost.
     Messages in the other direction arrive.

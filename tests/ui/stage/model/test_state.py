@@ -146,7 +146,7 @@ def test_a_value_that_a_recording_lacks_is_not_shown(field: str) -> None:
     known = msgspec.structs.asdict(state.cluster.hosts[2])
     host = PartlyKnownHost(**known, unknown=frozenset({field}))
     around = state.setting.around
-    assert server_state(state.moment, host, around, None).words != state.servers[1].words
+    assert server_state(state.moment, host, around).words != state.servers[1].words
 
 
 # Stripes

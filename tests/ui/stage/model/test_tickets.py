@@ -29,7 +29,7 @@ def test_a_client_is_named_after_its_passenger(moves, words):
 @pytest.mark.parametrize("moves", [BOOKED, SOLD])
 def test_a_client_without_room_still_names_its_passenger(moves):
     (client,) = stage_state(board(moves, SEATS).moment).clients
-    assert client.wordings[-1] == ("Ann",)
+    assert client.name == "Ann"
 
 
 def test_a_ticket_stands_above_the_logs_with_the_clock():
