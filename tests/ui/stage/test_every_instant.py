@@ -16,6 +16,7 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.pieces import HeadLook
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.move_campaign import random_session
+from tests.ui.stage.card_lines import line_faults
 from tests.ui.stage.random_runs import random_run, random_sale
 from tests.ui.stage.resting.picture_check import SeenPicture, text_faults
 from tests.ui.worlds import now
@@ -137,6 +138,7 @@ def test_the_stage_draws_the_state_at_random_times(stage, run, part):
         for moment in pauses(run(random), random):
             drawn = drawn_at(stage, moment, playing=random.random() < 0.3)
             assert differences(drawn, moment) == ([], []), moment.count
+            assert line_faults(stage.logs.table.rows, moment) == [], moment.count
 
 
 def is_tile(piece):

@@ -94,6 +94,9 @@ CONCLUSION = re.compile(
     re.IGNORECASE,
 )
 
+COUNT = re.compile(r"needs|confirmed (by|yet)|waits (for|to|until)|is enough|does not count")
+"""What a card concludes about the progress of its server."""
+
 SETTING = re.compile(r"the bug “[^”]*”|between commit and apply|applies committed entries after")
 """The names of settings are facts."""
 
@@ -130,7 +133,11 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
     # The key explains the tiles, which show this fact. A deciding server knows it of its own log.
     if "commit_index" in state.details or moment.secrecy.viewpoint:
         texts = [text for text in texts if text != "this server knows that it is committed"]
-    texts += [line for row in table.rows if row.note for line in row.note.lines]
+    lines = [
+        line for row in table.rows for line in (*row.facts, *(row.note.lines if row.note else ()))
+    ]
+    yield from filter(COUNT.search, lines)
+    texts += lines
     texts += [moment_headline(other_moment, violations).sentence for other_moment in (told, moment)]
     texts += [str(summary(moment)), table_words(state, table)]
     if (

@@ -123,6 +123,8 @@ def _read_words(state: StageState, server: Server) -> Iterator[str]:
             confirmed = _confirmed(state, count)
             texts = f"{READ_WAITS}: leadership {confirmed}", f"read {confirmed}", READ_WAITS
             yield _with_need(state, count, ("confirmed_round",), *texts)
+            if server.last_applied < read.index <= server.commit_index:
+                yield AWAITS_APPLY.format(read.index)
             return
     if read.index is None:
         yield AWAITS_READ_INDEX
@@ -220,7 +222,7 @@ def _with_need(
 
 
 def _confirmed(state: StageState, count: QuorumCount) -> str:
-    return f"confirmed by {_names(state, count.agreed) or 'no voter'}"
+    return f"confirmed by {_names(state, count.agreed)}" if count.agreed else "not confirmed yet"
 
 
 def _names(state: StageState, servers: Sequence[int]) -> str:

@@ -69,13 +69,13 @@ def test_with_the_clock_a_voter_gives_its_reason():
 
 
 def test_a_candidate_counts_its_votes():
-    assert ("1 vote, needs 2",) in notes_in(repair())
+    assert ("votes of S1 · needs 1 more",) in notes_in(repair())
 
 
 def test_under_a_condition_for_commits_a_leader_names_no_majority():
     world = led_by(variants=("commits: copies == servers",))
     lines = {line for note in notes_in(world) for line in note}
-    assert {line for line in lines if "confirmed" in line} >= {"1 confirmed", "3 confirmed"}
+    assert "#1 confirmed by S1 · needs 4 more" in lines
 
 
 def test_a_server_says_that_it_is_saving_until_its_entry_is_on_disk():

@@ -17,13 +17,8 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.ui.base.theme.geometry import LineSegment, text_width
-from raftviz.ui.stage.logs.knowledge import (
-    AWAITS_APPLY,
-    AWAITS_MAJORITY,
-    AWAITS_READ_INDEX,
-    read_words,
-)
 from raftviz.ui.stage.logs.notes import DAMAGED_DISK
+from raftviz.ui.stage.logs.waits import waits_of
 from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import layout as ring
@@ -281,21 +276,21 @@ def test_a_server_that_has_replaced_its_damaged_data_has_no_note() -> None:
 @pytest.mark.parametrize(
     ("before", "server", "lines"),
     [
-        ((), 1, [AWAITS_MAJORITY]),
-        ((), 2, [AWAITS_READ_INDEX]),
+        ((), 1, ["a read waits: leadership confirmed by S1 · needs 1 more"]),
+        ((), 2, ["waits for a read index"]),
         (("option reads local",), 1, []),
         (
             ("fail-apply S1", "request x=1 to S1 from C1", "until S1.commit_index == 2"),
             1,
-            [AWAITS_APPLY.format(2)],
+            ["a read waits: leadership confirmed by S1 · needs 1 more", "waits to apply #2"],
         ),
     ],
 )
 def test_a_server_says_what_its_read_waits_for(before, server, lines) -> None:
     read = f"request get x to S{server} from C2", f"deliver ClientRequest C2 -> S{server}"
-    start = "cluster 3 reads=index", "timeout S1", "until any_leader and logs_agree"
+    start = "cluster 3 reads=index", "timeout S1", "until S1.commit_index == 1 and logs_agree"
     seen = played("\n".join((*start, *before, *read))).world
-    assert [*read_words(seen.hosts[server].server, now(seen).secrecy)[-1:]] == lines
+    assert [*waits_of(stage_state(now(seen)), seen.hosts[server])] == lines
 
 
 def test_a_crashed_server_has_no_timer() -> None:
@@ -422,7 +417,7 @@ def test_only_the_side_that_uses_joint_consensus_marks_old_and_new_voters() -> N
     seen = played(text.replace("S3.commit_index == 3", "True")).world
     assert seen.hosts[3].server.commit_index < 3
     notes = notes_in(now(seen))
-    assert {server for server in notes if "member" in " ".join(notes[server])} == {3, 4, 5}
+    assert {server for server in notes if "voters: old" in " ".join(notes[server])} == {3, 4, 5}
 
 
 # Motions
