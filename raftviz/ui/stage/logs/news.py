@@ -4,11 +4,12 @@ from collections.abc import Iterator
 
 from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.message_words import stage_words
-from raftviz.core.explain.moves.election import Prospect, ShownElection
+from raftviz.core.explain.moves.election import Prospect, ShownElection, election_at
 from raftviz.core.explain.vote_states import votes_of
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.viewpoint import asked_flight, has_confirmed, named_index
 from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest, RequestVoteResponse
+from raftviz.raft.server import Candidate
 from raftviz.system.plurals import counted
 from raftviz.ui.stage.logs.focus import LogsFocus
 from raftviz.ui.stage.logs.notes import Lines
@@ -26,7 +27,26 @@ def news_of(
         news[focus.check.follower] = (_check_words(focus.check),)
     for deletion in focus.deletions:
         news[deletion.server] = (f"{deletion.verb} {entries_words(deletion.entries)}",)
-    return news | dict(_votes(state, election)) if election else news
+    if election is None:
+        return news
+    present = dict(_votes(state, election))
+    decided = news | {server: present[server] for server in focus.servers if server in present}
+    return present | dict(_votes_for_rivals(state, election)) | decided
+
+
+def _votes_for_rivals(state: StageState, election: ShownElection) -> Iterator[tuple[int, Lines]]:
+    """Yield the votes for the other candidates of a term, which ask at the same time if the clock runs."""
+    moment = state.moment
+    if state.is_whiteboard or moment.secrecy.is_slide or election.prospect is Prospect.WON:
+        return
+    for rival, host in state.cluster.hosts.items():
+        is_asking = (
+            type(host.server.role) is Candidate and host.server.current_term == election.term
+        )
+        if is_asking and rival != election.candidate:
+            for voter, answer in election_at(moment, rival, election.term).answers.items():
+                if answer.is_granted:
+                    yield voter, vote_lines(moment, answer)
 
 
 def _check_words(check: ConsistencyCheck) -> str:

@@ -115,6 +115,11 @@ cell:fold | Folded entries | Scroll to see these entries. If a log ends among th
 cell:snapshot | Snapshot | A snapshot of the state machine replaces these entries.
 cell:memory | Only in memory | A hatched tile: the entry is not on the server's disk yet. If the
     server crashed now, the entry would be lost.
+line:waits | What a server waits for | The last line of a card names the servers whose votes or
+    confirmations have arrived, and how many more are needed. A leader counts itself once it has saved
+    the entry. During joint consensus, old and new voters are counted separately.
+line:voters | Its voters | After the members have changed, each card lists the voters according to its
+    own log. The lists differ until all servers have the entry with the change.
 mark:match_index | matchIndex | The leader knows that this follower's log matches the leader's log
     up to this entry. Select the leader to see it.
 mark:next_index | nextIndex | The next entry that the leader will send to this follower. Select the

@@ -16,7 +16,7 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.event_codes import Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
-from raftviz.ui.stage.logs.pieces import BlockLook, BracketLook, Look, Piece, PointerLook
+from raftviz.ui.stage.logs.pieces import BlockLook, BracketLook, Look, Piece, PointerLook, TextLook
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.scene import (
@@ -99,6 +99,8 @@ SAMPLES: dict[str, Sample] = {
     "cell:fold": (Piece(BlockLook((), 12, is_fold=True), _TILE),),
     "cell:snapshot": (Piece(BlockLook(("snapshot",), 12), _TILE.grown(24, 0)),),
     "cell:memory": (_tile(is_in_memory=True),),
+    "line:waits": (Piece(TextLook("needs 1 more", 12, "text", bold=True), _TILE.grown(30, 0)),),
+    "line:voters": (Piece(TextLook("its voters: S1 S2", 12), _TILE.grown(30, 0)),),
     "mark:match_index": _marked_tile(PointerLook("match_index"), 0, 20),
     "mark:next_index": _marked_tile(PointerLook("next_index"), 0, 20),
     "mark:read_index": _marked_tile(PointerLook("read_index"), 23, 18, 7),

@@ -177,3 +177,9 @@ def test_the_check_of_random_pauses_notices_a_wrong_line(script, true, false):
     ]
     assert not line_faults(rows, moment)
     assert line_faults(wrong, moment)
+
+
+def test_in_a_contested_election_each_voter_keeps_the_vote_that_it_gave():
+    world = after("cluster 6; partition S1 S2 S3; timeout S1; timeout S4; run 60ms")
+    votes = [parts(now(world), voter)[:1] for voter in (2, 5)]
+    assert votes == [("✓ votes for S1",), ("✓ votes for S4",)]
