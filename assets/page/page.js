@@ -358,8 +358,8 @@
 
     /** Scroll the logs. `scroll` is the number of hidden indexes. If it is null, the logs look as in the window. */
     scrollBy(change) {
-      const { lists, views, grid, size, first } = this.logs;
-      const farthest = Math.max(0, lists[valueAt(views, this.count)][0] - Math.floor((size[0] - grid[0]) / grid[1]));
+      const { lists, views, grid, right, first } = this.logs;
+      const farthest = Math.max(0, lists[valueAt(views, this.count)][0] - Math.floor((right - grid[0]) / grid[1]));
       const scroll = clamp((this.scroll ?? farthest) + change / grid[1], Math.min(farthest, first - 1), farthest);
       this.scroll = farthest - scroll < 0.01 ? null : scroll;
       show();
@@ -387,10 +387,10 @@
 
     /** Show each entry in a column of the same width. */
     showScrolledLogs(places) {
-      const [board, { rows, grid, size, snapshot }] = [this.boards.logs, this.logs];
+      const [board, { rows, grid, right, snapshot }] = [this.boards.logs, this.logs];
       const [[left, column, font], { context, scale }] = [grid, board];
       const x = (index) => left + (index - 1 - this.scroll) * column;
-      const indexes = Array.from({ length: Math.ceil((size[0] - left) / column) + 1 }, (_, at) => Math.floor(this.scroll) + 1 + at);
+      const indexes = Array.from({ length: Math.ceil((right - left) / column) + 1 }, (_, at) => Math.floor(this.scroll) + 1 + at);
       for (const [server, y] of places) {
         const [compacted, committed] = valueAt(rows[server].ends, this.count);
         const tile = (index) => valueAt(rows[server].cells[index], this.count)?.[+(index <= committed)];
@@ -399,6 +399,7 @@
       Object.assign(context, { font: `${font * scale}px ${SANS}`, fillStyle: theme().muted, textAlign: "center" });
       for (const index of indexes) context.fillText(index, x(index + 0.5) * scale, (places[0][1] - 10) * scale, column * scale);
       board.clear(0, left - 1);
+      board.clear(right);
     }
 
     showTimeline(cursor) {

@@ -16,6 +16,7 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.pieces import HeadLook
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.move_campaign import random_session
+from tests.ui.stage.card_check import CardCheck
 from tests.ui.stage.card_lines import line_faults
 from tests.ui.stage.random_runs import random_run, random_sale
 from tests.ui.stage.resting.picture_check import SeenPicture, text_faults
@@ -133,12 +134,13 @@ def differences(drawn, moment):
 @pytest.mark.parametrize("run", [with_clock, with_moves, with_sale])
 @pytest.mark.parametrize("part", range(PARTS))
 def test_the_stage_draws_the_state_at_random_times(stage, run, part):
-    random = Random(part)
+    random, cards = Random(part), CardCheck()
     for _ in range(RUNS):
         for moment in pauses(run(random), random):
             drawn = drawn_at(stage, moment, playing=random.random() < 0.3)
             assert differences(drawn, moment) == ([], []), moment.count
             assert line_faults(stage.logs.table.rows, moment) == [], moment.count
+            assert [*cards.faults(drawn.pieces)] == [], moment.count
 
 
 def is_tile(piece):
@@ -190,4 +192,4 @@ def test_at_a_random_pause_no_text_is_small_or_covered(stage, size, servers):
         for moment in islice(pauses(end, random), 30):
             drawn = drawn_at(stage, moment)
             seen = SeenPicture("", None, None, drawn.ring, drawn.grid, drawn.pieces)
-            assert [*text_faults(seen)] == []
+            assert [*text_faults(seen), *CardCheck().faults(drawn.pieces)] == []

@@ -132,7 +132,8 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
     texts = [look.text for look in looks if isinstance(look, TextLook)]
     # The key explains the tiles, which show this fact. A deciding server knows it of its own log.
     if "commit_index" in state.details or moment.secrecy.viewpoint:
-        texts = [text for text in texts if text != "this server knows that it is committed"]
+        key = "this server knows that it is committed", "known as committed"
+        texts = [text for text in texts if text not in key]
     lines = [
         line for row in table.rows for line in (*row.facts, *(row.note.lines if row.note else ()))
     ]

@@ -41,6 +41,7 @@ class MachineView(msgspec.Struct, frozen=True, gc=False):
     values: tuple[ValueChip, ...] = ()
     count: int = 0
     sessions: tuple[str, ...] = ()
+    short_applied: str = ""
 
 
 class IncomingSnapshot(msgspec.Struct, frozen=True, gc=False):
@@ -107,7 +108,8 @@ def machine_view(
     if is_harmed and not chips:
         chips = [ValueChip("none", is_harmed=True)]
     count = len(replica.values) + len(chips) - sum(name in replica.values for name in keys)
-    return MachineView(applied, tuple(chips), count, _sessions(state, server, skipped))
+    short = applied and f"applied #{server.last_applied}"
+    return MachineView(applied, tuple(chips), count, _sessions(state, server, skipped), short)
 
 
 def snapshot_values(state: StageState, host: Host) -> str:

@@ -86,11 +86,6 @@ class LogRow(msgspec.Struct, frozen=True, gc=False):
     incoming: IncomingSnapshot | None = None
     facts: Lines = ()
 
-    @property
-    def values(self) -> tuple[str, ...]:
-        """The texts of the two newest values."""
-        return tuple([chip.text for chip in self.machine.values[-2:]]) if self.machine else ()
-
 
 @attrs.frozen
 class Commit:

@@ -267,7 +267,10 @@ class LogsView(PaintedArea):
             return
         state = self._frame.state if self._frame and self.offers_moves else None
         has_buttons = bool(state and not state.moment.history.is_recording and not table.you)
-        room = logs_room(size.width(), size.height(), self._style)._replace(has_buttons=has_buttons)
+        # The scroll bar always has its room, so that no card moves when the first entry is folded.
+        height = self.contentsRect().height() - self.horizontalScrollBar().sizeHint().height()
+        room = logs_room(size.width(), height, self._style)
+        room = room._replace(has_buttons=has_buttons, is_lesson=self.is_in_lesson)
         if self._slide_zoom is not None:
             room = room._replace(size=round(room.size * self._slide_zoom), is_slide=True)
         across, down = self.horizontalScrollBar(), self.verticalScrollBar()
@@ -481,9 +484,7 @@ class LogsView(PaintedArea):
             (column for column in grid.shape.columns if column.x <= x < column.x + column.w), None
         )
         if column is None:
-            words = (
-                row_words(state, table.rows[at]) if at is not None and x < grid.shape.left else ""
-            )
+            words = row_words(state, table.rows[at]) if at is not None else ""
         elif at is None:
             words = joined("\n", copies_words(table, column.first, state.moment.naming))
         elif column.is_fold and column.first > table.rows[at].body.log.snapshot_index:

@@ -11,7 +11,7 @@ import attrs
 from raftviz.core.sim.host import Status
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.message_symbols import SHAPES
-from raftviz.ui.stage.logs.pieces import BlockLook, BracketLook, Look, PointerLook
+from raftviz.ui.stage.logs.pieces import BlockLook, BracketLook, FoldLook, Look, PointerLook
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.ring.message_data import MessageLook
 from raftviz.ui.stage.ring.picture import ClusterPicture
@@ -242,7 +242,7 @@ def kinds_of_piece(look: Look) -> Iterator[str]:
             has = {
                 f"cell:{look.commit}": True,
                 "cell:no-op": look.is_no_op,
-                "cell:members": look.members,
+                "cell:members": look.is_configuration,
                 "cell:struck": look.is_struck,
                 "cell:harmed": look.is_harmed,
                 "cell:memory": look.is_in_memory,
@@ -251,6 +251,8 @@ def kinds_of_piece(look: Look) -> Iterator[str]:
         case BracketLook():
             yield "cell:committed"
         case BlockLook():
-            yield "cell:fold" if look.is_fold else "cell:snapshot"
+            yield "cell:snapshot"
+        case FoldLook():
+            yield "cell:fold"
         case PointerLook():
             yield f"mark:{look.name}"

@@ -85,6 +85,7 @@ class LogTracks:
         size = grid.shape.small
         return {
             "size": self._room[:2],
+            "right": grid.machine.x if grid.machine else grid.right,
             "grid": (grid.shape.left, _COLUMN * size, grid.shape.small, OUTLINE),
             "first": self._first,
             "snapshot": self._symbol(
@@ -190,9 +191,9 @@ class LogTracks:
 
     def _cell_symbol(self, entry: Entry, high: float, commit: Commitment, *, has_term: bool) -> int:
         assert self._grid is not None
-        shape, members = self._grid.shape, entry.configuration
+        shape = self._grid.shape
         sizes, is_no_op = (shape.small, shape.small), entry.content is None
-        look = TileLook(entry.term, tile_text(entry), sizes, members, has_term, is_no_op, commit)
+        look = TileLook(entry.term, tile_text(entry), sizes, has_term, is_no_op, commit)
         return self._symbol(
             look, _COLUMN * shape.small - 4, high, self._about(entry, _COMMIT_WORDS[commit])
         )

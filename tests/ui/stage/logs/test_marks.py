@@ -21,6 +21,7 @@ from raftviz.ui.stage.logs.pieces import (
     BracketLook,
     CapsuleLook,
     HeadLook,
+    MachineLook,
     NoteLook,
     OutlineLook,
     TextLook,
@@ -124,7 +125,7 @@ def test_each_ticket_has_room_for_its_name(width):
 def test_empty_logs_have_no_index():
     table = after("elect S1 with S2 S3")
     shown = logs_pieces(table, grid_for(table, LogsRoom(900, 500, has_buttons=True)))
-    assert "1" not in [piece.look.text for piece in shown if isinstance(piece.look, TextLook)]
+    assert "#1" not in [piece.look.text for piece in shown if isinstance(piece.look, TextLook)]
 
 
 def stale_read():
@@ -138,7 +139,7 @@ def test_a_stale_read_counts_seats_and_tears_no_ticket():
 
 def test_the_column_of_the_values_is_as_wide_as_its_texts():
     grid = grid_for(stale_read(), LogsRoom(900, 500))
-    assert grid.values.w > text_width("Bob", grid.shape.small)
+    assert grid.machine.w > text_width("Bob", grid.shape.small)
 
 
 @pytest.mark.parametrize("width", [450, 600, 900])
@@ -167,7 +168,7 @@ def test_the_reason_for_a_vote_is_shortened_or_omitted_but_never_cut_off(text, s
     log = a_world(3, start=starting_with(*[[1] * 4] * 3)).hosts[1].server.log
     note = RowNote(("✓ votes for S3", *compared_logs(4, 1, log)))
     box = Box(0, 0, typeface.width(text, 12) + spare, 15)
-    assert [line.text for line in draw_look(NoteLook(note, 12), box, LIGHT, typeface)] == [text]
+    assert " ".join(it.text for it in draw_look(NoteLook(note, 12), box, LIGHT, typeface)) == text
 
 
 def test_a_conflicting_entry_is_solid_only_on_the_server_that_executed_it():
@@ -192,7 +193,8 @@ def test_a_lost_command_shows_its_receipt_its_replacement_and_both_values():
     table = after(REPLACED, BUG)
     assert words(table, "harm") == ["ok: x=A", "ok: x=B"]
     assert "x=B" in {tile.look.text for tile in drawn(table, TileLook) if tile.look.is_harmed}
-    assert words(table, "conflict") == ["x=A", "x=B"]
+    values = [value for it in drawn(table, MachineLook) for value in it.look.machine.values]
+    assert [value.text for value in values if value.is_harmed] == ["x=A", "x=B"]
 
 
 def test_a_leader_without_a_committed_entry_has_a_gap():

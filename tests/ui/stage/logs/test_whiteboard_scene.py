@@ -49,7 +49,7 @@ def test_the_key_has_room_for_all_of_its_words():
     offers = offers_of(board(COMMITTED))
     pieces = logs_pieces(offers.table, offers.grid)
     texts = {piece.look.text: piece for piece in pieces if isinstance(piece.look, TextLook)}
-    key = texts["this server knows that it is committed"]
+    key = texts["known as committed"]
     assert key.box.w >= text_width(key.look.text, key.look.size)
 
 
@@ -342,7 +342,7 @@ def test_a_vote_has_room_for_the_last_terms_before_the_lengths():
         for piece in pieces
         if isinstance(piece.look, NoteLook) and piece.look.note.lines == lines
     )
-    assert note.box.h >= 3 * 1.2 * note.look.size
+    assert note.box.w >= text_width(" · ".join(lines), note.look.size)
 
 
 def test_a_possible_vote_names_the_last_terms_before_the_lengths():

@@ -25,7 +25,7 @@ PLAIN = {
     ServerSign: {"id", "face", "x", "y", "words", "votes"},
     ClientSign: {"x", "y", "half", "font"},
     MessageFace: {"half_w", "half_h", "lines", "font"},
-    TileLook: {"term", "text", "sizes", "has_term", "serial", "is_repeated", "is_previous"},
+    TileLook: {"term", "text", "sizes", "has_term", "serial", "is_skipped", "is_previous"},
     ClusterPicture: {"plan", "servers", "clients", "tokens", "capsules", "opacity"},
     TimelinePicture: {
         *("scale", "lanes", "head_x", "shown", "ticks", "arrows", "bands", "known_count"),
@@ -52,7 +52,7 @@ SHOWN = {
         "is_routine": {"shape:dot"},
     },
     TileLook: {
-        "members": {"cell:members"},
+        "is_configuration": {"cell:members"},
         "is_no_op": {"cell:no-op"},
         "commit": {"cell:known", "cell:open", "cell:hidden"},
         "is_struck": {"cell:struck"},
