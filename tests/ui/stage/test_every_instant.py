@@ -18,6 +18,7 @@ from raftviz.ui.stage.widget import Stage
 from tests.core.sim.move_campaign import random_session
 from tests.ui.stage.card_check import CardCheck
 from tests.ui.stage.card_lines import line_faults
+from tests.ui.stage.client_check import client_faults, is_ticket
 from tests.ui.stage.random_runs import random_run, random_sale
 from tests.ui.stage.resting.picture_check import SeenPicture, text_faults
 from tests.ui.worlds import now
@@ -141,6 +142,25 @@ def test_the_stage_draws_the_state_at_random_times(stage, run, part):
             assert differences(drawn, moment) == ([], []), moment.count
             assert line_faults(stage.logs.table.rows, moment) == [], moment.count
             assert [*cards.faults(drawn.pieces)] == [], moment.count
+            assert client_faults(drawn, moment) == [], moment.count
+
+
+@pytest.mark.slow
+def test_the_check_notices_a_wrong_client_or_ticket(stage):
+    random = Random(1)
+    pictures = ((drawn_at(stage, moment), moment) for moment in pauses(with_sale(random), random))
+    drawn, moment = next(pair for pair in pictures if any(map(is_ticket, pair[0].pieces)))
+    assert client_faults(drawn, moment) == []
+    sign, *signs = drawn.ring.clients
+    changes = {"name": "C9"}, {"receipts": ("seat 99",)}, {"receipts": (), "asked": "S9"}
+    changed = ([replace(sign, client=replace(sign.client, **change))] for change in changes)
+    for wrong in ([], [sign, sign], *changed):
+        ring = replace(drawn.ring, clients=(*wrong, *signs))
+        assert client_faults(attrs.evolve(drawn, ring=ring), moment)
+    ticket, *tickets = filter(is_ticket, drawn.pieces)
+    moved = type(ticket)(ticket.look, ticket.box._replace(x=0))
+    for wrong in ([], [ticket, ticket], [moved]):
+        assert client_faults(attrs.evolve(drawn, pieces=[*wrong, *tickets]), moment)
 
 
 def is_tile(piece):
