@@ -253,8 +253,9 @@ class TokenStream:
             return -address
         match = _CLIENT.fullmatch(word.keyword)
         if match is None or not 1 <= int(match[1]) <= MOST_CLIENTS:
-            example = next(iter(self.client_names.values()), "C1")
-            raise self.error(f"expected a client, such as {example}, but found “{word.text}”", word)
+            example = next(iter(self.client_names.values()), "")
+            known = f"such as {example}" if example else f"from C1 to C{MOST_CLIENTS}"
+            raise self.error(f"expected a client {known}, but found “{word.text}”", word)
         return int(match[1])
 
     def _named_client(self, word: Token) -> int:

@@ -153,7 +153,7 @@ def test_the_check_notices_a_wrong_client_or_ticket(stage):
     assert client_faults(drawn, moment) == []
     sign, *signs = drawn.ring.clients
     changes = {"name": "C9"}, {"receipts": ("seat 99",)}, {"receipts": (), "asked": "S9"}
-    changed = ([replace(sign, client=replace(sign.client, **change))] for change in changes)
+    changed = ([attrs.evolve(sign, client=replace(sign.client, **change))] for change in changes)
     for wrong in ([], [sign, sign], *changed):
         ring = replace(drawn.ring, clients=(*wrong, *signs))
         assert client_faults(attrs.evolve(drawn, ring=ring), moment)

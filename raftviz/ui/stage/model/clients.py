@@ -3,6 +3,7 @@
 from functools import partial
 
 import msgspec
+from msgspec.structs import replace
 
 from raftviz.core.explain.harm import Harm
 from raftviz.core.explain.receipts import (
@@ -20,6 +21,8 @@ from raftviz.system.text_rules import for_display
 
 _LONGEST_COMMAND = 10
 
+_MOST_CLIENTS = 7
+
 
 class ClientState(msgspec.Struct, frozen=True, gc=False):
     """A client. While it waits, it has a ``command``, and the name of the server that it has ``asked``.
@@ -27,7 +30,7 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     Otherwise ``receipts`` has its last receipt. Broken receipts stay even while it waits. Of two clients whose
     receipts contradict each other, one ``is_later``. A client that ``is_idle`` has a place, but is not drawn.
     If the client ``is_passenger``, its name already says for whom it books.
-    A client that ``is_rejected`` by the server waits for its next attempt.
+    A client that ``is_rejected`` by the server waits for its next attempt. One that ``has_left`` takes no room.
     """
 
     id: Address
@@ -40,6 +43,7 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     is_idle: bool = False
     is_passenger: bool = False
     is_rejected: bool = False
+    has_left: bool = False
 
     @property
     def statuses(self) -> tuple[str, ...]:
@@ -72,6 +76,24 @@ def _got(moment: Moment, client: Address, command: str, result: str) -> str:
     if not passenger:
         return receipt_words(command, result, moment.history.settings.options.blank.machine)
     return for_display(result) + ("" if client in moment.naming.clients else f" for {passenger}")
+
+
+def client_states(moment: Moment, harm: Harm) -> tuple[ClientState, ...]:
+    """Return all clients. In a crowded row, the passengers who were served first leave."""
+    cluster = moment.state
+    states = [client_state(moment, client, harm) for client in cluster.clients.values()]
+    if len(states) <= _MOST_CLIENTS or not moment.naming.clients:
+        return tuple(states)
+    busy = {end for flight in cluster.flights.values() for end in (flight.source, flight.target)}
+    busy |= {state.id for state in states if state.asked or state.is_broken}
+    by_age = sorted(
+        cluster.clients, key=lambda at: moment.branch.last_change(at, moment.count) or 0
+    )
+    left = (moment.naming.clients.keys() & by_age[:-_MOST_CLIENTS]) - busy
+    return tuple(
+        replace(state, is_idle=True, has_left=True) if state.id in left else state
+        for state in states
+    )
 
 
 def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:

@@ -23,7 +23,7 @@ from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.viewpoint import as_seen
 from raftviz.ui.base.theme.theme import Stripes, first_with_color, stripes_of
-from raftviz.ui.stage.model.clients import ClientState, client_state
+from raftviz.ui.stage.model.clients import ClientState, client_states
 from raftviz.ui.stage.model.islands import (
     Groups,
     Island,
@@ -124,7 +124,7 @@ def stage_state(
         cluster,
         setting,
         servers,
-        tuple([client_state(moment, client, harm) for client in cluster.clients.values()]),
+        client_states(moment, harm),
         _islands(moment, cluster, setting),
         _stripes(cluster, servers),
         harm,

@@ -64,11 +64,13 @@ def layout(
     *,
     badge: str = "",
     contacts: tuple[int, ...] = (),
+    departed: frozenset[Address] = frozenset(),
 ) -> RingLayout:
     """Return the positions of these servers and clients in a diagram of this size.
 
     A ``harmed`` client is wider than the others. A long ``badge`` gets two lines. During a partition,
     ``contacts`` has the server that each client talks to, or 0 for a client that is not drawn.
+    The ``departed`` clients take no room.
     """
     width, height = max(120.0, size[0]), max(100.0, size[1])
     side = min(width / 1.15, height)
@@ -84,7 +86,8 @@ def layout(
     share = 0.19 + 0.004 * len(servers)
     radius = _largest_radius([(servers, room)], _RADIUS * font, share, _TALLEST)
     ring, spots = _on_ring(len(servers), room, radius, _TALLEST)
-    pills = _pills(row, clients, harmed, font)
+    present = [client for client in clients if client not in departed]
+    pills = dict.fromkeys(clients, row._replace(w=0)) | _pills(row, present, harmed, font)
     plan = RingLayout(width, height, ring, 0, 0, font, {}, pills, (), footer, has_labels=True)
     plan = _with_servers(plan, dict(zip(servers, spots, strict=True)), radius)
     if not groups:

@@ -51,6 +51,7 @@ def layout_of(
         harmed,
         badge="".join(setting.bug_words[:1]),
         contacts=contacts,
+        departed=frozenset(client.id for client in state.clients if client.has_left),
     )
 
 

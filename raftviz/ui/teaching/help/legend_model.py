@@ -70,9 +70,9 @@ shape:received | InstallSnapshot response | The follower has received a part of 
 held | Held | Two bars: the message does not move until you release it.
 
 Clients
-client | Client | A client sends one command at a time. It keeps the last response as its receipt. The receipt for a booking is a ticket.
+client | Client | A client sends one command at a time. It keeps the last response as its receipt. A client with one passenger has this passenger's name, and its receipt is a ticket.
 client:broken | Broken receipt or torn ticket | A red receipt or ticket: the other red symbols contradict what the client was told.
-client:waiting | Waiting | The client has sent this command, and waits for the response.
+client:waiting | Waiting | The client has sent a command to this server, and waits for the response.
 shape:ask | Write or read | A client sends a command to a server.
 shape:done | Response | The cluster has executed the command. For a read, the response has the
     value.

@@ -81,3 +81,14 @@ def test_a_step_that_hides_commits_for_a_question_shows_no_passenger(step, is_sh
     run = step_of("replicating-a-command", step)
     run.play_action()
     assert any(not client.is_idle for client in stage_state(run.session.moment).clients) == is_shown
+
+
+def test_a_client_that_books_for_several_says_for_whom():
+    (client,) = stage_state(board(f"{SOLD}; request book Bob; copy S1 -> S2", SEATS).moment).clients
+    assert (client.name, client.status) == ("C1", "got seat 2 for Bob")
+
+
+def test_the_first_passengers_leave_a_crowded_row():
+    sales = "".join(f"; request book P{at} from C{at}; copy S1 -> S2" for at in range(2, 10))
+    clients = stage_state(board(SOLD + sales, SEATS).moment).clients
+    assert [client.name for client in clients if client.has_left] == ["Ann", "P2"]
