@@ -99,7 +99,7 @@ def seen_news(state: StageState, you: int) -> dict[int, Lines]:
 
 def _message_lines(state: StageState, flight: Flight) -> Lines:
     words = stage_words(state.moment, flight, has_terms="terms" in state.details)
-    text, values = words.text, [line.brief for line in words.values]
+    text, values = words.text, words.values
     if (index := named_index(flight)) is not None:
         # The tiles show the entries of a request, and the one that its first value names.
         is_vote = isinstance(flight.message, RequestVoteRequest)

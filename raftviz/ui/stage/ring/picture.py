@@ -11,7 +11,7 @@ from raftviz.ui.base.theme.answer_mark import AnswerMark
 from raftviz.ui.stage.ring.group_areas import GroupsSign
 from raftviz.ui.stage.ring.lanes import link_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.message_data import LaneSign, MessageSign, Tokens
+from raftviz.ui.stage.ring.message_data import Dots, FieldsSign, LaneSign, LossSign, MessageSign
 from raftviz.ui.stage.ring.symbol_data import (
     ClientSign,
     IslandSign,
@@ -49,8 +49,7 @@ NO_MARKS = Marks()
 class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     """All data that a painter needs to draw the cluster diagram at one time.
 
-    ``passed`` says up to which position each of the ``lanes`` is solid. ``capsules`` are the messages that
-    have a text if there is room for it, and ``tokens`` are all others. ``subjects`` have a dark outline.
+    ``tokens`` are the messages with a nose, and ``dots`` are all others. ``subjects`` have a dark outline.
     While the servers glide to their places, the ``opacity`` of islands, links and lanes grows.
     """
 
@@ -62,9 +61,10 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     rules: RulesMark | None = None
     groups: GroupsSign | None = None
     lanes: tuple[LaneSign, ...] = ()
-    passed: tuple[float, ...] = ()
-    tokens: Tokens = Tokens()
-    capsules: tuple[MessageSign, ...] = ()
+    loss: LossSign | None = None
+    fields: FieldsSign | None = None
+    dots: Dots = Dots()
+    tokens: tuple[MessageSign, ...] = ()
     subjects: tuple[selection.Picked, ...] = ()
     marks: Marks = NO_MARKS
     opacity: float = 1.0
@@ -77,7 +77,7 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     @property
     def messages(self) -> list[MessageSign]:
         """The messages in flight, from the bottom to the top."""
-        return [*self.tokens, *self.capsules]
+        return [*self.dots, *self.tokens]
 
     def server(self, number: int) -> ServerSign:
         """Return the symbol of a server. Raises StopIteration if the server does not exist."""
@@ -85,7 +85,7 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
 
     def message(self, flight_id: int) -> MessageSign | None:
         """Return the symbol of a message in flight, or else None."""
-        every = (sign for some in (self.capsules, self.tokens) for sign in some)
+        every = (sign for some in (self.tokens, self.dots) for sign in some)
         return next((sign for sign in every if sign.id == flight_id), None)
 
     def sign(self, picked: selection.Picked | None) -> Sign | None:
@@ -113,10 +113,9 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
         away, server = min(((hypot(x - s.x, y - s.y), s) for s in self.servers), key=itemgetter(0))
         if away <= server.radius + 1:
             return server.picked
-        with_text = (sign for sign in self.capsules if sign.face.font)
-        if capsule := next((sign for sign in with_text if sign.box.contains(x, y)), None):
-            return capsule.picked
-        # Tokens can overlap each other.
+        if token := next((sign for sign in reversed(self.tokens) if sign.box.contains(x, y)), None):
+            return token.picked
+        # Dots can overlap each other.
         if hits := [sign for sign in messages if sign.box.contains(x, y)]:
             return min(hits, key=lambda sign: hypot(x - sign.x, y - sign.y)).picked
         if client := next((sign for sign in self.clients if sign.box.contains(x, y)), None):
@@ -168,7 +167,7 @@ def _message_near(messages: list[MessageSign], x: float, y: float) -> selection.
     def distance(sign: MessageSign) -> float:
         return (
             hypot(*sign.box.distances(x, y)) + 8
-            if sign.face.lines
+            if sign.way.look.has_nose
             else hypot(x - sign.x, y - sign.y)
         )
 

@@ -22,15 +22,15 @@ from raftviz.raft.server import Leader
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.ring import signs
 from raftviz.ui.stage.ring.group_areas import groups_sign
-from raftviz.ui.stage.ring.lanes import Lane, link_of
+from raftviz.ui.stage.ring.lanes import link_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import LaneSign, Way
+from raftviz.ui.stage.ring.message_fields import fields_sign
 from raftviz.ui.stage.ring.message_layout import (
-    MOST_CAPSULES,
     MOST_LANES,
-    TokenPlacer,
+    DotPlacer,
     Trajectories,
-    fitted_signs,
+    loss_sign,
     trajectories,
 )
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
@@ -74,15 +74,15 @@ class RingScene:
         of = (state, size, text_scale, frame.subject, frame.is_still, marks)
         if of != self._of:
             plan = signs.layout_of(state, size, text_scale)
-            self._laid = trajectories(plan, state, self._laid)
+            self._laid = trajectories(plan, state, self._laid, time_us)
             self._of, self._still = of, still_parts(plan, frame, marks)
-            self._rank(self._laid.flying, frame, marks)
+            self._sort(self._laid.flying, frame, marks)
         steps, plan = _LANE_STEPS * reduced_motion, self._still.plan
-        tokens = self._tokens.at(time_us, steps)
-        parts = [way.part(time_us, steps) for way, _ in self._wishes]
-        # A capsule would flicker if it gave way to each heartbeat that passes.
-        dots = [sign.box for sign in tokens] if frame.is_still else []
-        dots += [box for _, box, _ in self._still.groups.names] if self._still.groups else ()
+        dots, fields = self._dots.at(time_us, steps), None
+        tokens = tuple([way.sign(time_us, steps) for way in self._tokens])
+        if self._named:
+            names = [box for _, box, _ in self._still.groups.names] if self._still.groups else []
+            fields = fields_sign(plan, [*tokens, *dots], self._named, names)
         regrouping, offsets = state.setting.regrouping, None
         if (glide := clock.remaining(regrouping.start if regrouping else None)) and regrouping:
             before = signs.layout_of(state, size, text_scale, regrouping.before)
@@ -91,39 +91,32 @@ class RingScene:
             self._still,
             servers=tuple(self._servers(frame, offsets, _TIMER_STEPS * reduced_motion)),
             lanes=self._lanes,
-            passed=tuple([way.part(time_us, steps) for way in self._leading]),
+            loss=self._loss,
+            fields=fields,
+            dots=dots,
             tokens=tokens,
-            capsules=fitted_signs(self._wishes, parts, dots) if parts else (),
             opacity=(1 - glide) ** 3,
         )
 
-    def _rank(self, ways: Sequence[Way], frame: StageFrame, marks: Marks) -> None:
-        """Order the messages by their right to have words, and find the lanes in use."""
-        selected = marks.selected.flight_id if isinstance(marks.selected, PickedMessage) else None
-        number, named = frame.subject.number, frame.subject.messages or ()
-
-        def is_wanted(way: Way) -> bool:
-            is_subject = way.event == number or way.flight_id in named or way.flight_id == selected
-            return frame.is_still and is_subject
-
-        worded = [way for way in ways if way.look.says]
-        if len(worded) > MOST_CAPSULES:
-            worded = [way for way in worded if way.flight_id == selected or is_wanted(way)]
-        worded.sort(key=lambda way: (way.flight_id != selected, not is_wanted(way), way.look.rank))
-        del worded[MOST_CAPSULES:]
-        self._wishes = [
-            (way, way.look.full + way.look.capsules if is_wanted(way) else way.look.capsules)
-            for way in worded
-        ]
-        ids = {way.flight_id for way in worded}
-        self._tokens = TokenPlacer([way for way in ways if way.flight_id not in ids])
-        # On a lane with several messages, the solid part ends at the most important one.
-        leading: dict[Lane, Way] = {}
-        for way in (*worded, *(self._tokens.ways if frame.is_still else ())):
-            leading.setdefault(way.look.lane, way)
-        self._leading = [*leading.values()] if len(leading) <= MOST_LANES else worded
-        looks, size = (way.look for way in self._leading), self._still.plan.token
-        self._lanes = tuple([LaneSign(look.lane, look.token, size, look.is_cut) for look in looks])
+    def _sort(self, ways: Sequence[Way], frame: StageFrame, marks: Marks) -> None:
+        """Separate tokens from dots. Find the lanes in use, and the message that shows its fields."""
+        plan, named = self._still.plan, frame.subject.messages or frozenset()
+        for marked in (marks.highlighted, [marks.selected]):
+            ids = (picked.flight_id for picked in marked if isinstance(picked, PickedMessage))
+            named = frozenset(ids) or named
+        self._named = named if frame.is_still and plan.has_labels else frozenset()
+        self._tokens = [way for way in ways if way.look.has_nose]
+        self._tokens.sort(key=lambda way: way.flight_id in named)
+        self._dots = DotPlacer([way for way in ways if not way.look.has_nose])
+        self._loss = loss_sign(plan, frame.state, frame.subject.number)
+        self._lanes: tuple[LaneSign, ...] = ()
+        for shown in ([*(self._dots.ways if frame.is_still else ()), *self._tokens], self._tokens):
+            looks = {way.look.lane: way.look for way in shown}.values()
+            if len(looks) <= MOST_LANES:
+                self._lanes = tuple(
+                    [LaneSign(look.lane, look.token, plan.token, look.is_cut) for look in looks]
+                )
+                break
 
     def _servers(
         self, frame: StageFrame, offsets: list[signs.Offset] | None, steps: int

@@ -106,8 +106,9 @@ def accessible_things(
         yield thing(client.picked, item_lines(moment, time_us, client.picked), client.box)
     for sign in sorted(picture.messages, key=lambda sign: sign.id):
         _, *rest = item_lines(moment, time_us, sign.picked).split("\n")
-        name, says = _message_name(state.flights[sign.id], moment.naming), sign.way.look.says
-        words = joined("\n", [name, *[f"“{says}”"] * bool(says), *rest])
+        name, look = _message_name(state.flights[sign.id], moment.naming), sign.way.look
+        says = (look.words.text, sign.face.words) if look.words and look.has_nose else ()
+        words = joined("\n", [name, *(f"“{text}”" for text in dict.fromkeys(says) if text), *rest])
         yield thing(sign.picked, shown_text(words, moment), sign.box)
 
 

@@ -4,9 +4,9 @@ The window paints each shape once into an image, and a shared page contains it a
 the same symbols.
 """
 
-from collections.abc import Callable, Hashable, Iterator
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from functools import lru_cache, partial
-from math import cos, pi, sin
+from math import atan2, cos, pi, sin
 from typing import Literal, NamedTuple
 
 from raftviz.core.session.selection import Picked
@@ -26,9 +26,18 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import glyphs, message_glyphs, symbol_data
 from raftviz.ui.stage.ring.group_areas import GroupsSign, draw_groups
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.message_data import LaneSign, MessageFace, MessageSign
+from raftviz.ui.stage.ring.message_data import (
+    FieldsSign,
+    LaneSign,
+    LossSign,
+    MessageFace,
+    MessageSign,
+)
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.symbol_data import ServerFace, ServerSign, Sign
+
+_HEADINGS = 48
+"""The number of directions in which the nose of a token can point."""
 
 Draw = Callable[[Theme, Typeface], Drawing]
 
@@ -91,9 +100,41 @@ def timer(face: ServerFace, left: float = 1.0) -> tuple[float, Shape, Shape]:
 
 @lru_cache(maxsize=1024)
 def message(face: MessageFace) -> Shape:
-    """Return a capsule or a token."""
+    """Return a token without its nose."""
     size = 2 * face.half_w + 5, 2 * face.half_h + 5
     return Shape(face, *size, partial(message_glyphs.message, face), face.words)
+
+
+@lru_cache(maxsize=1024)
+def _nose(color: int, size: float, heading: int) -> Shape:
+    draw = partial(message_glyphs.nose, color, size, 2 * pi * heading / _HEADINGS)
+    return Shape(("nose", color, size, heading), 2 * size + 2, 2 * size + 2, draw)
+
+
+def tokens(signs: Sequence[MessageSign]) -> Iterator[Placed]:
+    """Yield the noses of tokens, each where its lane leaves the token, and then the tokens."""
+    for sign in signs:
+        face, (dx, dy) = sign.face, sign.lane.direction(sign.place)
+        high = face.half_h
+        away = min(high + abs(dx) * (face.half_w - high), high / (abs(dy) or 0.01))
+        shape = _nose(face.color, 0.85 * high, round(atan2(dy, dx) * _HEADINGS / (2 * pi)))
+        yield shape, sign.x + away * dx, sign.y + away * dy
+    for sign in signs:
+        yield message(sign.face), sign.x, sign.y
+
+
+def fields(sign: FieldsSign) -> Placed:
+    """Return the deciding fields of a message."""
+    box = sign.box.grown(*(away + 2 for away in sign.box.distances(*sign.token)))
+    draw, center = partial(message_glyphs.fields, sign), box.at(0.5, 0.5)
+    return Shape(sign, box.w, box.h, draw, ", ".join(sign.lines), center), *center
+
+
+def loss(sign: LossSign) -> Placed:
+    """Return the cross of a lost message on its lane."""
+    box = sign.lane.lane.box.grown(sign.lane.size + 8, sign.lane.size + 8)
+    shape, x, y = _in_place(box, sign, partial(message_glyphs.loss, sign))
+    return shape._replace(about=sign.about), x, y
 
 
 def outline(
@@ -167,13 +208,15 @@ def arrowhead(sign: LaneSign) -> Placed:
     return _in_place(box, key, partial(message_glyphs.arrowhead, sign))
 
 
-def _lane(sign: LaneSign, passed: float) -> Placed:
-    def draw(theme: Theme) -> Drawing:
-        yield from message_glyphs.lane_ahead(sign, theme)
-        behind, _ = message_glyphs.lane_pens(sign, theme)
-        yield Figure(message_glyphs.curve(sign.lane.until(passed)), behind)
-
-    return _in_place(sign.lane.box.grown(sign.size, sign.size), (sign, passed), draw)
+def lanes(picture: ClusterPicture) -> Iterator[Placed]:
+    """Yield the lanes, the cross of a lost message, and the fields of a message."""
+    for sign in picture.lanes:
+        box = sign.lane.box.grown(sign.size, sign.size)
+        yield _in_place(box, sign, partial(message_glyphs.whole_lane, sign))
+    if picture.loss:
+        yield loss(picture.loss)
+    if picture.fields:
+        yield fields(picture.fields)
 
 
 def outlines(picture: ClusterPicture) -> list[Placed]:
@@ -205,7 +248,7 @@ def _is_harmed(sign: Sign) -> bool:
 def whole(picture: ClusterPicture) -> Iterator[Placed]:
     """Yield all parts of a diagram that does not move, from the bottom to the top."""
     yield from ground(picture)
-    yield from map(_lane, picture.lanes, picture.passed)
+    yield from lanes(picture)
     yield from outlines(picture)
     for sign in picture.servers:
         yield server(sign)
@@ -216,7 +259,8 @@ def whole(picture: ClusterPicture) -> Iterator[Placed]:
             yield rest, sign.x, sign.y
             yield knob, sign.x + radius * sin(turn), sign.y - radius * cos(turn)
     yield from map(client, picture.clients)
-    yield from ((message(sign.face), sign.x, sign.y) for sign in picture.messages)
+    yield from ((message(sign.face), sign.x, sign.y) for sign in picture.dots)
+    yield from tokens(picture.tokens)
 
 
 def _placed(box: Box, key: Hashable, draw: Draw, about: str = "") -> Placed:

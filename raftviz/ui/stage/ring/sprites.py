@@ -16,7 +16,7 @@ from PySide6.QtGui import QPainter, QPixmap
 
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import shapes
-from raftviz.ui.stage.ring.message_data import MessageFace, Tokens, Way
+from raftviz.ui.stage.ring.message_data import Dots, MessageFace, Way
 from raftviz.ui.stage.ring.shape_painter import paint_placed
 from raftviz.ui.stage.ring.shapes import Shape
 from raftviz.ui.stage.ring.symbol_data import ServerSign
@@ -132,8 +132,8 @@ def draw_fragments(p: QPainter, values: "array[float]", pixmap: QPixmap) -> None
         p.drawPixmapFragments(head, len(values) // DOUBLES, pixmap)
 
 
-class TokenLayer:
-    """Prepares the images of all messages without words, so that Qt can draw them with one call.
+class DotLayer:
+    """Prepares the images of all messages without a nose, so that Qt can draw them with one call.
 
     Between two events, only the x and y values of the images change. They are written through a
     memoryview, which raises an error if the number of values is wrong. Without this check, Qt could
@@ -147,19 +147,19 @@ class TokenLayer:
         self._images: dict[MessageFace, bytes] = {}
         self._values = array("d")
 
-    def lay_out(self, tokens: Tokens) -> "array[float]":
+    def lay_out(self, dots: Dots) -> "array[float]":
         """Return the numbers that Qt needs to draw these messages. The next call overwrites the result."""
         if self._generation != self.atlas.generation:
             self._generation, self._ways, self._images = self.atlas.generation, None, {}
-        if tokens.ways is not self._ways:
-            faces, images = [way.look.token for way in tokens.ways], self._images
+        if dots.ways is not self._ways:
+            faces, images = [way.look.token for way in dots.ways], self._images
             for face in {*faces} - images.keys():
                 cell = self.atlas.sprite(shapes.message(face))
                 images[face] = array("d", fragment(0.0, 0.0, cell, self.atlas.ratio)).tobytes()
-            self._ways, self._values = tokens.ways, array("d", b"".join([images[f] for f in faces]))
-        if tokens.ways:
+            self._ways, self._values = dots.ways, array("d", b"".join([images[f] for f in faces]))
+        if dots.ways:
             values = memoryview(self._values)
-            values[::DOUBLES], values[1::DOUBLES] = array("d", tokens.xs), array("d", tokens.ys)
+            values[::DOUBLES], values[1::DOUBLES] = array("d", dots.xs), array("d", dots.ys)
         return self._values
 
 

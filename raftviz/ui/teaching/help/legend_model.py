@@ -44,18 +44,22 @@ groups | Two majorities | Each tinted area is a group of servers, with its name 
     With the clock, the areas appear only in lessons, or if you enable the detail Majorities or ask why an entry is safe.
 
 Messages between servers
-lane | Message | A message travels on its lane, from the solid line towards the arrowhead. If its words
-    have no room, it shows the number of its sender. Select a message to read it.
+lane | Message | A token travels along its lane. Its nose and the arrowhead point to the receiver. On a small
+    ring, all tokens show only ?, ✓, ✗ or a tile. Select a message to see its fields.
+outdated | Outdated term | A tag shows the term of a message whose receiver already has a higher term.
+lost | Lost message | A cross marks the place where the message was lost.
 shape:vote | RequestVote request | A candidate asks for a vote. Requests are solid.
 shape:granted | Vote granted | A server votes for the candidate. Responses are white.
-shape:refused | Vote rejected | A server does not vote for the candidate, and says why.
-shape:stack | AppendEntries request | The leader sends log entries.
+shape:refused | Vote rejected | A server does not vote for the candidate. “✗ t3” means that the
+    server is already in term 3.
+shape:stack | AppendEntries request | The leader sends log entries. Each tile shows their indexes, in the
+    color of their term.
 shape:dot | Heartbeat | A dot: an AppendEntries request without log entries. Its response is a small
-    ring.
+    ring. If a read waits for the heartbeat, the two say “leader?” and “✓ leader”.
 shape:accepted | AppendEntries response | The follower stores all entries up to this
     index.
 shape:rejected | AppendEntries rejected | The follower rejected the
-    request, for example because the logs differ.
+    request, for example because the logs differ. “✗ t3” means that the follower is already in term 3.
 shape:pre_vote | PreVote request | A server asks whether it would get a vote.
 shape:pre_granted | Pre-vote granted | The server would get the vote.
 shape:pre_refused | Pre-vote rejected | The server would not get the vote.
@@ -215,10 +219,11 @@ def kinds_in(picture: ClusterPicture) -> Iterator[str]:
             yield f"role:{face.role}"
         yield from ["broken"] * face.is_broken
     yield from (kind_of(sign.way.look) for sign in picture.messages)
+    yield from ("outdated" for sign in picture.tokens if sign.face.tag)
     for sign in picture.clients:
         yield client_kind(sign.client)
     yield from (f"{link.kind}:{'one way' if link.one_way else 'both'}" for link in picture.links)
-    parts = {"lane": picture.lanes, "island": picture.islands}
+    parts = {"lane": picture.lanes, "lost": picture.loss, "island": picture.islands}
     yield from (
         kind
         for kind, signs in {**parts, "rules": picture.rules, "groups": picture.groups}.items()
