@@ -94,10 +94,10 @@
     nose({ lane, place, pen, wide, high }) {
       const [{ context, scale }, [x, y], ahead] = [this, onLane(lane, place), onLane(lane, place + 0.001)];
       const turn = Math.atan2(ahead[1] - y, ahead[0] - x);
-      const [dx, dy, size] = [Math.cos(turn), Math.sin(turn), 0.85 * high];
+      const [dx, dy] = [Math.cos(turn), Math.sin(turn)];
       const away = Math.min(high + Math.abs(dx) * (wide - high), high / Math.abs(dy));
       Object.assign(context, { fillStyle: pen[2] }).beginPath();
-      for (const [along, across] of [[away + size, 0], [away - 0.6 * size, 0.8 * size], [away - 0.6 * size, -0.8 * size]]) {
+      for (const [along, across] of [[away + high, 0], [away - 0.6 * high, 0.8 * high], [away - 0.6 * high, -0.8 * high]]) {
         context.lineTo((x + along * dx - across * dy) * scale, (y + along * dy + across * dx) * scale);
       }
       context.fill();
@@ -305,7 +305,7 @@
       board.context.globalAlpha = (1 - glide) ** 3;
       const groups = this.point ? this.point.groups : valueAt(diagram.groups, count) !== false && valueAt(diagram.groups, this.told);
       for (const spot of groups ? [...ground, groups] : ground) board.put(...spot);
-      for (const { lane, head, pen } of lanes) board.stroke(lane, pen), board.put(...head);
+      for (const { lane, head, pen } of lanes) board.put(...head), board.stroke(lane, pen);
       for (const spot of [diagram.losses[this.told], this.point?.fields]) if (spot) board.put(...spot);
       board.context.globalAlpha = 1;
       for (const [id, client, outline] of clients) board.put(...client), actors.includes(id) && board.put(...outline);

@@ -36,7 +36,7 @@ class MessageWords(msgspec.Struct, frozen=True, gc=False):
 
     ``label`` is the short form of ``text`` that stands on the token. ``term`` is the term of a request whose
     receiver had another term, or else 0. A heartbeat or its success ``is_routine``. A response ``is_uncertain``
-    if a recording does not say whether it is a success.
+    if it does not say whether its request took effect.
     """
 
     text: str
@@ -324,7 +324,7 @@ def _client_words(moment: Moment, flight: Flight) -> MessageWords:
     assert isinstance(message, raft.ClientResponse)
     is_error = message.result in (INVALID_COMMAND, SESSION_EXPIRED)
     if is_error or _is_read(moment, _command_of(moment, flight, message.serial)):
-        return MessageWords(text, text)
+        return MessageWords(text, text, is_uncertain=is_error)
     return MessageWords(text, _short(message.result) or "done")
 
 

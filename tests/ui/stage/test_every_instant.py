@@ -1,7 +1,7 @@
 """At whatever time a run is paused, the stage draws the state of the simulator, and nothing else."""
 
 from collections import Counter
-from itertools import islice
+from itertools import combinations, islice
 from random import Random
 
 import attrs
@@ -21,6 +21,7 @@ from tests.ui.stage.card_lines import line_faults
 from tests.ui.stage.client_check import client_faults, is_ticket
 from tests.ui.stage.random_runs import random_run, random_sale
 from tests.ui.stage.resting.picture_check import SeenPicture, text_faults
+from tests.ui.stage.token_check import token_faults
 from tests.ui.worlds import now
 
 PARTS, RUNS, PAUSES = 5, 10, 50
@@ -141,6 +142,7 @@ def test_the_stage_draws_the_state_at_random_times(stage, run, part):
             drawn = drawn_at(stage, moment, playing=random.random() < 0.3)
             assert differences(drawn, moment) == ([], []), moment.count
             assert line_faults(stage.logs.table.rows, moment) == [], moment.count
+            assert token_faults(drawn.ring, moment) == [], moment.count
             assert [*cards.faults(drawn.pieces)] == [], moment.count
             assert client_faults(drawn, moment) == [], moment.count
 
@@ -163,12 +165,18 @@ def test_the_check_notices_a_wrong_client_or_ticket(stage):
         assert client_faults(attrs.evolve(drawn, pieces=[*wrong, *tickets]), moment)
 
 
+def without_passed_tokens(ring):
+    """Tokens may pass over each other. ring/test_token_courses.py limits how often they do."""
+    passed = {low for low, high in combinations(ring.tokens, 2) if low.box.touches(high.box)}
+    return replace(ring, tokens=tuple(sign for sign in ring.tokens if sign not in passed))
+
+
 def is_tile(piece):
     return piece.entry is not None
 
 
-def change_capsules(drawn, change):
-    return attrs.evolve(drawn, ring=replace(drawn.ring, capsules=change(drawn.ring.capsules)))
+def change_tokens(drawn, change):
+    return attrs.evolve(drawn, ring=replace(drawn.ring, tokens=change(drawn.ring.tokens)))
 
 
 def change_servers(drawn, change):
@@ -182,7 +190,7 @@ def change_tiles(drawn, change):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("run", [with_clock, with_moves])
-@pytest.mark.parametrize("spoil", [change_capsules, change_servers, change_tiles])
+@pytest.mark.parametrize("spoil", [change_tokens, change_servers, change_tiles])
 @pytest.mark.parametrize(
     "change",
     [lambda shapes: shapes[1:], lambda shapes: shapes + shapes[:1]],
@@ -194,7 +202,7 @@ def test_the_check_notices_a_missing_or_added_shape(stage, run, spoil, change):
     drawn, moment = next(
         (drawn, moment)
         for drawn, moment in pictures
-        if drawn.ring.capsules and any(map(is_tile, drawn.pieces))
+        if drawn.ring.tokens and any(map(is_tile, drawn.pieces))
     )
     assert differences(drawn, moment) == ([], [])
     assert differences(spoil(drawn, change), moment) != ([], [])
@@ -211,5 +219,7 @@ def test_at_a_random_pause_no_text_is_small_or_covered(stage, size, servers):
         end = now(random_run(servers, random)) if servers else with_moves(random)
         for moment in islice(pauses(end, random), 30):
             drawn = drawn_at(stage, moment)
-            seen = SeenPicture("", None, None, drawn.ring, drawn.grid, drawn.pieces)
+            seen = SeenPicture(
+                "", None, None, without_passed_tokens(drawn.ring), drawn.grid, drawn.pieces
+            )
             assert [*text_faults(seen), *CardCheck().faults(drawn.pieces)] == []

@@ -123,7 +123,7 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
     yield from (sign for sign in ring.islands if sign.island.can_commit is not None)
     yield from (state for state in state.servers if state.is_broken)
     yield from (
-        sign.way.look.says for sign in ring.messages if sign.way.look.says.startswith("no:")
+        text for sign in ring.tokens if (text := sign.way.look.words.text).startswith("no:")
     )
     table = logs_table(state, frame.subject)
     looks = [

@@ -5,7 +5,7 @@ A lane is a flat arc. It bends further if it would touch another server.
 
 from functools import lru_cache
 from itertools import groupby, pairwise
-from math import hypot, inf, pi, sin, sqrt
+from math import dist, hypot, inf, pi, sin, sqrt
 from typing import NamedTuple
 
 from raftviz.raft.addresses import Address
@@ -109,7 +109,7 @@ def _spread(plan: RingLayout, line: LineSegment) -> float:
         return 1.4 * plan.token
     (ux, uy), font = line.direction, token_font(plan)
     wide, high = (2.1, 0.95) if tokens_have_words(plan) else (0.8, 0.8)
-    most = max(high * font, 0.13 * hypot(line.x2 - line.x1, line.y2 - line.y1))
+    most = max(high * font, 0.13 * dist(line[:2], line[2:]))
     return min(most, font * (wide * abs(uy) + high * abs(ux)))
 
 
@@ -121,11 +121,14 @@ def _arc(plan: RingLayout, source: Address, target: Address, bend: float, side: 
     line = LineSegment(*plan.anchor(source), *plan.anchor(target))
     (ux, uy), (x, y) = line.direction, line.at(0.5)
     spread = side * (_spread(plan, line) if min(source, target) > 0 else 1.4 * plan.token)
-    cx, cy = x - uy * (2 * bend + 1.6 * spread), y + ux * (2 * bend + 1.6 * spread)
+    cx, cy = x - uy * (2 * bend + 1.75 * spread), y + ux * (2 * bend + 1.75 * spread)
+    # The ends of the two lanes stay near each other, so that they do not meet those of the next link.
+    aside = 2 * bend + side * min(1.75 * abs(spread), 0.09 * dist(line[:2], line[2:]))
+    aim = x - uy * aside, y + ux * aside
 
     def end(address: Address) -> tuple[float, float]:
         x, y = plan.anchor(address)
-        ux, uy = LineSegment(x, y, cx, cy).direction
+        ux, uy = LineSegment(x, y, *aim).direction
         reach = plan.reach if address > 0 else 0.0
         if min(source, target) < 0 < address and uy < -0.8 and (crown := plan.crown_room(address)):
             reach = y - crown.y + plan.token

@@ -181,7 +181,13 @@ class LaneSign(NamedTuple):
     lane: Lane
     face: MessageFace
     size: float
-    is_cut: bool = False
+    uncut: Lane | None = None
+    """If the lane ends at a barrier, the whole lane up to the receiver."""
+
+    @property
+    def box(self) -> Box:
+        """A rectangle that contains the lane and its arrowhead."""
+        return (self.uncut or self.lane).box.grown(self.size, self.size)
 
 
 class LossSign(NamedTuple):

@@ -59,16 +59,17 @@ def message(face: MessageFace, theme: Theme, typeface: Typeface) -> Drawing:
     if face.is_request:
         fill, ink = (colors.solid, colors.on_solid) if face.color else (theme.muted, theme.surface)
     body = rounded(Box.around(0, 0, face.half_w, face.half_h), corner_of(face))
-    yield Figure(body, round_stroke(line_color(face.color, theme), 1.4 * theme.stroke), fill)
+    outline = round_stroke(line_color(face.color, theme), 1.4 * theme.stroke)
+    yield Figure(body, outline, fill)
     left, right = -face.half_w, face.half_w
     if face.is_held:
         yield from glyphs.pause((left + 0.75 * font, 0), 0.33 * font, ink)
         left += MARK * font
     if face.tag:
         half = part_width(face.tag, font) / 2
-        tag = Box.around(right - half, 0, half - 0.7, face.half_h - 0.7)
-        yield Figure(rounded(tag, corner_of(face)), fill=theme.text)
-        yield typeface.around(face.tag, (right - half, 0), font, theme.surface, bold=True)
+        tag = Box.around(right - half, 0, half, face.half_h)
+        yield Figure(rounded(tag, corner_of(face)), outline, theme.surface)
+        yield typeface.around(face.tag, (right - half, 0), font, outline.color, bold=True)
         right -= 2 * half
     if face.mark:
         yield _mark(face, left + 0.85 * font if face.text else (left + right) / 2, ink)
@@ -147,13 +148,17 @@ def curve(lane: Lane) -> Contour:
 
 def whole_lane(sign: LaneSign, theme: Theme) -> Drawing:
     """Draw a lane with its arrowhead."""
-    yield Figure(curve(sign.lane), lane_pen(sign, theme))
     yield from arrowhead(sign, theme)
+    yield Figure(curve(sign.lane), lane_pen(sign, theme))
 
 
 def arrowhead(sign: LaneSign, theme: Theme) -> Drawing:
     """Draw the arrowhead at the receiver, or the barrier at which a cut lane ends."""
-    if sign.is_cut:
+    if sign.uncut:
+        if not sign.face.is_dot:
+            # A pale line shows for which server the message was meant.
+            pale = blend(theme.surface, theme.muted, 0.35)
+            yield Figure(curve(sign.uncut), round_stroke(pale, theme.stroke))
         barrier = _on_lane(sign.lane, 1.0, sign.size, ((0, -0.8), (0, 0.8)))
         yield Figure(polylines(barrier), round_stroke(theme.text, 0.35 * sign.size))
         return

@@ -17,16 +17,14 @@ from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.raft.messages import message_name
 from raftviz.ui.base.theme.message_symbols import REQUESTS, shape_of
 from raftviz.ui.stage.model.state import StageState
+from raftviz.ui.stage.ring.lanes import lane_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.message_data import Dots, LaneSign, LossSign, Way
-from raftviz.ui.stage.ring.token_courses import continued, with_course
+from raftviz.ui.stage.ring.message_data import Dots, LaneSign, LossSign, MessageLook, Way
+from raftviz.ui.stage.ring.token_courses import with_courses
 from raftviz.ui.stage.ring.token_faces import UNKNOWN_REQUEST, UNKNOWN_RESPONSE, message_look
 
 MOST_LANES = 100
 """More lanes would hide each other. Nine servers and their clients need fewer."""
-
-_MOST_PLANNED = 32
-"""Among more messages, a new token would find no free course, so it does not search for one."""
 
 _WAITING = 0.8
 """The position on its lane at which a held message waits on the whiteboard."""
@@ -82,7 +80,7 @@ def trajectories(
             and known[way.flight_id][0].message is before.known[way.flight_id][0].message
             and (way.rate or not state.is_whiteboard)
         }
-        flying = _with_courses(flying, earlier, time_us)
+        flying = with_courses(flying, earlier, time_us)
     return Trajectories(of, known, flying)
 
 
@@ -98,29 +96,6 @@ def _has_tag(state: StageState, flight: Flight) -> bool:
         return True
     receiver = host.disk.durable if host.status is CRASHED else host.server
     return term < receiver.current_term and "current_term" not in host.unknown
-
-
-def _with_courses(
-    ways: Sequence[Way], earlier: Mapping[int, Way], time_us: float
-) -> tuple[Way, ...]:
-    """Keep the courses of unchanged messages, and plan those of the others."""
-    planned, fresh = {}, []
-    for way in ways:
-        old = earlier.get(way.flight_id)
-        if old and (old is way or replace(old, course=()) == way):
-            planned[way.flight_id] = old
-        else:
-            fresh.append(way)
-    gives_way = len(ways) <= _MOST_PLANNED and any(way.look.has_nose for way in ways)
-    # A token on a short lane has the least choice, so it chooses first.
-    fresh.sort(key=lambda way: (way.look.token.is_dot, round(way.look.lane.length)))
-    for way in fresh:
-        new = with_course(way, planned.values(), time_us) if gives_way else way
-        old = earlier.get(way.flight_id)
-        if old and old.look.lane == way.look.lane:
-            new = continued(new, old, time_us)
-        planned[way.flight_id] = new
-    return tuple([planned[way.flight_id] for way in ways])
 
 
 def _queued(ways: Sequence[Way]) -> list[Way]:
@@ -168,6 +143,12 @@ def way_of(plan: RingLayout, state: StageState, flight: Flight, *, has_tag: bool
     return Way(flight.id, look, since, scale * progress, scale * rate)
 
 
+def lane_sign(plan: RingLayout, look: MessageLook) -> LaneSign:
+    """Return the lane of a message."""
+    uncut = lane_of(plan, look.source, look.target) if look.is_cut else None
+    return LaneSign(look.lane, look.token, plan.token, uncut)
+
+
 def loss_sign(plan: RingLayout, state: StageState, number: int) -> LossSign | None:
     """Return the cross for the event with this index, or None if the event is not the loss of a message."""
     moment = state.moment
@@ -182,7 +163,7 @@ def loss_sign(plan: RingLayout, state: StageState, number: int) -> LossSign | No
         look, (source, target) = way.look, map(moment.naming.name, ends)
         place = 1.0 if look.is_cut else min(max(way.place(record.time_us), 0.15), 0.8)
         about = f"Lost: {message_name(flight.message)} from {source} to {target}"
-        return LossSign(LaneSign(look.lane, look.token, plan.token, look.is_cut), place, about)
+        return LossSign(lane_sign(plan, look), place, about)
     return None
 
 

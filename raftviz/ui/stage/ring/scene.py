@@ -30,6 +30,7 @@ from raftviz.ui.stage.ring.message_layout import (
     MOST_LANES,
     DotPlacer,
     Trajectories,
+    lane_sign,
     loss_sign,
     trajectories,
 )
@@ -110,12 +111,11 @@ class RingScene:
         self._dots = DotPlacer([way for way in ways if not way.look.has_nose])
         self._loss = loss_sign(plan, frame.state, frame.subject.number)
         self._lanes: tuple[LaneSign, ...] = ()
-        for shown in ([*(self._dots.ways if frame.is_still else ()), *self._tokens], self._tokens):
+        every = [*(self._dots.ways if frame.is_still else ()), *self._tokens]
+        for shown in (every, self._tokens, [way for way in every if way.flight_id in named]):
             looks = {way.look.lane: way.look for way in shown}.values()
             if len(looks) <= MOST_LANES:
-                self._lanes = tuple(
-                    [LaneSign(look.lane, look.token, plan.token, look.is_cut) for look in looks]
-                )
+                self._lanes = tuple([lane_sign(plan, look) for look in looks])
                 break
 
     def _servers(

@@ -117,7 +117,7 @@ def tokens(signs: Sequence[MessageSign]) -> Iterator[Placed]:
         face, (dx, dy) = sign.face, sign.lane.direction(sign.place)
         high = face.half_h
         away = min(high + abs(dx) * (face.half_w - high), high / (abs(dy) or 0.01))
-        shape = _nose(face.color, 0.85 * high, round(atan2(dy, dx) * _HEADINGS / (2 * pi)))
+        shape = _nose(face.color, high, round(atan2(dy, dx) * _HEADINGS / (2 * pi)))
         yield shape, sign.x + away * dx, sign.y + away * dy
     for sign in signs:
         yield message(sign.face), sign.x, sign.y
@@ -132,7 +132,7 @@ def fields(sign: FieldsSign) -> Placed:
 
 def loss(sign: LossSign) -> Placed:
     """Return the cross of a lost message on its lane."""
-    box = sign.lane.lane.box.grown(sign.lane.size + 8, sign.lane.size + 8)
+    box = sign.lane.box.grown(8, 8)
     shape, x, y = _in_place(box, sign, partial(message_glyphs.loss, sign))
     return shape._replace(about=sign.about), x, y
 
@@ -204,15 +204,15 @@ def ground(picture: ClusterPicture) -> Iterator[Placed]:
 def arrowhead(sign: LaneSign) -> Placed:
     """Return the arrowhead of a lane."""
     box = Box.around(*sign.lane[4:], 2 * sign.size, 2 * sign.size)
-    key = "head", sign.lane, sign.face.color, sign.face.is_dot, sign.is_cut
+    box = sign.box if sign.uncut else box
+    key = "head", sign.lane, sign.face.color, sign.face.is_dot, sign.uncut
     return _in_place(box, key, partial(message_glyphs.arrowhead, sign))
 
 
 def lanes(picture: ClusterPicture) -> Iterator[Placed]:
     """Yield the lanes, the cross of a lost message, and the fields of a message."""
     for sign in picture.lanes:
-        box = sign.lane.box.grown(sign.size, sign.size)
-        yield _in_place(box, sign, partial(message_glyphs.whole_lane, sign))
+        yield _in_place(sign.box, sign, partial(message_glyphs.whole_lane, sign))
     if picture.loss:
         yield loss(picture.loss)
     if picture.fields:

@@ -2,13 +2,14 @@
 
 Moving tokens apart in each frame would make them jump whenever a message appears or arrives. So a token gets
 its whole course when it appears, and gives way to the tokens that already have one. It never moves backwards.
-If no course is free, it passes over the other token.
+If no course is free, the others may change the rest of their courses. Otherwise, they pass over each other.
 
 The search divides the flight into steps, and the lane into places. A set of places is the bits of an integer.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
+from operator import and_, or_
 
 from msgspec.structs import replace
 
@@ -27,35 +28,102 @@ _SAMPLES, _GAP = 48, 3.0
 _BLEND = 6
 """The number of steps in which a token changes over to another course."""
 
+_MOST_PLANNED = 32
+"""Among more messages, a new token would find no free course, so it does not search for one."""
+
+_MOST_YIELDING = 4
+"""The maximum number of tokens that change their courses for a new one."""
+
 _ALL = (2 << _STEPS) - 1
+_UNDISTURBED = [*range(_STEPS + 1)]
 _NEAR = [
     sum(1 << place for place in range(_STEPS + 1) if abs(place - step) <= _FARTHEST)
     for step in range(_STEPS + 1)
 ]
 
 
-def with_course(way: Way, others: Iterable[Way], time_us: float) -> Way:
-    """Return a trajectory with a course that avoids other tokens. Dots do not avoid each other."""
-    (first, last), is_dot = way.look.stretch, way.look.token.is_dot
-    by_tokens, by_dots = [0] * (_STEPS + 1), [0] * (_STEPS + 1)
-    for other in others:
-        if not other.look.token.is_dot:
-            _block(by_tokens, way, other, time_us)
-        elif not is_dot:
-            _block(by_dots, way, other, time_us)
-    blocked = [tokens | dots for tokens, dots in zip(by_tokens, by_dots, strict=True)]
-    if not any(places >> step & 1 for step, places in enumerate(blocked)):
-        return way
-    if way.rate:
-        places = _path(blocked)
-        if any(taken >> place & 1 for taken, place in zip(blocked, places, strict=True)):
-            places = _path(by_tokens)
-    else:
-        places = [_nearest(_ALL & ~blocked[0] or _ALL, round(way.part(time_us) * _STEPS))] * 2
-    return replace(way, course=tuple([first + (last - first) * at / _STEPS for at in places]))
+def with_courses(
+    ways: Sequence[Way], earlier: Mapping[int, Way], time_us: float
+) -> tuple[Way, ...]:
+    """Give each trajectory a course. At ``time_us``, the ``earlier`` tokens stay where they are."""
+    planned, fresh = {}, []
+    for way in ways:
+        old = earlier.get(way.flight_id)
+        if old and (old is way or replace(old, course=()) == way):
+            planned[way.flight_id] = old
+        else:
+            fresh.append(way)
+    gives_way = len(ways) <= _MOST_PLANNED and any(way.look.has_nose for way in ways)
+
+    def plan(way: Way, others: Iterable[Way]) -> tuple[Way, list[Way]]:
+        old = earlier.get(way.flight_id)
+        return _planned(
+            way, others, old if old and old.look.lane == way.look.lane else None, time_us
+        )
+
+    # A token on a short lane has the least choice, so it chooses first.
+    fresh.sort(key=lambda way: (way.look.token.is_dot, round(way.look.lane.length)))
+    for way in fresh:
+        best, obstacles = plan(way, planned.values() if gives_way else ())
+        changed = [best]
+        for yielding in (
+            _choices(obstacles) if way.look.has_nose and len(ways) <= _MOST_PLANNED / 2 else ()
+        ):
+            others = [other for other in planned.values() if other not in yielding]
+            for moved in (way, *yielding):
+                new, hit = plan(replace(moved, course=()), others)
+                if hit:
+                    break
+                others.append(new)
+            else:
+                changed = others
+                break
+        planned.update({new.flight_id: new for new in changed})
+    return tuple([planned[way.flight_id] for way in ways])
 
 
-def continued(way: Way, before: Way, time_us: float) -> Way:
+def _choices(obstacles: list[Way]) -> list[list[Way]]:
+    """Return the groups of tokens that could change their courses for a new token."""
+    nearest = obstacles[:_MOST_YIELDING]
+    return [[way] for way in nearest] + [nearest] * (len(nearest) > 1)
+
+
+def _planned(
+    way: Way, others: Iterable[Way], before: Way | None, time_us: float
+) -> tuple[Way, list[Way]]:
+    """Return a trajectory that avoids the others. If that fails, also return the tokens in its way.
+
+    A dot avoids only tokens. A token avoids dots if it can.
+    """
+    (first, last), now = way.look.stretch, round(way.part(time_us) * _STEPS)
+    taken = [
+        (other, places)
+        for other in others
+        if (way.look.has_nose or other.look.has_nose) and (places := _taken(way, other, time_us))
+    ]
+    by_tokens, hit = [(other, places) for other, places in taken if other.look.has_nose], []
+    for avoided in (taken, by_tokens)[: bool(taken) + (len(by_tokens) < len(taken))]:
+        blocked = [0] * (_STEPS + 1)
+        for _, places in avoided:
+            blocked = [*map(or_, blocked, places)]
+        if not way.rate:
+            path = [_nearest(_ALL & ~blocked[0] or _ALL, now)] * (_STEPS + 1)
+        elif before:
+            place = round((before.place(time_us) - first) / (last - first or 1) * _STEPS)
+            path = _path(blocked, now, min(max(place, 0), _STEPS))
+        else:
+            path = _path(blocked)
+        course = [first + (last - first) * at / _STEPS for at in path]
+        way = replace(way, course=() if path == _UNDISTURBED else tuple(course))
+        bits = [1 << place for place in path[now:]]
+        if not (hit := [other for other, places in avoided if any(map(and_, places[now:], bits))]):
+            break
+    if hit:
+        hit += [other for other, places in by_tokens if other not in hit and any(places[now:])]
+    return _continued(way, before, time_us) if before else way, hit
+
+
+def _continued(way: Way, before: Way, time_us: float) -> Way:
     """Return the trajectory of a changed message, such that it starts where its token is now."""
     place = before.place(time_us)
     if not way.rate:
@@ -70,18 +138,18 @@ def continued(way: Way, before: Way, time_us: float) -> Way:
     return replace(way, course=tuple(course))
 
 
-def _block(blocked: list[int], way: Way, other: Way, time_us: float) -> None:
-    """Add the places that another token takes in each step. On the same lane, tokens keep their order."""
+def _taken(way: Way, other: Way, time_us: float) -> list[int]:
+    """Return the places that another token takes in each step. On the same lane, tokens keep their order."""
     look, face, lane = way.look, other.look.token, other.look.lane
     reach = look.token.half_w + face.half_w + _GAP, look.token.half_h + face.half_h + _GAP
     if not (covered := _covered(look.lane, look.stretch, lane, *reach)):
-        return
+        return []
     start, gain = other.part(time_us), 0.0
     if way.rate:
         start_us = way.since_us - way.progress / way.rate
         start = other.progress + other.rate * (start_us - other.since_us)
         gain = other.rate / way.rate / _STEPS
-    keeps_order = way.rate and lane == look.lane
+    keeps_order, blocked = way.rate and lane == look.lane, [0] * (_STEPS + 1)
     for step in range(_STEPS + 1):
         part = start + gain * step
         if -gain <= part <= 1 + gain:
@@ -89,7 +157,8 @@ def _block(blocked: list[int], way: Way, other: Way, time_us: float) -> None:
             if places and keeps_order:
                 is_behind = step / _STEPS <= part + 1e-9
                 places |= _ALL & -places if is_behind else places - 1
-            blocked[step] |= places
+            blocked[step] = places
+    return blocked
 
 
 @lru_cache(maxsize=8192)
@@ -109,19 +178,23 @@ def _covered(
     return tuple(covered) if any(covered) else ()
 
 
-def _path(blocked: Sequence[int]) -> list[int]:
-    """Return a place for each step, as near to the undisturbed one as the blocked places allow."""
+def _path(blocked: Sequence[int], now: int = 0, place: int | None = None) -> list[int]:
+    """Return a place for each step, as near to the undisturbed one as the blocked places allow.
+
+    A token that is already visible has its ``place`` in the step ``now``.
+    """
     usable, reaching = [], _ALL
-    for step in range(_STEPS, -1, -1):
+    for step in range(_STEPS, now - 1, -1):
         reaching &= _NEAR[step]
         reaching = reaching & ~blocked[step] or reaching
         usable.append(reaching)
         for _ in range(_FASTEST):
             reaching |= reaching >> 1
-    path = [_nearest(usable.pop(), 0)]
-    for step, places in enumerate(reversed(usable), 1):
-        ahead = (2 << _FASTEST) - 1 << path[-1]
-        path.append(_nearest(places & ahead, min(step, path[-1] + 2)))
+    start = _nearest(usable[-1], 0) if place is None else place
+    path = [*(start * step // now for step in range(now)), start]
+    for step, places in enumerate(reversed(usable[:-1]), now + 1):
+        ahead = _ALL & (2 << _FASTEST) - 1 << path[-1]
+        path.append(_nearest(places & ahead or ahead, min(step, path[-1] + 2)))
     return path
 
 

@@ -69,6 +69,8 @@ def token_face(
         if shape in {"stack", "box"}:
             last = first_with_color(words.entries[-1].term) if words.entries else color
             return replace(face, tiles=(TokenTile("", last),))
+        if shape == "done" and not words.is_uncertain:
+            return replace(face, mark="yes")
         return replace(face, mark="ask") if is_request else face
     text = short_terms(words.label) if words.is_refusal_by_term else words.label
     if tiles := _tiles(words.entries):

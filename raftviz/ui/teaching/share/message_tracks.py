@@ -9,7 +9,7 @@ from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.model.state import StageState, is_shown
 from raftviz.ui.stage.ring import message_layout, shapes
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.message_data import LaneSign, MessageFace, MessageLook, Way
+from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, Way
 from raftviz.ui.stage.ring.message_fields import fields_sign
 from raftviz.ui.stage.ring.message_glyphs import lane_pen, line_color
 from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
@@ -136,7 +136,7 @@ class MessageTracks:
 
     def _route(self, look: MessageLook, plan: RingLayout) -> Hashable:
         """Return the lane, the arrowhead, and for each theme the pen and the color of noses."""
-        sign = LaneSign(look.lane, look.token, plan.token, look.is_cut)
+        sign = message_layout.lane_sign(plan, look)
         pens = ((lane_pen(sign, theme), line_color(look.token.color, theme)) for theme in THEMES)
         return (
             tuple([round(at, 2) for at in look.lane]),

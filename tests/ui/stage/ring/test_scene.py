@@ -23,8 +23,7 @@ from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import layout as ring
 from raftviz.ui.stage.ring.lanes import lane_of, link_of
-from raftviz.ui.stage.ring.message_data import Tokens
-from raftviz.ui.stage.ring.message_layout import MOST_CAPSULES
+from raftviz.ui.stage.ring.message_data import Dots
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
 from raftviz.ui.stage.ring.scene import RingScene
@@ -128,7 +127,7 @@ def test_an_earlier_moment_has_the_same_message_positions_again() -> None:
 def test_while_time_passes_heartbeats_are_dots_without_lanes() -> None:
     seen = step_until(world(until_ms=1_000), lambda it: len(it.flights) >= 4)
     shown = picture(seen, is_still=False)
-    assert {sign.face.is_routine for sign in shown.tokens} == {True}
+    assert {sign.face.is_routine for sign in shown.dots} == {True}
     assert not shown.lanes
 
 
@@ -145,7 +144,7 @@ def _all_are_candidates(servers: int) -> World:
 
 def test_in_a_still_picture_of_nine_candidates_each_message_has_its_lane() -> None:
     shown = picture(_all_are_candidates(9))
-    assert len(shown.messages) == 72 > MOST_CAPSULES
+    assert len(shown.messages) == 72
     assert {sign.lane for sign in shown.lanes} == {sign.lane for sign in shown.messages}
 
 
@@ -157,11 +156,11 @@ def test_in_a_larger_crowd_only_the_selected_message_has_a_lane() -> None:
     assert [sign.lane for sign in shown.lanes] == [shown.sign(picked).lane]
 
 
-def test_in_a_crowd_the_messages_of_the_subject_keep_their_words() -> None:
+def test_in_a_crowd_all_messages_keep_their_marks() -> None:
     seen = _all_are_candidates(9)
     seen.run_until(ms(4))  # Where the lanes begin, they are too close for words.
     shown = picture(seen, subject=subject_of(now(seen)))
-    assert {sign.way.look.source for sign in shown.messages if sign.face.lines} == {9}
+    assert all(sign.face.words.endswith("?") for sign in shown.messages)
 
 
 def _broadcast(servers: int) -> World:
@@ -187,7 +186,7 @@ def test_each_message_of_a_broadcast_is_centered_on_its_lane(is_still) -> None:
 
 def test_a_message_among_thousands_has_the_same_position_as_among_few() -> None:
     seen = quiet_world()
-    token = next(iter(picture(seen, is_still=False).tokens))
+    token = next(iter(picture(seen, is_still=False).dots))
     for i in range(1_000):
         seen.schedule_flight(replace(seen.flights[token.id], id=(1 << 40) + i))
     perform(seen, acts.SetLoss(0.0))
@@ -483,7 +482,7 @@ def _with_messages(*places: tuple[float, float]) -> ClusterPicture:
     way = next(iter(shown.messages)).way
     ways = [replace(way, flight_id=i + 1) for i in range(len(places))]
     xs, ys = ([*column] for column in zip(*places, strict=True))
-    return replace(shown, tokens=Tokens(ways, xs, ys), capsules=())
+    return replace(shown, dots=Dots(ways, xs, ys), tokens=())
 
 
 def test_the_nearest_message_within_24_px_is_hit() -> None:
@@ -610,10 +609,10 @@ def test_no_client_covers_a_server_or_another_client(
     assert not any(a.box.touches(b.box) for a, b in combinations(shown.clients, 2))
 
 
-def test_a_cluster_of_20_servers_has_no_capsules() -> None:
+def test_a_cluster_of_20_servers_has_no_tokens() -> None:
     seen = a_world(20, disk_us=(0, 0))
     do(seen, "timeout S1")
-    assert picture(seen).capsules == ()
+    assert picture(seen).tokens == ()
 
 
 def test_large_text_leaves_room_for_the_servers() -> None:

@@ -207,7 +207,7 @@ class TestIncludedPlans:
         resize(person, 1366, 768)
         fix_sizes(person)
         picture = person.window.canvas.picture
-        leader, (ticket,) = picture.server(1), picture.capsules
+        leader, (ticket,) = picture.server(1), picture.tokens
         assert ticket.face.lines
         assert not ticket.box.contains(leader.x, leader.y + leader.face.crown_y)
 

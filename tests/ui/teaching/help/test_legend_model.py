@@ -24,9 +24,9 @@ PLAIN = {
     ServerFace: {"name", "radius", "font", "lines"},
     ServerSign: {"id", "face", "x", "y", "words", "votes"},
     ClientSign: {"x", "y", "half", "font"},
-    MessageFace: {"half_w", "half_h", "lines", "font"},
+    MessageFace: {"half_w", "half_h", "text", "font"},
     TileLook: {"term", "text", "sizes", "has_term", "serial", "is_skipped", "is_previous"},
-    ClusterPicture: {"plan", "servers", "clients", "tokens", "capsules", "opacity"},
+    ClusterPicture: {"plan", "servers", "clients", "dots", "tokens", "opacity"},
     TimelinePicture: {
         *("scale", "lanes", "head_x", "shown", "ticks", "arrows", "bands", "known_count"),
         *("flags", "end_note", "begin_x", "begins_later", "times"),  # shown as text
@@ -47,8 +47,10 @@ SHOWN = {
     MessageFace: {
         "is_request": {f"shape:{shape}" for shape in SHAPES},
         "color": {"term"},
-        "number": {"lane"},
-        "mark": {"held", "shape:granted", "shape:refused"},
+        "tiles": {"shape:stack"},
+        "tag": {"outdated"},
+        "is_held": {"held"},
+        "mark": {"shape:granted", "shape:refused"},
         "is_routine": {"shape:dot"},
     },
     TileLook: {
@@ -64,7 +66,8 @@ SHOWN = {
         "islands": {"island"},
         "groups": {"groups"},
         "lanes": {"lane"},
-        "passed": {"lane"},
+        "fields": {"lane"},
+        "loss": {"lost"},
         "rules": {"rules"},
         "marks": {"selected"},
         "subjects": {"highlighted"},
