@@ -6,7 +6,6 @@ from raftviz.core.sim.host import CRASHED
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 
 _COUNT = re.compile(r"needs|confirmed|votes of|waits for an entry")
-_DECISION = re.compile(r"[✓✗]|deleted |lost ")
 
 
 def line_faults(rows, moment):
@@ -21,7 +20,7 @@ def line_faults(rows, moment):
         voters = f"its voters: old {old} · new {new}" if old else f"its voters: {new}"
         is_harmed = bool(row.note and row.note.harm_lines)
         counts = [*_votes(host, members)]
-        if not is_harmed and not any(map(_DECISION.match, parts)):
+        if not is_harmed:
             counts += _leader_counts(host, members, moment)
         saves = any(part.startswith(("saving", "disk full")) for part in parts)
         pairs = (

@@ -10,6 +10,8 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.members import has_lease
+from raftviz.raft.server import Leader
+from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.logs.waits import NotePart, saving_words, vote_count, waits_of
 from raftviz.ui.stage.model.state import StageState
@@ -57,7 +59,10 @@ def note_of(state: StageState, host: Host, news: Lines) -> RowNote | None:
         harm = () if is_slide and state.harm.values else harm  # Red values already show it.
         lines = *harm, *lines
     else:
-        lines += news or tuple(waits_of(state, host))[: 1 if is_slide else _MOST_WAITS]
+        lines += news
+        # A leader can ignore a removed candidate for ever, and must still tell what it waits for.
+        if not news or (type(host.server.role) is Leader and not is_slide):
+            lines += tuple(waits_of(state, host))[: 1 if is_slide else _MOST_WAITS]
         lines += () if is_slide and lines else tuple(saving_words(state, host))
     return RowNote(lines, len(harm)) if lines else None
 
@@ -125,7 +130,7 @@ def _facts(state: StageState, host: Host) -> Iterator[str]:
     if host.disk.bad_bits:
         yield DAMAGED_DISK
     if _have_changed(state.cluster.hosts.values()):
-        yield f"its voters: {_voters(state, host)}"
+        yield _voters(state, host)
     if around.details >= _DISK_DETAILS and "durable" not in host.unknown:
         stored = host.disk.durable
         if (stored.current_term, stored.voted_for) != (server.current_term, server.voted_for):
@@ -141,7 +146,11 @@ def _voters(state: StageState, host: Host) -> str:
     """Return the voters according to the log of a server."""
     stored, name = shown_log(host).configuration, state.moment.naming.name
     if "log" in host.unknown or (stored is None and "entries" in host.unknown):
-        return "unknown"
+        return "its voters: unknown"
     members = stored or state.setting.around.cluster.configuration
     old, new = (" ".join(map(name, group)) for group in (members.outgoing, members.voters))
-    return f"old {old} · new {new}" if old else new or "none"
+    if not old:
+        return NotePart(f"its voters: {new or 'none'}", counted(len(members.voters), "voter"))
+    both = f"old {old} · new {new}"
+    sizes = f"{len(members.outgoing)} old, {counted(len(members.voters), 'new voter')}"
+    return NotePart(f"its voters: {both}", both, sizes)

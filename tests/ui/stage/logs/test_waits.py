@@ -183,3 +183,14 @@ def test_in_a_contested_election_each_voter_keeps_the_vote_that_it_gave():
     world = after("cluster 6; partition S1 S2 S3; timeout S1; timeout S4; run 60ms")
     votes = [parts(now(world), voter)[:1] for voter in (2, 5)]
     assert votes == [("✓ votes for S1",), ("✓ votes for S4",)]
+
+
+def test_a_leader_that_ignores_a_candidate_keeps_its_count():
+    start = f"cluster 3 check_quorum=on; {LED}; crash S3; cut S1 -> S2"
+    world = after(f"{start}; timeout S2; request x=1 to S1; run 50ms")
+    assert parts(now(world))[::2] == ("✗ ignores S2", "#2 confirmed by S1 · needs 1 more")
+
+
+def test_a_narrow_card_counts_its_voters():
+    *_, shortest = wordings(table_at(now(after(JOINT))).rows[0].facts)
+    assert shortest == ("3 old, 5 new voters",)
