@@ -310,9 +310,9 @@ def _fits_place(row: TypedRow, server: int) -> bool:
     kind, name = row.key
     if kind in ("server", "row"):
         return row.has_log and int(name) == server
-    return row.has_log and bool(
-        kind or (row.notes.keys() & {"leader", "follower", "candidate"} and row.entries[1:])
-    )
+    has_role = row.notes.keys() & {"leader", "follower", "candidate"}
+    is_log = row.entries[1:] or ("follower" in row.notes and not row.entries)
+    return row.has_log and bool(kind or (has_role and is_log))
 
 
 def _first_index(rows: list[TypedRow], indexes: TextPiece | None, typed_lines: list[str]) -> int:

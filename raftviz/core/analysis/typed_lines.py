@@ -42,6 +42,9 @@ _INDEX_ROW = pattern(
     (?P<numbers>(?:{NUMBER}(?:{_GAP}|-)*(?:(?:{_INDEX_WORD}){_GAP}*)?)*)"""
 )
 _TITLE = pattern(r"[^|;:]*:(?=\s[^:]*[|/;][^:]*$)")
+_LABELS_AND_BULLET = pattern(
+    rf"(?:\W*(?:{SERVER_WORD}|logs?|entries|terms))+\W*[-–—]\s+(?:follower\s+)?"
+)
 _COLUMNS = {
     "name": pattern(rf"{SERVER_WORD}(?:\ id)?|name|id|"),
     "log": pattern(r"(?:log|entries|terms|log\ entries)(?:\ \(.*\))?"),
@@ -279,9 +282,12 @@ def _numbers_columns(numbered: re.Match[str], rows: list[TextPiece], *, is_ruled
             return True
     name = pattern(r'[\s|("\[]*(?!t[0-9]|highest|max|current|term|the|empty|none)[a-z]')
     followers = [row for row in rows if "leader" not in row.text.lower()]
+    stands_out = word or (numbered.string.startswith("   ") and not rows[0].text.startswith(" "))
+    ending = re.search(r"[-)}>](?=\W*$)", numbered.string)
+    ends_like_log = ending and any(ending[0] in row.text for row in rows)
     return (
-        is_ruled
-        or (bool(followers) and all(map(_has_name, followers)))
+        (is_ruled and not ends_like_log)
+        or (bool(followers or (stands_out and rows[2:])) and all(map(_has_name, followers)))
         or (
             any(name.match(row.text) for row in rows)
             and not any(re.match(r"\W*t?[0-9]", row.text) for row in rows)
@@ -369,6 +375,6 @@ def _split_line(line: TextPiece) -> Iterator[TextPiece]:
         )
         if end == after and (is_role or _introduces_name(piece)):
             continue
-        if piece.text.strip():
+        if piece.text.strip() and not (end == after and _LABELS_AND_BULLET.fullmatch(piece.text)):
             yield piece
         start = after

@@ -65,8 +65,8 @@ def _words_in(line: str) -> _Words:
     row: _Words = {}
     for word in _WORD.finditer(line):
         kind = word.lastgroup
-        if kind == "name":
-            row.pop("empty", None)  # The dash was a bullet.
+        if kind in ("name", "empty"):
+            row.pop("empty", None)  # An earlier dash was a bullet.
         is_late_name = kind == "name" and row.keys() & {"name", "entry"}
         if is_late_name or (kind == "entry" and "empty" in row):
             kind = "unknown"
@@ -95,7 +95,8 @@ def _is_log(row: _Words, *, has_names: bool) -> bool:
     if "name" in row:
         return True
     if has_names:  # “Leader: 2” can name a server.
-        return "note" in row and len(terms) > (row["note"] == ["leader"])
+        is_empty = [*row] == ["note", "empty"]  # A dash before the note can be a bullet.
+        return "note" in row and len(terms) + is_empty > (row["note"] == ["leader"])
     return bool(terms) or "empty" in row
 
 
