@@ -14,6 +14,7 @@ from raftviz.ui.base.theme.primitives import (
     oval,
     polygon,
     polylines,
+    round_stroke,
     rounded,
 )
 from raftviz.ui.base.theme.theme import Theme
@@ -63,7 +64,8 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             yield from _block(look, box, theme, typeface)
         case pieces.PointerLook(name):
             shape = polygon(starmap(box.at, _POINTERS[name])) if name in _POINTERS else oval(box)
-            yield Figure(shape, Stroke(theme.surface), theme.text)
+            yield Figure(shape, round_stroke(theme.surface, 3))
+            yield Figure(shape, fill=theme.text)
         case pieces.CapsuleLook():
             yield from _capsule(look, box, theme, typeface)
 

@@ -37,7 +37,7 @@ _ROOMY, _HIGHEST = 6.5, 10.0
 _LOW_TILE, _HIGH_TILE, _INDENT = 2.4, 4.2, 0.6
 _HEAD, _PLAIN_HEAD, _NARROW_ROOM = 12.4, 11.0, 34
 _COMMAND, _TERM_ONLY, _MACHINE, _SESSIONS = 3.55, 2.6, 10.0, 12.0
-_LEAST_NOTE, _NOTE, _WIDEST_NOTE = 7, 16, 26
+_LEAST_NOTE, _NOTE, _WIDEST_NOTE, _NARROW_CARD = 7, 16, 26, 40
 
 _LEAST_COLUMNS = 5
 """A state machine that is not the topic gives way to this number of columns."""
@@ -74,7 +74,11 @@ class LogsRoom(NamedTuple):
     least_head: float = 0
     """The least width of a row's name, role, term and vote, as a multiple of the text size."""
     is_lesson: bool = False
-    """Whether the entries matter more than a state machine that is not the topic, as they do on a slide."""
+
+    @property
+    def prefers_entries(self) -> bool:
+        """Whether the state machine gives way, and tiles become a little narrower, before an entry is folded."""
+        return self.is_slide or self.is_lesson
 
     @property
     def has_menus(self) -> bool:
@@ -232,6 +236,8 @@ def grid_for(
     is_beside = has_notes and not places.lines
     machine, notes = _end_widths(table, room, small, end - left, last, has_note=is_beside)
     free = max(end - left - machine - notes, tight)
+    if room.prefers_entries and (last - 1) * tight <= free < last * tight:
+        tight = floor(free / last)
     fold = min(SNAPSHOT * small, free / 2) if extent.has_snapshot else FOLD * small
     # In a low tile, the command stands beside the term. So does the serial number of a request.
     is_low = table.has_commands and places.high < round(_LOW_TILE * small)
@@ -253,7 +259,7 @@ def grid_for(
         end = min(end, shape.right + machine)
     line = round(TEXT_LINE * small)
     start = left + 2
-    if room.width < _SHORT_CARD * small and not places.has_buttons:
+    if room.width < _NARROW_CARD * small and not places.has_buttons:
         # In a narrow card, the lines begin below the name.
         start = MARGIN + round((_INDENT + (MENU_BUTTON + 0.4) * room.has_menus) * small)
     note = Box(start, places.high + places.gap - line, end - start, line)
@@ -293,7 +299,7 @@ def _end_widths(
 ) -> tuple[int, int]:
     """Return how much of the ``free`` width the state machine takes, and the note of a card of one line."""
     column, machine = round(_COMMAND * size), round(_machine_width(table) * size)
-    prefers_entries = room.is_slide or room.is_lesson
+    prefers_entries = room.prefers_entries
     needed = max(3, last if prefers_entries else min(last, _LEAST_COLUMNS)) * column
     if not table.is_machine_topic and (has_note or free - machine < needed):
         machine = 0

@@ -202,5 +202,5 @@ def _pointer(name: str, index: int, grid: LogGrid) -> Piece:
         x = column.x + column.w / 2 + column.is_fold * (half if name == "next_index" else -half)
     else:
         x = shape.right + half + 2 if index else shape.left
-    x, y = min(x, grid.right - half), shape.high
+    x, y = min(x, grid.right - half), shape.high + 1
     return Piece(PointerLook(name), Box.around(x, y, half, half))

@@ -4,7 +4,7 @@ The picture consists of parts. Each part is a function and its arguments, so a p
 one need not be arranged again. Nothing moves: a tile is in its row exactly while its entry is in the log.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import product
 
 import msgspec
@@ -92,7 +92,12 @@ def logs_pieces(table: LogsTable, grid: LogGrid) -> list[Piece]:
         for part in (row.head, row.body, row.side)
         for piece in part.arrange(*part.arguments)
     ]
-    return [*pieces, *subject_marks(table, grid)]
+    return with_outlines(pieces, subject_marks(table, grid))
+
+
+def with_outlines(pieces: Iterable[Piece], outlines: Iterable[Piece]) -> list[Piece]:
+    """Return the pieces and then the outlines. The signs of indexes come last, because they lie on outlines."""
+    return sorted((*pieces, *outlines), key=lambda piece: type(piece.look) is PointerLook)
 
 
 def _key_symbols(table: LogsTable, grid: LogGrid) -> tuple[tuple[Look, ...], ...]:
@@ -110,7 +115,7 @@ def _key_symbols(table: LogsTable, grid: LogGrid) -> tuple[tuple[Look, ...], ...
 def _key(grid: LogGrid, groups: tuple[tuple[Look, ...], ...], faults: str) -> Iterator[Piece]:
     """Yield the line below the cards. It explains as many groups of symbols as fit."""
     size, line = grid.shape.small, grid.footer
-    left = line.x + _LINK * size * grid.room.has_buttons
+    left = line.x + _LINK * size * grid.room.has_menus
     if faults and not grid.room.has_ring:
         wide = min(text_width(faults, size, bold=True), line.w)
         yield Piece(TextLook(faults, size, "text", -1, bold=True), line._replace(w=wide))
