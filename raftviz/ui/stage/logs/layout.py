@@ -347,7 +347,9 @@ def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> 
     line = round(1.5 * size)
     above = 3 * line + 4
     free = room.height - above - line - 3
-    highest = (_HIGHEST if room.has_notes else _TWO_LINES_BELOW) if lines else _ONE_LINE_BELOW
+    highest = _HIGHEST if rows >= _FEW_SERVERS else _ROOMY + 1
+    if not (lines and room.has_notes):
+        highest = _TWO_LINES_BELOW if lines else _ONE_LINE_BELOW
     pitch = floor(min(max(free / rows, _LOWEST * size), highest * size))
     has_room = pitch >= _WITH_BUTTONS * size and room.width >= _NARROW_ROOM * size
     has_buttons = room.has_menus and has_room and rows < 7

@@ -31,10 +31,12 @@ class LogsSeries:
             tables[0],
             rows=max((table.rows for table in tables), key=len),
             extent=extent_of([log for table in tables for log in table.extent.logs]),
+            is_machine_topic=any(table.is_machine_topic for table in tables),
+            has_facts=any(row.facts for table in tables for row in table.rows),
             receipts=tuple(receipt for table in tables for receipt in table.receipts),
         )
         self._style, self._has_entries = style, whole.last_index > 0
-        has_notes = any(row.note for table in tables for row in table.rows)
+        has_notes = any(row.note or row.facts for table in tables for row in table.rows)
         area = logs_room(room.width(), room.height(), style)._replace(
             has_notes=has_notes, is_lesson=True
         )

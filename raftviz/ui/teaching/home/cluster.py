@@ -43,7 +43,7 @@ _FIRST_WRITES_MS = (240, 330, 420)
 
 _START_MS = 510
 
-_LOGS_SHARE = 0.55
+_LOGS_SHARE = 0.6
 """The part of the stage's width for the logs, which are short here."""
 
 _MOST_IDLE_EVENTS = 10_000
