@@ -22,7 +22,7 @@ KINDS = {kind for row in ROWS for kind in row.kinds}
 # Fields that are not symbols: ids, positions and texts.
 PLAIN = {
     ServerFace: {"name", "radius", "font", "lines"},
-    ServerSign: {"id", "face", "x", "y", "words", "votes"},
+    ServerSign: {"id", "face", "x", "y", "words"},
     ClientSign: {"x", "y", "half", "font"},
     MessageFace: {"half_w", "half_h", "text", "font"},
     TileLook: {"term", "text", "sizes", "has_term", "serial", "is_skipped", "is_previous"},
