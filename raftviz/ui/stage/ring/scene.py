@@ -101,10 +101,7 @@ class RingScene:
 
     def _sort(self, ways: Sequence[Way], frame: StageFrame, marks: Marks) -> None:
         """Separate tokens from dots. Find the lanes in use, and the message that shows its fields."""
-        plan, named = self._still.plan, frame.subject.messages or frozenset()
-        for marked in (marks.highlighted, [marks.selected]):
-            ids = (picked.flight_id for picked in marked if isinstance(picked, PickedMessage))
-            named = frozenset(ids) or named
+        plan, named = self._still.plan, _named_messages(ways, frame, marks)
         self._named = named if frame.is_still and plan.has_labels else frozenset()
         self._tokens = [way for way in ways if way.look.has_nose]
         self._tokens.sort(key=lambda way: way.flight_id in named)
@@ -134,6 +131,20 @@ class RingScene:
                 crown = rest * from_x, rest * from_y
             x, y = sign.x + dx, sign.y + dy
             yield ServerSign(sign.id, sign.face, x, y, sign.words, timer, crown)
+
+
+def _named_messages(ways: Sequence[Way], frame: StageFrame, marks: Marks) -> frozenset[int]:
+    """Return the id of the selected message, or else those of the messages that a sentence or an author names.
+
+    An author names a request by highlighting only its sender and its receiver.
+    """
+    for marked in ([marks.selected], marks.highlighted):
+        if ids := [picked.flight_id for picked in marked if isinstance(picked, PickedMessage)]:
+            return frozenset(ids)
+    ends = {picked.id for picked in marks.highlighted if isinstance(picked, PickedServer)}
+    between = (way for way in (ways if ends else ()) if {way.look.source, way.look.target} == ends)
+    ids = [way.flight_id for way in between if way.look.words and way.look.words.values]
+    return frozenset(ids or frame.subject.messages or ())
 
 
 def still_parts(plan: RingLayout, frame: StageFrame, marks: Marks = NO_MARKS) -> ClusterPicture:

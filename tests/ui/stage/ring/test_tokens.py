@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from raftviz.core.explain.message_words import stage_words
 from raftviz.core.explain.subject import SentenceSubject, subject_of
+from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.details import BASIC_DETAILS
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.ui.stage.ring.message_data import TokenTile
@@ -114,6 +115,15 @@ def test_only_a_named_message_shows_the_last_entry_or_the_previous_entry(action)
     named = SentenceSubject(messages=frozenset({max(seen.flights)}))
     assert picture(seen, subject=named).fields.lines[-1].endswith("#3, t3")
     assert picture(seen, subject=subject_of(now(seen))).fields is None
+
+
+def test_a_request_between_the_two_highlighted_servers_shows_its_fields():
+    marks = Marks(highlighted=frozenset({PickedServer(1), PickedServer(3)}))
+    shown = shown_after(
+        "cluster 3 seed=1\nserver S1 term=1 log=1\ntimeout S1\nrun 6ms", marks=marks
+    )
+    (sign,) = (sign for sign in shown.tokens if sign.way.look.target == 3)
+    assert shown.fields.token == (sign.x, sign.y)
 
 
 def test_a_lost_message_leaves_a_cross_while_the_sentence_is_about_it():
