@@ -90,7 +90,7 @@
       context.stroke();
     }
 
-    /** Draw the nose of a token, as `tokens` in raftviz/ui/stage/ring/shapes.py does. */
+    /** Draw the nose of a token, as `nose` in raftviz/ui/stage/ring/shapes.py does. */
     nose({ lane, place, pen, wide, high }) {
       const [{ context, scale }, [x, y], ahead] = [this, onLane(lane, place), onLane(lane, place + 0.001)];
       const turn = Math.atan2(ahead[1] - y, ahead[0] - x);

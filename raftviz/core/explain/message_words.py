@@ -50,9 +50,8 @@ class MessageWords(msgspec.Struct, frozen=True, gc=False):
 
     @property
     def fields(self) -> tuple[str, ...]:
-        """The lines that a selected message shows beside its token, or () if the token says it all."""
-        lines = (self.text, *[f"term {self.term}"] * bool(self.term), *self.values)
-        return () if lines == (self.label,) else lines
+        """The lines that a selected message shows beside its token."""
+        return (self.text, *[f"term {self.term}"] * bool(self.term), *self.values)
 
 
 _HEARTBEAT = MessageWords("heartbeat", "heartbeat", is_routine=True)

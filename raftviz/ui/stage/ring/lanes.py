@@ -16,8 +16,8 @@ from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, RingLayout
 _BENDS = (0.0, 0.06, -0.06, 0.12, -0.12, 0.18, -0.18, 0.24, -0.24, 0.32, -0.32)
 """How far the middle of a link can move to the inside, as fractions of its length."""
 
-_ROOM_FOR_WORDS = 12.0
-"""Tokens have words if neighbors on the ring are this far apart, in text sizes."""
+_ROOM_FOR_WORDS, _ROOM_PER_SERVER = 8.5, 1.0
+"""Tokens have words if neighbors on the ring are this far apart, in text sizes. Each server adds lanes."""
 
 _STEPS = 32
 """The number of parts into which a search divides a lane."""
@@ -94,7 +94,8 @@ def token_font(plan: RingLayout) -> float:
 def tokens_have_words(plan: RingLayout) -> bool:
     """Return whether tokens have words. The sizes of the ring and of the cluster decide this."""
     apart = 2 * sqrt(plan.ring.a * plan.ring.b) * sin(pi / max(2, len(plan.servers)))
-    return len(plan.servers) <= 2 or apart >= _ROOM_FOR_WORDS * token_font(plan)
+    needed = _ROOM_FOR_WORDS + _ROOM_PER_SERVER * len(plan.servers)
+    return len(plan.servers) <= 2 or apart >= needed * token_font(plan)
 
 
 @lru_cache(maxsize=256)

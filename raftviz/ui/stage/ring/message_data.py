@@ -160,7 +160,7 @@ class MessageSign(Sign):
 
 @attrs.frozen
 class Dots:
-    """The messages without a nose. Message ``i`` has the position (``xs[i]``, ``ys[i]``).
+    """The dots, and the tokens of a crowd. Message ``i`` has the position (``xs[i]``, ``ys[i]``).
 
     A ``MessageSign`` is created only when the code reads it. If each frame created thousands of
     objects, Python's garbage collector would interrupt the animation.

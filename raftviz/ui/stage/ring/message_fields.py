@@ -20,13 +20,13 @@ def fields_sign(
     named: Collection[int],
     taken: Sequence[Box] = (),
 ) -> FieldsSign | None:
-    """Return the fields of the named message, or None if the diagram has no room for them.
+    """Return the fields of the named message, or None if they add nothing or have no room.
 
     If several messages are named and have the same fields, the first one shows them.
     """
     signs = [sign for sign in messages if sign.id in named]
     wordings = {words.fields for sign in signs if (words := sign.way.look.words)}
-    if len(wordings) != 1 or not (lines := wordings.pop()):
+    if len(wordings) != 1 or (lines := wordings.pop()) == (signs[0].face.text,):
         return None
     boxes = (*taken, *(sign.box for sign in messages))
     lanes = frozenset(sign.lane for sign in messages)

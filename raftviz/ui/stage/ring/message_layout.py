@@ -32,8 +32,8 @@ _WAITING = 0.8
 _MANY = 100
 """From this number of messages on, NumPy calculates their positions."""
 
-_COURSE = struct.Struct("9d")
-"""A message's motion: its lane, and ``since_us``, ``progress`` and ``rate`` of its way."""
+_COURSE = struct.Struct("11d")
+"""A message's motion: its lane, ``since_us``, ``progress`` and ``rate`` of its way, and its stretch."""
 
 
 @attrs.frozen(eq=False)
@@ -172,13 +172,13 @@ class DotPlacer:
 
     def __init__(self, ways: Sequence[Way]) -> None:
         self.ways = ways
-        self._rows = [(*w.look.lane, w.since_us, w.progress, w.rate) for w in ways]
+        self._rows = [(*w.look.lane, w.since_us, w.progress, w.rate, *w.look.stretch) for w in ways]
         self._courses, self._gives_way = None, any(way.course for way in ways)
         if len(ways) >= _MANY:
             import numpy as np  # noqa: PLC0415 - the import is slow, and only many messages need it
 
             rows = starmap(_COURSE.pack, self._rows)
-            self._courses = np.frombuffer(b"".join(rows)).reshape(-1, 9).T.copy()
+            self._courses = np.frombuffer(b"".join(rows)).reshape(-1, 11).T.copy()
 
     def at(self, time_us: float, steps: int = 0) -> Dots:
         """Return the messages at a time. ``steps`` is described in ``Way.part``."""
@@ -186,22 +186,23 @@ class DotPlacer:
             points = [way.look.lane.at(way.place(time_us, steps)) for way in self.ways]
             return Dots(self.ways, *zip(*points, strict=True))
         if self._courses is None:
-            # This does the same as ``Way.part`` and ``Lane.at``, in a third of the time.
+            # This does the same as ``Way.place`` and ``Lane.at``, in a third of the time.
             xs, ys = [], []
-            for x1, y1, cx, cy, x2, y2, since, start, gain in self._rows:
+            for x1, y1, cx, cy, x2, y2, since, start, gain, low, high in self._rows:
                 at = start + gain * (time_us - since)
                 if at < 0:
                     at = 0.0
                 elif at > 1:
                     at = 1.0
+                at = low + at * (high - low)
                 xs.append(x1 + at * (2 * (cx - x1) + at * (x1 - 2 * cx + x2)))
                 ys.append(y1 + at * (2 * (cy - y1) + at * (y1 - 2 * cy + y2)))
             return Dots(self.ways, xs, ys)
         return self._many_at(self._courses, time_us)
 
     def _many_at(self, courses: Any, time_us: float) -> Dots:
-        x1, y1, cx, cy, x2, y2, since_us, progress, rate = courses
-        part = (progress + rate * (time_us - since_us)).clip(0.0, 1.0)
+        x1, y1, cx, cy, x2, y2, since_us, progress, rate, low, high = courses
+        part = low + (high - low) * (progress + rate * (time_us - since_us)).clip(0.0, 1.0)
         rest = 1 - part
         first, middle, last = rest * rest, 2 * rest * part, part * part
         across, down = first * x1 + middle * cx + last * x2, first * y1 + middle * cy + last * y2

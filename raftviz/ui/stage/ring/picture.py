@@ -49,7 +49,7 @@ NO_MARKS = Marks()
 class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     """All data that a painter needs to draw the cluster diagram at one time.
 
-    ``tokens`` are the messages with a nose, and ``dots`` are all others. ``subjects`` have a dark outline.
+    Each message is among the ``dots`` or the ``tokens``. ``subjects`` have a dark outline.
     While the servers glide to their places, the ``opacity`` of islands, links and lanes grows.
     """
 

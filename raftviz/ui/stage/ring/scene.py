@@ -37,6 +37,9 @@ from raftviz.ui.stage.ring.message_layout import (
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
 from raftviz.ui.stage.ring.symbol_data import LinkSign, ServerSign
 
+_CROWD = 40
+"""More tokens are placed and painted together with the dots, which is faster. Their noses do not turn."""
+
 _TIMER_STEPS, _LANE_STEPS = 12, 4
 """With *Reduced motion*, timers and messages have only this number of positions."""
 
@@ -103,9 +106,12 @@ class RingScene:
         """Separate tokens from dots. Find the lanes in use, and the message that shows its fields."""
         plan, named = self._still.plan, _named_messages(ways, frame, marks)
         self._named = named if frame.is_still and plan.has_labels else frozenset()
-        self._tokens = [way for way in ways if way.look.has_nose]
+        self._tokens = [way for way in ways if way.look.has_nose] if plan.has_labels else []
+        if len(self._tokens) > _CROWD:
+            self._tokens = [way for way in self._tokens if way.course or way.flight_id in named]
         self._tokens.sort(key=lambda way: way.flight_id in named)
-        self._dots = DotPlacer([way for way in ways if not way.look.has_nose])
+        ids = {way.flight_id for way in self._tokens}
+        self._dots = DotPlacer([way for way in ways if way.flight_id not in ids] if ids else ways)
         self._loss = loss_sign(plan, frame.state, frame.subject.number)
         self._lanes: tuple[LaneSign, ...] = ()
         every = [*(self._dots.ways if frame.is_still else ()), *self._tokens]

@@ -25,6 +25,7 @@ from raftviz.ui.base.theme.primitives import (
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import glyphs, message_glyphs, symbol_data
 from raftviz.ui.stage.ring.group_areas import GroupsSign, draw_groups
+from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import (
     FieldsSign,
@@ -111,14 +112,23 @@ def _nose(color: int, size: float, heading: int) -> Shape:
     return Shape(("nose", color, size, heading), 2 * size + 2, 2 * size + 2, draw)
 
 
+def nose(face: MessageFace, lane: Lane, place: float = 0.5) -> Placed:
+    """Return the nose of a token, where the lane leaves the token. Its position is relative to the token."""
+    (dx, dy), high = lane.direction(place), face.half_h
+    away = min(high + abs(dx) * (face.half_w - high), high / (abs(dy) or 0.01))
+    return (
+        _nose(face.color, high, round(atan2(dy, dx) * _HEADINGS / (2 * pi))),
+        away * dx,
+        away * dy,
+    )
+
+
 def tokens(signs: Sequence[MessageSign]) -> Iterator[Placed]:
-    """Yield the noses of tokens, each where its lane leaves the token, and then the tokens."""
+    """Yield the noses of messages, and then the messages."""
     for sign in signs:
-        face, (dx, dy) = sign.face, sign.lane.direction(sign.place)
-        high = face.half_h
-        away = min(high + abs(dx) * (face.half_w - high), high / (abs(dy) or 0.01))
-        shape = _nose(face.color, high, round(atan2(dy, dx) * _HEADINGS / (2 * pi)))
-        yield shape, sign.x + away * dx, sign.y + away * dy
+        if sign.way.look.has_nose:
+            shape, dx, dy = nose(sign.face, sign.lane, sign.place)
+            yield shape, sign.x + dx, sign.y + dy
     for sign in signs:
         yield message(sign.face), sign.x, sign.y
 
@@ -259,7 +269,7 @@ def whole(picture: ClusterPicture) -> Iterator[Placed]:
             yield rest, sign.x, sign.y
             yield knob, sign.x + radius * sin(turn), sign.y - radius * cos(turn)
     yield from map(client, picture.clients)
-    yield from ((message(sign.face), sign.x, sign.y) for sign in picture.dots)
+    yield from tokens([*picture.dots])
     yield from tokens(picture.tokens)
 
 

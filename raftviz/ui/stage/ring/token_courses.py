@@ -22,7 +22,7 @@ _STEPS = 32
 _FASTEST, _FARTHEST = 4, 20
 """The maximum number of places that a token advances in a step, and that it is ahead or behind."""
 
-_SAMPLES, _GAP = 48, 3.0
+_SAMPLES, _GAP = 64, 4.0
 """The number of parts of another token's lane that the search distinguishes, and the gap in pixels."""
 
 _BLEND = 6

@@ -89,7 +89,7 @@ def _message(
     face = with_badges(token_face(shape, term, words, _FONT), tag, is_held=is_held)
     if shape == "stack":
         face = replace(face, text="", tiles=(TokenTile("#4", term), TokenTile("#5", term)))
-    way = Way(1, MessageLook(1, 2, shape, _LANE, face), 0, 0.5)
+    way = Way(1, MessageLook(1, 2, shape, _LANE, face, words=words), 0, 0.5)
     lanes = (LaneSign(_LANE, face, _TOKEN),)
     if face.is_dot:
         return _cluster(dots=Dots([way], [_X], [_Y]), lanes=lanes)

@@ -13,7 +13,7 @@ from tests.core.sim.worlds import do, played
 from tests.ui.stage.random_runs import every_moment
 from tests.ui.worlds import frame_at, now
 
-RING = (410.0, 500.0)
+RING = (385.0, 535.0)
 """The size of the ring in a window of 1366×768."""
 
 
@@ -74,7 +74,7 @@ def test_no_token_jumps_while_it_flies(start, direction):
 def test_holding_a_message_moves_no_token():
     seen, scene = played("cluster 5 seed=1\ntimeout S1\ntimeout S2\nrun 7ms").world, RingScene()
     before = places(scene.picture(frame_at(now(seen)), RING))
-    do(seen, "hold S1 -> S3")
+    do(seen, "hold RequestVote S1 -> S3")
     after = scene.picture(frame_at(now(seen)), RING)
     assert any(sign.face.is_held for sign in after.tokens)
     assert all(dist(place, before[at]) < 0.01 for at, place in places(after).items())
