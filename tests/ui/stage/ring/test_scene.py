@@ -39,7 +39,6 @@ from tests.ui.worlds import (
     picture,
     quiet_world,
     step_until,
-    texts_of,
     violated,
     world,
     world_with_lost_message,
@@ -238,7 +237,7 @@ def test_a_crashed_server_has_its_word(servers: int, size: tuple[float, float]) 
     seen = a_world(servers)
     do(seen, "crash S2")
     shown = picture(seen, size=size)
-    assert seen.hosts[2].status_word in (*shown.server(2).face.lines, *texts_of(shown))
+    assert shown.server(2).face.lines in {("crashed",), ("down",)}
 
 
 @pytest.mark.parametrize("term", [7, 123_456, 10**15])
