@@ -33,7 +33,7 @@ _LARGEST_PX, _LARGEST_SLIDE_PX = 16, 60
 _LOWEST, _ONE_LINE_BELOW, _TWO_LINES_BELOW, _WITH_BUTTONS = 1.8, 4.1, 5.5, 4.8
 """The least heights of cards. These and the following lengths are multiples of the text size."""
 
-_ROOMY, _HIGHEST = 6.5, 10.0
+_ROOMY, _HIGHEST = 6.9, 10.0
 _LOW_TILE, _HIGH_TILE, _INDENT = 2.4, 4.2, 0.6
 _HEAD, _PLAIN_HEAD, _NARROW_ROOM = 12.4, 11.0, 34
 _COMMAND, _TERM_ONLY, _MACHINE, _SESSIONS = 3.55, 2.6, 10.0, 12.0
@@ -360,7 +360,8 @@ def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> 
     spare = pitch - texts - _LOW_TILE * size
     padding = round(min(max(spare / 5, 2), 0.7 * size))
     inner = pitch - 2 * padding - (round(0.6 * padding) if lines else padding)
-    high = min(inner - texts - padding // 2, round(_HIGH_TILE * size))
+    # Signs and labels reach beyond the lower edge of a tile.
+    high = min(inner - texts - size // (2 * max(1, lines)), round(_HIGH_TILE * size))
     high = max(high, round(_LOW_TILE * size)) if lines else inner
     count = min(rows, max(1, floor(free / pitch + 1e-6)))
     first, top = min(scrolled, rows - count), above + max(0, free - count * pitch) // 2

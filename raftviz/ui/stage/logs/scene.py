@@ -92,12 +92,12 @@ def logs_pieces(table: LogsTable, grid: LogGrid) -> list[Piece]:
         for part in (row.head, row.body, row.side)
         for piece in part.arrange(*part.arguments)
     ]
-    return with_outlines(pieces, subject_marks(table, grid))
+    return signs_last((*pieces, *subject_marks(table, grid)))
 
 
-def with_outlines(pieces: Iterable[Piece], outlines: Iterable[Piece]) -> list[Piece]:
-    """Return the pieces and then the outlines. The signs of indexes come last, because they lie on outlines."""
-    return sorted((*pieces, *outlines), key=lambda piece: type(piece.look) is PointerLook)
+def signs_last(pieces: Iterable[Piece]) -> list[Piece]:
+    """Move the signs of indexes to the end, so that the outline of their tile does not cover them."""
+    return sorted(pieces, key=lambda piece: type(piece.look) is PointerLook)
 
 
 def _key_symbols(table: LogsTable, grid: LogGrid) -> tuple[tuple[Look, ...], ...]:

@@ -39,7 +39,7 @@ from raftviz.ui.stage.logs.painter import logs_room
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.position_marks import fate_pieces, with_candidacies
 from raftviz.ui.stage.logs.renderer import LogsRenderer
-from raftviz.ui.stage.logs.scene import logs_pieces, with_outlines
+from raftviz.ui.stage.logs.scene import logs_pieces, signs_last
 from raftviz.ui.stage.logs.words import cell_words, copies_words, row_words, table_words
 from raftviz.ui.stage.model.frame import StageFrame
 
@@ -328,10 +328,10 @@ class LogsView(PaintedArea):
         # Tables are compared without the entries that their branch has committed.
         if (of := (table, grid, table.commit.entries_at(grid.indexes))) != self._arranged_of:
             self._arranged, self._arranged_of = logs_pieces(table, grid), of
-        shown = with_buttons(self._arranged, self.moves.pieces())
+        fates = fate_pieces(solved, grid, (self._selected, self._entry)) if solved else ()
+        marks = user_marks(table, grid, highlighted, self._picked)
         return [
-            *with_outlines(shown, user_marks(table, grid, highlighted, self._picked)),
-            *(fate_pieces(solved, grid, (self._selected, self._entry)) if solved else ()),
+            *signs_last(with_buttons(self._arranged, [*self.moves.pieces(), *marks, *fates])),
             *answer_marks(table, grid, self.answers.marks, self.answers.pointed),
         ]
 

@@ -396,3 +396,10 @@ def test_the_plus_does_not_cover_a_missing_entry():
     (gap,) = (piece.box for piece in pieces if getattr(piece.look, "kind", "") == "conflict")
     (plus,) = (offer.box for offer in offers.all if offer.key == (2, "write"))
     assert gap.y + gap.h < plus.y
+
+
+def test_the_label_of_a_fate_does_not_cover_the_second_line():
+    answers = result_of(answers_about(read_position("1 | 1 | 1")))
+    grid = grid_for(offers_of(board(COMMITTED)).table, LogsRoom(600, 360))
+    line = grid.note.moved(0, grid.places.tops[0])
+    assert not any(piece.box.touches(line) for piece in fate_pieces(answers, grid, (0, 0)))

@@ -23,7 +23,7 @@ from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.headings import receipts_line
-from raftviz.ui.stage.logs.layout import MARGIN, MENU_BUTTON, LogGrid
+from raftviz.ui.stage.logs.layout import MARGIN, MENU_BUTTON, TEXT_LINE, LogGrid
 from raftviz.ui.stage.logs.model import LogsTable, leaders_of
 from raftviz.ui.stage.logs.pieces import (
     SELECTION,
@@ -361,9 +361,7 @@ def with_buttons(pieces: list[Piece], buttons: list[Piece]) -> Iterator[Piece]:
     for piece in pieces:
         box = piece.box
         if isinstance(piece.look, NoteLook | FactsLook):
-            above = min([button.y - box.y for button in boxes if button.touches(box)], default=0)
-            span, is_high = widest_span(box, boxes), above >= 1.1 * piece.look.size
-            box = box._replace(h=above) if is_high and span.w < box.w / 2 else span
+            box = _free_part(box, round(TEXT_LINE * piece.look.size), boxes)
         if isinstance(piece.look, CapsuleLook) and piece.look.kind == "conflict":
             tops = [button.y for button in boxes if button.x == box.x and button.touches(box)]
             box = box._replace(h=tops[0] - box.y - 2) if tops and tops[0] > box.y else box
@@ -371,3 +369,9 @@ def with_buttons(pieces: list[Piece], buttons: list[Piece]) -> Iterator[Piece]:
         if box.w and not is_covered:
             yield replace(piece, box=box)
     yield from buttons
+
+
+def _free_part(box: Box, line: int, taken: list[Box]) -> Box:
+    """Return the largest free part of a text's box: beside the ``taken`` boxes, or in its first or last line."""
+    parts = box, box._replace(y=box.y + box.h - line, h=line), box._replace(h=line)
+    return max([widest_span(part, taken) for part in parts], key=lambda part: part.w * part.h)
