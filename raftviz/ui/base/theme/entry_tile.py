@@ -92,7 +92,7 @@ def tile(box: Box, look: TileLook, theme: Theme, typeface: Typeface) -> Drawing:
         hatching = theme.surface if look.commit == "known" else colors.line
         yield Figure(contour, fill=blend(fill, hatching, 0.25), stripes=1)
     if look.is_harmed and look.commit == "known":  # Red alone is too similar to some terms.
-        yield Figure(contour, Stroke(theme.surface, width + 3))
+        yield Figure(contour, Stroke(theme.surface, width + 2))
     yield Figure(contour, Stroke(line, width))
     if look.is_struck:
         # The texts are painted over the line, so that they stay readable.

@@ -361,7 +361,8 @@ def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> 
     padding = round(min(max(spare / 5, 2), 0.7 * size))
     inner = pitch - 2 * padding - (round(0.6 * padding) if lines else padding)
     # Signs and labels reach beyond the lower edge of a tile.
-    high = min(inner - texts - size // (2 * max(1, lines)), round(_HIGH_TILE * size))
+    overhang = size // (2 * max(1, lines)) if room.has_notes else 2
+    high = min(inner - texts - overhang, round(_HIGH_TILE * size))
     high = max(high, round(_LOW_TILE * size)) if lines else inner
     count = min(rows, max(1, floor(free / pitch + 1e-6)))
     first, top = min(scrolled, rows - count), above + max(0, free - count * pitch) // 2
