@@ -30,15 +30,6 @@ def line_height(font: float) -> float:
     return round(1.3 * font)
 
 
-def halves(text: str) -> tuple[str, ...]:
-    """Split a text into two lines: after its colon or comma, or else into lines of similar length."""
-    parts = text.split()
-    splits = [(" ".join(parts[:cut]), " ".join(parts[cut:])) for cut in range(1, len(parts))]
-    return min(
-        splits, key=lambda two: max(map(len, two)) - 3 * (two[0][-1] in ":,"), default=(text,)
-    )
-
-
 class Position(NamedTuple):
     """A position in the diagram. The unit vector (``nx``, ``ny``) points out of the ring."""
 
