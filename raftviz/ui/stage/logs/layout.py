@@ -328,7 +328,8 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
         wanted = min(wanted, room.width / 32)  # Five entries fit beside a fold.
     if lines:  # The second line needs room beside the tiles, or else below them.
         below = room.height / ((_ONE_LINE_BELOW + 0.1) * rows + 7)
-        wanted = min(wanted, max(room.width / _SHORT_CARD, below))
+        beside = _PLAIN_HEAD + log_width + _NOTE if room.is_slide else _SHORT_CARD
+        wanted = min(wanted, max(room.width / min(beside, _SHORT_CARD), below))
     return max(room.least, floor(min(wanted, room.height / (1.9 * rows + 7))))
 
 
