@@ -25,8 +25,10 @@ from raftviz.ui.stage.logs.model import LogsTable, logs_table
 from raftviz.ui.stage.logs.pieces import (
     SUBJECT,
     BlockLook,
+    FactsLook,
     HeadLook,
     Look,
+    MachineLook,
     NoteLook,
     Piece,
     ScenePart,
@@ -217,7 +219,12 @@ class LogTracks:
         elif type(look) is HeadLook:
             about = ", ".join(filter(None, (look.head.name, look.head.role, look.head.stored)))
         elif type(look) is NoteLook:
-            about = ", ".join(look.note.lines)
+            about = ", ".join(look.note.lines + look.facts)
+        elif type(look) is FactsLook:
+            about = ", ".join(look.facts)
+        elif type(look) is MachineLook:
+            values = [value.text for value in look.machine.values]
+            about = ", ".join(filter(None, (look.machine.applied, *values, *look.machine.sessions)))
         return self._symbol(look, wide, high, about)
 
     def _about(self, entry: Entry, state: str) -> str:
