@@ -204,7 +204,8 @@ def test_each_message_is_drawn_and_no_token_covers_a_server(servers, size):
 
 
 def test_the_message_of_a_client_has_words_in_a_crowd():
-    assert "x=5" in words_of(picture(played(f"{CROWD}\nrequest x=5 to S3").world, size=(620, 680)))
+    crowd = "cluster 5 seed=1\ntimeout S1\ntimeout S2\ntimeout S5\nrun 6ms"
+    assert "x=5" in words_of(shown_after(f"{crowd}\nrequest x=5 to S3"))
 
 
 def test_a_leader_that_does_not_wait_for_a_confirmation_does_not_ask_for_one():
