@@ -13,14 +13,7 @@ from raftviz.ui.stage.ring.shape_painter import paint_diagram
 _FONT_PX = 13
 
 
-def paint_stage(
-    painter: QPainter,
-    frame: StageFrame,
-    areas: StageLayout,
-    theme: Theme,
-    *,
-    is_lesson: bool = False,
-) -> None:
+def paint_stage(painter: QPainter, frame: StageFrame, areas: StageLayout, theme: Theme) -> None:
     """Paint the ring and the logs, unless their area is empty. The text size depends only on the theme."""
     font, ring, logs = QFont(), areas.ring, areas.logs
     font.setPixelSize(round(_FONT_PX * theme.text_scale))
@@ -31,6 +24,5 @@ def paint_stage(
         style = Style.of(theme, font)
         painter.save()
         painter.translate(logs.x, logs.y)
-        room = logs_room(logs.w, logs.h, style, has_ring=bool(ring.w))
-        paint_logs(painter, frame, room._replace(is_lesson=is_lesson), style)
+        paint_logs(painter, frame, logs_room(logs.w, logs.h, style, has_ring=bool(ring.w)), style)
         painter.restore()

@@ -204,9 +204,7 @@ class _ChoiceTree:
             case VariantAction(variant=variant) if variant in self._history.hidden_variants:
                 return "Enable or disable a bug"
             case act:
-                words = event_words(
-                    Acted(act), branch[count].part, naming=self._history.naming_in(branch)
-                )
+                words = event_words(Acted(act), branch[count].part, naming=self._history.naming)
                 return str(capitalized(words))
 
 

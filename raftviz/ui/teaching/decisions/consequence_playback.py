@@ -91,9 +91,7 @@ class ContinuationSession(Session):
             hides_terms=known.hides_terms,
             details=known.details if details is None else details,
             withheld=known.withheld,
-            staging=Staging(
-                own_server=me, decided_count=stops[0].count, hides_moves=True, is_lesson=True
-            ),
+            staging=Staging(own_server=me, decided_count=stops[0].count, hides_moves=True),
         )
         session = cls(checker, stops, continuation.texts, secrecy)
         session.title = home.title

@@ -67,7 +67,7 @@ class StageTracks:
         return {
             "subject": _outlined(subject, state),
             "groups": self.diagram.groups(subject, state),
-            "fields": self.diagram.messages.fields(subject, state.moment),
+            "messages": self.diagram.messages.of_subject(subject),
         }
 
     def noting(
