@@ -51,6 +51,10 @@ UNUSUAL_FORM = (
 ONE_LINE = (
     "This line can be divided into logs in several ways. To be sure, write one log in each line."
 )
+UNNAMED_SERVER = (
+    "A row such as “leader: -” is read as a server with an empty log. "
+    "If there is no such server, delete the row."
+)
 DASHED_PAIR = "Two numbers with a dash are read as the terms of two entries, and not as a range."
 
 _INDEXES_OR_LOG = "this row can be indexes or a log. Write “index:” or “S1:” before it"
@@ -205,6 +209,8 @@ def _doubts_about_separators(rows: list[TypedRow]) -> Iterator[str]:
 def _doubts_about_unnamed(rows: list[TypedRow], lines: TypedLines) -> Iterator[str]:
     """Yield a remark if rows without names can have another meaning. Refuse them if that meaning is likely."""
     if any(row.name for row in rows):
+        if any(not (row.name or row.entries) for row in rows):
+            yield UNNAMED_SERVER
         return
     logs = [row.numbers for row in rows]
     first, longest = logs[0], max(map(len, logs))
