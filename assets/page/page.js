@@ -32,16 +32,8 @@
 
   const MOST_SPRITES = 1500;
 
-  /** Return the left, top, right and bottom edge of a symbol at a position, with a margin. */
-  function edgesOf(symbol, x, y, margin = 3) {
-    const box = data.symbols[symbol];
-    return [x + box[0] - margin, y + box[1] - margin, x + box[0] + box[2] + margin, y + box[1] + box[3] + margin];
-  }
-
   /** Return a point of a lane, which is a quadratic curve. */
   const onLane = (lane, part) => [0, 1].map((i) => (1 - part) ** 2 * lane[i] + 2 * (1 - part) * part * lane[2 + i] + part ** 2 * lane[4 + i]);
-
-  const overlap = (a, b) => a[0] < b[2] && b[0] < a[2] && a[1] < b[3] && b[1] < a[3];
 
   /** A canvas on which symbols are placed. Each symbol is painted once into a small image. */
   class Board {
@@ -89,14 +81,26 @@
       if (data.symbols[symbol][4]) this.named.push([symbol, x, y, prefix]);
     }
 
-    /** Paint a lane up to the position `part`, with a color and a width. */
-    stroke([x1, y1, cx, cy, ...end], part, [color, width], isDotted) {
+    /** Paint a lane with a color and a width. */
+    stroke([x1, y1, ...rest], [color, width]) {
       const { context, scale } = this;
-      Object.assign(context, { strokeStyle: color, lineWidth: width * scale, lineCap: "round" }).setLineDash(isDotted ? [0.01, 3 * width * scale] : []);
-      context.beginPath();
+      Object.assign(context, { strokeStyle: color, lineWidth: width * scale, lineCap: "round" }).beginPath();
       context.moveTo(x1 * scale, y1 * scale);
-      context.quadraticCurveTo(...[x1 + (cx - x1) * part, y1 + (cy - y1) * part, ...onLane([x1, y1, cx, cy, ...end], part)].map((at) => at * scale));
+      context.quadraticCurveTo(...rest.map((at) => at * scale));
       context.stroke();
+    }
+
+    /** Draw the nose of a token, as `nose` in raftviz/ui/stage/ring/shapes.py does. */
+    nose({ lane, place, pen, wide, high }) {
+      const [{ context, scale }, [x, y], ahead] = [this, onLane(lane, place), onLane(lane, place + 0.001)];
+      const turn = Math.atan2(ahead[1] - y, ahead[0] - x);
+      const [dx, dy] = [Math.cos(turn), Math.sin(turn)];
+      const away = Math.min(high + Math.abs(dx) * (wide - high), high / Math.abs(dy));
+      Object.assign(context, { fillStyle: pen[2] }).beginPath();
+      for (const [along, across] of [[away + high, 0], [away - 0.6 * high, 0.8 * high], [away - 0.6 * high, -0.8 * high]]) {
+        context.lineTo((x + along * dx - across * dy) * scale, (y + along * dy + across * dx) * scale);
+      }
+      context.fill();
     }
 
     /** Place a timer, and show only the fraction `left` of its ring. */
@@ -153,21 +157,6 @@
       this.canvas.addEventListener("pointermove", (event) => last !== null && follow(event));
       this.canvas.onpointerup = (event) => (last !== null && follow(event), (last = null));
       this.canvas.onpointercancel = () => (last = null);
-    }
-  }
-
-  /** Give each message the first of its capsules that covers no other message, as `fitted_signs` in raftviz does. */
-  function fitCapsules(worded, dots) {
-    const areaOf = (spot, margin) => edgesOf(...spot, margin - 2.5);
-    const taken = [...worded, ...dots].map((way) => areaOf(way.spot, 0));
-    const places = [...taken];
-    for (const tried of [[-1], [0, -1]]) {
-      worded.forEach((way, at) => {
-        const hasRoom = (area) => overlap(area, places[at]) && !taken.some((other, i) => i !== at && overlap(area, other));
-        const spots = way.capsules.slice(...tried).map(([symbol, first, last]) => [symbol, ...onLane(way.lane, clamp(way.part, first, last))]);
-        const spot = spots.find((one) => hasRoom(areaOf(one, 1)));
-        if (spot) [way.spot, taken[at]] = [spot, areaOf(spot, 1)];
-      });
     }
   }
 
@@ -311,16 +300,13 @@
       const [ground, clients, servers, [start, ...offsets]] = [diagram.ground, diagram.clients, diagram.servers, diagram.glides].map((track) => diagram.lists[valueAt(track, count)]);
       const [[actors], glide] = [this.subject, this.remaining(start)];
       const moved = ([symbol, x, y, ...rest], [dx, dy] = [0, 0], part = glide) => [symbol, x + dx * part, y + dy * part, ...rest];
-      const { lanes, spots } = this.messages();
+      const { lanes, dots, tokens } = this.messages();
       board.clear();
       board.context.globalAlpha = (1 - glide) ** 3;
       const groups = this.point ? this.point.groups : valueAt(diagram.groups, count) !== false && valueAt(diagram.groups, this.told);
       for (const spot of groups ? [...ground, groups] : ground) board.put(...spot);
-      for (const { lane, head, pens, part } of lanes) {
-        board.stroke(lane, 1, pens[1], true);
-        board.put(...head);
-        board.stroke(lane, part, pens[0]);
-      }
+      for (const { lane, head, pen } of lanes) board.put(...head), board.stroke(lane, pen);
+      for (const spot of [diagram.losses[this.told], this.point?.fields]) if (spot) board.put(...spot);
       board.context.globalAlpha = 1;
       for (const [id, client, outline] of clients) board.put(...client), actors.includes(id) && board.put(...outline);
       servers.forEach(([id, disc, outline, timer, crown], i) => {
@@ -330,36 +316,31 @@
         if (duration) board.putTimer(moved(timer, offsets[i]), clamp(1 - (time - since) / duration, 0, 1));
         if (crown) board.put(...moved(moved(crown[0], offsets[i]), crown[2], this.remaining(crown[1])));
       });
-      for (const spot of spots) board.put(...spot);
+      for (const { spot } of dots) board.put(...spot);
+      for (const token of tokens) board.nose(token);
+      for (const { spot } of tokens) board.put(...spot);
     }
 
     /** Return the lanes in use, and the symbol of each message in flight. raftviz/ui/stage/ring/scene.py does the same. */
     messages() {
-      const { looks, routes, messages, limits } = this.diagram;
-      const [mostCapsules, mostLanes] = limits;
-      const named = this.point?.messages.map((i) => messages[i]) ?? [];
-      const ways = this.flying.map((message) => {
-        const [, , look, event, since, duration, progress = 0] = message;
-        const [route, rank, capsules, full] = looks[look];
-        const [lane, token, head, ...pens] = routes[route];
-        const part = clamp(progress + (duration && (time - since) / duration), 0, 1);
-        const isWanted = !playing && (event === this.told || named.includes(message));
-        const spot = [token, ...onLane(lane, part)];
-        return { lane, head, pens: pens[+darkness.matches], part, spot, rank, isWanted, capsules: capsules && isWanted ? [...full, ...capsules] : capsules };
+      const { looks, routes, courses, mostLanes } = this.diagram;
+      const ways = this.flying.map(([, , look, number, since, duration, progress = 0]) => {
+        const [[route, token, wide, high], course] = [looks[look], courses[number]];
+        const [lane, head, ...pens] = routes[route];
+        const step = clamp(progress + (duration && (time - since) / duration), 0, 1) * (course.length - 1);
+        const [from, to] = [course[Math.floor(step)], course[Math.ceil(step)]];
+        const place = (from + (step % 1) * (to - from)) / 1000;
+        return { lane, head, pen: pens[+darkness.matches], place, wide, high, spot: [token, ...onLane(lane, place)] };
       });
-      let worded = ways.filter((way) => way.capsules).sort((a, b) => b.isWanted - a.isWanted || a.rank - b.rank);
-      if (worded.length > mostCapsules) worded = worded.filter((way) => way.isWanted).slice(0, mostCapsules);
-      const dots = ways.filter((way) => !worded.includes(way));
-      fitCapsules(worded, playing ? [] : dots);
-      const leading = new Map();
-      for (const way of playing ? worded : [...worded, ...dots]) if (!leading.has(`${way.lane}`)) leading.set(`${way.lane}`, way);
-      return { lanes: leading.size > mostLanes ? worded : leading.values(), spots: [...dots, ...worded].map((way) => way.spot) };
+      const [dots, tokens] = [ways.filter((way) => !way.wide), ways.filter((way) => way.wide)];
+      const choices = [playing ? tokens : [...dots, ...tokens], tokens].map((shown) => new Map(shown.map((way) => [`${way.lane}`, way])));
+      return { lanes: choices.find((lanes) => lanes.size <= mostLanes)?.values() ?? [], dots, tokens };
     }
 
     /** Scroll the logs. `scroll` is the number of hidden indexes. If it is null, the logs look as in the window. */
     scrollBy(change) {
-      const { lists, views, grid, size, first } = this.logs;
-      const farthest = Math.max(0, lists[valueAt(views, this.count)][0] - Math.floor((size[0] - grid[0]) / grid[1]));
+      const { lists, views, grid, right, first } = this.logs;
+      const farthest = Math.max(0, lists[valueAt(views, this.count)][0] - Math.floor((right - grid[0]) / grid[1]));
       const scroll = clamp((this.scroll ?? farthest) + change / grid[1], Math.min(farthest, first - 1), farthest);
       this.scroll = farthest - scroll < 0.01 ? null : scroll;
       show();
@@ -387,10 +368,10 @@
 
     /** Show each entry in a column of the same width. */
     showScrolledLogs(places) {
-      const [board, { rows, grid, size, snapshot }] = [this.boards.logs, this.logs];
+      const [board, { rows, grid, right, snapshot }] = [this.boards.logs, this.logs];
       const [[left, column, font], { context, scale }] = [grid, board];
       const x = (index) => left + (index - 1 - this.scroll) * column;
-      const indexes = Array.from({ length: Math.ceil((size[0] - left) / column) + 1 }, (_, at) => Math.floor(this.scroll) + 1 + at);
+      const indexes = Array.from({ length: Math.ceil((right - left) / column) + 1 }, (_, at) => Math.floor(this.scroll) + 1 + at);
       for (const [server, y] of places) {
         const [compacted, committed] = valueAt(rows[server].ends, this.count);
         const tile = (index) => valueAt(rows[server].cells[index], this.count)?.[+(index <= committed)];
@@ -399,6 +380,7 @@
       Object.assign(context, { font: `${font * scale}px ${SANS}`, fillStyle: theme().muted, textAlign: "center" });
       for (const index of indexes) context.fillText(index, x(index + 0.5) * scale, (places[0][1] - 10) * scale, column * scale);
       board.clear(0, left - 1);
+      board.clear(right);
     }
 
     showTimeline(cursor) {

@@ -3,13 +3,16 @@
 The servers in a recording or a log can have other names, such as ``alpha``. These names belong to the run:
 ``History.naming`` holds them. Code that can describe a recording takes the ``Naming`` from the run that it
 describes. The functions ``name`` and ``names`` are for simulations, whose servers always have the standard names.
+
+On the screen, a client can have the name of its passenger. ``Moment.naming`` adds these names. Files never have them.
 """
 
 from collections.abc import Iterable, Mapping
 
 import attrs
+from msgspec.structs import replace
 
-from raftviz.raft.sentences import NAME, Idea, Mention, Phrase, enumerated
+from raftviz.raft.sentences import NAME, Idea, Mention, Phrase, Text, as_phrase, enumerated
 from raftviz.system.word_lists import listed
 
 Address = int
@@ -32,10 +35,11 @@ class Naming:
     """The names of the servers and clients of one run.
 
     ``given`` are the names that people gave to the servers 1, 2 and so on. If a name is empty or missing, the
-    server has its standard name.
+    server has its standard name. ``clients`` has the clients that are named after their passengers.
     """
 
     given: tuple[str, ...] = ()
+    clients: Mapping[Address, str] = attrs.field(factory=dict, hash=False)
 
     @classmethod
     def of(cls, given: Mapping[Address, str]) -> "Naming":
@@ -45,7 +49,7 @@ class Naming:
     def name(self, address: Address) -> str:
         """Return the name of a server or client, such as ``alpha``, ``S3``, ``C1`` or ``none``."""
         given = self.given[address - 1] if 0 < address <= len(self.given) else ""
-        return given or standard_name(address)
+        return given or self.clients.get(address) or standard_name(address)
 
     def names(self, addresses: Iterable[Address]) -> str:
         """Return the names of several servers as text, such as ``S1, S2 and S4``, or ``none``."""
@@ -61,6 +65,16 @@ class Naming:
     def mentions(self, addresses: Iterable[Address]) -> Phrase:
         """Return ``names`` for a sentence."""
         return enumerated(map(self.mention, sorted(addresses) or [0]))
+
+    def renamed(self, text: Text) -> Phrase:
+        """Return a phrase with these names of the clients. Stored reasons and violations have names such as C1."""
+        phrase = as_phrase(text)
+        if not self.clients:
+            return phrase
+        if phrase.kind == NAME and phrase.parts == (standard_name(phrase.subject),):
+            return replace(phrase, parts=(self.name(phrase.subject),))
+        parts = (part if isinstance(part, str) else self.renamed(part) for part in phrase.parts)
+        return replace(phrase, parts=tuple(parts))
 
 
 STANDARD_NAMING = Naming()

@@ -118,8 +118,8 @@ def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot
             assert [
                 line for line in shown if re.match(r"S\d(:|, entry)", line)
             ] == servers + entries
-            capsules = cluster_picture(frame, PARTS.ring[2:], TEXT_SCALE).capsules
-            words = [f"Says: {sign.face.words}" for sign in capsules if sign.face.lines]
+            tokens = cluster_picture(frame, PARTS.ring[2:], TEXT_SCALE).tokens
+            words = [f"Says: {sign.face.words}" for sign in tokens if sign.face.words]
             assert [line for line in shown if line.startswith("Says: ")] == words
             assert said(browser) == window.caption.accessibleDescription()
 

@@ -114,7 +114,7 @@ def vote_request(window: MainWindow) -> QPoint | None:
     """Return the place of a request for a vote that is halfway to a running server."""
     session = window.controller.session
     state = session.moment.state
-    for sign in window.canvas.picture.capsules:
+    for sign in window.canvas.picture.tokens:
         flight = state.flights[sign.way.flight_id]
         is_halfway = 2 * session.time_us > flight.sent_us + flight.arrives_us
         if (

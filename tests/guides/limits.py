@@ -34,8 +34,8 @@ LIMITS = {
             "core.sim.server_settings.SHORTEST_TIMER_US",
             "ms",
         ),
-        "highest number of a client after `from`, such as 9 for C9": (
-            "core.scenario.tokens.MAX_CLIENTS",
+        "highest number of a client, such as 9 for C9": (
+            "core.scenario.tokens.MOST_CLIENTS",
             "",
         ),
     },
@@ -131,7 +131,6 @@ NOT_FOR_USERS = {
     "core.scenario.tokens.MAX_INSTANT_US",
     "core.scenario.tokens.MAX_LINE",
     "core.scenario.tokens.MIN_REQUEST_INTERVAL_US",
-    "core.scenario.tokens.MOST_CLIENTS",
     "core.scenario.toml_text._MOST_TRIALS",
     "core.session.undo.LONGEST_NOTE",
     "core.sim.server_settings.LONGEST_SETTING_US",

@@ -15,7 +15,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.server import Candidate, Leader
-from raftviz.ui.stage.logs.notes import note_of
+from raftviz.ui.stage.logs.notes import facts_of, note_of
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.motion import AT_REST, MotionClock
 from raftviz.ui.stage.model.state import stage_state
@@ -131,7 +131,10 @@ def world_with_lost_message() -> tuple[World, Flight]:
 
 
 def notes_in(moment: Moment) -> dict[int, list[str]]:
-    """Return the notes of the servers that have any."""
+    """Return the parts of the note and then the facts, for the servers that have any."""
     state = stage_state(moment)
-    notes = {server: note_of(state, host, ()) for server, host in state.cluster.hosts.items()}
-    return {server: [*note.lines] for server, note in notes.items() if note}
+    found = {}
+    for server, host in state.cluster.hosts.items():
+        note = note_of(state, host, ())
+        found[server] = [*(note.lines if note else ()), *facts_of(state, host)]
+    return {server: lines for server, lines in found.items() if lines}

@@ -28,26 +28,27 @@ class ElectionRules:
             return cls(history.settings.cluster)
         return cls(history.settings.cluster, moment.network.variants_of)
 
-    def _of(self, server: Server) -> Cluster:
+    def cluster_of(self, server: Server) -> Cluster:
+        """Return the cluster with the rules of a server."""
         return with_rules(self.cluster, self.variants_of(server.id), {})
 
     def last_log(self, candidate: Server) -> tuple[int, int]:
         """Return the index and the term that a candidate sends in its requests."""
-        return self._of(candidate).rules.last_log(candidate.log)
+        return self.cluster_of(candidate).rules.last_log(candidate.log)
 
     def accepts_log(self, voter: Server, last_index: int, last_term: int) -> bool:
         """Return whether a log with this last entry is good enough for a voter."""
-        return is_up_to_date(self._of(voter), voter, last_index, last_term)
+        return is_up_to_date(self.cluster_of(voter), voter, last_index, last_term)
 
     def is_free(self, voter: Server, candidate: int, term: int) -> bool:
         """Return whether neither the term nor the vote of a server keeps it from voting in this term."""
-        rules, new_term = self._of(voter).rules, max(term, voter.current_term)
+        rules, new_term = self.cluster_of(voter).rules, max(term, voter.current_term)
         vote = rules.vote_in_term(voter.voted_for, voter.current_term, new_term)
         return rules.accepts_term(new_term, term) and rules.may_vote(vote, candidate)
 
     def votes_like_raft(self, server: Server) -> bool:
         """Return whether a server compares logs and forgets old votes by the rules of Raft."""
-        rules = self._of(server).rules
+        rules = self.cluster_of(server).rules
         names = "last_log", "log_is_up_to_date", "vote_in_term"
         return all(getattr(rules, name) is getattr(RULES, name) for name in names)
 
@@ -78,7 +79,7 @@ class ElectionRules:
         return str(self.needed(candidate) or "more than all")
 
     def _fewest(self, candidate: Server, voters: list[int], refusing: Collection[int] = ()) -> int:
-        rules, members = self._of(candidate).rules, self.cluster.configuration_of(candidate)
+        rules, members = self.cluster_of(candidate).rules, self.cluster.configuration_of(candidate)
         for count in range(1, len(voters) + 1):
             granted = frozenset(voters[:count])
             if count == 1:

@@ -32,6 +32,7 @@ def action_words(history: History, branch: Branch, number: int) -> str:
     """Return an event in plain words if it is an action, or else an empty text."""
     # Most runs have one branch, so the window starts without this module.
     from raftviz.core.explain.moves.titles import played_title  # noqa: PLC0415
+    from raftviz.core.scenario.action_grammar import shown_statement  # noqa: PLC0415
 
     event = branch[number].event
     if not isinstance(event, Acted):
@@ -39,7 +40,7 @@ def action_words(history: History, branch: Branch, number: int) -> str:
     try:
         title = as_phrase(played_title(history, branch, number, len(branch)))
     except NoEffect:  # The action had no target, for example because there was no leader.
-        return _statement(history, branch, number)
+        return shown_statement(event.act, history.naming_in(branch))
     return str(title.without("terms") or title)
 
 

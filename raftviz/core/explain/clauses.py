@@ -24,7 +24,9 @@ def join_clauses(texts: Sequence[Text]) -> Phrase:
         return first
     parts: list[Text] = [first]
     has_one_subject = all(other.subject == first.subject != 0 for other in others)
-    if has_one_subject and str(_name_in(first)) == standard_name(first.subject):
+    if has_one_subject and (
+        first.subject < 0 or str(_name_in(first)) == standard_name(first.subject)
+    ):
         *middle, last = (_predicate(other) for other in others)
         for predicate in middle:
             parts += ",", predicate

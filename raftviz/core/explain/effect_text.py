@@ -196,27 +196,28 @@ class EffectText:
         assert request.after.operation is not None
         text = request.after.waiting or request.after.operation.command.text
         command, passenger = quoted_command(text), for_display(passenger_of(text))
+        whose = "" if request.part in self._moment.naming.clients else f" for {passenger}"
         if isinstance(client, Client) and client.operation is not None:
             again = " again," if effect.kind is MilestoneKind.RETRY else ""
             template = "{me} sent {command}" + again + " to {server}."
             asked = "tried again, and asked" if again else "asked"
             if passenger:
-                template = "{who} " + asked + " {server} for a seat."
+                template = "{me} " + asked + " {server} for a seat{whose}."
             if client.waiting:
                 template = "{me} " + asked + " {server} for a session, to send {command}."
             server = self._names([client.operation.asked])
-            return self._say(template, command=command, who=passenger, server=server)
+            return self._say(template, command=command, whose=whose, server=server)
         if self._record.has(SESSION_LOST):
             return NOTHING_SAID
         result = self._message.result if isinstance(self._message, ClientResponse) else None
         template = "{me} got the response{result} to {command} after {took}."
         if result and ticket_holder(text, result):
-            template = "{who} got the ticket{result} after {took}."
+            template = "{me} got the ticket{result}{whose} after {took}."
         return self._say(
             template,
             result="" if result is None else f" “{for_display(result)}”",
             command=command,
-            who=passenger,
+            whose=whose,
             took=duration_words(self._record.time_us - request.time_us),
         )
 

@@ -1,4 +1,7 @@
-"""Omit from sentences the ideas that a lesson has not introduced yet, such as terms."""
+"""Omit from sentences the ideas that a lesson has not introduced yet, such as terms.
+
+Each sentence passes through here on its way to the screen, so its clients also get their names here.
+"""
 
 from typing import TYPE_CHECKING
 
@@ -30,13 +33,14 @@ _PLAIN = {
 def shown_headline(told: Headline, moment: Moment) -> Headline:
     """Remove from a headline what the stage hides, such as terms. A lesson also hides the names of properties."""
     told = _without_hidden_ideas(told, moment)
-    if moment.network.is_whiteboard and told.phrase.clients:
-        return attrs.evolve(told, phrase=_without_client_names(told.phrase))
-    return told
+    phrase, passengers = moment.naming.renamed(told.phrase), moment.naming.clients
+    if moment.network.is_whiteboard and phrase.clients and phrase.clients.isdisjoint(passengers):
+        phrase = _without_client_names(phrase)
+    return attrs.evolve(told, phrase=phrase)
 
 
 def _without_client_names(phrase: Phrase, *, begins_sentence: bool = True) -> Phrase:
-    """Say “a client” instead of “C1”, because the whiteboard has no names of clients."""
+    """Say “a client” instead of “C1”, because the whiteboard names only passengers."""
     if phrase.subject < 0 and phrase.is_optional:
         return NOTHING_SAID
     if phrase.subject < 0 and phrase.kind == NAME:
@@ -96,7 +100,7 @@ def _bare_event(record: Record, moment: Moment) -> Phrase:
 
 def shown_text(text: Text, moment: Moment) -> str:
     """Return a phrase as text. If a lesson hides terms or servers, omit the parts that need them."""
-    phrase = as_phrase(text)
+    phrase = moment.naming.renamed(text)
     if "other_servers" not in moment.secrecy.details:
         phrase = phrase.without("other_servers")
     return str(phrase.without("terms") if moment.secrecy.hides_terms else phrase)
@@ -107,7 +111,7 @@ def shown_page(page: "ExplanationPage", moment: Moment) -> "ExplanationPage":
     hides_terms = moment.secrecy.hides_terms
 
     def plain(text: Text) -> str:
-        return shown_text(text, moment) if hides_terms else str(text)
+        return shown_text(text, moment) if hides_terms else str(moment.naming.renamed(text))
 
     def whole(text: Text) -> str:
         return plain(_whole_without_terms(text) if hides_terms else text)
@@ -129,6 +133,8 @@ def shown_page(page: "ExplanationPage", moment: Moment) -> "ExplanationPage":
 
 def shown_story(lines: "list[StoryLine]", moment: Moment) -> "list[StoryLine]":
     """If a lesson hides terms, remove them from a story. Omit the headings and the lines that need them."""
+    if (naming := moment.naming).clients:
+        lines = [attrs.evolve(line, phrase=naming.renamed(line.phrase)) for line in lines]
     if not moment.secrecy.hides_terms:
         return lines
     violated = f"{moment.secrecy.property_name('')} was violated."

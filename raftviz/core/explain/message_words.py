@@ -4,11 +4,9 @@ A response does not contain its reason. So the words come from the event in whic
 """
 
 from bisect import bisect_left
-from enum import IntEnum
-from functools import lru_cache
-from typing import NamedTuple
 
 import msgspec
+from msgspec.structs import replace
 
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
@@ -33,44 +31,32 @@ DECIDING_FIELDS = frozenset({"entries", "success", "vote_granted"})
 """If a recording lacks one of these fields of a message, only the type of the message is known."""
 
 
-class Importance(IntEnum):
-    """Which messages keep their words if the diagram has no room for all. The lowest number wins."""
-
-    CLIENT = 1
-    REFUSAL = 2
-    VOTE = 3
-    REQUEST = 4
-    CONFIRMATION = 5
-    ROUTINE = 6
-    ROUTINE_RESPONSE = 7
-
-
-class ValueLine(NamedTuple):
-    """A line with values of a message, and its ``brief`` form for a diagram with little room."""
-
-    text: str
-    brief: str
-
-
 class MessageWords(msgspec.Struct, frozen=True, gc=False):
     """The words of a message, the log entries that it carries, and the values by which the receiver decides.
 
-    ``term`` is the term of a request whose receiver had another term, or else 0. A message ``is_asked``
-    if a student decides about it. Then it always shows its values.
+    ``label`` is the short form of ``text`` that stands on the token. ``term`` is the term of a request whose
+    receiver had another term, or else 0. A heartbeat or its success ``is_routine``. A response ``is_uncertain``
+    if it does not say whether its request took effect.
     """
 
     text: str
-    importance: Importance
+    label: str = ""
     entries: tuple[Entry, ...] = ()
-    values: tuple[ValueLine, ...] = ()
+    values: tuple[str, ...] = ()
     term: int = 0
-    is_asked: bool = False
+    is_routine: bool = False
+    is_uncertain: bool = False
     is_refusal_by_term: bool = False
 
+    @property
+    def fields(self) -> tuple[str, ...]:
+        """The lines that a selected message shows beside its token."""
+        return (self.text, *[f"term {self.term}"] * bool(self.term), *self.values)
 
-_HEARTBEAT = MessageWords("heartbeat", Importance.ROUTINE)
-_HEARD = MessageWords("got the heartbeat", Importance.ROUTINE_RESPONSE)
-_NO = MessageWords("no", Importance.REFUSAL)
+
+_HEARTBEAT = MessageWords("heartbeat", "heartbeat", is_routine=True)
+_HEARD = MessageWords("got the heartbeat", "ok", is_routine=True)
+_NO, _REJECTS = MessageWords("no", "no"), MessageWords("no", "rejects")
 
 _REFUSALS_BY_TERM = {
     why.REFUSE_VOTE_STALE_TERM: "no: I am in term {term}",
@@ -99,58 +85,51 @@ def stage_words(moment: Moment, flight: Flight, *, has_terms: bool) -> MessageWo
     message, words = flight.message, message_words(moment, flight)
     words = words or (_HEARTBEAT if type(message) is raft.AppendEntriesRequest else _HEARD)
     if not has_terms:
-        text = _NO.text if words.is_refusal_by_term else words.text
-        return MessageWords(text, words.importance, words.entries)
+        return _plain_refusal(message) if words.is_refusal_by_term else replace(words, values=())
     if words is _HEARTBEAT or flight.unknown or not isinstance(message, _DECIDED_BY_LOGS):
         return words
     receiver = moment.history.host_at(moment.branch, flight.target, max(0, flight.cause))
     term = message.term * (receiver.server.current_term != message.term)
-    return MessageWords(
-        words.text, words.importance, words.entries, _values(message, receiver.server), term
-    )
+    return replace(words, values=_values(message, receiver.server), term=term)
 
 
-def _values(message: raft.Message, receiver: Server) -> tuple[ValueLine, ...]:
+def _values(message: raft.Message, receiver: Server) -> tuple[str, ...]:
     """Return the values of a request that its receiver compares with its log."""
     match message:
         case raft.AppendEntriesRequest(prev_log_index=index, prev_log_term=term):
             if index:
                 return (_entry_line("after", index, term),)
             if message.entries:
-                return _lines("as the first entry")
+                return ("as the first entry",)
         case raft.InstallSnapshotRequest():
-            return _lines(f"ends with term {message.last_included_term}")
+            return (f"ends with term {message.last_included_term}",)
         case raft.RequestVoteRequest() | raft.PreVoteRequest():
             if message.last_log_index:
                 return (_entry_line("my last:", message.last_log_index, message.last_log_term),)
             if receiver.log.last_index:
-                return _lines("my log is empty")
+                return ("my log is empty",)
     return ()
 
 
-@lru_cache(maxsize=16)
-def _entry_line(start: str, index: int, term: int) -> ValueLine:
-    return ValueLine(f"{start} #{index} of term {term}", f"{start} #{index}, t{term}")
-
-
-def _lines(*texts: str) -> tuple[ValueLine, ...]:
-    """Return lines that have no briefer form."""
-    return tuple(ValueLine(text, text) for text in texts)
+def _entry_line(start: str, index: int, term: int) -> str:
+    return f"{start} #{index}, t{term}"
 
 
 def _asked_words(moment: Moment, flight: Flight, decision: str) -> MessageWords:
     """Return the words of a message about which a student decides. They come only from its fields."""
     message, words = flight.message, message_words(moment, flight) or _HEARTBEAT
-    text, values = words.text, _values(message, moment.state.hosts[flight.target].server)
+    values = _values(message, moment.state.hosts[flight.target].server)
     if isinstance(message, raft.AppendEntriesResponse) and message.success:
-        text = f"stored #{message.match_index}" if message.match_index else _HEARD.text
+        words = _stored(message.match_index) if message.match_index else _HEARD
     if isinstance(message, raft.AppendEntriesRequest) and (
         decision in ("commit", "") or (decision == "save" and tells_of_commit(moment, flight))
     ):
-        brief = f"leaderCommit: {message.leader_commit}"
-        values += (ValueLine(f"my {brief}", brief),)
-    term = getattr(message, "term", 0)
-    return MessageWords(text, Importance.REQUEST, words.entries, values, term, is_asked=True)
+        values += (f"leaderCommit: {message.leader_commit}",)
+    return replace(words, values=values, is_routine=False)
+
+
+def _stored(index: int) -> MessageWords:
+    return MessageWords(f"stored #{index}", f"#{index}")
 
 
 def tells_of_commit(moment: Moment, flight: Flight) -> bool:
@@ -177,7 +156,7 @@ def message_words(moment: Moment, flight: Flight) -> MessageWords | None:
     if flight.unknown & DECIDING_FIELDS:
         is_response = isinstance(message, raft.AppendEntriesResponse | raft.RequestVoteResponse)
         text = "response" if is_response else raft.message_name(message)
-        return MessageWords(text, Importance.CONFIRMATION)
+        return MessageWords(text, "response" if is_response else "append")
     match message:
         case raft.AppendEntriesRequest():
             return _append_request(moment, flight, message)
@@ -190,35 +169,40 @@ def message_words(moment: Moment, flight: Flight) -> MessageWords | None:
         ):
             return _refusal(moment, flight)
         case raft.ClientRequest() | raft.ClientResponse() | raft.NotLeader():
-            return MessageWords(_client_text(moment, flight), Importance.CLIENT)
-    return MessageWords(_other_text(flight), Importance.VOTE)
+            return _client_words(moment, flight)
+    return _other_words(moment, flight)
 
 
-def _other_text(flight: Flight) -> str:
+def _other_words(moment: Moment, flight: Flight) -> MessageWords:
     message = flight.message
     if (
         isinstance(message, raft.InstallSnapshotRequest)
         and "last_included_index" not in flight.unknown
     ):
         is_whole = "done" in flight.unknown or (message.done and not message.offset)
-        return f"snapshot to #{message.last_included_index}{'' if is_whole else ', a part'}"
+        text = f"snapshot to #{message.last_included_index}{'' if is_whole else ', a part'}"
+        return MessageWords(text, "snapshot")
     if isinstance(message, raft.InstallSnapshotResponse) and not flight.unknown:
-        return "stored the snapshot" if message.installed else "got a part"
+        if _answers_stale_term(moment, flight):
+            return _refusal(moment, flight)
+        if message.installed:
+            return MessageWords("stored the snapshot", "snapshot")
+        return MessageWords("got a part", "part")
     if isinstance(message, raft.ReadIndexResponse) and not flight.unknown:
-        return f"#{message.read_index} is committed"
+        return MessageWords(f"#{message.read_index} is committed", f"read #{message.read_index}")
     return _PLAIN[type(message)]
 
 
-_PLAIN: dict[type, str] = {
-    raft.RequestVoteRequest: "vote for me?",
-    raft.RequestVoteResponse: "yes",
-    raft.PreVoteRequest: "would you vote?",
-    raft.PreVoteResponse: "yes, I would",
-    raft.TimeoutNowRequest: "start an election",
-    raft.ReadIndexRequest: "what is committed?",
-    raft.ReadIndexResponse: "read index",
-    raft.InstallSnapshotRequest: "snapshot",
-    raft.InstallSnapshotResponse: "snapshot response",
+_PLAIN: dict[type, MessageWords] = {
+    raft.RequestVoteRequest: MessageWords("vote for me?", "vote?"),
+    raft.RequestVoteResponse: MessageWords("yes", "yes"),
+    raft.PreVoteRequest: MessageWords("would you vote?", "pre-vote?"),
+    raft.PreVoteResponse: MessageWords("yes, I would", "would"),
+    raft.TimeoutNowRequest: MessageWords("start an election", "time out"),
+    raft.ReadIndexRequest: MessageWords("what is committed?", "read index?"),
+    raft.ReadIndexResponse: MessageWords("read index", "read index"),
+    raft.InstallSnapshotRequest: MessageWords("snapshot", "snapshot"),
+    raft.InstallSnapshotResponse: MessageWords("snapshot response", "response", is_uncertain=True),
 }
 
 
@@ -228,9 +212,9 @@ def _append_request(
     if entries := request.entries:
         first, last = entries[0].index, entries[-1].index
         text = f"store #{first}" if first == last else f"store #{first}–{last}"
-        return MessageWords(text, Importance.REQUEST, entries)
+        return MessageWords(text, entries=entries)
     if _confirms_leader(moment, flight):
-        return MessageWords("am I still leader?", Importance.REQUEST)
+        return MessageWords("am I still leader?", "leader?")
     return None
 
 
@@ -254,14 +238,33 @@ def _confirmation(
     if asked is None or not isinstance(asked.message, raft.AppendEntriesRequest):
         return None
     if asked.message.entries:
-        index = "" if "match_index" in flight.unknown else f" #{response.match_index}"
-        return MessageWords(f"stored{index}", Importance.CONFIRMATION)
+        if "match_index" in flight.unknown:
+            return MessageWords("stored", "stored")
+        return _stored(response.match_index)
     if _confirms_leader(moment, asked):
-        return MessageWords("yes, still leader", Importance.CONFIRMATION)
+        return MessageWords("yes, still leader", "leader")
     return None
 
 
+def _answers_stale_term(moment: Moment, flight: Flight) -> bool:
+    """Return whether a response has a higher term than its request."""
+    decision = _decision(moment, flight)
+    asked = decision.event.flight if decision and isinstance(decision.event, Delivered) else None
+    if asked is None or "term" in asked.unknown or "term" in flight.unknown:
+        return False
+    return 0 < getattr(asked.message, "term", 0) < getattr(flight.message, "term", 0)
+
+
+def _plain_refusal(message: raft.Message) -> MessageWords:
+    if isinstance(message, raft.InstallSnapshotResponse):
+        # This response has no field that says no, and only the term can cause a rejection.
+        return replace(_REJECTS, is_refusal_by_term=True)
+    return _REJECTS if isinstance(message, raft.AppendEntriesResponse) else _NO
+
+
 def _refusal(moment: Moment, flight: Flight) -> MessageWords:
+    plain, term = _plain_refusal(flight.message), getattr(flight.message, "term", 0)
+    by_term = MessageWords(f"no: I am in term {term}", f"t{term}", is_refusal_by_term=True)
     decision = None if moment.secrecy.shows_only_facts else _decision(moment, flight)
     for because in decision.because if decision else ():
         if "exception" not in because.values and (templates := _REFUSALS.get(because.reason)):
@@ -272,13 +275,10 @@ def _refusal(moment: Moment, flight: Flight) -> MessageWords:
                 text, *more = (line.format_map(values) for line in templates.splitlines())
             except KeyError:  # A recording can name a reason without its values.
                 break
-            return MessageWords(
-                text,
-                Importance.REFUSAL,
-                values=_lines(*more),
-                is_refusal_by_term=because.reason in _REFUSALS_BY_TERM,
-            )
-    return _NO
+            words = by_term if because.reason in _REFUSALS_BY_TERM else plain
+            label = plain.label if "term" in flight.unknown else words.label
+            return replace(words, text=text, label=label, values=tuple(more))
+    return by_term if decision and _answers_stale_term(moment, flight) else plain
 
 
 def _decision(moment: Moment, flight: Flight) -> Record | None:
@@ -306,6 +306,25 @@ def decision_of(moment: Moment, flight: Flight) -> int:
             return number
         number = branch.last_change(flight.source, number)
     return -1
+
+
+def _client_words(moment: Moment, flight: Flight) -> MessageWords:
+    message, text = flight.message, _client_text(moment, flight)
+    if flight.unknown & {"command", "result", "leader_id"} or text == _NO.text:
+        return MessageWords(text, text)
+    if isinstance(message, raft.NotLeader):
+        leader = _short(moment.naming.name(message.leader_id))
+        return MessageWords(text, f"ask {leader}" if message.leader_id else "not leader")
+    if isinstance(message, raft.ClientRequest):
+        command = message.command.text
+        if passenger := passenger_of(command):
+            return MessageWords(text, f"book {_short(passenger)}")
+        return MessageWords(text, _short(command_words(command)))
+    assert isinstance(message, raft.ClientResponse)
+    is_error = message.result in (INVALID_COMMAND, SESSION_EXPIRED)
+    if is_error or _is_read(moment, _command_of(moment, flight, message.serial)):
+        return MessageWords(text, text, is_uncertain=is_error)
+    return MessageWords(text, _short(message.result) or "done")
 
 
 def _client_text(moment: Moment, flight: Flight) -> str:

@@ -40,7 +40,7 @@ def _attempts(past: EventFacts, client: int, serial: int, before: int) -> list[C
     shown = MOST_ATTEMPTS // 2
     if len(events) <= MOST_ATTEMPTS:
         return [_attempt(past, event, is_first=event == events[0]) for event in events]
-    name = past.history.naming.mention(client)
+    name = past.history.naming_in(past.branch).mention(client)
     return [
         *(_attempt(past, event, is_first=event == events[0]) for event in events[:shown]),
         Cause(
@@ -56,7 +56,7 @@ def _attempts(past: EventFacts, client: int, serial: int, before: int) -> list[C
 
 
 def _attempt(past: EventFacts, number: int, *, is_first: bool) -> Cause:
-    record, name = past.branch[number], past.history.naming.name
+    record, name = past.branch[number], past.history.naming_in(past.branch).name
     before, after = record.before, record.after
     assert isinstance(after, Client)
     assert after.operation is not None

@@ -16,7 +16,6 @@ import attrs
 
 from raftviz.core.scenario.tokens import (
     COMMAND_ENDS,
-    MOST_CLIENTS,
     TokenStream,
     tokenize,
 )
@@ -31,6 +30,7 @@ from raftviz.core.sim.actions.action import (
     OptionValue,
     Target,
 )
+from raftviz.core.sim.actions.clients import Request
 from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.actions.types import BY_WORD, CHANGEABLE
 from raftviz.core.sim.decisions.decision import BY_INDEX, DECISIONS, DELETE, NO_ENTRY
@@ -42,8 +42,8 @@ from raftviz.core.sim.server_settings import (
     speed_words,
 )
 from raftviz.core.sim.units import duration_text, ms_words, span_words
-from raftviz.raft.addresses import Naming, standard_name
-from raftviz.raft.state_machine import command_words
+from raftviz.raft.addresses import STANDARD_NAMING, Naming, standard_name
+from raftviz.raft.state_machine import command_words, passenger_of
 from raftviz.system.plain_text import QUOTES
 from raftviz.system.plurals import ordinal
 from raftviz.system.word_lists import listed
@@ -280,6 +280,15 @@ def _decision_text(name: str, answer: int) -> str:
 
 _HIGHEST_RESEED = 10**12
 
+_CLIENT = FieldSyntax(
+    "CLIENT",
+    "C1",
+    TokenStream.client,
+    "C{}".format,
+    lambda number, naming: naming.name(-number),
+    names_servers=True,
+)
+
 SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
     (Target,): FieldSyntax(
         "SERVER", "S2", TokenStream.server, target_text, server_words, names_servers=True
@@ -396,12 +405,8 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
     (fields.CommandText,): FieldSyntax(
         "COMMAND", "x=1", TokenStream.command, command_text, command_words
     ),
-    (fields.RequestClient,): FieldSyntax(
-        "CLIENT", "C1", TokenStream.client, "C{}".format, "C{}".format
-    ),
-    (fields.AnyClient,): FieldSyntax(
-        "CLIENT", "C1", lambda line: line.client(MOST_CLIENTS), "C{}".format, "C{}".format
-    ),
+    (fields.RequestClient,): _CLIENT,
+    (fields.AnyClient,): _CLIENT,
     (fields.OptionName, OptionValue): FieldSyntax(
         "NAME VALUE",
         "pre_vote on",
@@ -500,14 +505,17 @@ def example_of(kind: type[Action]) -> str:
     return " ".join((kind.word, *parts))
 
 
-def act_from_text(text: str, servers: int, machine: str = "") -> Action:
+def act_from_text(
+    text: str, servers: int, machine: str = "", naming: Naming = STANDARD_NAMING
+) -> Action:
     """Parse an action, such as ``crash S1``, for a cluster with this number of servers.
 
     If a person has typed the action, ``machine`` is the state machine of the cluster, such as ``map``.
     Then a command that the state machine does not know is an error. Raises ScriptError with the column
-    of the first wrong word.
+    of the first wrong word. A client can also have its name in ``naming``.
     """
     line = TokenStream(tokenize(text, 1), 1, len(text) + 1, servers, machine)
+    line.client_names = naming.clients
     act = read_act(line)
     line.end()
     for warning in line.warnings:
@@ -537,6 +545,14 @@ def act_to_text(act: Action) -> str:
     """Return an action as text, such as ``crash S1``. ``act_from_text`` is the inverse."""
     parts = (part.text(act, part.syntax.write) for part in parts_of(type(act)))
     return " ".join(filter(None, (act.word, *parts)))
+
+
+def shown_statement(act: Action, naming: Naming) -> str:
+    """Return ``act_to_text`` for the screen. A booking names its passenger, and so needs no client."""
+    if isinstance(act, Request) and passenger_of(act.command):
+        act = attrs.evolve(act, client=None)
+    text, names = act_to_text(act), {standard_name(at): name for at, name in naming.clients.items()}
+    return " ".join(names.get(word, word) for word in text.split(" "))
 
 
 def act_phrase(act: Action, naming: Naming, **said: str) -> str:

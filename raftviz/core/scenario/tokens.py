@@ -1,7 +1,7 @@
 """Split a line of a ``.raft`` file into words, and read values such as durations and links."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 import attrs
 
@@ -41,15 +41,8 @@ _LINK_PART = re.compile(r"<->|->|[|,]|(?:(?!<?->)[^|,])+")
 _RANGE_SIGN = re.compile(r"\.\.|-(?!>)")
 _ONE_WAY = "a one-way partition has exactly two sides, such as “S1 S2 -> S3 S4 S5”"
 
-MAX_CLIENTS = 9
-"""The highest number of a client that a scenario can choose to send a request, as in ``C9``."""
-
 MOST_CLIENTS = 999_999
-"""The highest number of a client in other actions, such as losing a message to a client.
-
-It is higher than ``MAX_CLIENTS``, because the simulator adds a client if all existing clients are
-waiting for a response.
-"""
+"""The highest number of a client."""
 
 MIN_REQUEST_INTERVAL_US = 1_000
 """The shortest interval, in µs, at which a client can send requests regularly."""
@@ -130,6 +123,7 @@ class TokenStream:
         self.end_column = end_column
         self.servers = servers
         self.machine = machine
+        self.client_names: Mapping[int, str] = {}
         self.warnings: list[ScriptError] = []
 
     def error(self, message: str, word: Token | None = None) -> ScriptError:
@@ -245,18 +239,30 @@ class TokenStream:
     def any_server(self) -> Target:
         """Read the sender or receiver of a message: a server, a client, or ``*`` for any of them."""
         word = self._skip_articles("a server or *")
-        if _CLIENT.fullmatch(word.keyword):
+        if _CLIENT.fullmatch(word.keyword) or (
+            word.keyword not in ROLES and self._named_client(word)
+        ):
             self.at -= 1
-            return -self.client(MOST_CLIENTS)
+            return -self.client()
         return "*" if word.keyword == "*" else self.target(word)
 
-    def client(self, most: int = MAX_CLIENTS) -> int:
+    def client(self) -> int:
         """Read a client such as ``C1``, and return its number."""
         word = self.take("a client, such as C1")
+        if address := self._named_client(word):
+            return -address
         match = _CLIENT.fullmatch(word.keyword)
-        if match is None or not 1 <= int(match[1]) <= most:
-            raise self.error(f"expected a client from C1 to C{most}, but found “{word.text}”", word)
+        if match is None or not 1 <= int(match[1]) <= MOST_CLIENTS:
+            example = next(iter(self.client_names.values()), "")
+            known = f"such as {example}" if example else f"from C1 to C{MOST_CLIENTS}"
+            raise self.error(f"expected a client {known}, but found “{word.text}”", word)
         return int(match[1])
+
+    def _named_client(self, word: Token) -> int:
+        """Return the address of the client that has this name on the screen, or 0."""
+        exact = {name: address for address, name in self.client_names.items()}
+        folded = {name.casefold(): address for name, address in exact.items()}
+        return exact.get(word.text) or folded.get(word.text.casefold(), 0)
 
     def instant(self) -> int:
         """Read a time, such as ``900ms``, and return it in µs since the start."""

@@ -267,13 +267,13 @@ class Session(HistoryCursor):
         if self.is_recording:
             raise ActionError(RECORDING)
         act.check_names(self.history.settings.servers)
-        from raftviz.core.scenario.action_grammar import act_to_text
+        from raftviz.core.scenario.action_grammar import act_to_text, shown_statement
 
         self.before_action()
         if isinstance(act, Crash):
             self._finish_hidden_writes(act)
         self._prepare_move(act)
-        before, words = self.cursor, act_to_text(act.resolved(self.moment.state))
+        before, resolved = self.cursor, act.resolved(self.moment.state)
         if self.can_extend_branch:
             world = self._world()
             # The branch may already be simulated beyond the cursor. The action must happen at the
@@ -282,14 +282,14 @@ class Session(HistoryCursor):
                 world = self.use_world(World.at(self.history, self.branch, time_us=self.time_us))
             world.run_until_before(self.time_us)
         else:
-            world = self._open_world(words)
+            world = self._open_world(act_to_text(resolved))
         record = perform(world, act)
         self.count = len(self.branch)
         self._time_us = float(max(self._time_us, world.time_us))
         self.finish_move()
         # The last events of the switch only note timers, so the sentence tells the switch itself.
         self._stepped_to = None if isinstance(act, Whiteboard) else self.cursor
-        self._add_edit(words, before)
+        self._add_edit(shown_statement(resolved, self.history.naming_in(self.branch)), before)
         return record
 
     def _finish_hidden_writes(self, crash: Crash) -> None:

@@ -7,7 +7,7 @@ import attrs
 Detail = Literal[
     "other_servers", "roles", "timers", "heartbeats", "bugs",
     "terms", "votes", "commits", "voted_for", "commit_index", "indexes", "disks", "sessions",
-    "snapshots", "majorities",
+    "snapshots", "majorities", "values",
 ]  # fmt: skip
 """The name of a detail. Lessons and slides store these names."""
 
@@ -22,6 +22,7 @@ DETAIL_TITLES: dict[Detail, str] = {
     "terms": "Terms",
     "votes": "Votes of candidates",
     "commits": "Commits",
+    "values": "State machines",
     "voted_for": "Vote of each server",
     "commit_index": "Commit index of each server",
     "indexes": "nextIndex and matchIndex",
@@ -34,7 +35,7 @@ DETAIL_TITLES: dict[Detail, str] = {
 BASIC_DETAILS: Details = frozenset({"other_servers", "roles", "timers", "heartbeats", "bugs"})
 """Every level has these details. Only a lesson or a slide can hide them."""
 
-USUAL_DETAILS: Details = BASIC_DETAILS | {"terms", "votes", "commits"}
+USUAL_DETAILS: Details = BASIC_DETAILS | {"terms", "votes", "commits", "values"}
 """What the stage shows without a lesson. The selection has the others, unless an author asks for them."""
 
 FACT_DETAILS: Details = BASIC_DETAILS | {

@@ -19,6 +19,7 @@ import attrs
 import msgspec
 
 from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.clients.client_names import client_names
 from raftviz.core.sim.commit_history import CommitHistory, Committed
 from raftviz.core.sim.events import Acted, Delivered, Event, Lost
 from raftviz.core.sim.host import Host
@@ -138,6 +139,11 @@ class Branch:
         self.hidden = False
         self.latest_proof: tuple[int, RunProof | None] | None = None
         """The cache of ``find_proof``, with the number of events up to the last action that it covers."""
+        self.naming: Naming | None = None
+        """The cache of ``History.naming_in``. Each action of a client clears it."""
+        self.skips: dict[int, list[tuple[int, tuple[int, ...]]]] = {}
+        self.skips_read = fork
+        """The index of ``repeats.py``: for each server, its skipped entries after each event that changed them."""
         self._records: list[Record] = []
         self._times: list[int] = []
         self._by_part: dict[Address, array[int]] = defaultdict(partial(array, "q"))
@@ -183,6 +189,8 @@ class Branch:
             by_part[record.part].append(local)
             if type(record.event) is Acted:
                 self._acts.append(local)
+                if record.part < 0:
+                    self.naming = None
             before, after = record.before, record.after
             if (
                 after is not before
@@ -438,8 +446,18 @@ class History:
 
     @property
     def naming(self) -> Naming:
-        """The names of the servers in all texts and pictures of this history."""
+        """The names of the servers in this history. The clients have their names in files, such as C1."""
         return STANDARD_NAMING if self.recording is None else self.recording.naming
+
+    def naming_in(self, branch: Branch) -> Naming:
+        """Return the names on the screen, where a client can have the name of its passenger."""
+        if self.recording is not None or self.settings.options.machine != "seats":
+            return self.naming
+        if branch.naming is None:
+            parts = [record.after for record in branch.acts(0, len(branch))]
+            clients = (part for part in reversed(parts) if isinstance(part, Client))
+            branch.naming = Naming(clients=client_names(self.start.clients.values(), clients))
+        return branch.naming
 
     @property
     def is_recording(self) -> bool:
@@ -575,6 +593,7 @@ class Moment:
         if count == len(branch):
             return self
         known = Branch(-1, branch.name, branch, count, branch.time_at(count))
+        known.naming = self.naming
         return Moment(self.history, known, self.count, self.time_us, self.secrecy)
 
     @property
@@ -589,8 +608,8 @@ class Moment:
 
     @property
     def naming(self) -> Naming:
-        """The names of the servers."""
-        return self.history.naming
+        """The names of the servers and clients on the screen."""
+        return self.history.naming_in(self.branch)
 
     @property
     def variants(self) -> tuple[str, ...]:

@@ -40,6 +40,8 @@ class Staging:
     """The number of events before the student's last decision, or 0. Their partitions form no islands."""
     hides_moves: bool = False
     """Whether the rows have no buttons: a lesson waits, or the stage shows what a decision causes."""
+    is_lesson: bool = False
+    """Whether a lesson or an exercise runs. Then the stage draws majorities without a request."""
 
 
 @attrs.frozen

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.actions.possible_moves import next_command
+from raftviz.core.sim.actions.possible_moves import next_request
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.host import CRASHED
 from raftviz.core.sim.world import World
@@ -52,8 +52,7 @@ def later_attempts(world: World) -> Iterator[Attempt]:
 
 
 def _write(leader: int, future: Future) -> None:
-    command = next_command(future.world, future.world.cluster.options.machine)
-    future.play(acts.Request(command, leader))
+    future.play(next_request(future.world, leader))
 
 
 def _heartbeat(leader: int, future: Future) -> None:

@@ -9,7 +9,7 @@ from functools import partial
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.messages import without_message_id
-from raftviz.core.sim.actions.possible_moves import next_command
+from raftviz.core.sim.actions.possible_moves import next_request
 from raftviz.core.sim.actions.targets import held_flights, selector_of
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.host import CRASHED, Host
@@ -171,8 +171,7 @@ def _with_restarts(move: acts.Action, future: Future) -> None:
 
 
 def _write(leader: int, followers: tuple[int, ...], future: Future) -> None:
-    world = future.world
-    future.play(acts.Request(next_command(world, world.cluster.options.machine), leader))
+    future.play(next_request(future.world, leader))
     _with_restarts(acts.Copy(leader, followers), future)
 
 

@@ -30,6 +30,13 @@ _SMALLEST = (640, 480)
 _LARGEST, _SCREEN_SHARE = QSize(1600, 1000), 0.9
 """The default size of the window in pixels, and its maximum size as a fraction of the screen."""
 
+_SMALL_SCREEN = QSize(1366, 768)
+
+
+def is_small_screen(size: QSize) -> bool:
+    """Return whether the first window needs all of a screen with this size."""
+    return size.boundedTo(_SMALL_SCREEN) == size
+
 
 def first_size(available: QSize) -> QSize:
     """Return the default size of the window on a screen with this size."""
@@ -79,6 +86,8 @@ class WindowParts(QtWidgets.QMainWindow):
             self.setWindowState(preferences.window_state)
         elif not self.restoreGeometry(preferences.former_geometry):
             self.resize(first_size(self.screen().availableSize()))
+            if is_small_screen(self.screen().size()):
+                self.setWindowState(Qt.WindowState.WindowMaximized)
 
     def create_widgets(self, context: "AppContext") -> None:
         """Create all widgets, but no panels. Panels are created when they are first shown."""

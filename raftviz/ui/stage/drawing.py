@@ -13,7 +13,14 @@ from raftviz.ui.stage.ring.shape_painter import paint_diagram
 _FONT_PX = 13
 
 
-def paint_stage(painter: QPainter, frame: StageFrame, areas: StageLayout, theme: Theme) -> None:
+def paint_stage(
+    painter: QPainter,
+    frame: StageFrame,
+    areas: StageLayout,
+    theme: Theme,
+    *,
+    is_lesson: bool = False,
+) -> None:
     """Paint the ring and the logs, unless their area is empty. The text size depends only on the theme."""
     font, ring, logs = QFont(), areas.ring, areas.logs
     font.setPixelSize(round(_FONT_PX * theme.text_scale))
@@ -24,5 +31,6 @@ def paint_stage(painter: QPainter, frame: StageFrame, areas: StageLayout, theme:
         style = Style.of(theme, font)
         painter.save()
         painter.translate(logs.x, logs.y)
-        paint_logs(painter, frame, logs_room(logs.w, logs.h, style, has_ring=bool(ring.w)), style)
+        room = logs_room(logs.w, logs.h, style, has_ring=bool(ring.w))
+        paint_logs(painter, frame, room._replace(is_lesson=is_lesson), style)
         painter.restore()

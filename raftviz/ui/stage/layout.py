@@ -7,10 +7,10 @@ import attrs
 
 from raftviz.ui.base.theme.geometry import Box
 
-_LOGS_WIDTH = 600
-"""The width in pixels of the servers' names and nine entries, at normal text size."""
+_LOGS_WIDTH = 620
+"""The width in pixels of a card with seven entries and its state machine, at normal text size."""
 
-_LEAST_SHARE, _MOST_SHARE = 0.59, 0.66
+_LEAST_SHARE, _MOST_SHARE = 0.61, 0.66
 """The limits for the width of the logs, as fractions of the stage's width. The ring gives way first."""
 
 _NARROW = 600

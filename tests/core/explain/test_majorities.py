@@ -14,7 +14,8 @@ from raftviz.core.explain.point import event_point, point_at
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.sim.details import USUAL_DETAILS
-from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy, Staging
 from raftviz.raft import reasons as why
 from raftviz.raft.election import handle_request_vote
 from raftviz.raft.messages import RequestVoteRequest
@@ -24,6 +25,7 @@ from raftviz.system.generators import result_of
 from tests.core.explain.moments import NEWER, REFUSED, SECOND
 from tests.core.sim.move_campaign import random_session
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, WRITTEN, board, play
+from tests.core.sim.worlds import do, led_by, wait
 
 LONGER = f"{SECOND}; request x=B to S1; copy S1 -> S2 S3; crash S1"
 BUG = "5\nvariant no_log_check"
@@ -40,11 +42,29 @@ def groups(argument):
 
 def test_a_refused_candidate_shows_both_groups_and_both_last_terms():
     point = told(board(REFUSED))
-    assert groups(point.subject.argument) == {"have x=B": {1, 2, 3}, "a majority": {3, 4, 5}}
+    assert groups(point.subject.argument) == {"have x=B": {1, 2, 3}, "S5 would need": {3, 4, 5}}
     assert str(point.phrase) == (
         "S5 cannot win: every majority includes a server whose log is more up-to-date. "
         "S3 is in both groups, and refuses: its last term 2 is newer than S5's last term 1."
     )
+
+
+@pytest.mark.parametrize(
+    ("secrecy", "is_drawn"),
+    [
+        (Secrecy(), False),
+        (Secrecy(details=USUAL_DETAILS | {"majorities"}), True),
+        (Secrecy(staging=Staging(is_lesson=True)), True),
+    ],
+)
+def test_with_the_clock_a_refusal_shows_groups_only_on_request(secrecy, is_drawn):
+    world = led_by(1, 3)
+    do(world, "crash S3", "request x=1 to S1")
+    wait(world, "answered == 1")
+    do(world, "crash S1", "restart S3", "timeout S3")
+    wait(world, "S2.current_term == 2")
+    moment = Moment(world.history, world.branch, len(world.branch), world.time_us, secrecy)
+    assert bool(event_point(moment, ()).subject.argument) == is_drawn
 
 
 def test_only_the_server_in_both_groups_is_marked():
@@ -58,14 +78,14 @@ def test_lengths_are_named_if_the_last_terms_are_equal():
 
 def test_votes_that_are_already_given_make_the_argument():
     argument = told(board("elect S1 with S2 S3; elect S5 with S3 S4")).subject.argument
-    assert groups(argument) == {"voted for S1": {1, 2, 3}, "a majority": {3, 4, 5}}
+    assert groups(argument) == {"voted for S1": {1, 2, 3}, "S5 would need": {3, 4, 5}}
 
 
 def test_half_of_an_even_cluster_is_enough_to_refuse():
     argument = told(
         board(f"{WRITTEN}; copy S1 -> S2; elect S4; elect S4 with S2 S3", "4")
     ).subject.argument
-    assert groups(argument) == {"have x=A": {1, 2}, "a majority": {2, 3, 4}}
+    assert groups(argument) == {"have x=A": {1, 2}, "S4 would need": {2, 3, 4}}
 
 
 @pytest.mark.parametrize(
@@ -97,7 +117,7 @@ def test_a_question_or_an_author_hides_the_argument(secrecy):
     assert safety_argument(hidden, PickedEntry(3, 2, 2)) is None
 
 
-def test_a_refusal_with_the_clock_shows_the_argument():
+def test_a_refusal_with_the_clock_shows_the_argument_in_a_lesson():
     session = play(board(f"{NEWER}; elect S5"), "whiteboard off; timeout S5")
     first = session.count
     session.advance_to(session.time_us + 100_000)
@@ -106,7 +126,8 @@ def test_a_refusal_with_the_clock_shows_the_argument():
         for number in range(first, session.count)
         if session.branch[number].has(why.REFUSE_VOTE_LOG_BEHIND)
     )
-    point = event_point(moment_after(session.moment, number + 1), ())
+    moment = attrs.evolve(session.moment, secrecy=Secrecy(staging=Staging(is_lesson=True)))
+    point = event_point(moment_after(moment, number + 1), ())
     assert groups(point.subject.argument)["have x=B"] == {1, 2, 3}
     assert point.phrase == point.subject.argument.phrase
 
@@ -162,12 +183,12 @@ def test_an_open_question_hides_the_majorities_of_the_position():
 
 def test_a_defeat_shows_the_majority_that_the_user_has_chosen():
     argument = told(board(f"{COMMITTED}; elect S4 with S1; reach S4 -> S3")).subject.argument
-    assert (groups(argument)["a majority"], argument.witness) == ({1, 3, 4}, 3)
+    assert (groups(argument)["S4 would need"], argument.witness) == ({1, 3, 4}, 3)
 
 
 def test_a_spare_server_is_in_no_majority():
     moment = board(f"{WRITTEN}; copy S1 -> S2; elect S3 with S2", "5 members=3").moment
-    assert groups(defeat_argument(moment, 3, [2])) == {"have x=A": {1, 2}, "a majority": {2, 3}}
+    assert groups(defeat_argument(moment, 3, [2])) == {"have x=A": {1, 2}, "S3 would need": {2, 3}}
 
 
 def test_joint_consensus_has_no_argument():

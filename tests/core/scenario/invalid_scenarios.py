@@ -79,7 +79,7 @@ WRONG = [
     (f'{FIVE}crash S1 as ""', 3, 13),
     (f"{FIVE}request", 3, 8),
     (f"{FIVE}request x=1 from S1", 3, 18),
-    (f"{FIVE}request x=1 from C10", 3, 18),
+    (f"{FIVE}request x=1 from C1000000", 3, 18),
     (f"{FIVE}request {'x' * 201}", 3, 9),
     (f"{FIVE}partition", 3, 10),
     (f"{FIVE}partition | S1", 3, 11),

@@ -117,7 +117,7 @@ def _room_for_text(box: QComboBox) -> int:
 def _misfits_of_diagram(window: MainWindow) -> Iterator[str]:
     picture = window.canvas.picture
     assert picture is not None
-    texts = [(sign.face.words, sign.box) for sign in picture.capsules if sign.face.lines]
+    texts = [(sign.face.words, sign.box) for sign in picture.tokens if sign.face.words]
     for text, box in texts:
         if not picture.plan.is_free(box):
             yield f"“{text}” leaves the diagram, or covers a server or a client"

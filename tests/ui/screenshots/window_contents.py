@@ -56,7 +56,6 @@ def _ring_lines(ring: RingDisplay) -> Iterator[str]:
     )
     for server in state.servers:
         facts = [server.role, server.status.name.lower(), f"term={server.term}"]
-        facts += [f"S{vote.voter}={result}" for vote, result in server.votes]
         if server.is_broken:
             facts.append("violates")
         yield f"  {server.name}: {' '.join(facts)}"

@@ -39,7 +39,7 @@ def test_a_passenger_keeps_the_ticket_during_a_question() -> None:
     assert moment.secrecy.shows_only_facts
     harm = harm_at(moment, ())
     shown = [client_state(moment, client, harm) for client in moment.state.clients.values()]
-    assert ("Ann: seat 1",) in [client.receipts for client in shown]
+    assert "Ann got seat 1" in [client.words for client in shown]
 
 
 def test_the_single_server_sells_seats_again_after_a_restart() -> None:

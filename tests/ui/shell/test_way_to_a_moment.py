@@ -123,6 +123,7 @@ def check_stage(window: MainWindow, parent: QWidget) -> None:
     fresh.setParent(parent)
     fresh.logs.offers_moves = fresh.logs.adds_servers = True
     fresh.canvas.resize(window.canvas.size())
+    fresh.logs.resize(window.logs.size())
     fresh.logs.viewport().resize(window.logs.viewport().size())
     fresh.set_selected(controller.selected)
     fresh.set_subject(controller.point.subject)

@@ -1,6 +1,7 @@
 """Tests of the sizes of the window and its panels."""
 
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from PySide6.QtCore import QRect, QSize, Qt
@@ -14,7 +15,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.shell.window_parts import first_size
+from raftviz.ui.shell.window_parts import WindowParts, first_size
 from tests.teaching.lessons.sample_lessons import CRASH, FIVE, lesson_file, watching
 from tests.ui.user import Person
 
@@ -74,6 +75,17 @@ def test_a_window_without_saved_settings_has_the_default_size(qtbot: QtBot) -> N
         window.show()
     assert window.size() == first_size(window.screen().availableSize())
     window.close()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("screen", "is_maximized"), [((1366, 768), True), ((1440, 900), False)])
+def test_the_first_window_fills_a_small_screen(qtbot, monkeypatch, screen, is_maximized) -> None:
+    window = WindowParts(Preferences())
+    qtbot.addWidget(window)
+    fake = SimpleNamespace(size=lambda: QSize(*screen), availableSize=lambda: QSize(*screen))
+    monkeypatch.setattr(window, "screen", lambda: fake)
+    window.restore_place()
+    assert window.isMaximized() == is_maximized
 
 
 def reopened(qtbot: QtBot, preferences: Preferences) -> MainWindow:

@@ -5,6 +5,7 @@ from random import Random
 
 import attrs
 
+from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.world import World
 from raftviz.raft.cluster import Options
@@ -45,6 +46,51 @@ def _actions(world: World, random: Random) -> list[str]:
             [f"{verb} {name}" for name in down for verb in ("restart", "resume")] or write,
         )
     )
+
+
+def random_sale(random: Random, actions: int = 14) -> World:
+    """Return a sale of seats with lost tickets, reads, snapshots in parts, and changes of members."""
+    reads = random.choice(("log", "index", "index", "lease"))
+    options = Options(machine="seats", reads=reads, chunk=40)
+    seed, members = random.randrange(1, 10_000), random.choice((3, 3, 5))
+    world = a_world(5, seed=seed, options=options, members=members)
+    do(world, "timeout S1")
+    run(world, 60)
+    passengers = enumerate(("Ann", "Bob", "Cy", "Dan", "Eve", "Fay"), 1)
+    for _ in range(actions):
+        kind = random.choice(("book", "repeat", "read", "snapshot", "members", "fault"))
+        leader = leader_of(world.hosts)
+        if kind in ("book", "repeat") and leader and (passenger := next(passengers, None)):
+            do(world, f"request book {passenger[1]} to S{leader.id} from C{passenger[0]}")
+            if kind == "repeat":
+                _lose_ticket(world, passenger[0])
+        elif chosen := _sale_actions(world, kind, random):
+            do(world, *chosen)
+        run(world, random.randint(10, 70))
+    return world
+
+
+def _lose_ticket(world: World, client: int) -> None:
+    for _ in range(100):
+        world.step()
+        if any(flight.target == -client for flight in world.flights.values()):
+            do(world, f"drop ClientResponse * -> C{client}", f"wake C{client}")
+            return
+
+
+def _sale_actions(world: World, kind: str, random: Random) -> list[str]:
+    leader, server = leader_of(world.hosts), f"S{random.randint(1, 5)}"
+    restarts = [f"restart S{host.id}" for host in world.hosts.values() if not host.is_up]
+    if leader is None:
+        return restarts
+    if kind == "snapshot":
+        return [f"compact S{leader.id}", *restarts]
+    if kind == "members":
+        voters = random.sample(range(1, 6), random.randint(3, 5))
+        return ["members " + " ".join(f"S{voter}" for voter in sorted(voters))]
+    if kind == "fault":
+        return restarts or [f"{random.choice(('crash', 'crash', 'timeout'))} {server}"]
+    return [f"request get to S{leader.id} from C7"]
 
 
 def every_moment(world: World) -> Iterator[Moment]:

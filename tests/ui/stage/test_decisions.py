@@ -99,10 +99,10 @@ def test_no_copy_looks_more_committed_than_the_deciding_server_knows() -> None:
 
 
 @pytest.mark.parametrize("topic", ["up-to-date", "follower-commit"])
-def test_the_message_has_a_capsule_that_covers_no_server(topic) -> None:
+def test_the_message_has_a_token_that_covers_no_server(topic) -> None:
     picture = cluster_picture(still_frame(deciding(topic)[0].moment), (420, 460), 1.5)
-    (capsule,) = picture.capsules
-    assert picture.plan.is_free(capsule.box)
+    (token,) = picture.tokens
+    assert picture.plan.is_free(token.box)
 
 
 def test_the_sentence_tells_the_message(person: Person) -> None:

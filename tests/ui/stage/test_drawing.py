@@ -25,6 +25,7 @@ from raftviz.ui.stage import drawing
 from raftviz.ui.stage.logs import painter as logs_painter
 from raftviz.ui.stage.logs.pieces import BlockLook
 from raftviz.ui.stage.ring import shape_painter
+from raftviz.ui.stage.ring.message_data import MessageFace
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.teaching.share.picture import PicturePainter
 from tests.ui.stage.random_runs import every_moment, random_run
@@ -102,7 +103,9 @@ def random_moments(servers: int, seed: int, count: int, details: Details) -> Ite
 def overlaps(seen: Recorder) -> Iterator[str]:
     """Describe each text that overlaps another text, or a tile or a server to which it does not belong."""
     for text, other in combinations(seen.texts, 2):
-        if text.box.touches(other.box):
+        # Tokens may pass over each other. ring/test_token_courses.py limits how often they do.
+        are_tokens = all(isinstance(owner, MessageFace) for owner in (text.owner, other.owner))
+        if text.box.touches(other.box) and not are_tokens:
             yield f"“{text.text}” overlaps “{other.text}”"
     for text, tile in product(seen.texts, seen.tiles):
         if text.owner is not tile and text.box.touches(tile):
@@ -116,10 +119,10 @@ def covers(box: Box, server) -> bool:
     return hypot(*box.distances(server.x, server.y)) < server.radius
 
 
-def misplaced_capsules(diagram: ClusterPicture) -> Iterator[str]:
-    """Describe each capsule that covers a server, or is not on a visible lane from its sender."""
+def misplaced_tokens(diagram: ClusterPicture) -> Iterator[str]:
+    """Describe each token that covers a server, or is not on a visible lane from its sender."""
     plan = diagram.plan
-    for sign in diagram.capsules:
+    for sign in diagram.tokens:
         look, lane = sign.way.look, sign.lane
         start = min(
             (*plan.servers, *plan.clients), key=lambda address: gap(plan, address, *lane[:2])
@@ -130,9 +133,9 @@ def misplaced_capsules(diagram: ClusterPicture) -> Iterator[str]:
             or start != look.source
             or not is_drawn
         ):
-            yield f"“{look.says}” is not on its lane"
-        if sign.face.lines and any(covers(sign.box, server) for server in diagram.servers):
-            yield f"“{look.says}” covers a server"
+            yield f"“{sign.face.words}” is not on its lane"
+        if any(covers(sign.box, server) for server in diagram.servers):
+            yield f"“{sign.face.words}” covers a server"
 
 
 def gap(plan, address: int, x: float, y: float) -> float:
@@ -153,15 +156,15 @@ def test_a_stage_without_the_other_servers_draws_only_s1() -> None:
 
 
 @pytest.mark.parametrize("servers", range(3, 10))
-def test_no_text_covers_anything_and_each_capsule_lies_on_its_lane(servers: int) -> None:
-    capsules = 0
+def test_no_text_covers_anything_and_each_token_lies_on_its_lane(servers: int) -> None:
+    tokens = 0
     for seed, details in enumerate(LEVELS):
         theme = PROJECTOR if seed == servers % 3 else LIGHT
         for moment in random_moments(servers, seed, 5, details):
             seen = Recorder(moment, theme)
-            assert [*overlaps(seen), *misplaced_capsules(seen.diagram)] == [], (seed, moment.count)
-            capsules += len(seen.diagram.capsules)
-    assert capsules
+            assert [*overlaps(seen), *misplaced_tokens(seen.diagram)] == [], (seed, moment.count)
+            tokens += len(seen.diagram.tokens)
+    assert tokens
 
 
 @pytest.mark.parametrize(

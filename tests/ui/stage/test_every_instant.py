@@ -1,7 +1,7 @@
 """At whatever time a run is paused, the stage draws the state of the simulator, and nothing else."""
 
 from collections import Counter
-from itertools import islice
+from itertools import combinations, islice
 from random import Random
 
 import attrs
@@ -10,18 +10,22 @@ from msgspec.structs import replace
 
 from raftviz.core.explain.point import event_point
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import CRASHED, PAUSED, shown_log
+from raftviz.core.sim.host import CRASHED, shown_log
 from raftviz.raft.server import Candidate, Follower, Leader, PreCandidate
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.pieces import HeadLook
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.move_campaign import random_session
-from tests.ui.stage.random_runs import random_run
+from tests.ui.stage.card_check import CardCheck
+from tests.ui.stage.card_lines import line_faults
+from tests.ui.stage.client_check import client_faults, is_ticket
+from tests.ui.stage.random_runs import random_run, random_sale
 from tests.ui.stage.resting.picture_check import SeenPicture, text_faults
+from tests.ui.stage.token_check import token_faults
 from tests.ui.worlds import now
 
 PARTS, RUNS, PAUSES = 5, 10, 50
-"""With the clock and with moves, these are 5,000 pauses."""
+"""With the clock and with moves, these are 5,000 pauses. Sales add 2,500."""
 
 ROLES = {
     Follower: "follower",
@@ -42,6 +46,10 @@ def stage(qtbot):
 
 def with_clock(random):
     return now(random_run(random.choice((3, 4, 5, 5, 7)), random))
+
+
+def with_sale(random):
+    return now(random_sale(random))
 
 
 def with_moves(random):
@@ -78,7 +86,7 @@ def drawn_facts(drawn):
     for sign in drawn.ring.servers:
         face = sign.face
         term = next((int(line.strip("term ")) for line in face.lines if line[-1].isdigit()), None)
-        yield "disc", sign.id, face.status, face.has_crown, bool(face.votes), term
+        yield "disc", sign.id, face.status, face.has_crown, "candidate" in face.role, term
     for piece in drawn.pieces:
         x, y = piece.box.at(0.5, 0.5)
         if (row := drawn.grid.row_at(y)) is None:
@@ -91,8 +99,8 @@ def drawn_facts(drawn):
             yield "tile", row + 1, index, look.term, look.commit == "known", look.is_in_memory
 
 
-def true_facts(moment, unfolded, saying_paused):
-    """A disc has one line. If there is room for the word, a paused server leaves its term to its row."""
+def true_facts(moment, unfolded, disc_lines):
+    """A disc has one line. If there is room for the word, a learner or a paused server leaves its term to its row."""
     for flight in moment.state.flights.values():
         yield "message", flight.id, flight.source, flight.target
     for host in moment.state.hosts.values():
@@ -100,9 +108,12 @@ def true_facts(moment, unfolded, saying_paused):
         leads = isinstance(server.role, Leader) and not is_crashed
         campaigns = isinstance(server.role, Candidate | PreCandidate) and not is_crashed
         term = (host.disk.durable if is_crashed else server).current_term
-        has_word = is_crashed or (host.status is PAUSED and host.id in saying_paused)
-        yield "disc", host.id, host.status, leads, campaigns, None if has_word else term
         role = ROLES[type(server.role)] if host.is_up else host.status.value
+        members = log.configuration or moment.history.settings.cluster.configuration
+        if role == "follower" and host.id not in (*members.voters, *members.outgoing):
+            role = "learner" if host.id in members.learners else "not a member"
+        has_word = is_crashed or (role in ("paused", "learner") and disc_lines[host.id] == (role,))
+        yield "disc", host.id, host.status, leads, campaigns, None if has_word else term
         yield "row", host.id, role, str(term)
         for entry in (entry for entry in log if entry.index in unfolded):
             is_known = not is_crashed and entry.index <= server.commit_index
@@ -115,29 +126,57 @@ def true_facts(moment, unfolded, saying_paused):
 
 def differences(drawn, moment):
     """Return the facts that the stage has added, and those that it lacks."""
-    saying_paused = {sign.id for sign in drawn.ring.servers if sign.face.lines == ("paused",)}
+    disc_lines = {sign.id: sign.face.lines for sign in drawn.ring.servers}
     shown = Counter(drawn_facts(drawn))
-    true = Counter(true_facts(moment, drawn.grid.indexes, saying_paused))
+    true = Counter(true_facts(moment, drawn.grid.indexes, disc_lines))
     return [*(shown - true)], [*(true - shown)]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("run", [with_clock, with_moves])
+@pytest.mark.parametrize("run", [with_clock, with_moves, with_sale])
 @pytest.mark.parametrize("part", range(PARTS))
 def test_the_stage_draws_the_state_at_random_times(stage, run, part):
-    random = Random(part)
+    random, cards = Random(part), CardCheck()
     for _ in range(RUNS):
         for moment in pauses(run(random), random):
             drawn = drawn_at(stage, moment, playing=random.random() < 0.3)
             assert differences(drawn, moment) == ([], []), moment.count
+            assert line_faults(stage.logs.table.rows, moment) == [], moment.count
+            assert token_faults(drawn.ring, moment) == [], moment.count
+            assert [*cards.faults(drawn.pieces)] == [], moment.count
+            assert client_faults(drawn, moment) == [], moment.count
+
+
+@pytest.mark.slow
+def test_the_check_notices_a_wrong_client_or_ticket(stage):
+    random = Random(1)
+    pictures = ((drawn_at(stage, moment), moment) for moment in pauses(with_sale(random), random))
+    drawn, moment = next(pair for pair in pictures if any(map(is_ticket, pair[0].pieces)))
+    assert client_faults(drawn, moment) == []
+    sign, *signs = drawn.ring.clients
+    changes = {"name": "C9"}, {"receipts": ("seat 99",)}, {"receipts": (), "asked": "S9"}
+    changed = ([attrs.evolve(sign, client=replace(sign.client, **change))] for change in changes)
+    for wrong in ([], [sign, sign], *changed):
+        ring = replace(drawn.ring, clients=(*wrong, *signs))
+        assert client_faults(attrs.evolve(drawn, ring=ring), moment)
+    ticket, *tickets = filter(is_ticket, drawn.pieces)
+    moved = type(ticket)(ticket.look, ticket.box._replace(x=0))
+    for wrong in ([], [ticket, ticket], [moved]):
+        assert client_faults(attrs.evolve(drawn, pieces=[*wrong, *tickets]), moment)
+
+
+def without_passed_tokens(ring):
+    """Tokens may pass over each other. ring/test_token_courses.py limits how often they do."""
+    passed = {low for low, high in combinations(ring.tokens, 2) if low.box.touches(high.box)}
+    return replace(ring, tokens=tuple(sign for sign in ring.tokens if sign not in passed))
 
 
 def is_tile(piece):
     return piece.entry is not None
 
 
-def change_capsules(drawn, change):
-    return attrs.evolve(drawn, ring=replace(drawn.ring, capsules=change(drawn.ring.capsules)))
+def change_tokens(drawn, change):
+    return attrs.evolve(drawn, ring=replace(drawn.ring, tokens=change(drawn.ring.tokens)))
 
 
 def change_servers(drawn, change):
@@ -151,7 +190,7 @@ def change_tiles(drawn, change):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("run", [with_clock, with_moves])
-@pytest.mark.parametrize("spoil", [change_capsules, change_servers, change_tiles])
+@pytest.mark.parametrize("spoil", [change_tokens, change_servers, change_tiles])
 @pytest.mark.parametrize(
     "change",
     [lambda shapes: shapes[1:], lambda shapes: shapes + shapes[:1]],
@@ -163,7 +202,7 @@ def test_the_check_notices_a_missing_or_added_shape(stage, run, spoil, change):
     drawn, moment = next(
         (drawn, moment)
         for drawn, moment in pictures
-        if drawn.ring.capsules and any(map(is_tile, drawn.pieces))
+        if drawn.ring.tokens and any(map(is_tile, drawn.pieces))
     )
     assert differences(drawn, moment) == ([], [])
     assert differences(spoil(drawn, change), moment) != ([], [])
@@ -180,5 +219,7 @@ def test_at_a_random_pause_no_text_is_small_or_covered(stage, size, servers):
         end = now(random_run(servers, random)) if servers else with_moves(random)
         for moment in islice(pauses(end, random), 30):
             drawn = drawn_at(stage, moment)
-            seen = SeenPicture("", None, None, drawn.ring, drawn.grid, drawn.pieces)
-            assert [*text_faults(seen)] == []
+            seen = SeenPicture(
+                "", None, None, without_passed_tokens(drawn.ring), drawn.grid, drawn.pieces
+            )
+            assert [*text_faults(seen), *CardCheck().faults(drawn.pieces)] == []

@@ -94,6 +94,9 @@ CONCLUSION = re.compile(
     re.IGNORECASE,
 )
 
+COUNT = re.compile(r"needs|confirmed (by|yet)|waits (for|to|until)|is enough|does not count")
+"""What a card concludes about the progress of its server."""
+
 SETTING = re.compile(r"the bug “[^”]*”|between commit and apply|applies committed entries after")
 """The names of settings are facts."""
 
@@ -120,7 +123,7 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
     yield from (sign for sign in ring.islands if sign.island.can_commit is not None)
     yield from (state for state in state.servers if state.is_broken)
     yield from (
-        sign.way.look.says for sign in ring.messages if sign.way.look.says.startswith("no:")
+        text for sign in ring.tokens if (text := sign.way.look.words.text).startswith("no:")
     )
     table = logs_table(state, frame.subject)
     looks = [
@@ -129,8 +132,13 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
     texts = [look.text for look in looks if isinstance(look, TextLook)]
     # The key explains the tiles, which show this fact. A deciding server knows it of its own log.
     if "commit_index" in state.details or moment.secrecy.viewpoint:
-        texts = [text for text in texts if text != "this server knows that it is committed"]
-    texts += [line for row in table.rows if row.note for line in row.note.lines]
+        key = "this server knows that it is committed", "known as committed"
+        texts = [text for text in texts if text not in key]
+    lines = [
+        line for row in table.rows for line in (*row.facts, *(row.note.lines if row.note else ()))
+    ]
+    yield from filter(COUNT.search, lines)
+    texts += lines
     texts += [moment_headline(other_moment, violations).sentence for other_moment in (told, moment)]
     texts += [str(summary(moment)), table_words(state, table)]
     if (

@@ -26,13 +26,13 @@ def rows(script: str, picked=None) -> dict[str, str]:
 
 def test_a_client_is_rejected_from_the_response_until_its_next_attempt():
     words = [
-        client_state(moment, moment.state.clients[-1], stage_state(moment).harm).wordings[0][0]
+        client_state(moment, moment.state.clients[-1], stage_state(moment).harm).status
         for moment in moments(after(f"{REJECTED}; wake C1"))
     ]
     assert [*dict.fromkeys(words)] == [
-        "C1 waits for x=1 at S2",
-        "C1: x=1 rejected by S2",
-        "C1 waits for x=1 at S3",
+        "waits for x=1 at S2",
+        "rejected by S2",
+        "waits for x=1 at S3",
     ]
 
 

@@ -45,7 +45,7 @@ def test_five_logs_with_six_entries_are_beside_the_ring(
     assert grid.shape.high >= 32
 
 
-@pytest.mark.parametrize(("size", "entries"), [((1366, 768), 9), ((1920, 1080), 14)])
+@pytest.mark.parametrize(("size", "entries"), [((1366, 768), 7), ((1920, 1080), 12)])
 def test_the_default_window_unfolds_the_entries_of_five_servers(
     shared_window, size, entries
 ) -> None:

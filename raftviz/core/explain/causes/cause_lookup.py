@@ -60,8 +60,8 @@ class CauseLookup:
 
     @property
     def naming(self) -> Naming:
-        """The names of the servers."""
-        return self.past.history.naming
+        """The names of the servers and clients."""
+        return self.past.history.naming_in(self.past.branch)
 
     @property
     def position_after(self) -> int:

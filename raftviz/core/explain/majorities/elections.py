@@ -40,8 +40,14 @@ def holders_group(moment: Moment, entry: Entry) -> ServerGroup:
 
 
 def refusal_argument(moment: Moment, milestone: Milestone | None) -> Argument | None:
-    """If the last event is only a refusal of a vote, return why its candidate cannot win."""
-    record = moment.last
+    """If the last event is only a refusal of a vote, return why its candidate cannot win.
+
+    With the clock, only lessons and the detail ``majorities`` ask for this argument.
+    """
+    record, secrecy = moment.last, moment.secrecy
+    is_wanted = secrecy.staging.is_lesson or secrecy.is_slide or "majorities" in secrecy.details
+    if not (is_wanted or moment.network.is_whiteboard):
+        return None
     if record is None or not isinstance(record.event, Delivered):
         return None
     if milestone and milestone.kind not in (MilestoneKind.VOTE, MilestoneKind.LOG_BEHIND):
@@ -110,7 +116,7 @@ def defeat_argument(
         voters, key=lambda s: (s not in (candidate, voter.id), s not in reached, s in against, s)
     )
     asked = frozenset(best[: majority(len(voters))])
-    groups = group, ServerGroup(asked, "a majority", term if refusing else 0)
+    groups = group, ServerGroup(asked, f"{me} would need", term if refusing else 0)
     section = "§5.4.1" if against is newer else "§5.2"
     return Argument(groups, voter.id, phrase, section, premises_of(moment.state))
 

@@ -3,6 +3,8 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
+import attrs
+
 from raftviz.core.explain.action_text import event_words
 from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.event_text import flight_words
@@ -53,7 +55,15 @@ def played_title(history: History, branch: Branch, number: int, known: int) -> T
         end = Moment(history, branch, count, branch.time_at(count))
         if rests(end) and move.reach.mishap != Mishap.HOLD_REQUEST:
             played = PlayedMove(number, move, end)
-    return move_title(move, history.state_at(branch, number), history.naming, played)
+    before, naming = history.state_at(branch, number), history.naming_in(branch)
+    if isinstance(move, acts.Request) and (client := branch[number].part) < 0:
+        move = attrs.evolve(move, client=-client)
+        if (passenger := passenger_of(move.command)) and client not in naming.clients:
+            server = naming.mention(resolve(before, move.target or "leader"))
+            return say(
+                "A <client> books for {who} at {server}", who=for_display(passenger), server=server
+            )
+    return move_title(move, before, naming, played)
 
 
 def move_title(
@@ -73,7 +83,8 @@ def move_title(
     if isinstance(move, acts.Request):
         server = naming.mention(resolve(before, move.target or "leader"))
         if passenger := passenger_of(move.command):
-            return say("{who} books at {server}", who=for_display(passenger), server=server)
+            who = naming.clients.get(-(move.client or 0)) or for_display(passenger)
+            return say("{who} books at {server}", who=who, server=server)
         return say(
             "A <client> sends {text} to {server}", text=command_words(move.command), server=server
         )

@@ -106,7 +106,7 @@ def link_to_event(
     ``count`` is the position of the selected time. Events from this position on are marked as
     later.
     """
-    record, naming = branch[number], history.naming
+    record, naming = branch[number], history.naming_in(branch)
     came = outcome(record, naming)
     words = words or came
     is_repeated = str(words) == str(came)

@@ -12,13 +12,17 @@ from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
-from raftviz.raft.addresses import name
+from raftviz.raft.addresses import Naming, name
+from raftviz.raft.state_machine import passenger_of
 
 NO_REQUEST = "{} has no command to send"
 
 STILL_WAITING = "{} is still waiting for a response"
 
 NO_REGULAR_REQUESTS = "no client writes regularly"
+
+_FIRST_OWN_CLIENT = 10
+"""The lower numbers stay free for later steps of a lesson, and for reads and regular writes."""
 
 
 @attrs.frozen
@@ -65,6 +69,16 @@ class Request(Action):
         world.apply_client_change(Acted(self), -1, asker, after, because)
 
 
+def with_own_client(act: Action, scene: ActionContext, naming: Naming) -> Action:
+    """If a booking names no client, give it the idle client of its passenger, or else a new one."""
+    if not isinstance(act, Request) or act.client or not (passenger := passenger_of(act.command)):
+        return act
+    for known in scene.clients.values():
+        if naming.clients.get(known.id) == passenger and known.operation is None:
+            return attrs.evolve(act, client=-known.id)
+    return attrs.evolve(act, client=max(_FIRST_OWN_CLIENT, 1 - min(scene.clients, default=0)))
+
+
 def _idle_client(scene: ActionContext, number: int) -> Client:
     """Return the client with this number. Raises NoEffect if it is waiting for a response."""
     asker = scene.clients.get(-number, Client(-number))
@@ -99,6 +113,15 @@ class Wake(Action):
             awake = replace(sleeper, next_us=now)
         world.record(Acted(self), -1, sleeper.id, awake, ())
         world.wake_client(sleeper.id)
+
+
+def refusal_words(refusal: str, act: Action, naming: Naming) -> str:
+    """Return why an action has no effect, with the name that its client has on the screen."""
+    if isinstance(act, Request | Wake) and act.client:
+        for template in (STILL_WAITING, NO_REQUEST):
+            if refusal == template.format(name(-act.client)):
+                return template.format(naming.name(-act.client))
+    return refusal
 
 
 @attrs.frozen

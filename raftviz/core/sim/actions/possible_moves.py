@@ -6,9 +6,12 @@ from string import ascii_uppercase
 
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import ActionContext
+from raftviz.core.sim.actions.clients import with_own_client
 from raftviz.core.sim.actions.targets import held_flights, selector_of
 from raftviz.core.sim.clients.client import generate_command
 from raftviz.core.sim.whiteboard import has_held_write
+from raftviz.core.sim.world import World
+from raftviz.raft.addresses import STANDARD_NAMING
 
 _FIRST_PASSENGERS = ("Ann", "Bob", "Dan")
 
@@ -47,6 +50,12 @@ def missing_indexes(scene: ActionContext, leader: int, follower: int) -> range:
     log, other = (scene.hosts[server].server.log for server in (leader, follower))
     same = max(log.last_common_index(other), log.snapshot_index, other.snapshot_index)
     return range(same + 1, log.last_index + 1)
+
+
+def next_request(world: World, leader: int) -> acts.Action:
+    """Return a request with a new command. A new passenger gets a new client."""
+    request = acts.Request(next_command(world, world.cluster.options.machine), leader)
+    return with_own_client(request, world, STANDARD_NAMING)
 
 
 def next_command(scene: ActionContext, machine: str) -> str:

@@ -24,7 +24,7 @@ from raftviz.raft.server import Leader, Server
 class PartitionSide:
     """One side of a partition: servers that can exchange messages only with each other.
 
-    ``members`` is the configuration that these servers use.
+    ``members`` is the configuration that these servers use. If their logs differ, it is one that can commit.
     """
 
     servers: tuple[int, ...]
@@ -48,16 +48,19 @@ def partition_sides(
     replace the majorities.
     """
     members = side_members(hosts, network, cluster.configuration)
-    return tuple(
-        PartitionSide(
+    sides = []
+    for group in separate_groups(tuple(hosts), network):
+        latest = members[min(group)].configuration
+        working = _working_configurations(hosts, network, group, cluster, quorums)
+        side = PartitionSide(
             tuple(sorted(group)),
-            members[min(group)].configuration,
-            _can_commit(hosts, network, group, cluster, quorums),
+            working[0] if working and latest not in working else latest,
+            bool(working),
             frozenset(server for server in group if not hosts[server].is_up),
             _has_leader([hosts[server].server for server in group if hosts[server].is_up]),
         )
-        for group in separate_groups(tuple(hosts), network)
-    )
+        sides.append(side)
+    return tuple(sides)
 
 
 def _has_leader(servers: Collection[Server]) -> bool:
@@ -122,14 +125,14 @@ def _is_connected(network: Network, server: int, other: int) -> bool:
     return not (network.is_cut(server, other) or network.is_cut(other, server))
 
 
-def _can_commit(
+def _working_configurations(
     hosts: Mapping[int, Host],
     network: Network,
     servers: Collection[int],
     cluster: Cluster,
     quorums: RunQuorums | None,
-) -> bool:
-    """Return whether these servers can elect a leader and commit entries without other servers.
+) -> list[Configuration]:
+    """Return the configurations with which these servers can elect a leader and commit without others.
 
     If a server receives heartbeats from a leader outside this group, it does not start an election.
     Often, it does not vote for other servers either (``_may_vote``).
@@ -148,8 +151,27 @@ def _can_commit(
             return max(quorums.copies, majority(len(cluster.configuration.voters)))
         return quorums.copies
 
-    return any(
-        can_lead(
+    def may_lead(server: Server) -> bool:
+        if isinstance(server.role, Leader):
+            return True  # A leader that removes itself still commits this change (§6).
+        members = cluster.configuration_of(server)
+        gets_other_members = any(
+            isinstance(leader.role, Leader)
+            and leader.current_term >= server.current_term
+            and _is_connected(network, leader.id, server.id)
+            and cluster.configuration_of(leader) != members
+            and server.id in cluster.configuration_of(leader).members
+            for leader in running
+        )
+        campaigns = members.has_vote(server.id) and own[server.id].options.campaign
+        return campaigns and not gets_other_members
+
+    return [
+        cluster.configuration_of(candidate)
+        for candidate in running
+        if may_lead(candidate)
+        and not heard[candidate.id]
+        and can_lead(
             candidate,
             [
                 other
@@ -160,11 +182,7 @@ def _can_commit(
             cluster.configuration,
             needed(candidate),
         )
-        for candidate in running
-        if cluster.configuration_of(candidate).has_vote(candidate.id)
-        and not heard[candidate.id]
-        and (own[candidate.id].options.campaign or isinstance(candidate.role, Leader))
-    )
+    ]
 
 
 def _with_own_options(cluster: Cluster, network: Network, server: int) -> Cluster:

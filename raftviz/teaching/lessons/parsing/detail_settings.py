@@ -29,4 +29,14 @@ def read_details(
     if both := change.shown & change.hidden:
         message = f"“{min(both)}” is in “show” and in “hide”; delete it from one of the lines"
         raise error(message, settings["hide"][1])
-    return change
+    return _implied(change).then(change)
+
+
+def _implied(change: DetailChange) -> DetailChange:
+    """Return what follows for the state machines if a text does not name them. They reveal each commit."""
+    values: Details = frozenset({"values"})
+    if "commit_index" in change.shown:
+        return DetailChange(shown=values)
+    if change.hidden & {"terms", "commits", "commit_index"}:
+        return DetailChange(hidden=values)
+    return DetailChange()

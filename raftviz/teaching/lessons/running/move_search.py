@@ -13,6 +13,7 @@ import attrs
 
 from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.clients import with_own_client
 from raftviz.core.sim.actions.possible_moves import (
     missing_indexes,
     next_command,
@@ -20,6 +21,7 @@ from raftviz.core.sim.actions.possible_moves import (
     reachable,
 )
 from raftviz.core.sim.world import World
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.server import Candidate, Leader
 from raftviz.teaching.lessons.running.trials import Plan, StepTrial, action_of
 
@@ -140,7 +142,8 @@ class MoveSearch:
         if not isinstance(first, acts.Request):
             return way
         offered = acts.Request(next_command(world, world.settings.options.machine), first.target)
-        end = yield from self._playing(self._start, (_statement(offered), *way[1:]))
+        own = with_own_client(offered, world, STANDARD_NAMING)
+        end = yield from self._playing(self._start, (_statement(own), *way[1:]))
         return way if end.trial.open else end.plan
 
 
@@ -194,7 +197,8 @@ def _moves(world: World) -> Iterator[acts.Action]:
             yield acts.Elect(server, voters)
         yield acts.Elect(server, tuple(other for other in world.hosts if other != server))
         yield acts.Elect(server, _others(world, server))
-    yield from possible_moves(world, world.settings.options.machine)
+    for move in possible_moves(world, world.settings.options.machine):
+        yield with_own_client(move, world, STANDARD_NAMING)
 
 
 def _position(trial: StepTrial) -> tuple[object, ...]:

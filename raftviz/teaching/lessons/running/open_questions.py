@@ -56,7 +56,7 @@ def secrecy_of(progress: StepProgress, servers: int, level: Details) -> Secrecy:
         withheld=change.hidden,
         details=change.applied_to(level),
         given=frozenset(detail for directive in directives for detail in directive.details.shown),
-        staging=Staging(_own_server(progress), progress.decided_count),
+        staging=Staging(_own_server(progress), progress.decided_count, is_lesson=True),
     )
     if not questions:
         return secrecy

@@ -204,7 +204,9 @@ class _ChoiceTree:
             case VariantAction(variant=variant) if variant in self._history.hidden_variants:
                 return "Enable or disable a bug"
             case act:
-                words = event_words(Acted(act), branch[count].part, naming=self._history.naming)
+                words = event_words(
+                    Acted(act), branch[count].part, naming=self._history.naming_in(branch)
+                )
                 return str(capitalized(words))
 
 

@@ -18,6 +18,7 @@ from raftviz.core.sim.details import USUAL_DETAILS, Details
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy
 from raftviz.core.sim.units import US_PER_S, ms_text
+from raftviz.raft.sentences import paragraph
 from raftviz.raft.server import Candidate
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.blocks import Block, Bugfix, PlayedAction, Prose, Task
@@ -356,10 +357,11 @@ def predicted(cursor: HistoryCursor, asked: Cursor, question: Question) -> Predi
     if record is not None:
         found = cursor.checker.violations_at(branch, known.count)
         violated = [violation for violation in found if violation.event == known.count - 1]
-        sentences = [explanation.sentence for explanation in record.because] or [
-            headline(record, cursor.history.naming).sentence
+        naming = cursor.history.naming_in(branch)
+        sentences = [reason.phrase for reason in record.because] or [
+            headline(record, naming).phrase
         ]
-        because = violated[0].explanation if violated else " ".join(sentences)
+        because = str(naming.renamed(violated[0].account if violated else paragraph(*sentences)))
     return Prediction(
         attrs.evolve(question, because=question.because or because), asked, known, correct
     )

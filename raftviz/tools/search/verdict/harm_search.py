@@ -173,7 +173,7 @@ class _HarmSearch:
             if cluster.options.reads != "log" and not confirmed.issubset(row.applied):
                 yield acts.Request("get", server), copy
             if cluster.rules.execute is not RULES.execute and not confirmed.issuperset(row.entries):
-                yield attrs.evolve(copy, mishap=Mishap.LOSE_RESPONSE), acts.Wake(1), copy
+                yield attrs.evolve(copy, mishap=Mishap.LOSE_RESPONSE), self._healthy.retry, copy
 
     def _takeover(self, position: BoardPosition, server: int) -> Iterator[Moves]:
         """If a server can become the newest leader, yield the moves with which it overwrites the other logs."""

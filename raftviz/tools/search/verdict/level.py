@@ -7,16 +7,17 @@ import attrs
 
 from raftviz.core.explain.visible_harm import visible_harm
 from raftviz.core.properties.properties import Violation
+from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.moves import actions_until, moves_until
 from raftviz.core.session.positions import play_moves
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.clients import with_own_client
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.world import World
 from raftviz.tools.search.verdict.harm_search import harm_from
 from raftviz.tools.search.verdict.model import HarmStory
-from raftviz.tools.search.verdict.story import open_story
 from raftviz.tools.search.verdict.trial_run import TrialRun
 
 _MOVES = (
@@ -40,8 +41,7 @@ class Level:
     """Judges the positions of a whiteboard that begins with the setup of a story."""
 
     def __init__(self, story: HarmStory) -> None:
-        solution = open_story(story)
-        solution.go_to_end()
+        solution = _end_of(story.scenario)
         end = solution.moment
         harm = visible_harm(end, solution.violations)
         assert harm is not None
@@ -49,8 +49,10 @@ class Level:
         self.par = move_count(end)
         *played, _switch = moves_until(end)
         self._allowed = (*_MOVES, *(type(move.act) for move in played))
-        self._known = [(_position(move.before), without_message_id(move.act)) for move in played]
+        moves = [without_message_id(move.act) for move in reversed(played)]
+        self._known = _way(TrialRun.of(_end_of(story.setup)), moves)
         """Positions from which a way to harm is known, each with its next move. Those near the harm come first."""
+        self._known += [(_position(move.before), without_message_id(move.act)) for move in played]
 
     def standing(self, moment: Moment, violations: Sequence[Violation]) -> Standing:
         """Return what the moves up to a moment have reached. Each kind of visible harm solves the level."""
@@ -67,13 +69,29 @@ class Level:
         """Return the next move on a way to harm, or None if the search finds no way."""
         position = _position(session.moment.state)
         if all(known != position for known, _ in self._known):
-            run, way = TrialRun.of(session), []
+            run = TrialRun.of(session)
             # Keep the whole way, because a search from its next position could begin another one.
-            for move in (yield from harm_from(run)) or ():
-                way.append((_position(run.world), without_message_id(move)))
-                run = run.after((move,))
-            self._known += reversed(way)
+            moves = yield from harm_from(run)
+            self._known += _way(run, moves or ())
         return next((move for known, move in self._known if known == position), None)
+
+
+def _end_of(scenario: str) -> Session:
+    session = Session.of_scenario(parse_scenario(scenario))
+    session.go_to_end()
+    return session
+
+
+def _way(run: TrialRun, moves: Sequence[acts.Action]) -> list[tuple[object, acts.Action]]:
+    """Return each position with its move, the last first. As in the window, each passenger gets a client."""
+    way = []
+    for planned in moves:
+        move = with_own_client(planned, run.world, run.end.naming)
+        if isinstance(move, acts.Wake) and move.why_not(run.world):
+            move = run.retry
+        way.append((_position(run.world), without_message_id(move)))
+        run = run.after((move,))
+    return way[::-1]
 
 
 def move_count(moment: Moment) -> int:

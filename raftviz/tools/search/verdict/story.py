@@ -4,6 +4,8 @@ A search only proposes moves. They become a story if they end in harm, or in a c
 same moves with Raft's rules do not.
 """
 
+import itertools
+import re
 from collections.abc import Sequence
 
 import attrs
@@ -75,9 +77,22 @@ class ToldStory:
     reason: str
 
 
+def shown_scenario(story: HarmStory) -> str:
+    """Return the scenario of a story with a client for each passenger, unless this can change the events."""
+    statements = [move.statement for move in story.moves]
+    if story.is_timed or any(re.search(r"\bC\d", statement) for statement in statements):
+        return story.scenario
+    numbers = itertools.count(1)
+    lines = [
+        f"{line} from C{next(numbers)}" if line.startswith("request ") else line
+        for line in statements
+    ]
+    return story.setup + _text(lines)
+
+
 def open_story(story: HarmStory) -> Session:
     """Return a session with the whole run of a story. It shows the start."""
-    return Session.of_scenario(parse_scenario(story.scenario))
+    return Session.of_scenario(parse_scenario(shown_scenario(story)))
 
 
 def story_beside_raft(story: HarmStory) -> str:

@@ -98,6 +98,12 @@ class TrialRun:
     def _violations(self) -> list[Violation]:
         return [*self._earlier_violations, *self._checker.violations]
 
+    @property
+    def retry(self) -> acts.Wake:
+        """The move in which the first waiting client repeats its request."""
+        waiting = (-client.id for client in self.world.clients.values() if client.operation)
+        return acts.Wake(min(waiting, default=1))
+
     def after(self, moves: Iterable[acts.Action]) -> "TrialRun":
         """Return a run that continues with these moves until the first harm. It omits impossible moves."""
         run = TrialRun(self.end, self._checker, self._violations)
@@ -111,8 +117,8 @@ class TrialRun:
         return run
 
     def _with_passenger(self, move: acts.Action) -> acts.Action:
-        """If a move is a booking, give it the next passenger."""
-        if not isinstance(move, acts.Request) or not move.command.startswith("book"):
+        """If a move is a booking without a client, give it the next passenger."""
+        if not isinstance(move, acts.Request) or move.client or not move.command.startswith("book"):
             return move
         command = next_command(self.world, self.world.cluster.options.machine)
         return attrs.evolve(move, command=command)

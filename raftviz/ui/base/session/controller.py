@@ -26,6 +26,7 @@ from raftviz.core.session.selection import (
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor, Edit, EditError
 from raftviz.core.sim.actions.action import ActionError
+from raftviz.core.sim.actions.clients import refusal_words, with_own_client
 from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.events import Acted
@@ -138,8 +139,8 @@ class SessionController(SessionSelector):
 
     @property
     def naming(self) -> Naming:
-        """The names of the servers in the open session."""
-        return self.session.history.naming
+        """The names of the servers and clients in the shown branch."""
+        return self.session.moment.naming
 
     @property
     def explained_moment(self) -> Moment:
@@ -397,19 +398,22 @@ class SessionController(SessionSelector):
         bar. The clock keeps running, or stays paused.
         """
         self.acting.emit()
-        branch = self.session.branch
+        branch, history = self.session.branch, self.session.history
+        if history.settings.options.machine == "seats" and not history.is_recording:
+            act = with_own_client(act, self.session.moment.state, self.naming)
         try:
             record = self.session.dispatch(act)
         except ActionError as error:
-            self.show_status(f"This action is not possible: {error}.")
+            refusal = refusal_words(str(error), act, self.naming)
+            self.show_status(f"This action is not possible: {refusal}.")
             self.refresh()  # On the whiteboard, the previous move has ended first.
             return
         if record is None:  # The servers of a real cluster perform the action soon.
             self.show_status("")
             return
         assert isinstance(record.event, Acted)
-        if record.event.note:
-            self.show_status(f"The action had no effect: {record.event.note}.")
+        if refusal := refusal_words(record.event.note, act, self.naming):
+            self.show_status(f"The action had no effect: {refusal}.")
         elif self.session.branch is not branch:
             new, old = (
                 branch_title(self.session.history, one) for one in (self.session.branch, branch)

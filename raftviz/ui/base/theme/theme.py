@@ -13,14 +13,17 @@ from typing import Any, Literal
 import attrs
 
 _TERM_COLORS = {
-    "orange": (("#B85A0A", "#FFE9D2"), ("#FFA552", "#6B3410")),
-    "teal": (("#006173", "#AAE1E8"), ("#149FAE", "#053B47")),
-    "violet": (("#9D4FD0", "#F3E7FF"), ("#CE98EB", "#58308A")),
-    "gold": (("#BF9000", "#F5DC7A"), ("#FFE566", "#42350A")),
-    "pink": (("#BD2E85", "#FFE4F2"), ("#FA7EBD", "#7A2456")),
-    "indigo": (("#3F247B", "#D2C6F0"), ("#9678F0", "#2E2160")),
+    "orange": (("#B85A0A", "#FFE9D2", "#B85A0A"), ("#BF5800", "#58301A", "#FFA552")),
+    "teal": (("#006173", "#AAE1E8", "#006173"), ("#006678", "#06303A", "#149FAE")),
+    "violet": (("#9D4FD0", "#F3E7FF", "#9D4FD0"), ("#9E50D8", "#482A70", "#CE98EB")),
+    "moss": (("#4E5111", "#CFE0A0", "#4E5111"), ("#41651A", "#222F12", "#8FA83C")),
+    "pink": (("#BD2E85", "#FFE4F2", "#BD2E85"), ("#D03490", "#642248", "#FA7EBD")),
+    "indigo": (("#3F247B", "#D2C6F0", "#3F247B"), ("#5A45C0", "#282058", "#9678F0")),
 }
-"""The ``solid`` and ``fill`` colors of Raft terms, for light and for dark themes."""
+"""The ``solid``, ``fill`` and ``line`` colors of Raft terms, for light and for dark themes.
+
+Each solid color carries white text. On a dark surface, a solid symbol therefore needs its line as a border.
+"""
 
 Shape = Literal["circle", "square", "triangle", "diamond", "ring"]
 
@@ -209,11 +212,11 @@ def _theme(at: int, name: str, *, dark: bool = False, edge: float = 4.5, **sizes
         TermColor(
             fill=fill,
             solid=solid,
-            line=_readable(solid, colors["surface"], "#FFFFFF" if dark else "#000000", edge),
+            line=_readable(line, colors["surface"], "#FFFFFF" if dark else "#000000", edge),
             on_fill=colors["text"],
-            on_solid="#10151C" if contrast("#10151C", solid) > 5 else "#FFFFFF",
+            on_solid="#FFFFFF",
         )
-        for solid, fill in (pairs[dark] for pairs in _TERM_COLORS.values())
+        for solid, fill, line in (shades[dark] for shades in _TERM_COLORS.values())
     ]
     return Theme(name, dark, terms=tuple(terms), **sizes, **colors)
 

@@ -205,9 +205,10 @@ def verdict_words(operations: Operations, count: int) -> str:
         return "No client has received a response yet."
     if because is None:
         return f"{many}. All responses are consistent (linearizable)."
+    naming = operations.history.naming_in(operations.branch)
     response = f"the response “{because.result}”" if because.result else "an empty response"
     return (
-        f"The responses are not consistent (not linearizable): {operations.history.naming.name(because.client)} received "
+        f"The responses are not consistent (not linearizable): {naming.name(because.client)} received "
         f"{response} to the command “{command_words(because.text)}”. No order of the operations that "
         "respects their times explains this response."
     )

@@ -76,7 +76,7 @@ def _first_action(comparison: Comparison, kind: Side) -> Text:
     others = _actions(comparison, kind.other)
     for key, (event, part) in _actions(comparison, kind).items():
         if key not in others:
-            return event_words(event, part, naming=comparison.left.history.naming)
+            return event_words(event, part, naming=_naming(comparison, kind))
     return ""
 
 
@@ -101,14 +101,12 @@ def _settings_words(comparison: Comparison, unlike: tuple[str, ...], sides: Side
     for field in unlike[:3]:
         here, there = getattr(left, field), getattr(right, field)
         if field == RULES.name:
-            values = (
-                value_words(RULES, value, comparison.left.history.naming) for value in (here, there)
-            )
+            values = (value_words(RULES, value, _naming(comparison)) for value in (here, there))
             words.append(say("the <servers> have {both}", both=sides.both(*values)))
         else:
             title = field.removesuffix("_us").replace("_", " ")
             words.append(
-                f"{title} {sides.both(_short(here, comparison.left.history.naming), _short(there, comparison.left.history.naming))}"
+                f"{title} {sides.both(_short(here, _naming(comparison)), _short(there, _naming(comparison)))}"
             )
     return joined("; ", words)
 
@@ -134,7 +132,7 @@ def _step(comparison: Comparison, sides: Sides, index: int, link: CauseLink) -> 
         comparison.time_us(index),
         _where(comparison, index, sides),
         _sentence(comparison, index, sides),
-        _reasons(left, right, sides),
+        _reasons(comparison, left, right, sides),
         (*left.because, *right.because) if left and right else record.because,
         link_words(comparison, sides, index, link),
     )
@@ -154,36 +152,45 @@ def _sentence(comparison: Comparison, index: int, sides: Sides) -> Text:
         )
     return paragraph(
         here,
-        _event_difference(left, right, sides, comparison.left.history.naming),
+        _event_difference(left, right, sides, _naming(comparison)),
     )
 
 
 def _said(comparison: Comparison, index: int, kind: Side, record: Record | None) -> Text:
     if record is None:
         return ""
-    event = record.event
+    event, naming = record.event, _naming(comparison, kind)
     if not isinstance(event, Acted) or not isinstance(event.act, MessageAction):
-        return event_sentence(record, comparison.left.history.naming)
+        return event_sentence(record, naming)
     flying = comparison.branch_on(kind).branch.flights(comparison[index].at(kind))
     flight = flying.get(event.act.choice.id or 0)
     if flight is None:
-        return event_sentence(record, comparison.left.history.naming)
+        return event_sentence(record, naming)
     message = say(
         "{message} {source} → {target}",
         message=message_words(flight.message),
-        source=comparison.left.history.naming.name(flight.source),
-        target=comparison.left.history.naming.name(flight.target),
+        source=naming.name(flight.source),
+        target=naming.name(flight.target),
     )
-    return act_sentence(event, record.part, message, naming=comparison.left.history.naming)
+    return act_sentence(event, record.part, message, naming=naming)
 
 
-def _reasons(left: Record | None, right: Record | None, sides: Sides) -> Text:
+def _naming(comparison: Comparison, kind: Side = Side.LEFT) -> Naming:
+    side = comparison.branch_on(kind)
+    return side.history.naming_in(side.branch)
+
+
+def _reasons(
+    comparison: Comparison, left: Record | None, right: Record | None, sides: Sides
+) -> Text:
     """Return the explanations of an event. If they differ between the branches, return both."""
     here, there = (
-        joined(" ", (because.phrase for because in titled_reasons(record)))
+        _naming(comparison, kind).renamed(
+            paragraph(*(why.phrase for why in titled_reasons(record)))
+        )
         if record is not None
         else ""
-        for record in (left, right)
+        for kind, record in ((Side.LEFT, left), (Side.RIGHT, right))
     )
     if left is None or right is None or str(here) == str(there):
         return here or there
@@ -245,7 +252,7 @@ def _fate_words(comparison: Comparison, sides: Sides, index: int) -> str:
         return f"In {other}, this message has neither arrived nor been lost yet"
     ending, when = branch[number], ms_text(branch[number].time_us)
     if isinstance(ending.event, Lost):
-        return f"In {other}, this message {lost_words(ending.event.flight, ending.event.why, comparison.left.history.naming)} at {when} ms"
+        return f"In {other}, this message {lost_words(ending.event.flight, ending.event.why, _naming(comparison, side.other))} at {when} ms"
     return f"In {other}, this message arrived at {when} ms"
 
 
@@ -259,18 +266,18 @@ def _state_words(comparison: Comparison, sides: Sides, index: int, link: CauseLi
         value_words(
             link.field,
             value_of(line.history.part_at(line.branch, link.part, difference.at(kind)), link.field),
-            comparison.left.history.naming,
+            _naming(comparison),
         )
         for kind, line in ((Side.LEFT, comparison.left), (Side.RIGHT, comparison.right))
     ]
     if link.field == RULES:
         return say("The <servers> had {both}", both=sides.both(*values))
-    naming = comparison.left.history.naming
+    naming = _naming(comparison)
     whose = capitalized(whose_words(link.part, link.field, naming))
     return say(
         "{whose}: {field} was {both}",
         whose=whose,
-        field=field_words(link.field, comparison.left.history.naming),
+        field=field_words(link.field, _naming(comparison)),
         both=sides.both(*values),
     )
 

@@ -48,7 +48,7 @@ class _RowDelegate(QStyledItemDelegate):
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         painter.translate(option.rect.topLeft())
-        bar = theme.term(row.term).solid if row.term else theme.faint
+        bar = theme.term(row.term).line if row.term else theme.faint
         painter.fillRect(QRect(0, whole.top(), _BAR, whole.height()), QColor(bar))
         box = whole.adjusted(_BAR + 3, 0, -1, 0)
         if row.kind in _INSIDE:

@@ -105,7 +105,7 @@ class _MoveDelegate(QStyledItemDelegate):
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         painter.translate(0, option.rect.top() + top)
-        bar = theme.term(term).solid if term else theme.faint
+        bar = theme.term(term).line if term else theme.faint
         painter.fillRect(QRect(0, 0, _BAR, whole.height()), QColor(bar))
         if at == view.currentRow():
             has_focus = option.state & QStyle.StateFlag.State_HasFocus

@@ -7,10 +7,12 @@ from raftviz.core.explain.unknown_values import UNKNOWN
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.members import members_at
+from raftviz.core.sim.members import cluster_at, members_at
 from raftviz.core.sim.proven_rules import quorums_at
+from raftviz.core.sim.server_settings import speed_words
 from raftviz.raft.addresses import Naming
-from raftviz.raft.quorum import has_voters
+from raftviz.raft.cluster import Options
+from raftviz.raft.quorum import Configuration, has_voters
 from raftviz.raft.sentences import Text, joined, needing, say
 from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
@@ -46,7 +48,7 @@ def inspect_cluster(moment: Moment, marked: Sequence[Bookmark]) -> Inspection:
     return Inspection(
         f"{_count_running(len(up), len(hosts))}{_unheard_of(state)}",
         "cluster",
-        (*rows, *_members(moment), *_notes(moment, marked)),
+        (*rows, *_loss(moment), *_extensions(moment), *_members(moment), *_notes(moment, marked)),
         "Click a server, a message or an entry to see its fields and actions.",
         is_cluster=True,
     )
@@ -93,24 +95,74 @@ def _unheard_of(state: State) -> str:
     return f", {count} unknown" if count else ""
 
 
+def _loss(moment: Moment) -> Iterator[SelectionRow]:
+    """Yield the share of messages that the network loses, unless it loses none."""
+    network = moment.network
+    usual = 0 if "quality" in network.unknown else network.quality.loss
+    others = sorted({link.loss for link in network.links.values()} - {usual})
+    parts = [speed_words(usual)] if usual else []
+    if others:
+        parts.append(f"{' or '.join(map(speed_words, others))} on some links")
+    if parts:
+        yield SelectionRow("message loss", ", but ".join(parts))
+
+
+def _extensions(moment: Moment) -> Iterator[SelectionRow]:
+    """Yield the enabled extensions. If only some servers use an extension, name these servers."""
+    hosts, users = moment.state.hosts, dict[str, list[int]]()
+    common, network = cluster_at(moment).options, moment.network
+    for server in hosts:
+        options = network.current_options(common, server) if server in network.overrides else common
+        for name in _extension_names(options):
+            users.setdefault(name, []).append(server)
+    names = [
+        name if len(servers) == len(hosts) else f"{name} ({moment.naming.names(servers)})"
+        for name, servers in users.items()
+    ]
+    if names:
+        yield SelectionRow("extensions", ", ".join(names), name="extensions")
+
+
+def _extension_names(options: Options) -> list[str]:
+    enabled = {
+        "PreVote": options.pre_vote,
+        "CheckQuorum": options.check_quorum,
+        "ReadIndex": options.reads == "index",
+        "lease reads": options.reads == "lease",
+        "local reads": options.reads == "local",
+        "batching": options.batch > 1,
+        "pipelining": options.pipeline > 1,
+        "parallel disk writes": options.parallel_write,
+        "snapshots": options.snapshot_every > 0,
+        "expiring sessions": options.sessions > 0,
+    }
+    return [name for name, is_enabled in enabled.items() if is_enabled]
+
+
+def member_rows(
+    members: Configuration, naming: Naming, *, comes_first: bool = False
+) -> Iterator[SelectionRow]:
+    """Yield the voters and the learners of a configuration."""
+    for title, servers in (
+        ("old voters", members.outgoing),
+        ("new voters" if members.outgoing else "voters", members.voters),
+        ("learners", [server for server in members.learners if not members.has_vote(server)]),
+    ):
+        if servers:
+            yield SelectionRow(title, naming.names(servers), comes_first=comes_first)
+
+
 def _members(moment: Moment) -> Iterator[SelectionRow]:
     """Yield the rows for the members, unless all servers are voters. If logs disagree, say whose list it is."""
     configuration = members_at(moment).configuration
-    old = configuration.outgoing
     outside = [
         server for server in moment.history.start.hosts if server not in configuration.members
     ]
-    groups = (
-        ("old voters", old),
-        ("new voters" if old else "voters", configuration.voters),
-        ("learners", configuration.learners),
-        ("not members", outside),
-    )
-    if not (old or outside or configuration.learners):
+    if not (configuration.outgoing or outside or configuration.learners):
         return
-    for title, servers in groups:
-        if servers:
-            yield SelectionRow(title, moment.naming.names(servers))
+    yield from member_rows(configuration, moment.naming)
+    if outside:
+        yield SelectionRow("not members", moment.naming.names(outside))
     hosts, own = moment.state.hosts, moment.history.settings.cluster.configuration_of
     agreeing = [host.id for host in hosts.values() if own(host.server) == configuration]
     if 0 < len(agreeing) < len(hosts):

@@ -8,7 +8,7 @@ import attrs
 from raftviz.core.explain.event_text import event_clause, field_name, paper_spelling
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.unknown_values import UNKNOWN
-from raftviz.core.session.selection import PickedField
+from raftviz.core.session.selection import PickedField, PickedVote
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.details import Detail
 from raftviz.core.sim.events import Acted
@@ -25,13 +25,14 @@ _UNSET = ("0", "empty", "none known", NO_VALUE)
 """The texts of values that no event has set."""
 
 _FIELDS: dict[Detail, tuple[str, ...]] = {
-    "roles": ("leader", "leader_id", "next_index", "durable"),
+    "roles": ("leader", "leader_id", "next_index", "durable", "extensions"),
     "timers": ("timer", "setting"),
-    "votes": ("voted_for", "granted", "refused"),
+    "votes": ("voted_for", "granted", "refused", "vote"),
     "voted_for": ("voted_for",),
     "commits": ("commit_index", "last_applied", "leader_commit"),
     "commit_index": ("commit_index", "last_applied"),
     "indexes": ("next_index",),
+    "values": ("machine",),
     "other_servers": ("holders",),
 }
 """The fields that would reveal a detail which an author hides."""
@@ -43,8 +44,8 @@ class SelectionRow:
 
     title: str
     text: Text
-    field: PickedField | None = None
-    """The field to explain when the user clicks the value, or None if the value cannot be clicked."""
+    field: PickedField | PickedVote | None = None
+    """The field or vote to explain when the user clicks the value, or None if the value cannot be clicked."""
     tells_commits: bool = False
     name: str = ""
     """The name of the field in the code, or an empty text."""

@@ -21,7 +21,7 @@ from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.host import Host, Status
+from raftviz.core.sim.host import Host, Status, shown_log
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.members import cluster_at, role_in_cluster
 from raftviz.core.sim.server_fields import CLIENT_FIELDS, SERVER_FIELDS
@@ -34,7 +34,7 @@ from raftviz.raft.phrases import entries_text
 from raftviz.raft.sentences import Text, joined, say
 from raftviz.raft.server import Candidate, Follower, Leader, PreCandidate
 from raftviz.system.plurals import counted
-from raftviz.ui.panels.selection.cluster_model import inspect_cluster
+from raftviz.ui.panels.selection.cluster_model import inspect_cluster, member_rows
 from raftviz.ui.panels.selection.inspection import (
     NO_VALUE,
     FollowerRow,
@@ -45,6 +45,9 @@ from raftviz.ui.panels.selection.inspection import (
     first_lines,
     paper_row,
 )
+from raftviz.ui.stage.logs.machine import machine_view, shown_skips
+from raftviz.ui.stage.logs.notes import note_of
+from raftviz.ui.stage.model.state import stage_state
 
 
 def inspect(  # noqa: PLR0911 - one return for each type
@@ -186,6 +189,14 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
         SelectionRow("stored on", _holders_words(moment, entry), name="holders", comes_first=True),
         SelectionRow("committed", committed, tells_commits=True, comes_first=True),
     ]
+    title = entry.text_in(moment.naming)
+    if members := entry.configuration:
+        title = "joint configuration" if members.outgoing else "configuration"
+        rows[:0] = member_rows(members, moment.naming, comes_first=True)
+        if members.outgoing:
+            rows.append(
+                SelectionRow("decisions need", "a majority of both the old and the new voters")
+            )
     command = entry.command
     if command is not None and command.client:
         rows.append(
@@ -209,7 +220,7 @@ def _inspect_entry(moment: Moment, picked: selection.PickedEntry) -> Inspection 
         server=moment.naming.name(picked.server),
         term=picked.term,
     )
-    return Inspection(entry.text_in(moment.naming), place, tuple(rows))
+    return Inspection(title, place, tuple(rows))
 
 
 def _is_on_disk(host: Host, entry: Entry) -> bool:
@@ -319,7 +330,7 @@ def inspect_server(moment: Moment, server_id: int) -> Inspection:
     return Inspection(
         moment.naming.name(server_id),
         _server_subtitle(host, role),
-        (*_server_rows(host, moment), *settings),
+        (*_card_rows(host, moment), *_server_rows(host, moment), *settings),
         event_text(moment, last),
         followers=tuple(_follower_rows(host, moment.naming)),
     )
@@ -342,6 +353,29 @@ def _server_subtitle(host: Host, role: str) -> Text:
     )
 
 
+def _card_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
+    """Yield what a server waits for and its sessions, in the full words of its card."""
+    state = stage_state(moment)
+    if host.id not in state.cluster.hosts:
+        return
+    if note := note_of(state, host, ()):
+        yield SelectionRow("now", " · ".join(note.lines))
+    if (machine := machine_view(state, host, shown_skips(state, host))) and machine.sessions:
+        yield SelectionRow("sessions", "\n".join(machine.sessions))
+
+
+def _vote_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
+    """Yield the state of each vote that a candidate has requested. A click explains the vote."""
+    asked = votes_for(host.server, moment.history.settings.cluster)
+    if not asked or "votes" in host.unknown or "votes" not in moment.secrecy.details:
+        return
+    votes = Votes.of(moment.state)
+    for vote in asked:
+        if vote.voter != host.id:
+            words = VOTE_STATES[votes.of_voter(host, vote.voter)]
+            yield SelectionRow(str(vote_title(vote, moment.naming)), words, vote, name="vote")
+
+
 def _server_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
     server, role = host.server, host.server.role
     voted = moment.naming.name(server.voted_for) if server.voted_for else NO_VALUE
@@ -352,11 +386,14 @@ def _server_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
     if not is_crashed:
         yield paper_row(_row(host, "commit_index", str(server.commit_index)))
         yield paper_row(_row(host, "last_applied", str(server.last_applied)))
-        if server.log.configuration is not None:
-            yield SelectionRow("members", server.log.configuration.text_in(moment.naming))
         yield from _role_rows(host, moment.naming)
+        yield from _vote_rows(host, moment)
         if isinstance(role, Leader):
             yield from _task_rows(host.id, role.tasks, moment)
+    members = shown_log(host).configuration or moment.history.settings.configuration
+    hosts = moment.state.hosts.values()
+    if len(members.voters) < len(hosts) or any(other.server.log.configurations for other in hosts):
+        yield from member_rows(members, moment.naming)
     if host.is_up and (host.timer_us < NEVER or "timer" in host.unknown):
         title = "next heartbeat in" if isinstance(role, Leader) else "election timeout in"
         left = f"{in_ms(max(0, host.timer_us - moment.time_us)):.1f} ms"

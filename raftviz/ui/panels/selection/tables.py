@@ -6,7 +6,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
-from raftviz.core.session.selection import PickedField
+from raftviz.core.session.selection import PickedField, PickedVote
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.stylesheet import set_style_property
@@ -24,7 +24,7 @@ class ValueLabel(QLabel):
 
     def __init__(self) -> None:
         super().__init__()
-        self._field: PickedField | None = None
+        self._field: PickedField | PickedVote | None = None
         self.setWordWrap(True)
         self.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop)
         self.setMinimumWidth(1)
@@ -70,7 +70,7 @@ class _Table(QWidget):
     """Base class of tables with names and values."""
 
     field_asked = Signal(object)
-    """Emitted when the user clicks a value. The argument is the ``PickedField`` to explain."""
+    """Emitted when the user clicks a value. The argument is the field or vote to explain."""
     word_wanted = Signal(str)
     """Emitted with a word of the glossary that the user clicked."""
 

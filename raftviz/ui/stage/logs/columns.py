@@ -11,10 +11,11 @@ from raftviz.raft.log import Log
 from raftviz.ui.base.theme.entry_tile import tile_text
 from raftviz.ui.base.theme.geometry import text_width
 
-_NARROW, _USUAL, _WIDEST = 2.15, 5.4, 9.0
-"""The widths of columns as multiples of the text size: for a term, and for short and long commands."""
+_THINNEST, _MARKED, _WIDEST = 1.9, 5.0, 9.0
+"""The widths of columns as multiples of the text size: for a term, a marked tile, and a long command."""
 
-_THINNEST, _FOLD = 1.9, 2.9
+FOLD, SNAPSHOT = 1.7, 10.0
+"""The widths of a fold, and of the columns that a snapshot covers."""
 
 
 class Column(NamedTuple):
@@ -35,6 +36,8 @@ class ColumnRoom(msgspec.Struct, frozen=True, gc=False):
     size: int
     fold: float
     tight: float
+    term: float = 0
+    """The additional width of a term that stands beside its command."""
 
     @property
     def capacity(self) -> int:
@@ -48,39 +51,33 @@ def columns_for(
     logs: tuple[Log, ...],
     span: tuple[int, int],
     shown: range | tuple[int, ...],
-    harmed: tuple[int, ...] = (),
+    marked: tuple[int, ...] = (),
 ) -> tuple[Column, ...]:
     """Return a column for each index of ``shown``, and folds for the others.
 
-    ``span`` is the index up to which all logs have a snapshot, and the last index. The first two
-    ``harmed`` columns keep the room for their commands, if the others can still show their terms.
-    If all other commands fit, short ones leave room for long ones.
+    ``span`` is the index up to which all logs have a snapshot, and the last index. The ``marked``
+    columns keep the room for a broken receipt or for “skipped”, if the others can still show their terms.
     """
     (compacted, last), before = span, 0
     parts: list[tuple[int, int, float, bool]] = []
     for index in (*shown, last + 1):
         if index > before + 1:
-            parts.append((before + 1, index - 1, _FOLD * room.size if parts else room.fold, True))
+            parts.append((before + 1, index - 1, FOLD * room.size if parts else room.fold, True))
         if index <= last:
-            wide = _NARROW * room.size if index <= compacted else _wanted(logs, index, room.size)
+            wide = _wanted(logs, index, room)
+            if index <= compacted:
+                wide = max(wide, room.fold / compacted)
             parts.append((index, index, wide, False))
         before = index
     # The widest columns shrink first.
     free = room.width - sum([wide for _, _, wide, is_fold in parts if is_fold])
     wanted = {index: wide for index, _, wide, is_fold in parts if not is_fold}
     kept = {}
-    for index in filter(wanted.__contains__, harmed[:2]):
+    for index in filter(wanted.__contains__, marked):
         spare = free - (len(wanted) - 1) * _THINNEST * room.size
         if spare > _THINNEST * room.size:
-            kept[index] = min(max(wanted.pop(index), _USUAL * room.size), spare)
+            kept[index] = min(max(wanted.pop(index), _MARKED * room.size), spare)
             free -= kept[index]
-    needed = {index: min(wide, _needed(logs, index, room.size)) for index, wide in wanted.items()}
-    if sum(needed.values()) <= free:
-        for index in sorted(needed, key=needed.__getitem__, reverse=True):
-            if needed[index] > _width_limit(room, wanted.values(), free):
-                kept[index] = needed[index]
-                free -= needed[index]
-                del wanted[index]
     most = _width_limit(room, wanted.values(), free)
     columns, x = [], room.left
     for first, end, wide, is_fold in parts:
@@ -99,21 +96,11 @@ def _width_limit(room: ColumnRoom, widths: Collection[float], free: float) -> fl
     return room.width
 
 
-def _commands(logs: tuple[Log, ...], index: int) -> list[str]:
-    return [tile_text(log[index]) for log in logs if log.snapshot_index < index <= log.last_index]
-
-
-def _needed(logs: tuple[Log, ...], index: int, size: int) -> int:
-    """Return the width below which a command at an index would be cut."""
-    widths = [text_width(text, size) + 8 for text in _commands(logs, index)]
-    return ceil(max([_NARROW * size, *widths]))
-
-
-def _wanted(logs: tuple[Log, ...], index: int, size: int) -> float:
-    """Return the width that the entries at an index need."""
-    texts = _commands(logs, index)
-    longest = max([text_width(text, size, bold=True) for text in texts], default=0.0) + size
-    return min(max(longest, _USUAL * size), _WIDEST * size)
+def _wanted(logs: tuple[Log, ...], index: int, room: ColumnRoom) -> float:
+    """Return the width of a column. Only a long command asks for more than the usual width."""
+    entries = [log[index] for log in logs if log.snapshot_index < index <= log.last_index]
+    widths = [text_width(tile_text(entry), room.size) + 5 for entry in entries if entry.command]
+    return min(ceil(max([room.tight, *widths])), _WIDEST * room.size) + room.term
 
 
 def shown_indexes(
@@ -129,7 +116,7 @@ def shown_indexes(
     """
     size, count = room.size, room.capacity
     narrow, tight, everything = _THINNEST * size, room.tight, range(1, last + 1)
-    if last * tight <= room.width + 1e-6 or (last <= count + 1 and last * narrow <= room.width):
+    if last * tight <= room.width + 1e-6:
         return everything
     wanted = [index for index in (*named, *conflicts, *important, last) if 0 < index <= last]
     # The entry before a conflict shows up to where the logs agree.
@@ -159,4 +146,4 @@ def _width(room: ColumnRoom, shown: Collection[int], column: float, last: int) -
     if (wide := len(shown) * column) > room.width:
         return wide
     folds = sum([index < last and index + 1 not in shown for index in shown])
-    return wide + folds * _FOLD * room.size + (0 if 1 in shown else room.fold)
+    return wide + folds * FOLD * room.size + (0 if 1 in shown else room.fold)

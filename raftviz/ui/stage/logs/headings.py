@@ -44,31 +44,33 @@ def heading_lines(grid: LogGrid, broken: tuple[Receipt, ...]) -> HeadingLines:
     return HeadingLines(receipts, committed, Box(receipts.x, top - high + 1, receipts.w, high))
 
 
-def index_pieces(grid: LogGrid, line: Box, used: int) -> Iterator[Piece]:
+def index_pieces(grid: LogGrid, line: Box, used: int, machine_title: str) -> Iterator[Piece]:
     """Yield the indexes above the columns. After the index ``used``, the room for buttons has none."""
     shape, size = grid.shape, grid.shape.small
     for first, last, x, wide, is_fold in shape.columns:
         if first > used and grid.room.has_buttons:
             break
-        texts = (f"{first}–{last}", f"…{last}", "…") if first < last else (str(first),)
-        text = texts[0] if last < 10 else fitting(texts, size, wide)
-        if not is_fold and last > 99:
-            text = fitting((text, f"…{text[-3:]}", text[-2:]), size, wide)
-        yield Piece(TextLook(text, size), line._replace(x=x, w=wide))
-    if grid.values:
-        yield Piece(TextLook("values", size), line._replace(x=grid.values.x, w=grid.values.w))
+        text = str(last)
+        texts = (
+            (f"#{first}–{last}", "") if is_fold else (f"#{text}", text, f"…{text[-3:]}", text[-2:])
+        )
+        yield Piece(TextLook(fitting(texts, size, wide - 3), size), line._replace(x=x, w=wide))
+    if box := grid.machine:
+        yield Piece(TextLook(machine_title, size), line._replace(x=box.x, w=box.w))
 
 
 def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
-    """Return the indexes, the bracket and the receipts. Broken receipts and tickets keep all their words."""
-    broken, shown = {receipt.number for receipt in table.harm.receipts}, grid.indexes
+    """Return the indexes, the bracket and the receipts. A ticket stands below a broken one for its index."""
+    broken = {receipt.number for receipt in table.harm.receipts}
+    torn = [*table.harm.receipts, *[receipt for receipt in table.receipts if receipt.is_broken]]
+    disputed = {it.entry.index for it in torn if it.entry} & {*grid.indexes}
     others = [receipt for receipt in table.receipts if receipt.number not in broken]
-    tickets = [it for it in others if it.passenger and it.entry and it.entry.index in shown]
+    tickets = [it for it in others if it.passenger and it.entry and it.entry.index in disputed]
     whole = *table.harm.receipts, *reversed(tickets)
     kept = tuple([receipt for receipt in others if receipt not in tickets])
     lines = heading_lines(grid, whole)
     return (
-        ScenePart(index_pieces, (grid, lines.indexes, table.used_index)),
+        ScenePart(index_pieces, (grid, lines.indexes, table.used_index, table.machine_title)),
         ScenePart(_bracket, (grid, lines.committed, table.commit.index, _disputed(table, grid))),
         ScenePart(receipt_pieces, (grid, whole, kept)),
     )
@@ -151,7 +153,8 @@ def receipt_pieces(
         free = _uncovered(box, placed, text_width(receipt.labels[-1], size) + 6) if box else None
         if free:
             box = free
-            if all(other.x <= box.x for other in taken):  # The last one has room for its command.
+            # The last one has room for its command.
+            if not receipt.passenger and all(other.x <= box.x for other in taken):
                 needed = min(
                     round(text_width(receipt.labels[0], size)) + 8, 2 * box.w, line.w - box.x
                 )
@@ -193,7 +196,9 @@ def _lowest_line(grid: LogGrid, whole: Box) -> Box:
 
 
 def _place(grid: LogGrid, line: Box, receipt: Receipt) -> Box | None:
-    column = grid.shape.column_of(receipt.entry.index) if receipt.entry else grid.values
+    if receipt.entry is None:
+        return line._replace(x=grid.machine.x, w=grid.machine.w) if grid.machine else None
+    column = grid.shape.column_of(receipt.entry.index)
     if column is None or column.is_fold:
         return None
     return line._replace(x=column.x + 1, w=column.w - 2)
@@ -218,8 +223,8 @@ def _unabridged(grid: LogGrid, line: Box, receipts: tuple[Receipt, ...]) -> Iter
         longest = max([text_width(text, size, bold=True) for text, _ in texts])
         wide = min(round(0.92 * longest + size), line.w - x - 2)
         place = _place(grid, line, first)
-        if place and first.passenger and not (first.is_broken or rivals):
-            wide = max(round(place.w), round(0.9 * text_width(first.passenger, size)) + 4)
+        if place and first.passenger:
+            wide = round(max(place.w, wide - size / 2))
         if wide + 2 <= free:
             start = place.x + (place.w - wide) // 2 if place else grid.shape.right
             wanted.append((start, wide, texts))

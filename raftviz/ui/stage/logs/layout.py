@@ -1,4 +1,7 @@
-"""Calculates the places of the rows and of the columns."""
+"""Calculates the places of the cards and of the columns.
+
+The size of a card depends on the room and on the number of servers, so no card moves while a run plays.
+"""
 
 from functools import lru_cache
 from math import floor
@@ -7,8 +10,10 @@ from typing import NamedTuple
 import msgspec
 
 from raftviz.core.session.selection import PickedEntry, PickedServer
-from raftviz.ui.base.theme.geometry import Box, text_width
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.columns import (
+    FOLD,
+    SNAPSHOT,
     Column,
     ColumnRoom,
     columns_for,
@@ -25,16 +30,29 @@ _MOST_NAMED = 12
 _LARGEST_PX, _LARGEST_SLIDE_PX = 16, 60
 """The smallest texts grow with the room up to these sizes."""
 
-_LOWEST, _WITH_GAP, _WITH_BUTTONS, _HIGHEST = 1.7, 3.8, 5.3, 6.8
-"""The heights of rows. These and the following lengths are multiples of the text size."""
+_LOWEST, _ONE_LINE_BELOW, _TWO_LINES_BELOW, _WITH_BUTTONS = 1.8, 4.1, 5.5, 4.8
+"""The least heights of cards. These and the following lengths are multiples of the text size."""
 
-_HEAD, _NARROW_HEAD, _NARROW_ROOM = 13.0, 10.0, 34
-_COMMAND, _TERM_ONLY, _VALUES, _NOTE, _LEAST_NOTE = 3.5, 2.6, 5.6, 14, 11
+_ROOMY, _HIGHEST = 6.9, 10.0
+_LOW_TILE, _HIGH_TILE, _INDENT = 2.4, 4.2, 0.6
+_HEAD, _PLAIN_HEAD, _NARROW_ROOM = 12.4, 11.0, 34
+_COMMAND, _TERM_ONLY, _MACHINE, _SESSIONS = 3.55, 2.6, 10.0, 12.0
+_LEAST_NOTE, _NOTE, _WIDEST_NOTE, _NARROW_CARD = 7, 16, 26, 40
 
-MENU_BUTTON = 1.8
+_LEAST_COLUMNS = 5
+"""A state machine that is not the topic gives way to this number of columns."""
+
+_FEW_SERVERS = 3
+_CARD, _SHORT_CARD = 69, 47
+"""The text grows only if a card stays this wide. Few servers have larger text and fewer columns."""
+
+TEXT_LINE = 1.25
+"""The height of a line of text."""
+
+MENU_BUTTON = 1.6
 """The width of the button that opens all moves of a row."""
 
-MARGIN = 4
+MARGIN = 2
 """The room for outlines at the left and at the right edge, in pixels."""
 
 
@@ -52,9 +70,20 @@ class LogsRoom(NamedTuple):
     is_slide: bool = False
     """Whether large text matters more than room for later entries."""
     has_notes: bool = True
-    """Whether the rows leave room for notes, which can appear later."""
+    """Whether the cards leave room for notes, which can appear later. Otherwise they end with their contents."""
     least_head: float = 0
     """The least width of a row's name, role, term and vote, as a multiple of the text size."""
+    is_lesson: bool = False
+
+    @property
+    def prefers_entries(self) -> bool:
+        """Whether the state machine gives way, and tiles become a little narrower, before an entry is folded."""
+        return self.is_slide or self.is_lesson
+
+    @property
+    def has_menus(self) -> bool:
+        """Whether a card has at least the button for its menu. A slide offers moves only in its logs."""
+        return self.has_buttons and not self.is_slide
 
 
 class RowShape(msgspec.Struct, frozen=True, gc=False):
@@ -93,7 +122,8 @@ class RowShape(msgspec.Struct, frozen=True, gc=False):
 class RowPlaces(msgspec.Struct, frozen=True, gc=False):
     """The vertical positions. ``tops`` has the upper edge of the tiles of each row, even of a hidden one.
 
-    The ``visible`` rows end at ``bottom``. The ``gap`` below the tiles of a row holds a line of text, or is 0.
+    The ``visible`` rows end at ``bottom``. The ``gap`` below the tiles holds up to two ``lines`` of text.
+    The ``padding`` is the distance between two cards, and between a card's upper edge and its tiles.
     """
 
     tops: tuple[float, ...]
@@ -106,6 +136,8 @@ class RowPlaces(msgspec.Struct, frozen=True, gc=False):
     line: int
     has_buttons: bool
     """Whether each row has room for buttons below its name."""
+    lines: int
+    padding: int
 
 
 class LogGrid(msgspec.Struct, frozen=True, gc=False):
@@ -118,8 +150,12 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
     shape: RowShape
     places: RowPlaces
     column_count: int
-    values: Column | None = None
-    """The place of the values of the state machines."""
+    right: float
+    """The x coordinate at which the cards end."""
+    note: Box
+    """The place of the second line, if the tiles are at y = 0. A card of one line has it at its end."""
+    machine: Box | None = None
+    """The place of the state machine, if the tiles are at y = 0."""
 
     @property
     def indexes(self) -> list[int]:
@@ -133,26 +169,30 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
             return None
         return self.shape.tile(column, self.places.tops[at])
 
+    def card(self, at: int) -> Box:
+        """Return the border of the card ``at``."""
+        places = self.places
+        top, high = places.tops[at] - places.padding, places.pitch - places.padding
+        return Box(MARGIN, top, self.right - MARGIN, high)
+
     def head(self, at: int) -> Box:
         """Return the rectangle of the name, the role, the term and the vote in the row ``at``."""
         size, places = self.shape.small, self.places
-        box = Box(MARGIN, places.tops[at], self.shape.left - 2 * MARGIN, self.shape.high)
-        if places.has_buttons:
-            return box._replace(h=round(2.9 * size))
-        has_menu = self.room.has_buttons and not self.room.is_slide
-        high = max(box.h, min(places.pitch - 4, round(2.7 * size)))
-        return box._replace(w=box.w - MENU_BUTTON * size * has_menu, h=high)
+        x, high = MARGIN + round(_INDENT * size), places.high
+        box = Box(x, places.tops[at], self.shape.left - x - 2, min(high, round(2.6 * size)))
+        has_menu = self.room.has_menus and not places.lines
+        return box._replace(w=box.w - MENU_BUTTON * size) if has_menu else box
 
-    def side(self, y: float) -> Box:
-        """Return the rectangle for the note and the moves of the row at ``y``.
-
-        It is right of the tiles. If they leave too little room, it is the gap below them.
-        """
-        shape, gap, right = self.shape, self.places.gap, self.room.width - MARGIN
-        x = (self.values.x + self.values.w if self.values else shape.right) + 0.6 * shape.small
-        if gap and right - x < _LEAST_NOTE * shape.small:
-            return Box(shape.left + 2, y + shape.high + 1, right - shape.left - 2, gap)
-        return Box(x, y, max(0, right - x), shape.high)
+    @property
+    def facts(self) -> Box:
+        """The place of the first line, if the tiles are at y = 0. In a low card, both lines share one place."""
+        note, machine = self.note, self.machine
+        if self.places.lines < 2:
+            return note
+        line = note._replace(y=min(note.y - note.h, self.shape.high + self.shape.small // 2))
+        return (
+            line._replace(w=machine.x - line.x - 2) if machine and machine.touches(line) else line
+        )
 
     @property
     def footer(self) -> Box:
@@ -167,8 +207,8 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
     def row_at(self, y: float) -> int | None:
         """Return the number of the row at ``y``, or None."""
         places = self.places
-        tops = ((at, places.tops[at]) for at in places.visible)
-        return next((at for at, top in tops if top - 2 <= y < top - 2 + places.pitch), None)
+        tops = ((at, places.tops[at] - places.padding) for at in places.visible)
+        return next((at for at, top in tops if top <= y < top + places.pitch), None)
 
 
 def grid_for(
@@ -186,22 +226,23 @@ def grid_for(
     extent, harmed = table.extent, table.harmed_indexes
     last = max(max(extent.last_index, reach) + room.has_buttons, table.used_index)
     least_column = _COMMAND if table.has_commands else _TERM_ONLY
-    small = _text_size(room, len(table.rows), max(last, 3) * least_column, _values_width(table, 1))
-    left, size = _head_width(table, room, small), round(1.25 * small)
-    free, tight = room.width - left - MARGIN, least_column * small
-    values = round(_values_width(table, small))
-    if not table.harm.values and free - values < min(last, 5) * tight:
-        values = 0
-    free = max(free - values, tight)
-    # Tiles become narrower to leave room for notes, but no entry is folded for them.
-    has_notes = room.has_notes and (not table.you or any(row.note for row in table.rows))
-    notes = _NOTE * small if table.has_commands and has_notes and not room.is_slide else 0
-    if last * tight <= free - _LEAST_NOTE * small or not table.has_commands:
-        free = min(free, max(last * tight, free - notes if table.has_commands else 0))
-    fold = 2.9
-    if extent.has_snapshot:
-        fold = 9.5 if "snapshots" in table.details else 6.4
-    across = ColumnRoom(left, free, small, min(fold * small, free / 3), tight)
+    has_notes = table.has_commands or any(row.note for row in table.rows)
+    lines = has_notes + table.has_facts
+    small = _text_size(table, room, lines, max(last, 3) * least_column)
+    places = _places(room, small, len(table.rows), scroll[1], lines)
+    left, tight = _head_width(table, room, small), round(least_column * small)
+    inset, has_notes = round(0.4 * small), has_notes and room.has_notes
+    end = room.width - MARGIN - inset
+    is_beside = has_notes and not places.lines
+    machine, notes = _end_widths(table, room, small, end - left, last, has_note=is_beside)
+    free = max(end - left - machine - notes, tight)
+    if room.prefers_entries and (last - 1) * tight <= free < last * tight:
+        tight = floor(free / last)
+    fold = min(SNAPSHOT * small, free / 2) if extent.has_snapshot else FOLD * small
+    # In a low tile, the command stands beside the term. So does the serial number of a request.
+    is_low = table.has_commands and places.high < round(_LOW_TILE * small)
+    term = 1.7 * small if is_low or "sessions" in table.details else 0
+    across = ColumnRoom(left, free, small, fold, tight, term)
     shown: range | tuple[int, ...]
     if scroll[0] is None:
         important, conflicts = _important_indexes(table), table.extent.conflicts
@@ -209,22 +250,35 @@ def grid_for(
     else:
         shown = range(scroll[0] + 1, min(last, scroll[0] + across.capacity) + 1)
     span = extent.compacted, last
-    columns = columns_for(across, extent.logs, span, shown, harmed if table.has_commands else ())
-    places = _places(room, small, len(table.rows), scroll[1])
-    narrowest = min([column.w for column in columns if not column.is_fold], default=free)
-    if table.has_commands and (narrowest < 4.4 * small or places.high < 3 * small):
-        size = small
+    skipped = [index for index in shown if any(index in row.body.skipped for row in table.rows)]
+    logs, whole = (extent.logs, (*harmed[:2], *skipped)) if table.has_commands else ((), ())
+    columns = columns_for(across, logs, span, shown, whole)
+    size = small if table.has_commands else round(1.25 * small)
     shape = RowShape(columns, left, places.high, size, small)
-    beside = Column(0, 0, shape.right + 2, values) if values else None
-    return LogGrid(room, shape, places, across.capacity, beside)
+    if not has_notes:
+        end = min(end, shape.right + machine)
+    line = round(TEXT_LINE * small)
+    start = left + 2
+    if room.width < _NARROW_CARD * small and not places.has_buttons:
+        # In a narrow card, the lines begin below the name.
+        start = MARGIN + round((_INDENT + (MENU_BUTTON + 0.4) * room.has_menus) * small)
+    note = Box(start, places.high + places.gap - line, end - start, line)
+    if not places.lines:
+        note = Box(end - machine - notes + inset, 0, max(0, notes - inset), places.high)
+    is_high = places.lines > 1 and table.has_sessions
+    box = Box(end - machine + 2, 0, machine - 2, note.y if is_high else places.high)
+    return LogGrid(
+        room, shape, places, across.capacity, end + inset, note, box if machine else None
+    )
 
 
 def grid_basis(table: LogsTable) -> object:
     """Return what the grid depends on. Tables of the same servers with an equal basis have equal grids."""
     focus = table.focus
     named = focus.entries, focus.check, focus.deletions, table.selected_check
-    rows = [(row.head.label, row.values) for row in table.rows]
-    return table.extent, named, rows, table.commit, table.harm, table.details, table.you
+    rows = [(row.head.label, row.body.skipped) for row in table.rows]
+    parts = _machine_width(table), table.is_machine_topic, table.has_sessions, table.has_facts
+    return table.extent, named, rows, parts, table.commit, table.harm, table.details, table.you
 
 
 def _important_indexes(table: LogsTable) -> list[int]:
@@ -234,21 +288,48 @@ def _important_indexes(table: LogsTable) -> list[int]:
     return [table.commit.index, *table.focus.compared, *checked, *table.harmed_indexes, *subject]
 
 
-def _values_width(table: LogsTable, size: int) -> float:
-    """Return the width of the values, or 0 if no row has any."""
-    widths = [text_width(line, 10) / 10 for row in table.rows for line in row.values]
-    return min(max(max(widths) + 1, _VALUES), 10) * size if widths else 0
+def _machine_width(table: LogsTable) -> float:
+    if not table.machine_title:
+        return 0
+    return _SESSIONS if "sessions" in table.details else _MACHINE
 
 
-def _text_size(room: LogsRoom, rows: int, *widths: float) -> int:
-    """Return the size of the smallest texts. Only on a slide does it depend on the ``widths`` of the contents."""
-    wanted = max(room.size, min(room.width / 66, _LARGEST_PX))
+def _end_widths(
+    table: LogsTable, room: LogsRoom, size: int, free: float, last: int, *, has_note: bool
+) -> tuple[int, int]:
+    """Return how much of the ``free`` width the state machine takes, and the note of a card of one line."""
+    column, machine = round(_COMMAND * size), round(_machine_width(table) * size)
+    prefers_entries = room.prefers_entries
+    needed = max(3, last if prefers_entries else min(last, _LEAST_COLUMNS)) * column
+    if not table.is_machine_topic and (has_note or free - machine < needed):
+        machine = 0
+    if free - machine < column:
+        machine = 0
+    free -= machine
+    note = min(max(free - 8 * column, _NOTE * size), _WIDEST_NOTE * size)
+    note = min(note, free - (last * _TERM_ONLY * size if prefers_entries else 3 * column))
+    return machine, floor(note) if has_note and note >= _LEAST_NOTE * size else 0
+
+
+def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -> int:
+    """Return the size of the smallest texts. Only in still pictures does it depend on the width of the logs."""
+    rows = len(table.rows)
     if room.is_slide:
-        across = room.width / (_HEAD + 1 + sum(widths))
-        wanted = min(across, room.height / (4.1 * rows + 7), _LARGEST_SLIDE_PX)
+        machine = _machine_width(table) if table.is_machine_topic or rows <= _FEW_SERVERS else 0
+        across = room.width / (_HEAD + log_width + machine)
+        card = _TWO_LINES_BELOW if lines > 1 else _ONE_LINE_BELOW
+        wanted = min(across, room.height / ((card + 0.1) * rows + 7), _LARGEST_SLIDE_PX)
         wanted = max(wanted, min(room.size, across * 1.3))
     else:
-        wanted = min(wanted, room.width / 31)  # Five entries fit beside a fold.
+        across = room.width / (_SHORT_CARD if rows <= _FEW_SERVERS else _CARD)
+        if table.you:  # The logs of a decision do not grow.
+            across = room.width / max(_NARROW_ROOM, _HEAD + 2 + log_width)
+        wanted = max(room.size, min(across, room.height / (_ROOMY * rows + 7), _LARGEST_PX))
+        wanted = min(wanted, room.width / 32)  # Five entries fit beside a fold.
+    if lines:  # The second line needs room beside the tiles, or else below them.
+        below = room.height / ((_ONE_LINE_BELOW + 0.1) * rows + 7)
+        beside = _PLAIN_HEAD + log_width + _NOTE if room.is_slide else _SHORT_CARD
+        wanted = min(wanted, max(room.width / min(beside, _SHORT_CARD), below))
     return max(room.least, floor(min(wanted, room.height / (1.9 * rows + 7))))
 
 
@@ -256,33 +337,41 @@ def _head_width(table: LogsTable, room: LogsRoom, size: int) -> int:
     """Return the width before the tiles. It is the same for all roles and terms, so that no column moves."""
     heads = [row.head for row in table.rows if table.you in (0, row.server)]
     longest = max([len(head.name) + len(head.label) for head in heads])
-    wide = _NARROW_HEAD if room.width < _NARROW_ROOM * size and not room.is_slide else _HEAD
-    if not room.has_buttons or room.is_slide:
-        wide = min(wide, 11.0)
-    wide = max(wide, room.least_head)
+    has_buttons = room.has_menus and room.width >= _NARROW_ROOM * size
+    wide = max(_HEAD if has_buttons else _PLAIN_HEAD, room.least_head)
     return round(min((wide + 0.7 * max(0, longest - 5)) * size, max(wide * size, room.width / 3)))
 
 
 @lru_cache(maxsize=16)
-def _places(room: LogsRoom, size: int, rows: int, scrolled: int) -> RowPlaces:
-    line = round(1.6 * size)
+def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> RowPlaces:
+    """Divide the height among cards that use this number of ``lines`` below their tiles."""
+    line = round(1.5 * size)
     above = 3 * line + 4
     free = room.height - above - line - 3
-    pitch = floor(min(max(free / rows, _LOWEST * size), _HIGHEST * size))
+    highest = _HIGHEST if rows >= _FEW_SERVERS else _ROOMY + 1
+    if not (lines and room.has_notes):
+        highest = _TWO_LINES_BELOW if lines else _ONE_LINE_BELOW
+    pitch = floor(min(max(free / rows, _LOWEST * size), highest * size))
     has_room = pitch >= _WITH_BUTTONS * size and room.width >= _NARROW_ROOM * size
-    has_buttons = room.has_buttons and has_room and rows < 7 and not room.is_slide
-    if not has_buttons:
-        pitch = min(pitch, floor(6.0 * size))
-    gap = round(1.25 * size) if pitch >= _WITH_GAP * size else 0
-    high = min(pitch - gap - (1 if gap else 4), round(4.7 * size))
-    if gap:
-        high = max(high - 4, round(2.45 * size))
-        gap = pitch - high - 2
+    has_buttons = room.has_menus and has_room and rows < 7
+    if pitch >= _ROOMY * size:
+        lines = 2  # Deleted entries and a leader's indexes then leave the second line alone.
+    lines = min(lines, (pitch >= _ONE_LINE_BELOW * size) + (pitch >= _TWO_LINES_BELOW * size))
+    texts = lines * round(TEXT_LINE * size)
+    spare = pitch - texts - _LOW_TILE * size
+    padding = round(min(max(spare / 5, 2), 0.7 * size))
+    inner = pitch - 2 * padding - (round(0.6 * padding) if lines else padding)
+    # Signs and labels reach beyond the lower edge of a tile.
+    overhang = size // (2 * max(1, lines)) if room.has_notes else 2
+    high = min(inner - texts - overhang, round(_HIGH_TILE * size))
+    high = max(high, round(_LOW_TILE * size)) if lines else inner
     count = min(rows, max(1, floor(free / pitch + 1e-6)))
     first, top = min(scrolled, rows - count), above + max(0, free - count * pitch) // 2
-    tops = tuple([top + 2 + (at - first) * pitch for at in range(rows)])
-    visible, bottom = range(first, first + count), top + count * pitch
-    return RowPlaces(tops, visible, pitch, high, gap, top, bottom, line, has_buttons)
+    tops = tuple([top + 2 + padding + (at - first) * pitch for at in range(rows)])
+    visible, bottom, gap = range(first, first + count), top + count * pitch, inner - high
+    return RowPlaces(
+        tops, visible, pitch, high, gap, top, bottom, line, has_buttons, lines, padding
+    )
 
 
 def skipped_indexes(last_index: int) -> int:

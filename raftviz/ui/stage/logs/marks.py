@@ -52,7 +52,10 @@ def user_marks(
     """Yield the outlines of what a lesson or a panel highlights, and of the selection."""
     for picked in (*highlighted, selected):
         if box := box_of(picked, table, grid):
-            yield Piece(SELECTION if picked == selected else SUBJECT, box.grown(OUTLINE, OUTLINE))
+            box = box.grown(OUTLINE, OUTLINE)
+            if isinstance(picked, PickedServer):
+                box = grid.card(table.place_of(picked.id))
+            yield Piece(SELECTION if picked == selected else SUBJECT, box)
 
 
 def answer_marks(
@@ -93,7 +96,7 @@ def box_of(picked: Picked | None, table: LogsTable, grid: LogGrid) -> Box | None
     for at in grid.places.visible:
         row = table.rows[at]
         if picked == PickedServer(row.server):
-            return grid.head(at)
+            return grid.head(at).grown(2, 0)
         if not isinstance(picked, PickedEntry) or picked.server != row.server:
             continue
         log, index = row.body.log, picked.index

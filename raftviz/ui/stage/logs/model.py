@@ -21,24 +21,33 @@ from raftviz.core.session.moves import last_move, rests
 from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
 from raftviz.core.sim.commit_history import Committed
 from raftviz.core.sim.details import USUAL_DETAILS, Details
-from raftviz.core.sim.host import CRASHED, Host, shown_log
+from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import NOTHING, Flight
 from raftviz.core.sim.secrecy import Viewpoint
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.viewpoint import asked_flight, has_confirmed, named_index
+from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.server import Follower, Leader
-from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.logs.focus import LogsFocus, focus_of
 from raftviz.ui.stage.logs.heads import RowHead, head_of
-from raftviz.ui.stage.logs.knowledge import known_commit, read_indexes, shows_values, value_lines
+from raftviz.ui.stage.logs.knowledge import known_commit, read_indexes
+from raftviz.ui.stage.logs.machine import (
+    IncomingSnapshot,
+    MachineView,
+    incoming_snapshot,
+    is_machine_topic,
+    machine_title,
+    machine_view,
+    shown_skips,
+    snapshot_values,
+)
 from raftviz.ui.stage.logs.news import news_of, seen_news
-from raftviz.ui.stage.logs.notes import Lines, RowNote, note_of, shows_saving
+from raftviz.ui.stage.logs.notes import Lines, RowNote, facts_of, note_of, uses_facts
 from raftviz.ui.stage.logs.replication import ConsistencyCheck, check_of
+from raftviz.ui.stage.logs.waits import shows_saving
 from raftviz.ui.stage.model.state import StageState
-
-_LONGEST_STATE = 80
 
 _MOST_TICKETS = 30
 """With the clock, tickets are shown up to this commit index, because finding them takes time in each frame."""
@@ -61,17 +70,21 @@ class RowBody(msgspec.Struct, frozen=True, gc=False):
     state: str = ""
     unknown: frozenset[str] = NOTHING
     first: int = 0
+    skipped: frozenset[int] = frozenset()
+    naming: Naming = STANDARD_NAMING
 
 
 class LogRow(msgspec.Struct, frozen=True, gc=False):
-    """The row of a server. ``values`` are those of its state machine."""
+    """The row of a server."""
 
     server: int
     head: RowHead
     body: RowBody
     note: RowNote | None = None
     pointers: Pointers = ()
-    values: tuple[str, ...] = ()
+    machine: MachineView | None = None
+    incoming: IncomingSnapshot | None = None
+    facts: Lines = ()
 
 
 @attrs.frozen
@@ -115,7 +128,10 @@ class LogsTable:
     details: Details = USUAL_DETAILS
     harm: Harm = NO_HARM
     you: int = 0
-    shows_repeats: bool = False
+    machine_title: str = ""
+    """The heading of the state machines, or "" if the cards do not show them."""
+    is_machine_topic: bool = False
+    has_sessions: bool = False
     has_commands: bool = True
     receipts: tuple[Receipt, ...] = ()
     election: ShownElection | None = attrs.field(default=None, eq=False)
@@ -123,6 +139,8 @@ class LogsTable:
     """The entries that the receiver of the selected request will compare."""
     faults: str = ""
     """The partition, the cut links and the enabled bugs in one line, for a picture without a ring."""
+    has_facts: bool = False
+    """Whether this run or step uses the first line below the logs."""
 
     @property
     def last_index(self) -> int:
@@ -167,8 +185,11 @@ def logs_table(
     focus = focus_of(moment, subject)
     election = _election(state, subject)
     pointers = _pointers(state, leaders, selected, request)
-    news = news_of(state, focus, election, tallies)
-    rows = tuple([_row(state, host, news, pointers) for host in hosts.values()])
+    news = news_of(state, focus, election)
+    title = machine_title(state)
+    rows = tuple(
+        [_row(state, host, news, pointers, has_values=bool(title)) for host in hosts.values()]
+    )
     return LogsTable(
         rows,
         extent_of(_logs(rows)),
@@ -177,11 +198,15 @@ def logs_table(
         focus,
         details,
         state.harm,
-        shows_repeats=not moment.secrecy.shows_only_facts,
+        machine_title=title,
+        is_machine_topic=bool(title) and is_machine_topic(state),
+        has_sessions=bool(title)
+        and ("sessions" in details or any(row.body.skipped for row in rows)),
         receipts=tuple(receipts_at(moment)) if _shows_receipts(state) else (),
         election=election,
         selected_check=check_of(request, hosts[request.target]) if request else None,
         faults="   ·   ".join(_faults(state)),
+        has_facts=uses_facts(state),
     )
 
 
@@ -226,7 +251,7 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     for server in dict.fromkeys(filter(None, (sender, you, *(hosts if counts else ())))):
         host = hosts[server]
         log = host.server.log
-        body = RowBody(log, first=named or 0)
+        body = RowBody(log, first=named or 0, naming=state.moment.naming)
         pointers: Pointers = ()
         if server == you:
             has_commits = "commits" in details and viewpoint.decision != "vote"
@@ -242,26 +267,42 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     ends = {(named or 0) + 1, me.commit_index + 1, *[log.last_index for log in logs]} - {0, 1}
     found = extent_of(logs)
     extent = Extent(found.logs, found.last_index, tuple(sorted(ends)), 0, found.has_snapshot)
-    return LogsTable(tuple(rows), extent, details=details, you=you)
+    return LogsTable(tuple(rows), extent, details=details, you=you, has_facts=uses_facts(state))
 
 
 def _row(
-    state: StageState, host: Host, news: Mapping[int, Lines], pointers: Mapping[int, Pointers]
+    state: StageState,
+    host: Host,
+    news: Mapping[int, Lines],
+    pointers: Mapping[int, Pointers],
+    *,
+    has_values: bool,
 ) -> LogRow:
+    skipped = shown_skips(state, host)
+    body = _body(state, host, known_commit(state, host))
     return LogRow(
         host.id,
         head_of(state, host),
-        _body(state, host, known_commit(state, host)),
+        replace(body, skipped=frozenset(skipped)) if skipped else body,
         note_of(state, host, news.get(host.id, ())),
         pointers.get(host.id, ()),
-        value_lines(host, state.harm.key) if shows_values(state) else (),
+        machine_view(state, host, skipped) if has_values else None,
+        incoming_snapshot(state, host),
+        facts=facts_of(state, host),
     )
 
 
 def _body(state: StageState, host: Host, known: int | None) -> RowBody:
     durable = durable_index(host) if shows_saving(state, host) else NEVER
-    log, values = shown_log(host), snapshot_state(host) if "snapshots" in state.details else ""
-    return RowBody(log, known, durable if durable < log.last_index else NEVER, values, host.unknown)
+    log, values = shown_log(host), snapshot_values(state, host)
+    return RowBody(
+        log,
+        known,
+        durable if durable < log.last_index else NEVER,
+        values,
+        host.unknown,
+        naming=state.moment.naming,
+    )
 
 
 def _logs(rows: tuple[LogRow, ...]) -> list[Log]:
@@ -374,13 +415,3 @@ def _faults(state: StageState) -> Iterator[str]:
     if cuts := sorted(setting.network.cuts):
         yield "Cut: " + ", ".join(f"{name(source)} → {name(target)}" for source, target in cuts)
     yield from setting.bug_words[:1]
-
-
-def snapshot_state(host: Host) -> str:
-    """Return the first values in the snapshot of a server, such as “x=1 y=2”, or "" if they are unknown."""
-    snapshot = (host.disk.durable if host.status is CRASHED else host.server).snapshot
-    if snapshot is None or not host.unknown.isdisjoint(("snapshot", "replica", "entries")):
-        return ""
-    values = snapshot.replica.machine.values
-    text = " ".join([f"{key}={values[key]}" for key in sorted(values)[:_LONGEST_STATE]])
-    return for_display(text[:_LONGEST_STATE] + "…" * (len(text) > _LONGEST_STATE))

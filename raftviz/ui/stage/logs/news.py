@@ -1,17 +1,15 @@
 """Tells the part of each server in what has just happened, for the note of its row."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
-from raftviz.core.explain.copy_tally import CopyTally
 from raftviz.core.explain.entry_words import entries_words
 from raftviz.core.explain.message_words import stage_words
-from raftviz.core.explain.moves.election import Prospect, ShownElection
+from raftviz.core.explain.moves.election import Prospect, ShownElection, election_at
 from raftviz.core.explain.vote_states import votes_of
 from raftviz.core.sim.links.network import Flight
-from raftviz.core.sim.server_cluster import with_rules
 from raftviz.core.sim.viewpoint import asked_flight, has_confirmed, named_index
 from raftviz.raft.messages import AppendEntriesResponse, RequestVoteRequest, RequestVoteResponse
-from raftviz.raft.rules import RULES
+from raftviz.raft.server import Candidate
 from raftviz.system.plurals import counted
 from raftviz.ui.stage.logs.focus import LogsFocus
 from raftviz.ui.stage.logs.notes import Lines
@@ -19,22 +17,36 @@ from raftviz.ui.stage.logs.replication import ConsistencyCheck
 from raftviz.ui.stage.logs.vote_notes import vote_lines
 from raftviz.ui.stage.model.state import StageState
 
-OLD_TERM = "old term: not counted"
-
 
 def news_of(
-    state: StageState,
-    focus: LogsFocus,
-    election: ShownElection | None,
-    tallies: Sequence[CopyTally],
+    state: StageState, focus: LogsFocus, election: ShownElection | None
 ) -> dict[int, Lines]:
-    """Return the lines of each server that has voted, checked or deleted entries, or counted copies."""
-    news = dict(_copies(state, focus, tallies))
+    """Return the lines of each server that has voted, or has checked or deleted entries."""
+    news: dict[int, Lines] = {}
     if focus.check and "terms" in state.details:
         news[focus.check.follower] = (_check_words(focus.check),)
     for deletion in focus.deletions:
         news[deletion.server] = (f"{deletion.verb} {entries_words(deletion.entries)}",)
-    return news | dict(_votes(state, election)) if election else news
+    if election is None:
+        return news
+    present = dict(_votes(state, election))
+    decided = news | {server: present[server] for server in focus.servers if server in present}
+    return present | dict(_votes_for_rivals(state, election)) | decided
+
+
+def _votes_for_rivals(state: StageState, election: ShownElection) -> Iterator[tuple[int, Lines]]:
+    """Yield the votes for the other candidates of a term, which ask at the same time if the clock runs."""
+    moment = state.moment
+    if state.is_whiteboard or moment.secrecy.is_slide or election.prospect is Prospect.WON:
+        return
+    for rival, host in state.cluster.hosts.items():
+        is_asking = (
+            type(host.server.role) is Candidate and host.server.current_term == election.term
+        )
+        if is_asking and rival != election.candidate:
+            for voter, answer in election_at(moment, rival, election.term).answers.items():
+                if answer.is_granted:
+                    yield voter, vote_lines(moment, answer)
 
 
 def _check_words(check: ConsistencyCheck) -> str:
@@ -65,38 +77,6 @@ def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Li
         yield election.candidate, (f"{candidate} cannot win{when}",)
 
 
-def _copies(
-    state: StageState, focus: LogsFocus, tallies: Sequence[CopyTally]
-) -> Iterator[tuple[int, Lines]]:
-    """Yield how many copies a leader knows of, for its entry that the sentence is about."""
-    for tally in tallies:
-        index = tally.next_to_commit if tally.leader in focus.servers else 0
-        for entry in focus.entries[-1:]:
-            if entry.index >= tally.first and tally.log.term_at(entry.index) == entry.term:
-                index = entry.index
-        # In a committed column, the count of an old leader would seem to be about a committed entry.
-        if not index or index <= state.moment.committed.last_index:
-            continue
-        variants = state.moment.network.variants_of(tally.leader)
-        rules = with_rules(state.moment.history.settings.cluster, variants, {}).rules
-        has_other_rule = rules.leader_commit_index is not RULES.leader_commit_index
-        is_changed = has_other_rule or rules.replicated_index is not RULES.replicated_index
-        if tally.is_old(index) and not has_other_rule:
-            if "terms" in state.details:
-                yield tally.leader, (f"entry {index}", OLD_TERM)
-            continue
-        copies = [*tally.copies(index)]
-        # Until the leader has saved its own copy, there is nothing to count. A class counts the tiles.
-        if any(known for known, _ in copies) and not state.moment.secrecy.is_slide:
-            ages = (" old", " new") if copies[1:] else (" confirmed",)
-            counts = (
-                f"{known}{age}" if is_changed else f"{known}{age}, needs {needed}"
-                for age, (known, needed) in zip(ages, copies, strict=True)
-            )
-            title = f"#{index} confirmed by" if copies[1:] else f"copies of entry {index}"
-            yield tally.leader, (title, *counts)
-
-
 def seen_news(state: StageState, you: int) -> dict[int, Lines]:
     """Return what a deciding server knows: counted votes, confirmed entries, and the fields of its message."""
     flight, hosts = asked_flight(state.moment), state.cluster.hosts
@@ -119,7 +99,7 @@ def seen_news(state: StageState, you: int) -> dict[int, Lines]:
 
 def _message_lines(state: StageState, flight: Flight) -> Lines:
     words = stage_words(state.moment, flight, has_terms="terms" in state.details)
-    text, values = words.text, [line.brief for line in words.values]
+    text, values = words.text, words.values
     if (index := named_index(flight)) is not None:
         # The tiles show the entries of a request, and the one that its first value names.
         is_vote = isinstance(flight.message, RequestVoteRequest)

@@ -1,128 +1,156 @@
-"""The notes that stand right of the tiles. A row has one note, whose most important line comes first."""
+"""The two lines below the log of a card: the standing facts, and a note about the present."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from itertools import islice
 
 import msgspec
 
-from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.explain.subject import mistake_values
-from raftviz.core.explain.vote_states import votes_of
-from raftviz.core.sim.host import PAUSED, Host
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.host import Host, shown_log
+from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.members import has_lease
-from raftviz.core.sim.whiteboard import has_held_write
-from raftviz.raft.quorum import majority
-from raftviz.raft.server import Leader, PreCandidate
+from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
-from raftviz.ui.stage.logs.knowledge import read_words
-from raftviz.ui.stage.model.servers import is_candidate
+from raftviz.ui.stage.logs.waits import NotePart, saving_words, vote_count, waits_of
 from raftviz.ui.stage.model.state import StageState
 
-SAVING, DAMAGED_DISK = "saving", "disk: damaged"
+DAMAGED_DISK = "disk: damaged"
 
 _LONGEST_MISTAKE = 80
+
+_MOST_WAITS = 2
+
+_MOST_ACTIONS = 50
+"""Only this number of the last actions can reserve the line for facts, because each frame reads them."""
+
+_DISK_DETAILS = frozenset({"disks", "voted_for"})
 
 Lines = tuple[str, ...]
 
 
-class Comparison(str):
-    """A line of the reason for a vote, which carries its two shorter wordings."""
+class Comparison(NotePart):
+    """A part of the reason for a vote. It has two shorter wordings."""
 
-    __slots__ = ("shorter",)
-    shorter: tuple[str, str]
+    __slots__ = ()
 
 
 class RowNote(msgspec.Struct, frozen=True, gc=False):
-    """The lines of a note. The first ``harm_lines`` of them tell of harm, and are red."""
+    """The parts of a note. The first ``harm_lines`` of them tell of harm, and are red."""
 
     lines: Lines
     harm_lines: int = 0
 
 
 def note_of(state: StageState, host: Host, news: Lines) -> RowNote | None:
-    """Return the note of a server, if it has one. ``news`` tells its part in what has just happened."""
+    """Return the first that applies: a server's part in a harm, its ``news``, or what it waits for.
+
+    A candidate always keeps its count. A decision is followed by the disk write that delays its response.
+    """
     if state.moment.secrecy.viewpoint:
         return RowNote(news) if news else None
     harm = state.harm.notes_of(host.id) if state.harm.notes else ()
     if mistake := mistake_values(state.moment, host.id).get("note"):
         harm += (for_display(str(mistake)[:_LONGEST_MISTAKE]),)
-    lines = *harm, *news, *_state_lines(state, host)
-    if state.moment.secrecy.is_slide:
-        # Red values already show their harm.
-        lines = () if harm and state.harm.values else harm or news or lines
+    is_slide = state.moment.secrecy.is_slide
+    lines: Lines = tuple(vote_count(state, host))
+    if harm:
+        harm = () if is_slide and state.harm.values else harm  # Red values already show it.
+        lines = *harm, *lines
+    else:
+        lines += news
+        # A leader can ignore a removed candidate for ever, and must still tell what it waits for.
+        if not news or (type(host.server.role) is Leader and not is_slide):
+            lines += tuple(waits_of(state, host))[: 1 if is_slide else _MOST_WAITS]
+        lines += () if is_slide and lines else tuple(saving_words(state, host))
     return RowNote(lines, len(harm)) if lines else None
 
 
 def wordings(lines: Lines) -> Iterator[Lines]:
-    """Yield the lines of a note, and then shorter ones.
+    """Yield the parts of a note, and then shorter wordings, of which each is complete.
 
-    Half of the reason for a vote must not look like the whole, so the last wording omits all of it.
+    Half of a comparison of logs must not look like the whole, so its parts are omitted together. Then other
+    parts are omitted from the end, plain texts before counts. At last, the first part becomes shorter.
     """
     yield tuple(map(str, lines))
-    for at in range(2):
-        yield tuple([line.shorter[at] if isinstance(line, Comparison) else line for line in lines])
-    yield tuple([line for line in lines if not isinstance(line, Comparison)] or map(str, lines))
+    parts = [line for line in lines if not isinstance(line, Comparison)]
+    if len(parts) < len(lines):
+        for at in range(2):
+            yield tuple(
+                [line.shorter[at] if isinstance(line, Comparison) else str(line) for line in lines]
+            )
+        if parts:
+            yield tuple(map(str, parts))
+    while len(parts) > 1:
+        plain = [at for at, part in enumerate(parts) if at and not isinstance(part, NotePart)]
+        del parts[plain[-1] if plain else -1]
+        yield tuple(map(str, parts))
+    if parts and isinstance(parts[0], NotePart):
+        yield from zip(parts[0].shorter)
 
 
-def shows_saving(state: StageState, host: Host) -> bool:
-    """Return whether a row tells what is not on disk yet."""
-    return state.moment.secrecy.shows_saving or has_held_write(host)
+def facts_of(state: StageState, host: Host) -> Lines:
+    """Return the standing facts about a server, the most important first."""
+    return () if state.moment.secrecy.viewpoint else tuple(_facts(state, host))
 
 
-def _state_lines(state: StageState, host: Host) -> Iterator[str]:
+def uses_facts(state: StageState) -> bool:
+    """Return whether cards need a line for facts. Other times of the run count, so that heights stay the same."""
+    moment, around = state.moment, state.setting.around
+    if "indexes" in state.details or moment.secrecy.viewpoint:
+        return "indexes" in state.details
+    if state.details >= _DISK_DETAILS or around.cluster.options.reads in ("index", "lease"):
+        return True
+    history, end = moment.history, moment.known_count
+    if len(around.cluster.configuration.voters) < len(history.start.hosts):
+        return True
+    return (
+        any(map(_brings_facts, islice(moment.branch.acts(0, end), _MOST_ACTIONS)))
+        or _have_changed(
+            history.host_at(moment.branch, server, end) for server in state.cluster.hosts
+        )
+        or any(facts_of(state, host) for host in state.cluster.hosts.values())
+    )
+
+
+def _brings_facts(action: Record) -> bool:
+    after = action.after
+    if isinstance(after, Host):
+        return bool(after.disk.bad_bits or after.server.log.configurations)
+    return isinstance(after, Network) and bool(after.overrides)
+
+
+def _have_changed(members: Iterable[Host]) -> bool:
+    return any(shown_log(host).configurations for host in members)
+
+
+def _facts(state: StageState, host: Host) -> Iterator[str]:
     server, around = host.server, state.setting.around
-    if host.disk.writes and shows_saving(state, host):
-        yield _saving_words(host)
-    if "votes" in around.details and is_candidate(host):
-        yield from _count_words(host, ElectionRules.at(state.moment))
-    if host.is_up:
-        yield from read_words(server, state.moment.secrecy)
-    elif host.status is PAUSED and host.backlog:
-        yield f"{counted(len(host.backlog), 'message')} waiting"
-    if around.details >= {"disks", "voted_for"} and "durable" not in host.unknown:
+    if host.disk.bad_bits:
+        yield DAMAGED_DISK
+    if _have_changed(state.cluster.hosts.values()):
+        yield _voters(state, host)
+    if around.details >= _DISK_DETAILS and "durable" not in host.unknown:
         stored = host.disk.durable
         if (stored.current_term, stored.voted_for) != (server.current_term, server.voted_for):
             name = state.moment.naming.name
             vote = f"voted {name(stored.voted_for)}" if stored.voted_for else "no vote"
             yield f"on disk: term {stored.current_term}, {vote}"
-    if host.disk.bad_bits:
-        yield DAMAGED_DISK
-    members = around.cluster.configuration_of(server)
-    if members.outgoing and members.has_vote(host.id):
-        groups = {"old": members.outgoing, "new": members.voters}
-        yield " and ".join([age for age, voters in groups.items() if host.id in voters]) + " member"
-    if type(server.role) is Leader and has_lease(host, around.options[host.id]):
+    if has_lease(host, around.options[host.id]):
         yield "has a lease"
     yield from around.badges[host.id]
 
 
-def _saving_words(host: Host) -> str:
-    """Return what a server is saving. The note can stand below any tile, so it names its object."""
-    server, stored = host.server, host.disk.durable
-    log = server.log
-    if log.snapshot_index > stored.log.last_index:
-        return f"{SAVING} a snapshot"
-    if log.last_index and stored.log.term_at(log.last_index) != log.last_term:
-        return f"{SAVING} up to #{log.last_index}"
-    if log.snapshot_index != stored.log.snapshot_index:
-        return f"{SAVING} a snapshot"
-    if (server.current_term, server.voted_for) != (stored.current_term, stored.voted_for):
-        return f"{SAVING} its {'vote' if server.voted_for else 'term'}"
-    return SAVING
-
-
-def _count_words(host: Host, rules: ElectionRules) -> Lines:
-    """Return how many votes a candidate has and how many it needs, according to the members in its log."""
-    role, members = votes_of(host.server), rules.cluster.configuration_of(host.server)
-    assert role is not None
-    noun = "pre-vote" if isinstance(role, PreCandidate) else "vote"
-    old, new = members.outgoing, members.voters
-    if "votes" in host.unknown:
-        return (f"{noun}s unknown",)
-    of_old, of_new = (sum(voter in role.granted for voter in voters) for voters in (old, new))
-    if old:
-        return (
-            f"{counted(of_old, f'old {noun}')}, needs {majority(len(old))}",
-            f"{counted(of_new, f'new {noun}')}, needs {majority(len(new))}",
-        )
-    return (f"{counted(of_new, noun)}, needs {rules.needed_text(host.server)}",)
+def _voters(state: StageState, host: Host) -> str:
+    """Return the voters according to the log of a server."""
+    stored, name = shown_log(host).configuration, state.moment.naming.name
+    if "log" in host.unknown or (stored is None and "entries" in host.unknown):
+        return "its voters: unknown"
+    members = stored or state.setting.around.cluster.configuration
+    old, new = (" ".join(map(name, group)) for group in (members.outgoing, members.voters))
+    if not old:
+        return NotePart(f"its voters: {new or 'none'}", counted(len(members.voters), "voter"))
+    both = f"old {old} · new {new}"
+    sizes = f"{len(members.outgoing)} old, {counted(len(members.voters), 'new voter')}"
+    return NotePart(f"its voters: {both}", both, sizes)

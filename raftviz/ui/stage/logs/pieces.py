@@ -15,6 +15,7 @@ from raftviz.ui.base.theme.answer_mark import AnswerMark
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.heads import RowHead
+from raftviz.ui.stage.logs.machine import MachineView
 from raftviz.ui.stage.logs.notes import RowNote
 
 Ink = Literal["text", "muted", "accent", "broken"]
@@ -47,11 +48,47 @@ class HeadLook(msgspec.Struct, frozen=True, gc=False):
     size: int
 
 
+class CardLook(msgspec.Struct, frozen=True, gc=False):
+    """The border of a card. That of a leader has the color of its ``term``, which is 0 for other servers."""
+
+    term: int = 0
+    is_crashed: bool = False
+
+
+class FactsLook(msgspec.Struct, frozen=True, gc=False):
+    """The first line below a log. It shows as many of the facts as fit."""
+
+    facts: tuple[str, ...]
+    size: int
+    is_beside: bool = False
+
+
 class NoteLook(msgspec.Struct, frozen=True, gc=False):
-    """The note of a row. If its box is too low, its lines follow each other."""
+    """The second line below a log, or beside it. In a card without a first line, the ``facts`` follow."""
 
     note: RowNote
     size: int
+    facts: tuple[str, ...] = ()
+    is_beside: bool = False
+
+
+class MachineLook(msgspec.Struct, frozen=True, gc=False):
+    """The state machine at the end of a card."""
+
+    machine: MachineView
+    size: int
+
+
+class ProgressLook(msgspec.Struct, frozen=True, gc=False):
+    """A bar for the ``share`` of a snapshot that has arrived, from 0 to 1."""
+
+    share: float
+
+
+class HeartbeatLook(msgspec.Struct, frozen=True, gc=False):
+    """The dots of a heartbeat and of its response, in the key."""
+
+    ink: Ink = "muted"
 
 
 class BracketLook(msgspec.Struct, frozen=True, gc=False):
@@ -62,13 +99,19 @@ class BracketLook(msgspec.Struct, frozen=True, gc=False):
 
 
 class BlockLook(msgspec.Struct, frozen=True, gc=False):
-    """One block for many entries: a snapshot, unknown entries, or a fold. Without lines, a fold has dots."""
+    """An outlined block for a snapshot or for unknown entries. It shows the first of its ``titles`` that fits."""
 
-    lines: tuple[str, ...]
+    titles: tuple[str, ...]
     size: int
-    is_fold: bool = False
-    is_solid: bool = False
-    """Whether the server knows that all these entries are committed."""
+    term: int = 0
+    values: str = ""
+
+
+class FoldLook(msgspec.Struct, frozen=True, gc=False):
+    """The dots in the place of folded entries. If the log ends among them, ``last`` is its last index."""
+
+    size: int
+    last: int = 0
 
 
 class PointerLook(msgspec.Struct, frozen=True, gc=False):
@@ -85,11 +128,11 @@ class AnswerLook(msgspec.Struct, frozen=True, gc=False):
 
 @attrs.frozen
 class CapsuleLook:
-    """A few lines of text, with the outline of their ``kind``. Only a ``slot`` for a move is dashed."""
+    """A few lines of text, with the outline of their ``kind``. Moves are dashed: a ``slot``, or an empty ``frame``."""
 
     lines: tuple[str, ...]
     kind: Literal[
-        "plain", "receipt", "harm", "conflict", "button", "link", "slot", "offer", "pointed"
+        "frame", "receipt", "harm", "conflict", "button", "link", "slot", "offer", "pointed"
     ]
     size: int = 12
 
@@ -99,7 +142,13 @@ Look = (
     | TextLook
     | OutlineLook
     | HeadLook
+    | CardLook
+    | FactsLook
     | NoteLook
+    | MachineLook
+    | ProgressLook
+    | HeartbeatLook
+    | FoldLook
     | BracketLook
     | BlockLook
     | PointerLook

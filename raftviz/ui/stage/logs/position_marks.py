@@ -16,6 +16,7 @@ from raftviz.ui.stage.logs.notes import Lines, RowNote
 from raftviz.ui.stage.logs.pieces import SUBJECT, CapsuleLook, Piece
 from raftviz.ui.stage.logs.row_pieces import fitting
 from raftviz.ui.stage.logs.vote_notes import compared_logs
+from raftviz.ui.stage.logs.waits import NotePart
 
 _SIGNS = {"safe": "✓", "open": "○", "doomed": "✗", "unknown": "?"}
 """What stands for each fate on a tile that is too narrow for the word."""
@@ -46,11 +47,11 @@ def with_candidacies(table: LogsTable, answers: PositionAnswers, selected: int) 
 
 def _restart_chances(restarts: RestartChances) -> Iterator[tuple[int, Lines]]:
     for server in restarts.alone:
-        yield server, ("can win", f"once it {restarts.verb(server)}")
+        yield server, (f"can win once it {restarts.verb(server)}",)
     for server in restarts.with_others:
-        yield server, ("can win", "if it and others run")
+        yield server, ("can win if it and others run",)
     for server in restarts.never:
-        yield server, ("cannot win", f"even if it {restarts.verb(server)}")
+        yield server, (NotePart(f"cannot win even if it {restarts.verb(server)}", "cannot win"),)
 
 
 def _chance(candidacy: Candidacy) -> Lines:
@@ -62,10 +63,10 @@ def _chance(candidacy: Candidacy) -> Lines:
         )
 
     if candidacy.can_win and candidacy.later_term:
-        return "can win", f"from term {candidacy.later_term}"
+        return (f"can win from term {candidacy.later_term}",)
     if candidacy.can_win:
         others = [voter for voter in candidacy.voters if voter != candidacy.server]
-        return "can win", f"with {names(others)}" if others else "alone"
+        return (f"can win with {names(others)}" if others else "can win alone",)
     if not candidacy.refusing:
         return "cannot win", "reaches too few"
     cause = "refused by" if candidacy.by_changed_rule else "behind"
@@ -88,6 +89,10 @@ def fate_pieces(answers: PositionAnswers, grid: LogGrid, selected: Tile) -> Iter
                 word = fitting((fate.word, _SIGNS[fate.word]), size, box.w + 2)
                 half = min(box.w + 4, text_width(word, size) + 8) / 2
                 place = Box.around(box.x + box.w / 2, box.y + box.h, half, 0.66 * size)
+                if grid.places.lines:
+                    place = place._replace(
+                        y=min(place.y + 0.2 * size, box.y + grid.note.y - place.h - 0.5)
+                    )
                 labels.append(Piece(CapsuleLook((word,), "receipt", size), place))
     for server, index in sorted(argued):
         if box := grid.cell(index + answers.skipped, server - 1):

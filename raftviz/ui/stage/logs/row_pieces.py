@@ -1,7 +1,6 @@
 """Arranges one row of the logs. The upper edge of its tiles is at y = 0."""
 
-from collections.abc import Iterator
-from itertools import product
+from collections.abc import Iterable, Iterator
 
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
@@ -16,20 +15,22 @@ from raftviz.ui.stage.logs.model import LogRow, RowBody
 from raftviz.ui.stage.logs.pieces import (
     BlockLook,
     CapsuleLook,
+    FactsLook,
+    FoldLook,
     NoteLook,
     Piece,
     PointerLook,
+    ProgressLook,
     TextLook,
 )
-from raftviz.ui.stage.logs.tile_marks import TileMarks, is_repeated
+from raftviz.ui.stage.logs.tile_marks import TileMarks
 
 POINTER_WORDS = {"match_index": "matchIndex", "next_index": "nextIndex", "read_index": "read index"}
 
 
 def fitting(texts: tuple[str, ...], size: int, width: float) -> str:
     """Return the first text that fits into a width, or the last one."""
-    # The estimate of the width is generous, and the painter shortens a text that is still too wide.
-    return next((text for text in texts if 0.9 * text_width(text, size) <= width), texts[-1])
+    return next((text for text in texts if text_width(text, size) - 2 <= width), texts[-1])
 
 
 def body_pieces(
@@ -38,7 +39,8 @@ def body_pieces(
     """Yield the entries of a row."""
     log = body.log
     if "log" in body.unknown:
-        yield Piece(TextLook("log unknown", shape.small, align=-1), _unknown_log_box(shape))
+        box = Box(shape.left + 2, 0, 7 * shape.small, shape.high)
+        yield Piece(TextLook("log unknown", shape.small, align=-1), box)
         return
     if log.snapshot_index:
         yield _snapshot(body, shape, details)
@@ -51,7 +53,7 @@ def body_pieces(
         elif log.snapshot_index < index <= log.last_index:
             entry, has_term = log[index], "terms" in details
             if not entry.term and entry.command is UNKNOWN_COMMAND:
-                yield Piece(BlockLook(("?",), shape.size, is_fold=True), box, entry)
+                yield Piece(BlockLook(("?",), shape.size), box, entry)
                 continue
             has_text = not has_term or (marks.has_commands and box.w >= 2.4 * shape.small)
             text = f"after {index}" if entry.command is PREVIOUS else tile_text(entry)
@@ -59,24 +61,20 @@ def body_pieces(
                 entry.term,
                 text if has_text else "",
                 (shape.size, shape.small if has_text else shape.size),
-                entry.configuration,
                 has_term,
                 is_no_op=has_text and entry.content is None,
                 commit=commitment(index, body.known),
                 is_in_memory=index > body.durable,
-                serial=serial_text(entry) if "sessions" in details else "",
-                is_repeated=marks.shows_repeats and is_repeated(log, entry),
+                serial=serial_text(entry, body.naming) if "sessions" in details else "",
+                is_skipped=index in body.skipped,
+                is_configuration=entry.configuration is not None,
                 is_harmed=index in marks.harmed,
                 is_previous=entry.command is PREVIOUS,
             )
             yield Piece(look, box, entry)
         elif index in marks.gaps:
-            word = fitting(("missing", "–"), shape.small, column.w - 8)
+            word = fitting(("missing", "–"), shape.small, column.w - 6)
             yield Piece(CapsuleLook((word,), "conflict", shape.small), box)
-
-
-def _unknown_log_box(shape: RowShape) -> Box:
-    return Box(shape.left + 2, 0, 7 * shape.small, shape.high)
 
 
 def commitment(index: int, known: int | None) -> Commitment:
@@ -87,38 +85,39 @@ def commitment(index: int, known: int | None) -> Commitment:
 
 
 def beside_tiles(
-    row: LogRow,
-    deleted: tuple[Entry, ...],
-    has_harmed_values: bool,  # noqa: FBT001
-    grid: LogGrid,
-    details: Details,
+    row: LogRow, deleted: tuple[Entry, ...], grid: LogGrid, details: Details
 ) -> Iterator[Piece]:
-    """Yield the deleted entries, the values, the note and the signs of indexes.
-
-    The gap below the tiles holds only one of these: a deleted entry, or else the note, or else the indexes.
-    """
-    shape, size, side = grid.shape, grid.shape.small, grid.side(0)
-    if "log" in row.body.unknown and not side.y:
-        text = _unknown_log_box(shape)
-        overlap = max(0, text.x + text.w - side.x)
-        side = side._replace(x=side.x + overlap, w=side.w - overlap)
+    """Yield the deleted entries, the signs of indexes, and the two lines of a card."""
+    size, lines, first, second = grid.shape.small, grid.places.lines, grid.facts, grid.note
     struck = [*_deleted(deleted, row.body, grid, details)]
     yield from struck
-    if row.values and grid.values:
-        look = CapsuleLook(row.values, "conflict" if has_harmed_values else "plain", size)
-        yield Piece(look, shape.tile(grid.values))
-    is_gap_free = bool(grid.places.gap) and not any(piece.box.y for piece in struck)
-    if row.note and side.w >= 3 * size and (is_gap_free or not side.y):
-        if not (side.y or row.pointers) and 1.25 * size * len(row.note.lines) > side.h + 2:
-            side = side._replace(h=grid.places.pitch - 2)
-        yield Piece(NoteLook(row.note, size), side)
-        if side.y:
-            return
-    if is_gap_free or not grid.places.gap:
-        signs = [_pointer(name, index, grid) for name, index in row.pointers]
-        yield from signs
-        if signs and is_gap_free:
-            yield from _pointer_words(row, signs, grid)
+    yield from (_pointer(name, index, grid) for name, index in row.pointers)
+    taken = [piece.box for piece in struck if piece.box.y]
+    facts = *row.facts, *[f"{POINTER_WORDS[name]} {index}" for name, index in row.pointers]
+    if row.incoming:
+        facts = row.incoming.words, *facts
+        if lines and not taken:
+            taken.append(first._replace(w=3 * size).grown(0, -0.3 * size))
+            yield Piece(ProgressLook(row.incoming.share), taken[0])
+    if facts and (lines > 1 or not row.note):
+        if lines > 1 and not row.note:
+            first = first._replace(h=2 * first.h)
+        yield Piece(FactsLook(facts, size, is_beside=not lines), widest_span(first, taken))
+    elif lines > 1 and not taken and first.w == second.w:  # A long note can use both lines.
+        second = second._replace(y=second.y - second.h, h=2 * second.h)
+    if row.note:
+        look = NoteLook(row.note, size, facts if lines < 2 else (), is_beside=not lines)
+        yield Piece(look, widest_span(second, taken))
+
+
+def widest_span(line: Box, taken: Iterable[Box]) -> Box:
+    """Return the widest part of a line that none of the ``taken`` boxes covers."""
+    spans, x = [], line.x
+    for box in sorted(filter(line.touches, taken)):
+        spans.append(line._replace(x=x, w=box.x - 4 - x))
+        x = max(x, box.x + box.w + 4)
+    spans.append(line._replace(x=x, w=max(0, line.x + line.w - x)))
+    return max(spans, key=lambda span: span.w)
 
 
 def _deleted(
@@ -138,7 +137,16 @@ def _deleted(
             ):
                 has_term = False
             yield Piece(
-                TileLook(entry.term, text, sizes, None, has_term, is_no_op, is_struck=True), box
+                TileLook(
+                    entry.term,
+                    text,
+                    sizes,
+                    has_term,
+                    is_no_op,
+                    is_struck=True,
+                    is_configuration=entry.configuration is not None,
+                ),
+                box,
             )
 
 
@@ -148,7 +156,7 @@ def deleted_box(index: int, log: Log, grid: LogGrid) -> Box | None:
     if column is None or column.is_fold or (index <= log.last_index and not gap):
         return None
     box = grid.shape.tile(column)
-    return box if index > log.last_index else box._replace(y=box.h + 2, h=gap - 2)
+    return box if index > log.last_index else box._replace(y=grid.facts.y, h=grid.facts.h)
 
 
 def _snapshot(body: RowBody, shape: RowShape, details: Details) -> Piece:
@@ -159,15 +167,14 @@ def _snapshot(body: RowBody, shape: RowShape, details: Details) -> Piece:
     if index < min(column.last, body.log.last_index):
         right -= _stub(shape)
     box = Box(shape.left + 2, 0, right - shape.left - 4, shape.high)
-    word = "unknown" if "entries" in body.unknown else "snapshot"
-    texts: tuple[str, ...] = f"{word} up to {index}", f"{word} {index}", word, word[:4] + ".", ""
-    if "snapshots" in details and "terms" in details and word == "snapshot":
-        last = f"{index}, {short_terms(f't{body.log.snapshot_term}')}"
-        texts = f"snapshot up to {last}", f"snapshot {last}", f"up to {last}", *texts
-    lines: tuple[str, ...] = (fitting(texts, size, box.w - 6),)
-    if body.state:
-        lines = (*lines, body.state) if box.h >= 2.3 * size else (f"{lines[0]}: {body.state}",)
-    return Piece(BlockLook(lines, size, is_solid=commitment(index, body.known) == "known"), box)
+    if "entries" in body.unknown:
+        return Piece(BlockLook((f"unknown to #{index}", "unknown", "?"), size), box)
+    term, last = body.log.snapshot_term, f"#{index}"
+    titles: tuple[str, ...] = f"snapshot {last}", "snapshot", f"to {last}", last
+    if "terms" in details:
+        last += f", {short_terms(f't{term}')}"
+    titles = f"snapshot to {last}", f"snapshot {last}", *titles
+    return Piece(BlockLook(titles, size, term, body.state), box)
 
 
 def _stub(shape: RowShape) -> int:
@@ -180,17 +187,13 @@ def _fold(body: RowBody, shape: RowShape, column: Column) -> Iterator[Piece]:
     last = min(log.last_index, column.last)
     if last < column.first or last <= log.snapshot_index:
         return
-    lines: tuple[str, ...] = ()
     if log.snapshot_index >= column.first:
         box = box._replace(x=box.x + box.w + 4 - _stub(shape), w=_stub(shape) - 4)
-    elif last < column.last:
-        lines = (fitting((f"to {last}", str(last)), shape.small, box.w - 4),)
-    is_solid = commitment(last, body.known) == "known"
-    yield Piece(BlockLook(lines, shape.small, is_fold=True, is_solid=is_solid), box)
+    yield Piece(FoldLook(shape.small, last if last < column.last else 0), box.grown(2, 0))
 
 
 def _pointer(name: str, index: int, grid: LogGrid) -> Piece:
-    """Return the sign of an index, below its tile or else on the tile's lower edge."""
+    """Return the sign of an index, on the lower edge of its tile."""
     shape = grid.shape
     half = round(0.36 * shape.small)
     if name == "read_index":  # It ends the entries to apply, and leaves room for the other signs.
@@ -199,34 +202,5 @@ def _pointer(name: str, index: int, grid: LogGrid) -> Piece:
         x = column.x + column.w / 2 + column.is_fold * (half if name == "next_index" else -half)
     else:
         x = shape.right + half + 2 if index else shape.left
-    y = shape.high + (0.7 * shape.small if grid.places.gap else 0)
-    return Piece(PointerLook(name), Box.around(min(x, grid.room.width - half), y, half, half))
-
-
-def _pointer_words(row: LogRow, signs: list[Piece], grid: LogGrid) -> Iterator[Piece]:
-    """Yield the label of each index beside its sign, or else one label for all."""
-    shape, size = grid.shape, grid.shape.small
-    words = [f"{POINTER_WORDS[name]} {index}" for name, index in row.pointers]
-    xs, texts = zip(*sorted(zip([sign.box.x for sign in signs], words, strict=True)), strict=True)
-    starts, ends = [shape.left, *[x + size for x in xs]], [*xs, grid.room.width]
-    spans = [
-        Box(start, shape.high + 1, end - start - 4, round(1.25 * size))
-        for start, end in zip(starts, ends, strict=True)
-    ]
-    for aligns in product((-1, 1), repeat=len(texts)):
-        pieces, free = [], [span.w for span in spans]
-        for number, (text, align) in enumerate(zip(texts, aligns, strict=True)):
-            at, wide = number + (align < 0), text_width(text, size)
-            x = spans[at].x + (spans[at].w - wide) * (align > 0)
-            pieces.append(Piece(TextLook(text, size, align=align), spans[at]._replace(x=x, w=wide)))
-            free[at] -= wide
-            if free[at] < 0:
-                break
-        else:
-            yield from pieces
-            return
-    # In this order, the word that touches a sign is the name of this sign.
-    span = max(reversed(spans), key=lambda span: span.w)
-    yield Piece(
-        TextLook(" · ".join(reversed(texts)), size, align=-1 if span is spans[-1] else 1), span
-    )
+    x, y = min(x, grid.right - half), shape.high + 1
+    return Piece(PointerLook(name), Box.around(x, y, half, half))

@@ -4,32 +4,48 @@ The picture consists of parts. Each part is a function and its arguments, so a p
 one need not be arranged again. Nothing moves: a tile is in its row exactly while its entry is in the log.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from itertools import product
 
 import msgspec
 from msgspec.structs import replace
 
-from raftviz.ui.base.theme.entry_tile import Commitment, TileLook
+from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.headings import heading_parts
 from raftviz.ui.stage.logs.layout import LogGrid
 from raftviz.ui.stage.logs.marks import subject_marks
 from raftviz.ui.stage.logs.model import LogsTable
-from raftviz.ui.stage.logs.pieces import HeadLook, Piece, PointerLook, ScenePart, TextLook
+from raftviz.ui.stage.logs.pieces import (
+    CardLook,
+    HeadLook,
+    HeartbeatLook,
+    Look,
+    MachineLook,
+    Piece,
+    PointerLook,
+    ScenePart,
+    TextLook,
+)
 from raftviz.ui.stage.logs.row_pieces import POINTER_WORDS, beside_tiles, body_pieces
 from raftviz.ui.stage.logs.tile_marks import tile_marks
 
-_COMMIT_KEYS: tuple[dict[Commitment, str], ...] = (
-    {"known": "this server knows that it is committed", "open": "it does not know"},
-    {"known": "known as committed", "open": "not known"},
-)
+_KNOWN = TileLook(0, has_term=False, commit="known")
+_OPEN = TileLook(0, has_term=False, commit="open")
+
+_KEY_WORDS: dict[Look, tuple[str, ...]] = {
+    _KNOWN: ("this server knows that it is committed", "known as committed"),
+    _OPEN: ("it does not know", "not known"),
+    HeartbeatLook(): ("heartbeat and response", "heartbeat"),
+    **{PointerLook(name): (words,) for name, words in POINTER_WORDS.items()},
+}
 
 _LINK = 9.5
 """The width that the key leaves for “Add a server”, as a multiple of the text size."""
 
 
 class SceneRow(msgspec.Struct, frozen=True, gc=False):
-    """The head, the entries and the other pieces of a row, which are moved down to ``y``."""
+    """The parts of a card, which are moved down to ``y``. The ``head`` includes border and state machine."""
 
     server: int
     head: ScenePart
@@ -49,23 +65,20 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
     """Return the parts of the picture. Their number depends only on the number of visible rows."""
     shape, places, rows = grid.shape, grid.places, []
     marks, box = tile_marks(table), grid.head(0)._replace(y=0)
+    border = grid.card(0)._replace(y=-places.padding)
     for at in places.visible:
         row = table.rows[at]
-        head = ScenePart(tuple, ((Piece(HeadLook(row.head, shape.small), box),),))
+        card = CardLook(row.head.term * row.head.is_leader, row.head.is_crashed)
+        frame = [Piece(card, border), Piece(HeadLook(row.head, shape.small), box)]
+        if row.machine and grid.machine:
+            frame.append(Piece(MachineLook(row.machine, shape.small), grid.machine))
+        head = ScenePart(tuple, (tuple(frame),))
         body = ScenePart(body_pieces, (row.body, marks[at], shape, table.details))
-        deleted, is_harmed = table.focus.deleted_by(row.server), row.server in table.harm.values
-        side = ScenePart(tuple, ())
-        if row.note or row.pointers or row.values or deleted:
-            side = ScenePart(beside_tiles, (row, deleted, is_harmed, grid, table.details))
+        deleted, side = table.focus.deleted_by(row.server), ScenePart(tuple, ())
+        if row.note or row.pointers or row.facts or row.incoming or deleted:
+            side = ScenePart(beside_tiles, (row, deleted, grid, table.details))
         rows.append(SceneRow(row.server, head, body, side, places.tops[at]))
-    known = [row.body.known for row in table.rows if row.body.log.last_index]
-    has_commits = bool(known) and None not in known
-    sides = [
-        row.side for at, row in zip(places.visible, rows, strict=True) if table.rows[at].pointers
-    ]
-    looks = [piece.look for side in sides for piece in side.arrange(*side.arguments)]
-    pointers = {look.name for look in looks if isinstance(look, PointerLook)}
-    key = grid, has_commits, frozenset(pointers), table.faults
+    key = grid, _key_symbols(table, grid), table.faults
     return LogsScene((*heading_parts(table, grid), ScenePart(_key, key)), rows)
 
 
@@ -79,36 +92,42 @@ def logs_pieces(table: LogsTable, grid: LogGrid) -> list[Piece]:
         for part in (row.head, row.body, row.side)
         for piece in part.arrange(*part.arguments)
     ]
-    return [*pieces, *subject_marks(table, grid)]
+    return signs_last((*pieces, *subject_marks(table, grid)))
 
 
-def _key(
-    grid: LogGrid,
-    has_commits: bool,  # noqa: FBT001
-    pointers: frozenset[str],
-    faults: str,
-) -> Iterator[Piece]:
-    """Yield the line below the rows. It explains the signs that have no words, and the fills of tiles."""
+def signs_last(pieces: Iterable[Piece]) -> list[Piece]:
+    """Move the signs of indexes to the end, so that the outline of their tile does not cover them."""
+    return sorted(pieces, key=lambda piece: type(piece.look) is PointerLook)
+
+
+def _key_symbols(table: LogsTable, grid: LogGrid) -> tuple[tuple[Look, ...], ...]:
+    """Return the groups of symbols that the key explains, the most important first."""
+    names = {name for row in table.rows for name, _ in row.pointers}
+    groups: list[tuple[Look, ...]] = [tuple(map(PointerLook, sorted(names)))]
+    known = [row.body.known for row in table.rows if row.body.log.last_index]
+    if known and None not in known:
+        groups.append((_KNOWN, _OPEN))
+    if grid.room.has_ring and table.has_commands and "roles" in table.details and not table.you:
+        groups.append((HeartbeatLook(),))
+    return tuple(groups)
+
+
+def _key(grid: LogGrid, groups: tuple[tuple[Look, ...], ...], faults: str) -> Iterator[Piece]:
+    """Yield the line below the cards. It explains as many groups of symbols as fit."""
     size, line = grid.shape.small, grid.footer
-    left = line.x + _LINK * size * grid.room.has_buttons
+    left = line.x + _LINK * size * grid.room.has_menus
     if faults and not grid.room.has_ring:
         wide = min(text_width(faults, size, bold=True), line.w)
         yield Piece(TextLook(faults, size, "text", -1, bold=True), line._replace(w=wide))
         left = line.x + wide
-    keys: list[list[tuple[PointerLook | TileLook, str]]] = []
-    if pointers:
-        keys.append([(PointerLook(name), POINTER_WORDS[name]) for name in sorted(pointers)])
-    keys += [
-        [(TileLook(0, has_term=False, commit=kind), text) for kind, text in words.items()]
-        for words in (_COMMIT_KEYS if has_commits else ())
-    ]
-    for key in keys:
-        widths = [round(text_width(text, size) + 1.8 * size) for _, text in key]
+    for count, wording in product(range(len(groups), 0, -1), (0, -1)):
+        key = {look: _KEY_WORDS[look][wording] for group in groups[:count] for look in group}
+        widths = [round(text_width(text, size) + 2 * size) for text in key.values()]
         if (x := line.x + line.w - sum(widths)) >= left:
-            for (look, text), wide in zip(key, widths, strict=True):
-                half = (0.5 if isinstance(look, TileLook) else 0.36) * size
-                yield Piece(look, Box.around(x + size / 2, line.at(0, 0.5)[1], half, half))
-                box = line._replace(x=x + 1.4 * size, w=wide - 1.4 * size)
+            for (look, text), wide in zip(key.items(), widths, strict=True):
+                half = {TileLook: 0.5, HeartbeatLook: 0.7}.get(type(look), 0.36) * size
+                yield Piece(look, Box.around(x + 1.5 * size - half, line.at(0, 0.5)[1], half, half))
+                box = line._replace(x=x + 1.9 * size, w=wide - 1.9 * size)
                 yield Piece(TextLook(text, size, align=-1), box)
                 x += wide
             return

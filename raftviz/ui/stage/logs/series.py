@@ -11,12 +11,11 @@ from PySide6.QtGui import QPainter
 from raftviz.core.explain.receipts import receipts_at
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.ui.base.theme.chart_style import Style
-from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.logs.layout import grid_for
-from raftviz.ui.stage.logs.model import LogRow, LogsTable, extent_of, logs_table
+from raftviz.ui.stage.logs.model import LogsTable, extent_of, logs_table
 from raftviz.ui.stage.logs.painter import logs_room, paint_pieces
-from raftviz.ui.stage.logs.pieces import NoteLook, Piece, TextLook
+from raftviz.ui.stage.logs.pieces import Piece, TextLook
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.state import stage_state
 
@@ -30,22 +29,22 @@ class LogsSeries:
     def __init__(self, tables: Sequence[LogsTable], room: QSizeF, style: Style) -> None:
         whole = attrs.evolve(
             tables[0],
-            rows=max((table.rows for table in tables), key=_size),
+            rows=max((table.rows for table in tables), key=len),
             extent=extent_of([log for table in tables for log in table.extent.logs]),
+            is_machine_topic=any(table.is_machine_topic for table in tables),
+            has_facts=any(row.facts for table in tables for row in table.rows),
             receipts=tuple(receipt for table in tables for receipt in table.receipts),
         )
         self._style, self._has_entries = style, whole.last_index > 0
-        has_notes = any(row.note for table in tables for row in table.rows)
-        area = logs_room(room.width(), room.height(), style)._replace(has_notes=has_notes)
+        has_notes = any(row.note or row.facts for table in tables for row in table.rows)
+        area = logs_room(room.width(), room.height(), style)._replace(
+            has_notes=has_notes, is_lesson=True
+        )
         self._grid = grid_for(whole, area)
         self.pictures = [self._pieces(table) for table in tables]
         self._bounds = QRectF()
         for piece in chain.from_iterable(self.pictures):
-            box = piece.box
-            if isinstance(piece.look, NoteLook):  # Its box reaches to the edge.
-                words = " · ".join(piece.look.note.lines)
-                box = box._replace(w=min(box.w, text_width(words, piece.look.size, bold=True)))
-            self._bounds |= QRectF(*box.grown(_MARGIN, _MARGIN))
+            self._bounds |= QRectF(*piece.box.grown(_MARGIN, _MARGIN))
 
     def _pieces(self, table: LogsTable) -> list[Piece]:
         """Return the pieces of a picture. It has no key, and empty logs need no headings."""
@@ -73,11 +72,6 @@ class LogsSeries:
         painter.translate(-self._bounds.center())
         paint_pieces(painter, self.pictures[at], self._style, NoCache())
         painter.restore()
-
-
-def _size(rows: Sequence[LogRow]) -> tuple[int, int]:
-    """Return the number of rows, and the length of their longest value."""
-    return len(rows), max((len(line) for row in rows for line in row.values), default=0)
 
 
 def still_table(run: HistoryCursor) -> LogsTable:

@@ -1,17 +1,10 @@
-"""Compares entries with earlier ones, with the committed entries, and with the harm."""
-
-from operator import attrgetter
+"""Compares entries with the committed entries and with the harm."""
 
 import msgspec
 
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.raft.log import Entry, Log
 from raftviz.ui.stage.logs.model import LogsTable
-
-_COMMAND = attrgetter("command")
-
-_MOST_EARLIER = 64
-"""The original of a repeated command is searched among this number of entries before it."""
 
 
 class TileMarks(msgspec.Struct, frozen=True, gc=False):
@@ -22,7 +15,6 @@ class TileMarks(msgspec.Struct, frozen=True, gc=False):
 
     harmed: tuple[int, ...] = ()
     gaps: tuple[int, ...] = ()
-    shows_repeats: bool = False
     has_commands: bool = True
 
 
@@ -30,12 +22,11 @@ def tile_marks(table: LogsTable) -> list[TileMarks]:
     """Return the marks of each row."""
     harm = table.harm
     if not (harm.tiles or harm.gaps):
-        return [TileMarks((), (), table.shows_repeats, table.has_commands)] * len(table.rows)
+        return [TileMarks((), (), table.has_commands)] * len(table.rows)
     return [
         TileMarks(
             tuple(sorted([index for server, index in harm.tiles if server == row.server])),
             tuple(sorted([index for server, index in harm.gaps if server == row.server])),
-            table.shows_repeats,
             table.has_commands,
         )
         for row in table.rows
@@ -54,12 +45,3 @@ def has_rival(log: Log, committed: Entry) -> bool:
     return (
         UNKNOWN_COMMAND not in (entry.command, committed.command) and entry.text != committed.text
     )
-
-
-def is_repeated(log: Log, entry: Entry) -> bool:
-    """Return whether an earlier entry of a log has the same request of the same client."""
-    command = entry.command
-    if command is None or not command.client:
-        return False
-    before = log.slice(max(log.snapshot_index + 1, entry.index - _MOST_EARLIER), entry.index - 1)
-    return command in map(_COMMAND, before)

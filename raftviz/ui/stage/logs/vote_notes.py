@@ -49,7 +49,7 @@ def _reason_lines(moment: Moment, answer: VoteAnswer, *, is_past: bool) -> Lines
         when = f"in term {term}" if answer.other_vote else "earlier"
         return (f"voted {name(voter.voted_for)} {when}",)
     if answer.is_granted and answer.other_vote:
-        return (f"also voted {name(answer.other_vote)}", f"in term {term}")
+        return (f"also voted {name(answer.other_vote)} in term {term}",)
     if answer.is_granted and (is_past or term < voter.current_term):
         return (f"in term {term}",)
     return _log_lines(moment, answer)
@@ -101,7 +101,6 @@ def compared_logs(last_index: int, last_term: int, of_voter: Log, *, both: bool 
 
 def _compared(what: str, of_candidate: int, of_voter: int, short: str = "") -> Comparison:
     sign = "=" if of_candidate == of_voter else "<" if of_candidate < of_voter else ">"
-    line = Comparison(f"{what} {of_candidate} {sign} my {of_voter}")
     start = f"{short or what} {of_candidate} {sign}"
-    line.shorter = f"{start} my {of_voter}", f"{start} {of_voter}"
-    return line
+    whole = f"{what} {of_candidate} {sign} my {of_voter}"
+    return Comparison(whole, f"{start} my {of_voter}", f"{start} {of_voter}")

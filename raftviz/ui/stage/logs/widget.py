@@ -39,7 +39,7 @@ from raftviz.ui.stage.logs.painter import logs_room
 from raftviz.ui.stage.logs.pieces import Piece
 from raftviz.ui.stage.logs.position_marks import fate_pieces, with_candidacies
 from raftviz.ui.stage.logs.renderer import LogsRenderer
-from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.logs.scene import logs_pieces, signs_last
 from raftviz.ui.stage.logs.words import cell_words, copies_words, row_words, table_words
 from raftviz.ui.stage.model.frame import StageFrame
 
@@ -267,7 +267,10 @@ class LogsView(PaintedArea):
             return
         state = self._frame.state if self._frame and self.offers_moves else None
         has_buttons = bool(state and not state.moment.history.is_recording and not table.you)
-        room = logs_room(size.width(), size.height(), self._style)._replace(has_buttons=has_buttons)
+        # The scroll bar always has its room, so that no card moves when the first entry is folded.
+        height = self.contentsRect().height() - self.horizontalScrollBar().sizeHint().height()
+        room = logs_room(size.width(), height, self._style)
+        room = room._replace(has_buttons=has_buttons, is_lesson=self.is_in_lesson)
         if self._slide_zoom is not None:
             room = room._replace(size=round(room.size * self._slide_zoom), is_slide=True)
         across, down = self.horizontalScrollBar(), self.verticalScrollBar()
@@ -325,10 +328,10 @@ class LogsView(PaintedArea):
         # Tables are compared without the entries that their branch has committed.
         if (of := (table, grid, table.commit.entries_at(grid.indexes))) != self._arranged_of:
             self._arranged, self._arranged_of = logs_pieces(table, grid), of
+        fates = fate_pieces(solved, grid, (self._selected, self._entry)) if solved else ()
+        marks = user_marks(table, grid, highlighted, self._picked)
         return [
-            *with_buttons(self._arranged, self.moves.pieces()),
-            *user_marks(table, grid, highlighted, self._picked),
-            *(fate_pieces(solved, grid, (self._selected, self._entry)) if solved else ()),
+            *signs_last(with_buttons(self._arranged, [*self.moves.pieces(), *marks, *fates])),
             *answer_marks(table, grid, self.answers.marks, self.answers.pointed),
         ]
 
@@ -481,9 +484,7 @@ class LogsView(PaintedArea):
             (column for column in grid.shape.columns if column.x <= x < column.x + column.w), None
         )
         if column is None:
-            words = (
-                row_words(state, table.rows[at]) if at is not None and x < grid.shape.left else ""
-            )
+            words = row_words(state, table.rows[at]) if at is not None else ""
         elif at is None:
             words = joined("\n", copies_words(table, column.first, state.moment.naming))
         elif column.is_fold and column.first > table.rows[at].body.log.snapshot_index:

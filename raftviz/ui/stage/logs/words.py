@@ -1,5 +1,7 @@
 """Describes the logs in words, for tooltips and screen readers."""
 
+from collections.abc import Iterator
+
 from raftviz.core.explain.copy_tally import why_uncommitted
 from raftviz.core.explain.tooltips import item_lines
 from raftviz.core.explain.unknown_values import UNKNOWN, value_or_unknown
@@ -10,8 +12,9 @@ from raftviz.raft.log import Entry
 from raftviz.raft.sentences import Phrase, Text, joined, paragraph, say
 from raftviz.raft.state_machine import command_words
 from raftviz.ui.stage.logs.knowledge import known_commit, shows_knowledge
-from raftviz.ui.stage.logs.model import LogRow, LogsTable, durable_index, leaders_of, snapshot_state
-from raftviz.ui.stage.logs.tile_marks import has_rival, is_repeated
+from raftviz.ui.stage.logs.machine import machine_title, shown_skips
+from raftviz.ui.stage.logs.model import LogRow, LogsTable, durable_index, leaders_of
+from raftviz.ui.stage.logs.tile_marks import has_rival
 from raftviz.ui.stage.model.state import StageState
 
 
@@ -57,7 +60,8 @@ def row_words(state: StageState, row: LogRow) -> Text:
         commit=commit,
         applied=applied,
     )
-    words = joined(", ", filter(None, (words, row.head.vote, *row.values)))
+    words = joined(", ", filter(None, (words, row.head.vote)))
+    words = joined("\n", (words, *_machine_lines(state, row)))
     if row.note:
         words = joined("\n", (words, ", ".join(row.note.lines)))
     pointers = dict(row.pointers)
@@ -68,6 +72,21 @@ def row_words(state: StageState, row: LogRow) -> Text:
         stored = f"The leader stores for {row.head.name}: matchIndex {match}, nextIndex {following}"
         return joined("\n", (words, stored))
     return words
+
+
+def _machine_lines(state: StageState, row: LogRow) -> Iterator[str]:
+    """Describe the state machine of a card, its skipped entries, and a snapshot that is arriving."""
+    if row.machine and row.machine.values:
+        texts = [chip.text for chip in row.machine.values]
+        if older := row.machine.count - len(texts):
+            texts.append(f"and {older} more")
+        yield f"{machine_title(state).capitalize()}: {', '.join(texts)}"
+    if row.machine and row.machine.sessions:
+        yield f"Last request and result of each client: {', '.join(row.machine.sessions)}"
+    if row.body.skipped:
+        yield "Skipped as repeated: " + ", ".join(f"#{at}" for at in sorted(row.body.skipped))
+    if row.incoming:
+        yield f"{row.head.name} {row.incoming.words}"
 
 
 def cell_words(state: StageState, table: LogsTable, row: LogRow, index: int) -> Text:
@@ -83,7 +102,7 @@ def cell_words(state: StageState, table: LogsTable, row: LogRow, index: int) -> 
     if index <= log.snapshot_index and "entries" in host.unknown:
         return f"The recording does not contain the entries of {name} up to entry {log.snapshot_index}."
     if index <= log.snapshot_index:
-        values = snapshot_state(host)
+        values = row.body.state
         words = f"{name} has a snapshot of all entries up to entry {log.snapshot_index}."
         return f"{words}\nIt contains: {values}" if values else words
     lines = _entry_lines(state, host, log[index]) if index <= log.last_index else []
@@ -139,8 +158,8 @@ def _entry_lines(state: StageState, host: Host, entry: Entry) -> list[Text]:
         lines.append(say(template, me=naming.mention(host.id), other=other))
     elif "commits" in state.details:
         lines += _commit_words(state, host, entry), why_uncommitted(state.moment, index, entry.term)
-    if concludes and is_repeated(shown_log(host), entry):
-        lines.append("An earlier entry has the same write of the same client.")
+    if index in shown_skips(state, host):
+        lines.append("Skipped: the client's session shows that this request was executed before.")
     if "durable" in host.unknown:
         lines.append("The recording does not show whether the entry is on disk.")
     elif index <= durable_index(host):

@@ -1,15 +1,12 @@
-"""What the stage shows of one server: its role, its term and its votes."""
+"""What the stage shows of one server: its role, its status and its term."""
 
 from collections.abc import Mapping
 
 import msgspec
 from msgspec.structs import replace
 
-from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.explain.harm import Harm
-from raftviz.core.explain.vote_states import Votes, VoteState, votes_for
 from raftviz.core.session.auto_speed import motion_us
-from raftviz.core.session.selection import PickedVote
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
@@ -34,7 +31,6 @@ class ServerState(msgspec.Struct, frozen=True, gc=False):
       are hidden, it is 1, so that all servers have the same color.
     - ``term_text``: the term as a text, "?" if it is unknown, or "" if terms are hidden.
     - ``word``: the role or the status, such as "crashed". Followers and leaders need no word.
-    - ``votes``: the votes for which a candidate has asked. It needs ``needed`` of them; 0 if this is no number.
     - ``election``: how the server became the leader, if this happened a moment ago.
     - ``is_seen``: False if a student decides for another server, and does not know the role of this one.
     """
@@ -46,8 +42,6 @@ class ServerState(msgspec.Struct, frozen=True, gc=False):
     role: ClusterRole
     status: Status
     word: str = ""
-    votes: tuple[tuple[PickedVote, VoteState], ...] = ()
-    needed: int = 0
     is_broken: bool = False
     election: WonElection | None = None
     is_seen: bool = True
@@ -60,7 +54,7 @@ class ServerState(msgspec.Struct, frozen=True, gc=False):
 
 
 class Surroundings(msgspec.Struct, frozen=True, gc=False):
-    """What the appearance of the servers depends on, besides their own state and the votes in flight.
+    """What the appearance of the servers depends on, besides their own state.
 
     ``badges`` say how a server differs from the others.
     """
@@ -72,10 +66,8 @@ class Surroundings(msgspec.Struct, frozen=True, gc=False):
     harm: Harm
 
 
-def server_state(
-    moment: Moment, host: Host, around: Surroundings, votes: Votes | None
-) -> ServerState:
-    """Return what the stage shows of a server. ``votes`` can be None if the server is no candidate."""
+def server_state(moment: Moment, host: Host, around: Surroundings) -> ServerState:
+    """Return what the stage shows of a server."""
     server, unknown, details = host.server, host.unknown, around.details
     is_crashed = host.status is CRASHED
     on_disk = is_crashed and "durable" not in unknown
@@ -83,11 +75,6 @@ def server_state(
     number = "?" if "current_term" in unknown and not on_disk else str(term)
     has_role = "roles" in details and not is_crashed
     role = role_in_cluster(server, around.cluster.configuration) if has_role else "follower"
-    asked: tuple[tuple[PickedVote, VoteState], ...] = ()
-    if votes and is_candidate(host) and "votes" in details and "votes" not in unknown:
-        picked = votes_for(server, around.cluster)
-        asked = tuple([(vote, votes.of_voter(host, vote.voter)) for vote in picked])
-    is_joint = bool(asked and around.cluster.configuration_of(server).outgoing)
     return ServerState(
         server.id,
         moment.naming.name(server.id),
@@ -96,18 +83,16 @@ def server_state(
         role,
         host.status,
         _word(host, role),
-        asked,
-        ElectionRules.at(moment).needed(server) if asked and not is_joint else 0,
         server.id in around.harm.servers,
         _election(moment, server) if role == "leader" else None,
     )
 
 
 def seen_state(moment: Moment, shown: ServerState) -> ServerState:
-    """Return a server as the deciding server sees it. The number of needed votes would be a hint."""
+    """Return a server as the deciding server sees it."""
     if moment.state.hosts[shown.id].unknown:
         return replace(shown, term=0, term_text="?", role="follower", word="", is_seen=False)
-    return replace(shown, needed=0)
+    return shown
 
 
 def is_candidate(host: Host) -> bool:

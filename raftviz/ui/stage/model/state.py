@@ -13,7 +13,6 @@ from raftviz.core.explain.conflicts import harm_at
 from raftviz.core.explain.harm import NO_HARM, Harm
 from raftviz.core.explain.receipts import rival_receipts
 from raftviz.core.explain.setting_text import badges_at
-from raftviz.core.explain.vote_states import Votes
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Moment, State
@@ -24,7 +23,7 @@ from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.core.sim.secrecy import Secrecy
 from raftviz.core.sim.viewpoint import as_seen
 from raftviz.ui.base.theme.theme import Stripes, first_with_color, stripes_of
-from raftviz.ui.stage.model.clients import ClientState, client_state
+from raftviz.ui.stage.model.clients import ClientState, client_states
 from raftviz.ui.stage.model.islands import (
     Groups,
     Island,
@@ -36,7 +35,6 @@ from raftviz.ui.stage.model.islands import (
 from raftviz.ui.stage.model.servers import (
     ServerState,
     Surroundings,
-    is_candidate,
     seen_state,
     server_state,
 )
@@ -120,13 +118,13 @@ def stage_state(
     cluster = _shown_part(whole, secrecy.details)
     network, hosts = preview or cluster.network, cluster.hosts
     setting = _setting(moment, tuple(hosts), network, harm)
-    servers = _servers(moment, whole, setting.around)
+    servers = _servers(moment, cluster, setting.around)
     return StageState(
         moment,
         cluster,
         setting,
         servers,
-        tuple([client_state(moment, client, harm) for client in cluster.clients.values()]),
+        client_states(moment, harm),
         _islands(moment, cluster, setting),
         _stripes(cluster, servers),
         harm,
@@ -178,13 +176,7 @@ def _details(secrecy: Secrecy) -> Details:
 
 
 def _servers(moment: Moment, cluster: State, around: Surroundings) -> tuple[ServerState, ...]:
-    votes, servers = None, []
-    shown = _shown_part(cluster, around.details)
-    for host in shown.hosts.values():
-        # The votes of a candidate also depend on the other servers, and on the messages in flight.
-        if is_candidate(host):
-            votes = votes or Votes.of(cluster)
-        servers.append(server_state(moment, host, around, votes))
+    servers = [server_state(moment, host, around) for host in cluster.hosts.values()]
     if moment.secrecy.viewpoint:
         return tuple([seen_state(moment, state) for state in servers])
     return tuple(servers)

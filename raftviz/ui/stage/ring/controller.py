@@ -109,6 +109,6 @@ class ClusterController:
         session = self._context.session
         history = session.session.history
         machine = history.settings.options.machine
-        prompt = ActPrompt(len(history.start.hosts), machine, self._context.window)
+        prompt = ActPrompt(len(history.start.hosts), machine, self._context.window, session.naming)
         prompt.act_wanted.connect(session.dispatch)
         self._context.open_dialog(prompt)

@@ -6,6 +6,7 @@ from PySide6.QtWidgets import QCompleter, QLineEdit, QWidget
 from raftviz.core.scenario.action_grammar import act_from_text, usage_of
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.sim.actions.types import BY_WORD
+from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_rules import without_control_characters
 from raftviz.ui.base.theme.fonts import mono_font
@@ -21,10 +22,17 @@ class ActPrompt(ScrollingDialog):
     act_wanted = Signal(object)
     """Emitted with the ``Action`` that the user typed."""
 
-    def __init__(self, servers: int, machine: str, parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        servers: int,
+        machine: str,
+        parent: QWidget | None = None,
+        naming: Naming = STANDARD_NAMING,
+    ) -> None:
         super().__init__("Type an action", parent, width=560)
         self._servers = servers
         self._machine = machine
+        self._naming = naming
         self.line = QLineEdit(placeholderText="crash leader", maxLength=500)
         self.line.setFont(mono_font(12))
         self.line.setAccessibleName("Action")
@@ -57,7 +65,7 @@ class ActPrompt(ScrollingDialog):
     def _try(self) -> None:
         try:
             text = without_control_characters(self.line.text())
-            act = act_from_text(text, self._servers, self._machine)
+            act = act_from_text(text, self._servers, self._machine, self._naming)
         except ScriptError as error:
             message = error.message[0].upper() + error.message[1:]
             self._error.setText(with_full_stop(message))

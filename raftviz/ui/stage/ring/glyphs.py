@@ -14,7 +14,6 @@ from raftviz.ui.base.theme.primitives import (
     Point,
     Stroke,
     Typeface,
-    arc,
     circle,
     oval,
     polygon,
@@ -24,7 +23,7 @@ from raftviz.ui.base.theme.primitives import (
 )
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.ring import symbol_data
-from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, line_height
+from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, line_height, small_font
 
 
 def tick(size: float, at: Point) -> Contour:
@@ -51,37 +50,37 @@ def crown(face: symbol_data.ServerFace, theme: Theme) -> Drawing:
 
 def crown_size(face: symbol_data.ServerFace) -> float:
     """Return the width of a leader's crown."""
-    return 1.5 * face.font if face.has_crown_inside else 0.8 * face.radius
+    return 1.05 * face.font if face.has_crown_inside else 0.8 * face.radius
 
 
 def server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw a server: a disc in the color of its term, which is filled for a leader, and pale otherwise."""
     colors, disc = theme.term(face.color), circle(0, 0, face.radius)
     fill, ink = (colors.solid, colors.on_solid) if face.has_crown else (colors.fill, colors.on_fill)
-    outline = round_stroke(
-        blend(fill, colors.line, 1.0 if theme.stroke > 1 else 0.15), theme.stroke
-    )
+    outline = round_stroke(blend(fill, colors.line, 0.8 if theme.stroke > 1 else 0.25), 1.0)
     if face.status is Status.CRASHED:
         fill, ink = theme.surface, theme.muted
         outline = round_stroke(theme.muted, 1.6 * theme.stroke, 0.01, 3)
+    elif face.has_crown and theme.dark:
+        outline = round_stroke(colors.line, theme.stroke)
     elif face.role == "not a member":
         fill, outline = theme.surface, round_stroke(theme.faint, theme.stroke)
     yield Figure(disc, fill=fill)
     if face.stripes and face.status is not Status.CRASHED:
         paler = blend(fill, theme.surface, 0.3 if face.has_crown else 0.9)
         yield Figure(disc, fill=paler, stripes=face.stripes)
-    yield Figure(disc, round_stroke(theme.broken, 3 * theme.stroke) if face.is_broken else outline)
+    yield Figure(disc, outline)
+    if face.is_broken:
+        yield Figure(circle(0, 0, face.radius + 5), round_stroke(theme.broken, 2.6 * theme.stroke))
     yield from _write_in_server(face, typeface, ink)
-    if face.votes:
-        yield from _votes(face, theme)
 
 
 def _write_in_server(face: symbol_data.ServerFace, typeface: Typeface, ink: str) -> Drawing:
     if face.radius < 0.6 * SMALLEST_FONT:
         return
-    room, pitch = face.radius / face.font, (1.12 if len(face.lines) > 1 else 1.2) * face.font
-    size = face.font * min(1.4, max(1.0, 0.55 * room))
-    y = pitch * (face.has_crown_inside - len(face.lines)) / 2 - 0.5
+    room, pitch = face.radius / face.font, (0.95 if len(face.lines) > 1 else 1.0) * face.font
+    size = face.font * min(1.4, max(1.0, 0.52 * room))
+    y = pitch * (0.6 * face.has_crown_inside - len(face.lines)) / 2 - 0.5
     name, most = face.name, (1.5 if len(face.lines) > 1 else 1.8) * face.radius
     # The names in recordings can be long.
     if (wide := typeface.width(name, size, bold=True)) > most:
@@ -89,23 +88,7 @@ def _write_in_server(face: symbol_data.ServerFace, typeface: Typeface, ink: str)
         name = typeface.without_middle(name, size, max(most + 4, 2.2 * size), bold=True)
     yield typeface.around(name, (0, y - 1.5 * bool(face.lines)), size, ink, bold=True)
     for at, line in enumerate(face.lines, start=1):
-        yield typeface.around(line, (0, y + at * pitch + 0.5), face.font, ink)
-
-
-def _votes(face: symbol_data.ServerFace, theme: Theme) -> Drawing:
-    """Draw a segment for each vote on the rim of a candidate. As many as the majority needs are thick."""
-    radius, thick, share = face.vote_radius, max(3.0, 0.15 * face.radius), 360 / len(face.votes)
-    rim, gap = Box.around(0, 0, radius, radius), min(share / 3, 600 / radius)
-    line, empty = theme.term(face.color).line, blend(theme.surface, theme.muted, 0.3)
-    for at, vote in enumerate(face.votes):
-        contour = arc(rim, 90 - at * share - gap / 2, gap - share)
-        if vote == "granted":
-            yield Figure(contour, round_stroke(line, thick))
-            if face.role == "pre-candidate":
-                yield Figure(contour, round_stroke(theme.surface, 0.4 * thick))
-        else:
-            is_needed = at < (face.needed or len(face.votes))
-            yield Figure(contour, round_stroke(empty, thick if is_needed else 0.3 * thick))
+        yield typeface.around(line, (0, y + at * pitch + 0.5), small_font(face.font), ink)
 
 
 def pause(at: Point, half: float, color: str) -> Drawing:
@@ -161,19 +144,19 @@ def rules_mark(mark: symbol_data.RulesMark, theme: Theme, typeface: Typeface) ->
 
 
 def client(sign: symbol_data.ClientSign, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw a client as a pill with the longest of its texts that fits. A broken receipt is red."""
-    (wide, high), is_broken, step = sign.half, sign.client.is_broken, line_height(sign.font)
-    fill = theme.broken if is_broken else blend(theme.surface, theme.muted, 0.1 + 0.08 * theme.dark)
-    outline = round_stroke(theme.edge, theme.stroke) if theme.stroke > 1 else None
-    yield Figure(
-        rounded(Box.around(0, 0, wide, high), min(wide, high, 1.2 * sign.font)), outline, fill
-    )
-
-    def fits(lines: tuple[str, ...]) -> bool:
-        widest = max(typeface.width(line, sign.font, bold=is_broken) for line in lines)
-        return widest <= 2 * wide - 6 and len(lines) * sign.font <= 2 * high
-
-    lines = next(filter(fits, sign.client.wordings), ())
-    for at, line in enumerate(lines):
-        y, ink = (at + 0.5 - len(lines) / 2) * step, theme.surface if is_broken else theme.text
-        yield typeface.around(line, (0, y), sign.font, ink, bold=is_broken)
+    """Draw a client: its name, and below it what it waits for or got. A broken receipt is red."""
+    (wide, high), state, size = sign.half, sign.client, small_font(sign.font)
+    fill, edge, inks = theme.raised, theme.edge, (theme.text, theme.muted)
+    if state.is_broken:
+        fill, edge, inks = theme.broken, theme.broken, (theme.surface, theme.surface)
+    contour = rounded(Box.around(0, 0, wide, high), min(wide, high))
+    yield Figure(contour, round_stroke(edge, theme.stroke), fill)
+    most, texts = 2 * wide - 8, state.statuses
+    if 2 * high < size or most < size:
+        return
+    fitting = (text for text in texts if high >= 1.1 * size and typeface.width(text, size) <= most)
+    status = next(fitting, "")
+    y = 0.58 * size * bool(status)
+    yield typeface.around(state.name, (0, -y), size, inks[0], bold=True, most=most + 4)
+    if status:
+        yield typeface.around(status, (0, y), size, inks[1])

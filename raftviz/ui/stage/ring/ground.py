@@ -1,22 +1,18 @@
 """Paints the ground of the cluster diagram: the islands, the links and the lanes.
 
-Long lines are slow to paint, so a pixmap keeps them. A frame only adds the few pixels by which the solid
-part of a lane has grown.
+Long lines are slow to paint, so a pixmap keeps them.
 """
 
+from collections.abc import Iterable
 from math import ceil
 
-from PySide6.QtCore import QPointF, QRect, QRectF
+from PySide6.QtCore import QRect, QRectF
 from PySide6.QtGui import QColor, QPainter, QPixmap
 
-from raftviz.ui.base.theme.primitive_painter import paint_primitives, qt_pen
 from raftviz.ui.base.theme.theme import Theme
-from raftviz.ui.stage.ring import message_glyphs, shapes
+from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.shape_painter import paint_placed
-
-_STEP = 7.0
-"""The solid part of a lane grows in steps of this many pixels. The message hides them."""
 
 
 class GroundLayer:
@@ -31,8 +27,6 @@ class GroundLayer:
         self._used = self._used_below = QRect()
         """The part of each pixmap that is not empty. Filling the rest is faster than copying it."""
         self._margins: list[QRect] = []
-        self._steps: list[int] = []
-        self._reached: list[int] = []
 
     def paint(self, p: QPainter, picture: ClusterPicture) -> None:
         """Paint the ground. Update the pixmap first if the diagram has changed."""
@@ -48,15 +42,9 @@ class GroundLayer:
         if of != self._below_of:
             self._below_of, self._lanes = of, None
             self._renew_below(picture)
-        if picture.lanes != self._lanes:
+        if (lanes := (picture.lanes, picture.loss, picture.fields)) != self._lanes:
+            self._lanes = lanes
             self._renew(picture)
-        reached = [
-            round(part * steps) for part, steps in zip(picture.passed, self._steps, strict=True)
-        ]
-        if reached != self._reached:
-            if any(map(int.__lt__, reached, self._reached)):
-                self._renew(picture)
-            self._extend(picture, reached)
         whole = [QRect(0, 0, ceil(plan.width), ceil(plan.height))]
         for margin in self._margins if picture.opacity == 1 else whole:
             p.fillRect(margin, self._surface)
@@ -71,50 +59,31 @@ class GroundLayer:
 
     def _renew_below(self, picture: ClusterPicture) -> None:
         size = (ceil(side * self._ratio) for side in (picture.plan.width, picture.plan.height))
-        self._below, self._used_below = QPixmap(*size), QRect()
+        self._below = QPixmap(*size)
         self._below.setDevicePixelRatio(self._ratio)
         self._below.fill(self._surface)
         with _painter(self._below) as p:
-            for placed in shapes.ground(picture):
-                paint_placed(p, placed, self._theme, self._family)
-                shape, x, y = placed
-                self._used_below |= _area(
-                    x - shape.wide / 2, y - shape.high / 2, shape.wide, shape.high
-                )
+            self._used_below = self._paint_all(p, shapes.ground(picture))
         self._pixmap, self._used = self._below.copy(), self._used_below
 
     def _renew(self, picture: ClusterPicture) -> None:
-        lanes, whole = (
-            picture.lanes,
-            QRect(0, 0, ceil(picture.plan.width), ceil(picture.plan.height)),
-        )
-        used = QRect(self._used_below)
+        whole = QRect(0, 0, ceil(picture.plan.width), ceil(picture.plan.height))
         with _painter(self._pixmap) as p:
             self._copy(p, self._below, self._used)
-            for sign in lanes:
-                paint_primitives(p, message_glyphs.lane_ahead(sign, self._theme))
-                used |= _area(*sign.lane.box.grown(sign.size, sign.size))
-        self._used, self._lanes = used & whole, lanes
+            used = self._used_below | self._paint_all(p, shapes.lanes(picture))
+        self._used = used & whole
         # The margins overlap the used part. Otherwise, a scale factor such as 1.5 can leave gaps.
         self._margins = (
             _around(self._used.adjusted(2, 2, -2, -2), whole) if used.isValid() else [whole]
         )
-        self._steps = [ceil(sign.lane.length / _STEP) + 1 for sign in lanes]
-        self._pens = [qt_pen(message_glyphs.lane_pens(sign, self._theme)[0]) for sign in lanes]
-        self._reached = [0] * len(lanes)
 
-    def _extend(self, picture: ClusterPicture, reached: list[int]) -> None:
-        every = zip(picture.lanes, self._steps, self._pens, self._reached, reached, strict=True)
-        with _painter(self._pixmap) as p:
-            for sign, steps, pen, old, new in every:
-                # The last step stays open, because the arrowhead is there.
-                end = min(new, steps - 1)
-                if old < end:
-                    p.setPen(pen)
-                    p.drawPolyline(
-                        [QPointF(*sign.lane.at(at / steps)) for at in range(old, end + 1)]
-                    )
-        self._reached = reached
+    def _paint_all(self, p: QPainter, placed: Iterable[shapes.Placed]) -> QRect:
+        """Paint shapes, and return the area that they use."""
+        used = QRect()
+        for shape, x, y in placed:
+            paint_placed(p, (shape, x, y), self._theme, self._family)
+            used |= _area(x - shape.wide / 2, y - shape.high / 2, shape.wide, shape.high)
+        return used
 
 
 def _area(x: float, y: float, wide: float, high: float) -> QRect:

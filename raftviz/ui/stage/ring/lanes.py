@@ -4,19 +4,22 @@ A lane is a flat arc. It bends further if it would touch another server.
 """
 
 from functools import lru_cache
-from itertools import pairwise
-from math import hypot, inf
+from itertools import groupby, pairwise
+from math import dist, hypot, inf, pi, sin, sqrt
 from typing import NamedTuple
 
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.stage.ring.layout import ISLAND_GAP
-from raftviz.ui.stage.ring.layout_types import RingLayout
+from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, RingLayout
 
 _BENDS = (0.0, 0.06, -0.06, 0.12, -0.12, 0.18, -0.18, 0.24, -0.24, 0.32, -0.32)
 """How far the middle of a link can move to the inside, as fractions of its length."""
 
-_STEPS = 24
+_ROOM_FOR_WORDS, _ROOM_PER_SERVER = 8.5, 1.0
+"""Tokens have words if neighbors on the ring are this far apart, in text sizes. Each server adds lanes."""
+
+_STEPS = 32
 """The number of parts into which a search divides a lane."""
 
 
@@ -40,9 +43,9 @@ class Lane(NamedTuple):
     def direction(self, part: float) -> tuple[float, float]:
         """Return the direction at a position, as a unit vector."""
         x1, y1, cx, cy, x2, y2 = self
-        return LineSegment(
-            *LineSegment(x1, y1, cx, cy).at(part), *LineSegment(cx, cy, x2, y2).at(part)
-        ).direction
+        dx, dy = cx - x1 + part * (x1 - 2 * cx + x2), cy - y1 + part * (y1 - 2 * cy + y2)
+        length = hypot(dx, dy)
+        return (dx / length, dy / length) if length else (1.0, 0.0)
 
     def until(self, part: float) -> "Lane":
         """Return the beginning of the lane, up to a position."""
@@ -72,7 +75,7 @@ class Lane(NamedTuple):
 def lane_of(plan: RingLayout, source: Address, target: Address, *, is_cut: bool = False) -> Lane:
     """Return the lane from a sender to a receiver. A cut lane ends at its barrier, or behind its island."""
     bend = _bend(plan, min(source, target), max(source, target))
-    lane = _arc(plan, source, target, (bend if source < target else -bend) + _spread(plan))
+    lane = _arc(plan, source, target, (bend if source < target else -bend), 1)
     if not is_cut:
         return lane
     island, other = plan.island_of(source), plan.island_of(target)
@@ -83,28 +86,16 @@ def lane_of(plan: RingLayout, source: Address, target: Address, *, is_cut: bool 
     return lane.until(next((part for part in parts if not shore.contains(*lane.at(part))), 0.5))
 
 
-def lane_with_room(
-    plan: RingLayout, source: int, target: int, half: tuple[float, float]
-) -> Lane | None:
-    """Return the straightest lane in whose middle a capsule leaves all servers and both ends free, or None.
+def token_font(plan: RingLayout) -> float:
+    """Return the text size of tokens. At the normal text size, it is a little smaller than that of servers."""
+    return plan.font if plan.font > SMALLEST_FONT + 2 else SMALLEST_FONT
 
-    The lane can cross the whole ring, so it suits only a diagram with one message.
-    """
-    line, ring = LineSegment(*plan.center(source), *plan.center(target)), plan.ring
-    (ux, uy), (x, y) = line.direction, line.at(0.5)
-    inwards = 1 if ux * (ring.y - y) - uy * (ring.x - x) >= 0 else -1
-    others = [plan.center(server) for server in plan.servers if server not in (source, target)]
-    for step in range(_STEPS + 1):
-        lane = _arc(plan, source, target, inwards * max(ring.a, ring.b) * step / _STEPS)
-        box = Box.around(*lane.at(0.5), half[0] + 2, half[1] + 2)
-        ends = (
-            Box.around(*lane[:2], plan.token, plan.token),
-            Box.around(*lane[4:], 2 * plan.token, 2 * plan.token),
-        )
-        is_free = plan.is_free(box) and not any(map(box.touches, ends))
-        if is_free and all(lane.distance(*spot) > plan.reach for spot in others):
-            return lane
-    return None
+
+def tokens_have_words(plan: RingLayout) -> bool:
+    """Return whether tokens have words. The sizes of the ring and of the cluster decide this."""
+    apart = 2 * sqrt(plan.ring.a * plan.ring.b) * sin(pi / max(2, len(plan.servers)))
+    needed = _ROOM_FOR_WORDS + _ROOM_PER_SERVER * len(plan.servers)
+    return len(plan.servers) <= 2 or apart >= needed * token_font(plan)
 
 
 @lru_cache(maxsize=256)
@@ -113,20 +104,32 @@ def link_of(plan: RingLayout, low: Address, high: Address) -> Lane:
     return _arc(plan, low, high, _bend(plan, low, high))
 
 
-def _spread(plan: RingLayout) -> float:
-    """Return the distance between the middle of a lane and the middle of its link."""
-    return 1.4 * plan.token
+def _spread(plan: RingLayout, line: LineSegment) -> float:
+    """Return the distance between the middles of a lane and its link, at which two votes can pass."""
+    if not plan.has_labels:
+        return 1.4 * plan.token
+    (ux, uy), font = line.direction, token_font(plan)
+    wide, high = (2.1, 0.95) if tokens_have_words(plan) else (0.8, 0.8)
+    most = max(high * font, 0.13 * dist(line[:2], line[2:]))
+    return min(most, font * (wide * abs(uy) + high * abs(ux)))
 
 
-def _arc(plan: RingLayout, source: Address, target: Address, bend: float) -> Lane:
-    """Return an arc from rim to rim, whose middle is about ``bend`` pixels beside the straight line."""
+def _arc(plan: RingLayout, source: Address, target: Address, bend: float, side: int = 0) -> Lane:
+    """Return an arc from rim to rim, whose middle is about ``bend`` pixels beside the straight line.
+
+    With a ``side`` of 1 or -1, return the lane on that side of the arc.
+    """
     line = LineSegment(*plan.anchor(source), *plan.anchor(target))
     (ux, uy), (x, y) = line.direction, line.at(0.5)
-    cx, cy = x - 2 * uy * bend, y + 2 * ux * bend
+    spread = side * (_spread(plan, line) if min(source, target) > 0 else 1.4 * plan.token)
+    cx, cy = x - uy * (2 * bend + 1.75 * spread), y + ux * (2 * bend + 1.75 * spread)
+    # The ends of the two lanes stay near each other, so that they do not meet those of the next link.
+    aside = 2 * bend + side * min(1.75 * abs(spread), 0.09 * dist(line[:2], line[2:]))
+    aim = x - uy * aside, y + ux * aside
 
     def end(address: Address) -> tuple[float, float]:
         x, y = plan.anchor(address)
-        ux, uy = LineSegment(x, y, cx, cy).direction
+        ux, uy = LineSegment(x, y, *aim).direction
         reach = plan.reach if address > 0 else 0.0
         if min(source, target) < 0 < address and uy < -0.8 and (crown := plan.crown_room(address)):
             reach = y - crown.y + plan.token
@@ -147,7 +150,7 @@ def _bend(plan: RingLayout, low: Address, high: Address) -> float:
     others = [spot for server, spot in plan.servers.items() if server not in (low, high)]
 
     def overlap(bend: float) -> float:
-        arcs = [_arc(plan, low, high, bend + side * _spread(plan)) for side in (1, -1)]
+        arcs = [_arc(plan, low, high, bend, side) for side in (1, -1)]
         points = [point for arc in arcs for point in arc.points(16)]
         is_hidden = any(box.contains(*point) for box in plan.clients.values() for point in points)
         if is_hidden or any(not (0 < x < plan.width and 0 < y < plan.footer.y) for x, y in points):
@@ -161,13 +164,26 @@ def _bend(plan: RingLayout, low: Address, high: Address) -> float:
 @lru_cache(maxsize=4096)
 def free_stretch(
     plan: RingLayout, lane: Lane, half_w: float, half_h: float, barred: tuple[Box, ...]
-) -> tuple[float, float] | None:
-    """Return the positions between which a capsule covers no server and no ``barred`` box, or None."""
-    start, longest = 0, (0, -1)
-    for at, point in enumerate(lane.points(_STEPS)):
-        box = Box.around(*point, half_w, half_h)
-        if not plan.is_free(box) or any(map(box.touches, barred)):
-            start = at + 1
-        elif at - start > longest[1] - longest[0]:
-            longest = start, at
-    return (longest[0] / _STEPS, longest[1] / _STEPS) if longest[1] >= 0 else None
+) -> tuple[float, float]:
+    """Return the positions between which a token covers no server, no ``barred`` box and no arrowhead.
+
+    If the lane is too short, the token covers the arrowhead, or else stays as far from the servers as it can.
+    """
+    boxes = [Box.around(*point, half_w + 1, half_h + 1) for point in lane.points(_STEPS)]
+    free = [
+        at
+        for at, box in enumerate(boxes)
+        if plan.is_free(box) and not any(map(box.touches, barred))
+    ]
+    clear = [at for at in free if hypot(*boxes[at].distances(*lane[4:])) > 1.5 * plan.token]
+
+    def room(at: int) -> float:
+        return min(hypot(*boxes[at].distances(x, y)) for x, y, _, _ in plan.servers.values())
+
+    if len(clear) < _STEPS / 4:
+        clear = free or [max(range(_STEPS + 1), key=room)]
+    runs = (
+        [at for _, at in run] for _, run in groupby(enumerate(clear), lambda two: two[1] - two[0])
+    )
+    longest = max(runs, key=len)
+    return longest[0] / _STEPS, longest[-1] / _STEPS

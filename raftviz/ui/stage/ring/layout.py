@@ -2,7 +2,7 @@
 
 The servers are on a ring that is as large as possible, because the messages need the room between them.
 During a partition, each island has a ring of its own. The clients stand in a row above the ring,
-which has its room from the start.
+which has its room from the start. During a partition, each client stands above the island that it talks to.
 """
 
 from collections.abc import Iterator, Sequence
@@ -28,7 +28,7 @@ from raftviz.ui.stage.ring.layout_types import (
 _MARGIN = 5.0
 """The minimum distance in pixels between the edge of the diagram and its contents."""
 
-_TALLEST, _TALLEST_ISLAND, _WIDEST = 0.8, 0.4, 1.55
+_TALLEST, _TALLEST_ISLAND, _WIDEST = 0.65, 0.4, 1.55
 """The limits for the ratio of a ring's width to its height."""
 
 _MOST_WITH_LABELS = 12
@@ -40,14 +40,14 @@ _TINY_RADIUS = 12.0
 _FONT = 13.4
 """The text size in pixels, unless the diagram is very large or very small. The projector makes it 18."""
 
-_RADIUS = 2.75
+_RADIUS = 2.3
 """The radius of a server that has room, in text sizes."""
 
 _CAPTION = 8.6
 """The width of the words of an island, in text sizes."""
 
-_PILL = 15.0
-"""The width of a client whose words fit in one line, in text sizes."""
+_PILL, _NARROWEST_PILL = 9.0, 3.0
+"""The usual width of a client, and the width below which clients form two rows, in text sizes."""
 
 ISLAND_GAP = 1.1
 """The distance between two islands, in text sizes."""
@@ -63,10 +63,14 @@ def layout(
     harmed: tuple[Address, ...] = (),
     *,
     badge: str = "",
+    contacts: tuple[int, ...] = (),
+    departed: frozenset[Address] = frozenset(),
 ) -> RingLayout:
     """Return the positions of these servers and clients in a diagram of this size.
 
-    A ``harmed`` client is wider than the others if the row is full. A long ``badge`` gets two lines.
+    A ``harmed`` client is wider than the others. A long ``badge`` gets two lines. During a partition,
+    ``contacts`` has the server that each client talks to, or 0 for a client that is not drawn.
+    The ``departed`` clients take no room.
     """
     width, height = max(120.0, size[0]), max(100.0, size[1])
     side = min(width / 1.15, height)
@@ -76,29 +80,46 @@ def layout(
     low = (3.2 if wraps else 1.9) * font * bool(badge)
     footer = Box(_MARGIN, height - low, width - 2 * _MARGIN, max(0.0, low - 2))
     row = Box(_MARGIN, _MARGIN, footer.w, min(2 * line_height(font) + 4, 0.12 * height))
-    top = row.y + row.h + _MARGIN
+    # The messages of clients need a lane to the uppermost server.
+    top = row.y + row.h + max(_MARGIN, min(4 * font, 0.25 * (height - 22 * font)))
     room = Box(_MARGIN, top, footer.w, footer.y - _MARGIN - top)
-    share = 0.2 + 0.004 * len(servers)
+    share = 0.19 + 0.004 * len(servers)
     radius = _largest_radius([(servers, room)], _RADIUS * font, share, _TALLEST)
     ring, spots = _on_ring(len(servers), room, radius, _TALLEST)
-    pills = dict(
-        zip(clients, _pills(row, [client in harmed for client in clients], font), strict=True)
-    )
+    present = [client for client in clients if client not in departed]
+    pills = dict.fromkeys(clients, row._replace(w=0)) | _pills(row, present, harmed, font)
     plan = RingLayout(width, height, ring, 0, 0, font, {}, pills, (), footer, has_labels=True)
     plan = _with_servers(plan, dict(zip(servers, spots, strict=True)), radius)
-    return _with_islands(plan, groups, room) if groups else plan
+    if not groups:
+        return plan
+    cells, pills = [], dict(pills)
+    for group, cell in _cells(groups, room, font):
+        own = [client for client, server in zip(clients, contacts, strict=False) if server in group]
+        # An island below another one gives its own top to the clients.
+        taken = min(row.h + 3, cell.h / 3) if clients and cell.y > room.y else 0
+        above = cell._replace(h=0.9 * taken) if taken else row._replace(x=cell.x, w=cell.w)
+        pills |= _pills(above, own, harmed, font)
+        top = cell.y + taken if cell.y > room.y else row.y + row.h + _MARGIN
+        cells.append((group, Box(cell.x, top, cell.w, cell.y + cell.h - top)))
+    return _with_islands(attrs.evolve(plan, clients=pills), cells)
 
 
-def _pills(row: Box, are_harmed: Sequence[bool], font: float) -> Iterator[Box]:
-    """Yield the places of the clients. The first client does not move when the second one appears."""
-    weights = [max(1.0, len(are_harmed) / 2) if is_harmed else 1.0 for is_harmed in are_harmed]
-    unit = row.w / max(2.0, sum(weights))
-    x, gap = row.x, min(6.0, unit / 4)
-    for weight, is_harmed in zip(weights, are_harmed, strict=True):
-        wide = min(unit * weight, 1.2 * _PILL * font)
-        is_low = wide >= _PILL * font and not is_harmed
-        yield Box(x, row.y, wide - gap, min(row.h, line_height(font) + 12) if is_low else row.h)
-        x += wide
+def _pills(
+    row: Box, clients: Sequence[Address], harmed: Sequence[Address], font: float
+) -> dict[Address, Box]:
+    """Return the places of clients in a row. While it has room, a further client moves no other one."""
+    if clients[1:] and row.w < _NARROWEST_PILL * font * len(clients) and row.h > 2 * font + 2:
+        upper, half = row._replace(h=row.h / 2 - 1), len(clients) // 2
+        if not any(client in harmed for client in clients):
+            lower = _pills(upper.moved(0, upper.h + 2), clients[half:], (), font)
+            return _pills(upper, clients[:half], (), font) | lower
+    weights = [max(1.7, len(clients) / 2) if client in harmed else 1.0 for client in clients]
+    unit = min(_PILL * font, row.w / max(1.0, sum(weights)))
+    x, gap, pills = row.x, min(6.0, unit / 12), {}
+    for client, weight in zip(clients, weights, strict=True):
+        pills[client] = Box(x, row.y, unit * weight - gap, row.h)
+        x += unit * weight
+    return pills
 
 
 def _with_servers(plan: RingLayout, servers: dict[int, Position], radius: float) -> RingLayout:
@@ -134,11 +155,12 @@ def _on_ring(count: int, box: Box, radius: float, tallest: float) -> tuple[Ring,
     """Return the largest ring whose servers fit in a box, and the positions of these servers."""
     reach = radius + rim_room(radius)
     wide, high = max(1.0, box.w - 2 * reach), max(1.0, box.h - 2 * reach)
-    ratio = round(min(_WIDEST, max(tallest, wide / high)), 1)
+    filling = wide / high * (sin(pi / 3) if count == 3 else 1)  # A triangle is wider than high.
+    ratio = round(min(_WIDEST, max(tallest, filling)), 2)
     shape = _ring_shape(count, ratio)
     xs, ys = [spot.x for spot in shape], [spot.y for spot in shape]
     b = min(wide / max(0.01, max(xs) - min(xs)), high / max(0.01, max(ys) - min(ys)))
-    b = min(b, (4.5 if count < 3 else 99) * radius)
+    b = min(b, (5.5 if count < 3 else 99) * radius)
     ring = Ring(box.x + box.w / 2, box.y + (box.h - b * (max(ys) + min(ys))) / 2, ratio * b, b)
     return ring, [s._replace(x=round(ring.x + b * s.x), y=round(ring.y + b * s.y)) for s in shape]
 
@@ -168,10 +190,10 @@ def _ring_shape(count: int, wide: float) -> tuple[Position, ...]:
     return tuple(spots)
 
 
-def _with_islands(plan: RingLayout, groups: Groups, room: Box) -> RingLayout:
-    """Return the layout in which each group has an island in ``room``."""
+def _with_islands(plan: RingLayout, cells: Sequence[tuple[tuple[int, ...], Box]]) -> RingLayout:
+    """Return the layout in which each group has an island in its cell."""
     font, areas, rings = plan.font, [], []
-    for group, box in _cells(groups, room, font):
+    for group, box in cells:
         high = 2 * line_height(font) + 0.4 * font
         high *= plan.has_labels and box.h > high + 3.6 * font and box.w > 0.8 * _CAPTION * font
         wide = min(box.w, _CAPTION * font)

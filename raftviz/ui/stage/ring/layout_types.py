@@ -11,24 +11,23 @@ from raftviz.ui.base.theme.geometry import Box
 SMALLEST_FONT = 12
 """No text is smaller than this number of pixels. A text that would have to be smaller is omitted."""
 
+CROWNED_RADIUS = 2.0
+"""From this radius on, in text sizes, a disc has room for a crown, a name and a term."""
+
+
+def small_font(font: float) -> float:
+    """Return the size of the words below the name of a server or a client. Enlarged text keeps its size."""
+    return SMALLEST_FONT if font <= SMALLEST_FONT + 1 else font
+
 
 def rim_room(radius: float) -> float:
-    """Return the space that the votes and the outlines need around a server."""
-    return 0.2 * radius + 5.0
+    """Return the space that an outline needs around a server."""
+    return min(7.0, 0.2 * radius + 5.0)
 
 
 def line_height(font: float) -> float:
     """Return the distance between two lines of a text."""
     return round(1.3 * font)
-
-
-def halves(text: str) -> tuple[str, ...]:
-    """Split a text into two lines: after its colon or comma, or else into lines of similar length."""
-    parts = text.split()
-    splits = [(" ".join(parts[:cut]), " ".join(parts[cut:])) for cut in range(1, len(parts))]
-    return min(
-        splits, key=lambda two: max(map(len, two)) - 3 * (two[0][-1] in ":,"), default=(text,)
-    )
 
 
 class Position(NamedTuple):
@@ -85,7 +84,7 @@ class RingLayout:
 
     @property
     def reach(self) -> float:
-        """The radius of a server with its rim."""
+        """The radius of a server with its outline."""
         return self.radius + rim_room(self.radius) - 2
 
     def center(self, address: Address) -> tuple[float, float]:
@@ -105,7 +104,7 @@ class RingLayout:
     def crown_room(self, server: int) -> Box | None:
         """Return where the crown of a small server would be. The messages of clients pass there."""
         (x, y), radius = self.center(server), self.radius
-        is_small = radius < 2.4 * self.font
+        is_small = radius < CROWNED_RADIUS * self.font
         return Box.around(x, y - 1.2 * radius, 0.4 * radius, 0.3 * radius) if is_small else None
 
     def island_of(self, address: Address) -> IslandArea | None:

@@ -1,6 +1,6 @@
 """The data of messages in the cluster diagram, without Qt.
 
-A message is one object on its lane: a capsule with words, a token with its sender's number, or a dot.
+A message is one object on its lane: a token, or a dot for a heartbeat and its success.
 Lengths are in logical pixels. A ``color`` is the first term that has this color, or 0 for clients.
 """
 
@@ -10,63 +10,62 @@ from typing import Literal, NamedTuple
 import attrs
 import msgspec
 
+from raftviz.core.explain.message_words import MessageWords
 from raftviz.core.session import selection
 from raftviz.raft.addresses import Address
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.message_symbols import Shape
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.symbol_data import Sign
 
-MessageMark = Literal["", "yes", "no", "held"]
-"""The sign before the words of a capsule: none, a check mark, a cross, or two bars."""
+MessageMark = Literal["", "yes", "no", "ask"]
+"""The sign before the text of a token: none, a check mark, a cross, or a question mark."""
+
+_SIGNS = {"": "", "yes": "✓", "no": "✗", "ask": "?"}
+
+
+class TokenTile(NamedTuple):
+    """One or more entries that a request carries."""
+
+    text: str
+    color: int
 
 
 class MessageFace(msgspec.Struct, frozen=True, gc=False):
     """The appearance of a message: solid if it ``is_request``, and otherwise white.
 
-    A capsule has ``lines`` in the text size ``font``, and a token can have the ``number`` of its sender.
-    A heartbeat or its response ``is_routine``.
+    ``tag`` names an outdated term. A heartbeat or its success ``is_routine``.
     """
 
     is_request: bool
     color: int
     half_w: float
     half_h: float
+    font: float
     mark: MessageMark = ""
+    text: str = ""
+    tiles: tuple[TokenTile, ...] = ()
+    tag: str = ""
     is_routine: bool = False
-    lines: tuple[str, ...] = ()
-    number: str = ""
-    font: float = 0.0
-
-    @property
-    def is_held(self) -> bool:
-        """Whether the message does not move until the user releases it."""
-        return self.mark == "held"
+    is_held: bool = False
 
     @property
     def is_dot(self) -> bool:
-        """Whether the message is too unimportant for a text."""
-        return self.is_routine and self.mark != "held"
+        """Whether the message is only a dot."""
+        return self.is_routine and not self.is_held and not self.tag
 
     @property
     def words(self) -> str:
-        """The text of a capsule, in one line."""
-        return " ".join(self.lines)
-
-
-class Capsule(msgspec.Struct, frozen=True, gc=False):
-    """A face with a text. Between the positions ``first`` and ``last`` of its lane, it covers no server."""
-
-    face: MessageFace
-    first: float
-    last: float
+        """All that the token says, in one line."""
+        parts = _SIGNS[self.mark], self.text, *(tile.text for tile in self.tiles)
+        return " ".join(filter(None, (*parts, self.tag and f"({self.tag})")))
 
 
 @attrs.frozen(eq=False)
 class MessageLook:
     """What all messages with the same words on the same lane have in common.
 
-    A message gets the first of its ``capsules`` that has room, or else its ``token``. A lower ``rank`` gets
-    room first. The subject prefers the ``full`` capsule, which has the values that decide.
+    The token travels between the two positions of ``stretch``, where it covers no server.
     """
 
     source: Address
@@ -75,28 +74,50 @@ class MessageLook:
     lane: Lane
     token: MessageFace
     is_cut: bool = False
-    says: str = ""
-    rank: int = 0
-    capsules: tuple[Capsule, ...] = ()
-    full: tuple[Capsule, ...] = ()
+    words: MessageWords | None = None
+    stretch: tuple[float, float] = (0.0, 1.0)
+
+    @property
+    def has_nose(self) -> bool:
+        """Whether the token points to its receiver. Dots and the tokens of large clusters do not."""
+        return self.words is not None and not self.token.is_dot
 
 
 class Way(msgspec.Struct, frozen=True, gc=False):
-    """The trajectory of a message. ``event`` is the index of the event that decided to send it.
+    """The trajectory of a message.
 
-    At ``since_us``, the message has completed the fraction ``progress`` of its lane. It then completes the
-    fraction ``rate`` per µs.
+    At ``since_us``, the message has completed the fraction ``progress`` of its flight. It then completes the
+    fraction ``rate`` per µs. If the token gives way to others, ``course`` has its positions on the lane at
+    equal intervals of the flight.
     """
 
     flight_id: int
     look: MessageLook
-    event: int
     since_us: int
     progress: float
     rate: float = 0.0
+    course: tuple[float, ...] = ()
+
+    def place(self, time_us: float, steps: int = 0) -> float:
+        """Return the position of the token on its lane at a time."""
+        return self.place_at(self.part(time_us, steps))
+
+    def place_at(self, part: float) -> float:
+        """Return the position of the token on its lane after a fraction of its flight."""
+        course = self.course or self.look.stretch
+        if not 0 < part < 1:
+            return course[0 if part <= 0 else -1]
+        part *= len(course) - 1
+        at = int(part)
+        return course[at] + (part - at) * (course[at + 1] - course[at])
+
+    def sign(self, time_us: float, steps: int = 0) -> "MessageSign":
+        """Return the message at its position at a time."""
+        place, look = self.place(time_us, steps), self.look
+        return MessageSign(self, look.token, *look.lane.at(place), place)
 
     def part(self, time_us: float, steps: int = 0) -> float:
-        """Return the position on the lane. If ``steps`` is not 0, only this number of positions occur."""
+        """Return the completed fraction. If ``steps`` is not 0, only this number of values occur."""
         part = self.progress + self.rate * (time_us - self.since_us)
         if part < 0:
             part = 0.0
@@ -113,6 +134,8 @@ class MessageSign(Sign):
     face: MessageFace
     x: float
     y: float
+    place: float = 0.5
+    """The position on the lane, which turns the nose."""
 
     @property
     def id(self) -> int:
@@ -136,8 +159,8 @@ class MessageSign(Sign):
 
 
 @attrs.frozen
-class Tokens:
-    """The messages that do not have words. Message ``i`` has the position (``xs[i]``, ``ys[i]``).
+class Dots:
+    """The dots, and the tokens of a crowd. Message ``i`` has the position (``xs[i]``, ``ys[i]``).
 
     A ``MessageSign`` is created only when the code reads it. If each frame created thousands of
     objects, Python's garbage collector would interrupt the animation.
@@ -153,9 +176,38 @@ class Tokens:
 
 
 class LaneSign(NamedTuple):
-    """The lane of the message with the token ``face``. It is solid behind the message, and dotted ahead."""
+    """The lane of the message with the token ``face``."""
 
     lane: Lane
     face: MessageFace
     size: float
-    is_cut: bool = False
+    uncut: Lane | None = None
+    """If the lane ends at a barrier, the whole lane up to the receiver."""
+
+    @property
+    def box(self) -> Box:
+        """A rectangle that contains the lane and its arrowhead."""
+        return (self.uncut or self.lane).box.grown(self.size, self.size)
+
+
+class LossSign(NamedTuple):
+    """The cross at the position ``place`` of a lane, where a message was lost."""
+
+    lane: LaneSign
+    place: float
+    about: str = ""
+
+
+class FieldsSign(NamedTuple):
+    """The deciding fields of a message. A line joins their box to the center of its ``token``."""
+
+    lines: tuple[str, ...]
+    box: Box
+    token: tuple[float, float]
+    font: float
+
+    @property
+    def anchor(self) -> tuple[float, float]:
+        """The point just inside the box that is nearest to the token."""
+        (x, y), (left, top, wide, high) = self.token, self.box.grown(-4, -4)
+        return min(max(x, left), left + wide), min(max(y, top), top + high)

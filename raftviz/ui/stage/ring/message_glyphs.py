@@ -5,7 +5,7 @@ The color shows the term of a message. Requests are solid, and responses are whi
 
 from collections.abc import Iterable
 from functools import lru_cache
-from math import pi, sin
+from math import cos, pi, sin
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
@@ -23,58 +23,122 @@ from raftviz.ui.base.theme.primitives import (
 )
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.ring import glyphs
-from raftviz.ui.stage.ring.capsules import MARK, PADDING
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.layout_types import line_height
-from raftviz.ui.stage.ring.message_data import LaneSign, MessageFace
+from raftviz.ui.stage.ring.message_data import FieldsSign, LaneSign, LossSign, MessageFace
 from raftviz.ui.stage.ring.symbol_data import LinkSign
+from raftviz.ui.stage.ring.token_faces import MARK, part_width
+
+_QUESTION_MARK = (
+    (
+        (-0.32, -0.3),
+        (-0.2, -0.52),
+        (0.05, -0.58),
+        (0.28, -0.48),
+        (0.32, -0.24),
+        (0, 0.02),
+        (0, 0.16),
+    ),
+    ((0, 0.56), (0, 0.58)),
+)
 
 
-def _line_color(face: MessageFace, theme: Theme) -> str:
-    return theme.term(face.color).line if face.color else theme.muted
+def line_color(color: int, theme: Theme) -> str:
+    """Return the color of a token's outline and nose."""
+    return theme.term(color).line if color else theme.muted
 
 
 def corner_of(face: MessageFace) -> float:
     """Return the radius of a message's corners."""
-    return min(face.half_h, 1.1 * face.font) if face.lines else face.half_h
+    return 0.35 * face.font if face.tiles else face.half_h
 
 
 def message(face: MessageFace, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw a capsule or a token, centered on (0, 0)."""
-    fill, ink, colors = theme.surface, theme.text, theme.term(face.color)
+    """Draw a token without its nose, centered on (0, 0)."""
+    fill, ink, colors, font = theme.surface, theme.text, theme.term(face.color), face.font
     if face.is_request:
         fill, ink = (colors.solid, colors.on_solid) if face.color else (theme.muted, theme.surface)
     body = rounded(Box.around(0, 0, face.half_w, face.half_h), corner_of(face))
-    yield Figure(body, round_stroke(_line_color(face, theme), 1.4 * theme.stroke), fill)
-    if face.number:
-        yield typeface.around(face.number, (0, 0), face.font, ink, bold=True)
-    elif face.lines:
-        yield from _mark(face, (PADDING + 0.45) * face.font - face.half_w, 0.7 * face.font, ink)
-        x, step = MARK * face.font * bool(face.mark) / 2, line_height(face.font)
-        for at, line in enumerate(face.lines):
-            yield typeface.around(
-                line, (x, (at + 0.5 - len(face.lines) / 2) * step), face.font, ink
-            )
-    elif face.is_held:
-        yield from _mark(face, 0.0, face.half_h, ink)
-
-
-def _mark(face: MessageFace, x: float, size: float, ink: str) -> Drawing:
-    """Draw the mark of a message in a circle with the radius ``size``."""
+    outline = round_stroke(line_color(face.color, theme), 1.4 * theme.stroke)
+    yield Figure(body, outline, fill)
+    left, right = -face.half_w, face.half_w
     if face.is_held:
-        yield from glyphs.pause((x, 0), 0.5 * size, ink)
-    elif face.mark:
-        draw, part = (glyphs.tick, 0.85) if face.mark == "yes" else (glyphs.cross, 0.38)
-        yield Figure(draw(part * size, (x, 0)), round_stroke(ink, 0.2 * size))
+        yield from glyphs.pause((left + 0.75 * font, 0), 0.33 * font, ink)
+        left += MARK * font
+    if face.tag:
+        half = part_width(face.tag, font) / 2
+        tag = Box.around(right - half, 0, half, face.half_h)
+        yield Figure(rounded(tag, corner_of(face)), outline, theme.surface)
+        yield typeface.around(face.tag, (right - half, 0), font, outline.color, bold=True)
+        right -= 2 * half
+    if face.mark:
+        yield _mark(face, left + 0.85 * font if face.text else (left + right) / 2, ink)
+        left += MARK * font
+    if face.text:
+        yield typeface.around(face.text, ((left + right) / 2, 0), font, ink, bold=True)
+    yield from _tiles(face, (left + right) / 2, theme, typeface)
+
+
+def _tiles(face: MessageFace, center: float, theme: Theme, typeface: Typeface) -> Drawing:
+    widths = [part_width(tile.text, face.font) for tile in face.tiles]
+    x = center - sum(widths) / 2
+    for (text, color), wide in zip(face.tiles, widths, strict=True):
+        colors = theme.term(color)
+        fill, ink = (colors.fill, colors.on_fill) if color else (theme.surface, theme.text)
+        box = Box.around(x + wide / 2, 0, wide / 2 - 0.7, face.half_h - 1.5 if text else wide / 2)
+        yield Figure(rounded(box, 0.2 * face.font), fill=fill)
+        if text:
+            yield typeface.around(text, (x + wide / 2, 0), face.font, ink, bold=True)
+        x += wide
+
+
+def _mark(face: MessageFace, x: float, ink: str) -> Figure:
+    size = 0.7 * face.font
+    if face.mark == "ask":
+        contour = polylines(*_QUESTION_MARK, size=size, at=(x, 0))
+    elif face.mark == "yes":
+        contour = glyphs.tick(0.85 * size, (x, 0))
+    else:
+        contour = glyphs.cross(0.36 * size, (x, 0))
+    return Figure(contour, round_stroke(ink, 0.21 * size))
+
+
+def nose(color: int, size: float, turn: float, theme: Theme, _: Typeface) -> Drawing:
+    """Draw a triangle around (0, 0) that points in the direction ``turn``. The token covers its base."""
+    dx, dy = size * cos(turn), size * sin(turn)
+    corners = (
+        (dx, dy),
+        (-0.6 * dx - 0.8 * dy, -0.6 * dy + 0.8 * dx),
+        (-0.6 * dx + 0.8 * dy, -0.6 * dy - 0.8 * dx),
+    )
+    yield Figure(polygon(corners), fill=line_color(color, theme))
+
+
+def fields(sign: FieldsSign, theme: Theme, typeface: Typeface) -> Drawing:
+    """Draw the deciding fields of a message, and the line to its token."""
+    stroke, (x, y) = round_stroke(theme.muted, theme.stroke), sign.box.at(0.5, 0.5)
+    yield Figure(segment(sign.token, sign.anchor), stroke)
+    yield Figure(rounded(sign.box, 4), stroke, theme.surface)
+    for at, line in enumerate(sign.lines):
+        down = (at + 0.5 - len(sign.lines) / 2) * line_height(sign.font)
+        yield typeface.around(line, (x, y + down), sign.font, theme.text)
+
+
+def loss(sign: LossSign, theme: Theme) -> Drawing:
+    """Draw the lane of a lost message, with a cross."""
+    size = max(4.0, 0.8 * sign.lane.size)
+    cross = glyphs.cross(size, sign.lane.lane.at(sign.place))
+    yield from whole_lane(sign.lane, theme)
+    yield Figure(cross, round_stroke(theme.surface, 1.1 * size))
+    yield Figure(cross, round_stroke(theme.text, 0.42 * size))
 
 
 @lru_cache(maxsize=256)
-def lane_pens(sign: LaneSign, theme: Theme) -> tuple[Stroke, Stroke]:
-    """Return the strokes for a lane behind and ahead of its message. The first line covers the second."""
-    color, is_dot = _line_color(sign.face, theme), sign.face.is_dot
-    width = max(1.0, (0.16 if is_dot else 0.25) * sign.size) * theme.stroke
-    behind = round_stroke(blend(theme.surface, color, 0.25 if is_dot else 0.45), width + 0.3)
-    return behind, round_stroke(blend(theme.surface, color, 0.55 if is_dot else 1), width, 0.01, 3)
+def lane_pen(sign: LaneSign, theme: Theme) -> Stroke:
+    """Return the stroke of a lane. That of a heartbeat is quieter."""
+    color, is_dot = line_color(sign.face.color, theme), sign.face.is_dot
+    width = max(1.0, (0.12 if is_dot else 0.17) * sign.size) * theme.stroke
+    return round_stroke(blend(theme.surface, color, 0.4 if is_dot else 0.75), width)
 
 
 def curve(lane: Lane) -> Contour:
@@ -82,20 +146,24 @@ def curve(lane: Lane) -> Contour:
     return ("move", lane.x1, lane.y1), ("quad", *lane[2:])
 
 
-def lane_ahead(sign: LaneSign, theme: Theme) -> Drawing:
-    """Draw the whole lane as a dotted line with its arrowhead."""
-    yield Figure(curve(sign.lane), lane_pens(sign, theme)[1])
+def whole_lane(sign: LaneSign, theme: Theme) -> Drawing:
+    """Draw a lane with its arrowhead."""
     yield from arrowhead(sign, theme)
+    yield Figure(curve(sign.lane), lane_pen(sign, theme))
 
 
 def arrowhead(sign: LaneSign, theme: Theme) -> Drawing:
     """Draw the arrowhead at the receiver, or the barrier at which a cut lane ends."""
-    if sign.is_cut:
+    if sign.uncut:
+        if not sign.face.is_dot:
+            # A pale line shows for which server the message was meant.
+            pale = blend(theme.surface, theme.muted, 0.35)
+            yield Figure(curve(sign.uncut), round_stroke(pale, theme.stroke))
         barrier = _on_lane(sign.lane, 1.0, sign.size, ((0, -0.8), (0, 0.8)))
         yield Figure(polylines(barrier), round_stroke(theme.text, 0.35 * sign.size))
         return
     size = (0.85 if sign.face.is_dot else 1.2) * sign.size
-    yield from _head(sign.lane, size, lane_pens(sign, theme)[1].color)
+    yield from _head(sign.lane, size, lane_pen(sign, theme).color)
 
 
 def _head(lane: Lane, size: float, color: str) -> Drawing:

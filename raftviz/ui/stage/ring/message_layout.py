@@ -4,23 +4,27 @@ import struct
 from array import array
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from itertools import product, starmap
+from itertools import starmap
 from typing import Any
 
 import attrs
 from msgspec.structs import replace
 
-from raftviz.core.explain.message_words import DECIDING_FIELDS, decision_of, stage_words
+from raftviz.core.explain.message_words import DECIDING_FIELDS, stage_words
+from raftviz.core.sim.events import Lost
+from raftviz.core.sim.host import CRASHED
 from raftviz.core.sim.links.network import Flight, HeldFlight
-from raftviz.ui.base.theme.geometry import Box
+from raftviz.raft.messages import message_name
 from raftviz.ui.base.theme.message_symbols import REQUESTS, shape_of
 from raftviz.ui.stage.model.state import StageState
-from raftviz.ui.stage.ring.capsules import UNKNOWN_REQUEST, UNKNOWN_RESPONSE, message_look
+from raftviz.ui.stage.ring.lanes import lane_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.message_data import Capsule, MessageFace, MessageSign, Tokens, Way
+from raftviz.ui.stage.ring.message_data import Dots, LaneSign, LossSign, MessageLook, Way
+from raftviz.ui.stage.ring.token_courses import with_courses
+from raftviz.ui.stage.ring.token_faces import UNKNOWN_REQUEST, UNKNOWN_RESPONSE, message_look
 
-MOST_CAPSULES, MOST_LANES = 24, 100
-"""More capsules or lanes would hide each other. Nine servers and their clients need fewer lanes."""
+MOST_LANES = 100
+"""More lanes would hide each other. Nine servers and their clients need fewer."""
 
 _WAITING = 0.8
 """The position on its lane at which a held message waits on the whiteboard."""
@@ -28,11 +32,8 @@ _WAITING = 0.8
 _MANY = 100
 """From this number of messages on, NumPy calculates their positions."""
 
-_Area = tuple[float, float, float, float]
-"""The center of a message, and half its width and height. Each frame compares hundreds, and boxes are slower."""
-
-_COURSE = struct.Struct("9d")
-"""A message's motion: its lane, and ``since_us``, ``progress`` and ``rate`` of its way."""
+_COURSE = struct.Struct("11d")
+"""A message's motion: its lane, ``since_us``, ``progress`` and ``rate`` of its way, and its stretch."""
 
 
 @attrs.frozen(eq=False)
@@ -40,7 +41,8 @@ class Trajectories:
     """The trajectories of the messages in flight. ``of`` is what they depend on, besides the messages."""
 
     of: tuple[object, ...]
-    known: Mapping[int, tuple[Flight, Way]]
+    known: Mapping[int, tuple[Flight, bool, Way]]
+    """For each id: the message, whether it has a tag, and its undisturbed trajectory."""
     flying: tuple[Way, ...]
 
 
@@ -51,20 +53,49 @@ def basis_of(plan: RingLayout, state: StageState) -> tuple[object, ...]:
     return plan, history, secrets, state.setting, cluster.network.is_whiteboard and cluster.flights
 
 
-def trajectories(plan: RingLayout, state: StageState, before: Trajectories | None) -> Trajectories:
-    """Return the trajectories in a state. Those of ``before`` are used again if they are unchanged."""
+def trajectories(
+    plan: RingLayout, state: StageState, before: Trajectories | None, time_us: float
+) -> Trajectories:
+    """Return the trajectories in a state. At ``time_us``, the tokens of ``before`` keep their places."""
     of = basis_of(plan, state)
     old = before.known if before is not None and before.of == of else {}
     known = {}
     for flight in state.cluster.flights.values():
         # Two branches can use the same id for different messages. So compare the messages themselves.
         kept = old.get(flight.id)
-        is_same = kept is not None and kept[0] is flight
-        known[flight.id] = kept if kept and is_same else (flight, way_of(plan, state, flight))
-    ways = [way for _, way in known.values()]
+        has_tag = plan.has_labels and _has_tag(state, flight)
+        if kept is None or kept[0] is not flight or kept[1] != has_tag:
+            kept = flight, has_tag, way_of(plan, state, flight, has_tag=has_tag)
+        known[flight.id] = kept
+    ways = [way for _, _, way in known.values()]
     if state.moment.network.is_whiteboard:
         ways = _queued(ways)
-    return Trajectories(of, known, shown_ways(ways, state))
+    flying = shown_ways(ways, state)
+    if plan.has_labels:
+        earlier = {
+            way.flight_id: way
+            for way in (before.flying if before else ())
+            if before
+            and way.flight_id in known
+            and known[way.flight_id][0].message is before.known[way.flight_id][0].message
+            and (way.rate or not state.is_whiteboard)
+        }
+        flying = with_courses(flying, earlier, time_us)
+    return Trajectories(of, known, flying)
+
+
+def _has_tag(state: StageState, flight: Flight) -> bool:
+    """Return whether a token names its term, because its receiver has a higher one.
+
+    If a student decides about the message, it always names its term. Otherwise, the tag would be a hint.
+    """
+    term, host = getattr(flight.message, "term", 0), state.cluster.hosts.get(flight.target)
+    if not term or host is None or "term" in flight.unknown or "terms" not in state.details:
+        return False
+    if state.moment.secrecy.viewpoint:
+        return True
+    receiver = host.disk.durable if host.status is CRASHED else host.server
+    return term < receiver.current_term and "current_term" not in host.unknown
 
 
 def _queued(ways: Sequence[Way]) -> list[Way]:
@@ -86,15 +117,14 @@ def shown_ways(ways: Iterable[Way], state: StageState) -> tuple[Way, ...]:
     return tuple([way for way in ways if not way.look.token.is_routine])
 
 
-def way_of(plan: RingLayout, state: StageState, flight: Flight) -> Way:
+def way_of(plan: RingLayout, state: StageState, flight: Flight, *, has_tag: bool = False) -> Way:
     """Return the trajectory of a message."""
     moment, message, is_held = state.moment, flight.message, type(flight) is HeldFlight
     shape = shape_of(message)
     if flight.unknown & DECIDING_FIELDS:
         shape = UNKNOWN_REQUEST if shape in REQUESTS else UNKNOWN_RESPONSE
-    words, event = None, flight.cause
+    words = None
     if plan.has_labels:
-        event = decision_of(moment, flight)
         words = stage_words(moment, flight, has_terms="terms" in state.details)
     sent = flight.caught if isinstance(flight, HeldFlight) else flight
     link, scale = (flight.source, flight.target), 1.0
@@ -103,95 +133,77 @@ def way_of(plan: RingLayout, state: StageState, flight: Flight) -> Way:
     if is_cut and sent.lost_us is not None:
         scale = 1 / max(0.01, sent.position(sent.lost_us))
     term = 0 if "term" in flight.unknown else getattr(message, "term", 0)
-    sender = moment.naming.name(flight.source)
     look = message_look(
-        plan, link, shape, term, words, sender=sender, is_held=is_held, is_cut=is_cut
+        plan, link, shape, term, words, has_tag=has_tag, is_held=is_held, is_cut=is_cut
     )
     since = flight.since_us if flight.since_us >= 0 else flight.sent_us
     span = flight.arrives_us - since
     rate = (1.0 - flight.progress) / span if span > 0 and not is_held else 0.0
     progress = flight.progress if span > 0 else 1.0
-    return Way(flight.id, look, event, since, scale * progress, scale * rate)
+    return Way(flight.id, look, since, scale * progress, scale * rate)
 
 
-def fitted_signs(
-    wishes: Sequence[tuple[Way, Sequence[Capsule]]],
-    parts: Sequence[float],
-    dots: Iterable[Box],
-) -> tuple[MessageSign, ...]:
-    """Give each message the first of its capsules that covers no other message, or else its token.
-
-    ``parts`` are the positions on the lanes. Near a server, a capsule is shifted, but only so far that it
-    still touches the place of its token.
-    """
-    faces = [way.look.token for way, _ in wishes]
-    places = [
-        _area(*way.look.lane.at(part), way.look.token)
-        for (way, _), part in zip(wishes, parts, strict=True)
-    ]
-    taken = places + [(*dot.at(0.5, 0.5), dot.w / 2, dot.h / 2) for dot in dots]
-    # All messages get their smallest text before one of them gets a larger one.
-    for tried, at in product((slice(-1, None), slice(-1)), range(len(faces))):
-        (way, capsules), best = wishes[at], taken.pop(at)
-        for capsule in capsules[tried]:
-            x, y = way.look.lane.at(min(max(parts[at], capsule.first), capsule.last))
-            area = _area(x, y, capsule.face, 1)
-            if _touches(area, [places[at]]) and not _touches(area, taken):
-                faces[at], best = capsule.face, area
-                break
-        taken.insert(at, best)
-    placed = zip(wishes, faces, taken, strict=False)
-    return tuple([MessageSign(way, face, x, y) for (way, _), face, (x, y, _, _) in placed])
+def lane_sign(plan: RingLayout, look: MessageLook) -> LaneSign:
+    """Return the lane of a message."""
+    uncut = lane_of(plan, look.source, look.target) if look.is_cut else None
+    return LaneSign(look.lane, look.token, plan.token, uncut)
 
 
-def _area(x: float, y: float, face: MessageFace, margin: float = 0) -> _Area:
-    return x, y, face.half_w + margin, face.half_h + margin
+def loss_sign(plan: RingLayout, state: StageState, number: int) -> LossSign | None:
+    """Return the cross for the event with this index, or None if the event is not the loss of a message."""
+    moment = state.moment
+    record = moment.branch[number] if 0 <= number < moment.count else None
+    if record is None or type(record.event) is not Lost or record.event.why == "untold":
+        return None
+    flight = record.event.flight
+    ends = flight.source, flight.target
+    if not all(end in plan.servers or end in plan.clients for end in ends):
+        return None
+    for way in shown_ways([way_of(plan, state, flight)], state):
+        look, (source, target) = way.look, map(moment.naming.name, ends)
+        place = 1.0 if look.is_cut else min(max(way.place(record.time_us), 0.15), 0.8)
+        about = f"Lost: {message_name(flight.message)} from {source} to {target}"
+        return LossSign(lane_sign(plan, look), place, about)
+    return None
 
 
-def _touches(area: _Area, others: Iterable[_Area]) -> bool:
-    x, y, wide, high = area
-    for other_x, other_y, other_wide, other_high in others:
-        if abs(y - other_y) < high + other_high and abs(x - other_x) < wide + other_wide:
-            return True
-    return False
-
-
-class TokenPlacer:
+class DotPlacer:
     """Calculates the positions of the same messages in each frame, so it must be fast."""
 
     def __init__(self, ways: Sequence[Way]) -> None:
         self.ways = ways
-        self._rows = [(*w.look.lane, w.since_us, w.progress, w.rate) for w in ways]
-        self._courses = None
+        self._rows = [(*w.look.lane, w.since_us, w.progress, w.rate, *w.look.stretch) for w in ways]
+        self._courses, self._gives_way = None, any(way.course for way in ways)
         if len(ways) >= _MANY:
             import numpy as np  # noqa: PLC0415 - the import is slow, and only many messages need it
 
             rows = starmap(_COURSE.pack, self._rows)
-            self._courses = np.frombuffer(b"".join(rows)).reshape(-1, 9).T.copy()
+            self._courses = np.frombuffer(b"".join(rows)).reshape(-1, 11).T.copy()
 
-    def at(self, time_us: float, steps: int = 0) -> Tokens:
+    def at(self, time_us: float, steps: int = 0) -> Dots:
         """Return the messages at a time. ``steps`` is described in ``Way.part``."""
-        if steps:
-            points = [way.look.lane.at(way.part(time_us, steps)) for way in self.ways]
-            return Tokens(self.ways, *zip(*points, strict=True))
+        if steps or self._gives_way:
+            points = [way.look.lane.at(way.place(time_us, steps)) for way in self.ways]
+            return Dots(self.ways, *zip(*points, strict=True))
         if self._courses is None:
-            # This does the same as ``Way.part`` and ``Lane.at``, in a third of the time.
+            # This does the same as ``Way.place`` and ``Lane.at``, in a third of the time.
             xs, ys = [], []
-            for x1, y1, cx, cy, x2, y2, since, start, gain in self._rows:
+            for x1, y1, cx, cy, x2, y2, since, start, gain, low, high in self._rows:
                 at = start + gain * (time_us - since)
                 if at < 0:
                     at = 0.0
                 elif at > 1:
                     at = 1.0
+                at = low + at * (high - low)
                 xs.append(x1 + at * (2 * (cx - x1) + at * (x1 - 2 * cx + x2)))
                 ys.append(y1 + at * (2 * (cy - y1) + at * (y1 - 2 * cy + y2)))
-            return Tokens(self.ways, xs, ys)
+            return Dots(self.ways, xs, ys)
         return self._many_at(self._courses, time_us)
 
-    def _many_at(self, courses: Any, time_us: float) -> Tokens:
-        x1, y1, cx, cy, x2, y2, since_us, progress, rate = courses
-        part = (progress + rate * (time_us - since_us)).clip(0.0, 1.0)
+    def _many_at(self, courses: Any, time_us: float) -> Dots:
+        x1, y1, cx, cy, x2, y2, since_us, progress, rate, low, high = courses
+        part = low + (high - low) * (progress + rate * (time_us - since_us)).clip(0.0, 1.0)
         rest = 1 - part
         first, middle, last = rest * rest, 2 * rest * part, part * part
         across, down = first * x1 + middle * cx + last * x2, first * y1 + middle * cy + last * y2
-        return Tokens(self.ways, array("d", across.tobytes()), array("d", down.tobytes()))
+        return Dots(self.ways, array("d", across.tobytes()), array("d", down.tobytes()))

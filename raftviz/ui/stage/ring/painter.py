@@ -14,7 +14,7 @@ from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.ground import GroundLayer
 from raftviz.ui.stage.ring.message_data import MessageSign
 from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.stage.ring.sprites import Arcs, Atlas, TokenLayer, draw_fragments, fragment
+from raftviz.ui.stage.ring.sprites import Arcs, Atlas, DotLayer, draw_fragments, fragment
 from raftviz.ui.stage.ring.symbol_data import ServerSign
 
 _VEIL = 0.75
@@ -32,7 +32,7 @@ class Painter:
         self.ratio = ratio
         self.atlas = Atlas(theme, family, ratio)
         self._ground = GroundLayer(theme, family, ratio)
-        self._tokens = TokenLayer(self.atlas)
+        self._dots = DotLayer(self.atlas)
         self._arcs = Arcs(self.atlas)
         self._kept: dict[str, tuple[object, list[float]]] = {}
         """For each layer that seldom changes: what it shows, and its sprites."""
@@ -47,10 +47,9 @@ class Painter:
         for sign in picture.servers:
             if sign.timer is not None and not (dragged and sign.picked == dragged):
                 below += self._arcs.lay_out(sign, sign.timer)
-        tokens = self._tokens.lay_out(picture.tokens)
-        capsules = ((shapes.message(sign.face), sign.x, sign.y) for sign in picture.capsules)
-        above = self._sprites(capsules) + self._dragged(picture)
-        for values in (array("d", below), tokens, array("d", above)):
+        dots = self._dots.lay_out(picture.dots)
+        above = self._sprites(shapes.tokens(picture.tokens)) + self._dragged(picture)
+        for values in (array("d", below), dots, array("d", above)):
             draw_fragments(p, values, self.atlas.pixmap)
 
     def _sprites(self, placed: Iterable[shapes.Placed], opacity: float = 1.0) -> list[float]:

@@ -1,7 +1,7 @@
 """The cluster diagram at one time, without Qt. It also finds the object at a point."""
 
 from itertools import combinations
-from math import atan2, dist, hypot, inf, pi
+from math import dist, hypot, inf
 from operator import itemgetter
 
 import msgspec
@@ -11,7 +11,7 @@ from raftviz.ui.base.theme.answer_mark import AnswerMark
 from raftviz.ui.stage.ring.group_areas import GroupsSign
 from raftviz.ui.stage.ring.lanes import link_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
-from raftviz.ui.stage.ring.message_data import LaneSign, MessageSign, Tokens
+from raftviz.ui.stage.ring.message_data import Dots, FieldsSign, LaneSign, LossSign, MessageSign
 from raftviz.ui.stage.ring.symbol_data import (
     ClientSign,
     IslandSign,
@@ -49,8 +49,7 @@ NO_MARKS = Marks()
 class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     """All data that a painter needs to draw the cluster diagram at one time.
 
-    ``passed`` says up to which position each of the ``lanes`` is solid. ``capsules`` are the messages that
-    have a text if there is room for it, and ``tokens`` are all others. ``subjects`` have a dark outline.
+    Each message is among the ``dots`` or the ``tokens``. ``subjects`` have a dark outline.
     While the servers glide to their places, the ``opacity`` of islands, links and lanes grows.
     """
 
@@ -62,9 +61,10 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     rules: RulesMark | None = None
     groups: GroupsSign | None = None
     lanes: tuple[LaneSign, ...] = ()
-    passed: tuple[float, ...] = ()
-    tokens: Tokens = Tokens()
-    capsules: tuple[MessageSign, ...] = ()
+    loss: LossSign | None = None
+    fields: FieldsSign | None = None
+    dots: Dots = Dots()
+    tokens: tuple[MessageSign, ...] = ()
     subjects: tuple[selection.Picked, ...] = ()
     marks: Marks = NO_MARKS
     opacity: float = 1.0
@@ -77,7 +77,7 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     @property
     def messages(self) -> list[MessageSign]:
         """The messages in flight, from the bottom to the top."""
-        return [*self.tokens, *self.capsules]
+        return [*self.dots, *self.tokens]
 
     def server(self, number: int) -> ServerSign:
         """Return the symbol of a server. Raises StopIteration if the server does not exist."""
@@ -85,7 +85,7 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
 
     def message(self, flight_id: int) -> MessageSign | None:
         """Return the symbol of a message in flight, or else None."""
-        every = (sign for some in (self.capsules, self.tokens) for sign in some)
+        every = (sign for some in (self.tokens, self.dots) for sign in some)
         return next((sign for sign in every if sign.id == flight_id), None)
 
     def sign(self, picked: selection.Picked | None) -> Sign | None:
@@ -98,8 +98,6 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
                 return next((sign for sign in self.servers if sign.id == number), None)
             case selection.PickedClient():
                 every += self.clients
-            case selection.PickedVote():
-                every += [vote for server in self.servers for vote in server.vote_signs]
         return next((sign for sign in every if sign.picked == picked), None)
 
     @property
@@ -115,18 +113,13 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
         away, server = min(((hypot(x - s.x, y - s.y), s) for s in self.servers), key=itemgetter(0))
         if away <= server.radius + 1:
             return server.picked
-        with_text = (sign for sign in self.capsules if sign.face.font)
-        if capsule := next((sign for sign in with_text if sign.box.contains(x, y)), None):
-            return capsule.picked
-        # Tokens can overlap each other, and the votes on the rim of a candidate.
-        small: list[Sign] = [*messages, *server.vote_signs]
-        if hits := [sign for sign in small if sign.box.contains(x, y)]:
+        if token := next((sign for sign in reversed(self.tokens) if sign.box.contains(x, y)), None):
+            return token.picked
+        # Dots can overlap each other.
+        if hits := [sign for sign in messages if sign.box.contains(x, y)]:
             return min(hits, key=lambda sign: hypot(x - sign.x, y - sign.y)).picked
         if client := next((sign for sign in self.clients if sign.box.contains(x, y)), None):
             return client.picked
-        if server.votes and away <= server.reach:
-            turn = atan2(x - server.x, server.y - y) / (2 * pi) % 1
-            return server.votes[int(turn * len(server.votes)) % len(server.votes)]
         rim = server.picked if away <= self.plan.reach else None
         return (
             self._barrier_at(x, y)
@@ -174,7 +167,7 @@ def _message_near(messages: list[MessageSign], x: float, y: float) -> selection.
     def distance(sign: MessageSign) -> float:
         return (
             hypot(*sign.box.distances(x, y)) + 8
-            if sign.face.lines
+            if sign.way.look.has_nose
             else hypot(x - sign.x, y - sign.y)
         )
 

@@ -162,7 +162,9 @@ class RequestField(QFrame):
         text = without_control_characters(self.line.text()).strip() or self.line.placeholderText()
         settings = self._moment.history.settings
         try:
-            typed = act_from_text(f"request {text}", settings.servers, settings.options.machine)
+            typed = act_from_text(
+                f"request {text}", settings.servers, settings.options.machine, self._moment.naming
+            )
         except ScriptError as error:
             self._show_error(with_full_stop(error.cause[0].upper() + error.cause[1:]))
             self.line.setFocus()

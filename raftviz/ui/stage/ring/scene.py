@@ -13,6 +13,7 @@ from raftviz.core.session.selection import (
     PickedLink,
     PickedMessage,
     PickedServer,
+    server_of,
 )
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.host import Host
@@ -21,19 +22,23 @@ from raftviz.raft.server import Leader
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.ring import signs
 from raftviz.ui.stage.ring.group_areas import groups_sign
-from raftviz.ui.stage.ring.lanes import Lane, link_of
+from raftviz.ui.stage.ring.lanes import link_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import LaneSign, Way
+from raftviz.ui.stage.ring.message_fields import fields_sign
 from raftviz.ui.stage.ring.message_layout import (
-    MOST_CAPSULES,
     MOST_LANES,
-    TokenPlacer,
+    DotPlacer,
     Trajectories,
-    fitted_signs,
+    lane_sign,
+    loss_sign,
     trajectories,
 )
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
 from raftviz.ui.stage.ring.symbol_data import LinkSign, ServerSign
+
+_CROWD = 40
+"""More tokens are placed and painted together with the dots, which is faster. Their noses do not turn."""
 
 _TIMER_STEPS, _LANE_STEPS = 12, 4
 """With *Reduced motion*, timers and messages have only this number of positions."""
@@ -73,15 +78,15 @@ class RingScene:
         of = (state, size, text_scale, frame.subject, frame.is_still, marks)
         if of != self._of:
             plan = signs.layout_of(state, size, text_scale)
-            self._laid = trajectories(plan, state, self._laid)
+            self._laid = trajectories(plan, state, self._laid, time_us)
             self._of, self._still = of, still_parts(plan, frame, marks)
-            self._rank(self._laid.flying, frame, marks)
+            self._sort(self._laid.flying, frame, marks)
         steps, plan = _LANE_STEPS * reduced_motion, self._still.plan
-        tokens = self._tokens.at(time_us, steps)
-        parts = [way.part(time_us, steps) for way, _ in self._wishes]
-        # A capsule would flicker if it gave way to each heartbeat that passes.
-        dots = [sign.box for sign in tokens] if frame.is_still else []
-        dots += [box for _, box, _ in self._still.groups.names] if self._still.groups else ()
+        dots, fields = self._dots.at(time_us, steps), None
+        tokens = tuple([way.sign(time_us, steps) for way in self._tokens])
+        if self._named:
+            names = [box for _, box, _ in self._still.groups.names] if self._still.groups else []
+            fields = fields_sign(plan, [*tokens, *dots], self._named, names)
         regrouping, offsets = state.setting.regrouping, None
         if (glide := clock.remaining(regrouping.start if regrouping else None)) and regrouping:
             before = signs.layout_of(state, size, text_scale, regrouping.before)
@@ -90,39 +95,31 @@ class RingScene:
             self._still,
             servers=tuple(self._servers(frame, offsets, _TIMER_STEPS * reduced_motion)),
             lanes=self._lanes,
-            passed=tuple([way.part(time_us, steps) for way in self._leading]),
+            loss=self._loss,
+            fields=fields,
+            dots=dots,
             tokens=tokens,
-            capsules=fitted_signs(self._wishes, parts, dots) if parts else (),
             opacity=(1 - glide) ** 3,
         )
 
-    def _rank(self, ways: Sequence[Way], frame: StageFrame, marks: Marks) -> None:
-        """Order the messages by their right to have words, and find the lanes in use."""
-        selected = marks.selected.flight_id if isinstance(marks.selected, PickedMessage) else None
-        number, named = frame.subject.number, frame.subject.messages or ()
-
-        def is_wanted(way: Way) -> bool:
-            is_subject = way.event == number or way.flight_id in named or way.flight_id == selected
-            return frame.is_still and is_subject
-
-        worded = [way for way in ways if way.look.says]
-        if len(worded) > MOST_CAPSULES:
-            worded = [way for way in worded if way.flight_id == selected or is_wanted(way)]
-        worded.sort(key=lambda way: (way.flight_id != selected, not is_wanted(way), way.look.rank))
-        del worded[MOST_CAPSULES:]
-        self._wishes = [
-            (way, way.look.full + way.look.capsules if is_wanted(way) else way.look.capsules)
-            for way in worded
-        ]
-        ids = {way.flight_id for way in worded}
-        self._tokens = TokenPlacer([way for way in ways if way.flight_id not in ids])
-        # On a lane with several messages, the solid part ends at the most important one.
-        leading: dict[Lane, Way] = {}
-        for way in (*worded, *(self._tokens.ways if frame.is_still else ())):
-            leading.setdefault(way.look.lane, way)
-        self._leading = [*leading.values()] if len(leading) <= MOST_LANES else worded
-        looks, size = (way.look for way in self._leading), self._still.plan.token
-        self._lanes = tuple([LaneSign(look.lane, look.token, size, look.is_cut) for look in looks])
+    def _sort(self, ways: Sequence[Way], frame: StageFrame, marks: Marks) -> None:
+        """Separate tokens from dots. Find the lanes in use, and the message that shows its fields."""
+        plan, named = self._still.plan, _named_messages(ways, frame, marks)
+        self._named = named if frame.is_still and plan.has_labels else frozenset()
+        self._tokens = [way for way in ways if way.look.has_nose] if plan.has_labels else []
+        if len(self._tokens) > _CROWD:
+            self._tokens = [way for way in self._tokens if way.course or way.flight_id in named]
+        self._tokens.sort(key=lambda way: way.flight_id in named)
+        ids = {way.flight_id for way in self._tokens}
+        self._dots = DotPlacer([way for way in ways if way.flight_id not in ids] if ids else ways)
+        self._loss = loss_sign(plan, frame.state, frame.subject.number)
+        self._lanes: tuple[LaneSign, ...] = ()
+        every = [*(self._dots.ways if frame.is_still else ()), *self._tokens]
+        for shown in (every, self._tokens, [way for way in every if way.flight_id in named]):
+            looks = {way.look.lane: way.look for way in shown}.values()
+            if len(looks) <= MOST_LANES:
+                self._lanes = tuple([lane_sign(plan, look) for look in looks])
+                break
 
     def _servers(
         self, frame: StageFrame, offsets: list[signs.Offset] | None, steps: int
@@ -139,7 +136,21 @@ class RingScene:
                 from_x, from_y = signs.crown_offset(self._still.plan, server, sign)
                 crown = rest * from_x, rest * from_y
             x, y = sign.x + dx, sign.y + dy
-            yield ServerSign(sign.id, sign.face, x, y, sign.words, sign.votes, timer, crown)
+            yield ServerSign(sign.id, sign.face, x, y, sign.words, timer, crown)
+
+
+def _named_messages(ways: Sequence[Way], frame: StageFrame, marks: Marks) -> frozenset[int]:
+    """Return the id of the selected message, or else those of the messages that a sentence or an author names.
+
+    An author names a request by highlighting only its sender and its receiver.
+    """
+    for marked in ([marks.selected], marks.highlighted):
+        if ids := [picked.flight_id for picked in marked if isinstance(picked, PickedMessage)]:
+            return frozenset(ids)
+    ends = {picked.id for picked in marks.highlighted if isinstance(picked, PickedServer)}
+    between = (way for way in (ways if ends else ()) if {way.look.source, way.look.target} == ends)
+    ids = [way.flight_id for way in between if way.look.words and way.look.words.values]
+    return frozenset(ids or frame.subject.messages or ())
 
 
 def still_parts(plan: RingLayout, frame: StageFrame, marks: Marks = NO_MARKS) -> ClusterPicture:
@@ -158,9 +169,15 @@ def still_parts(plan: RingLayout, frame: StageFrame, marks: Marks = NO_MARKS) ->
     is_resting = frame.subject.messages is not None
     if is_resting or not any(isinstance(picked, PickedServer) for picked in subjects):
         subjects += [PickedServer(actor) if actor > 0 else PickedClient(actor) for actor in actors]
+    # The outline of a selection or an answer replaces the red one. The card still shows the harm.
+    outlined = {PickedServer(server_of(marks.selected) or 0), *dict(marks.answers)}
+    servers = (
+        replace(server, is_broken=False) if PickedServer(server.id) in outlined else server
+        for server in state.servers
+    )
     return ClusterPicture(
         plan,
-        tuple([signs.server_sign(plan, state, server) for server in state.servers]),
+        tuple([signs.server_sign(plan, state, server) for server in servers]),
         signs.client_signs(plan, state, actors),
         signs.island_signs(plan, state),
         tuple(links),

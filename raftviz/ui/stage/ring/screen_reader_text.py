@@ -6,7 +6,7 @@ from functools import partial
 from raftviz.core.explain.bug_text import bug_sentence
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.explain.outcomes import moment_headline
-from raftviz.core.explain.tooltips import HIDDEN_BUG, item_lines, vote_parts
+from raftviz.core.explain.tooltips import HIDDEN_BUG, item_lines
 from raftviz.core.session.selection import Picked
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Status
@@ -87,7 +87,7 @@ def accessible_things(
     pick: Callable[[Picked], None],
     run: Callable[[Picked, str], None],
 ) -> Iterator[Thing]:
-    """Describe all objects to screen readers: servers, votes, clients, and then messages.
+    """Describe all objects to screen readers: servers, clients, and then messages.
 
     ``pick`` selects an object. ``run`` also runs the command with an id.
     """
@@ -102,16 +102,13 @@ def accessible_things(
     for server in picture.servers:
         lines = item_lines(moment, time_us, server.picked)
         yield thing(server.picked, lines, server.box)
-    candidates = () if moment.secrecy.viewpoint else picture.servers
-    for vote in (vote for server in candidates for vote in server.vote_signs):
-        lines = shown_text(joined("\n", vote_parts(moment, vote.picked)), moment)
-        yield thing(vote.picked, lines, vote.box)
     for client in picture.clients:
         yield thing(client.picked, item_lines(moment, time_us, client.picked), client.box)
     for sign in sorted(picture.messages, key=lambda sign: sign.id):
         _, *rest = item_lines(moment, time_us, sign.picked).split("\n")
-        name, says = _message_name(state.flights[sign.id], moment.naming), sign.way.look.says
-        words = joined("\n", [name, *[f"“{says}”"] * bool(says), *rest])
+        name, look = _message_name(state.flights[sign.id], moment.naming), sign.way.look
+        says = (look.words.text, sign.face.words) if look.words and look.has_nose else ()
+        words = joined("\n", [name, *(f"“{text}”" for text in dict.fromkeys(says) if text), *rest])
         yield thing(sign.picked, shown_text(words, moment), sign.box)
 
 

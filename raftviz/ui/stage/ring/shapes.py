@@ -4,11 +4,12 @@ The window paints each shape once into an image, and a shared page contains it a
 the same symbols.
 """
 
-from collections.abc import Callable, Hashable, Iterator
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from functools import lru_cache, partial
-from math import cos, pi, sin
+from math import atan2, cos, pi, sin
 from typing import Literal, NamedTuple
 
+from raftviz.core.session.selection import Picked
 from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark, answer_ring
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
@@ -24,10 +25,20 @@ from raftviz.ui.base.theme.primitives import (
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import glyphs, message_glyphs, symbol_data
 from raftviz.ui.stage.ring.group_areas import GroupsSign, draw_groups
-from raftviz.ui.stage.ring.layout_types import RingLayout, rim_room
-from raftviz.ui.stage.ring.message_data import LaneSign, MessageFace, MessageSign
+from raftviz.ui.stage.ring.lanes import Lane
+from raftviz.ui.stage.ring.layout_types import RingLayout
+from raftviz.ui.stage.ring.message_data import (
+    FieldsSign,
+    LaneSign,
+    LossSign,
+    MessageFace,
+    MessageSign,
+)
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.symbol_data import ServerFace, ServerSign, Sign
+
+_HEADINGS = 48
+"""The number of directions in which the nose of a token can point."""
 
 Draw = Callable[[Theme, Typeface], Drawing]
 
@@ -52,7 +63,7 @@ Placed = tuple[Shape, float, float]
 
 @lru_cache(maxsize=256)
 def _disc(face: ServerFace) -> Shape:
-    side = 2 * (face.radius + (rim_room(face.radius) if face.votes else 0) + 4)
+    side = 2 * (face.radius + (8 if face.is_broken else 4))
     return Shape(face, side, side, lambda *look: glyphs.server(face, *look))
 
 
@@ -71,7 +82,7 @@ def crown(sign: ServerSign) -> Placed:
 
 def timer(face: ServerFace, left: float = 1.0) -> tuple[float, Shape, Shape]:
     """Return the radius of a server's timer, its arc, and the round end of the arc. ``left`` is from 1 to 0."""
-    radius, thick = face.radius, max(1.4, 0.08 * face.radius)
+    radius, thick = face.radius, max(1.4, min(3.0, 0.08 * face.radius))
 
     def rest(theme: Theme, _: Typeface) -> Drawing:
         stroke = round_stroke(theme.term(face.color).line, thick * min(theme.stroke, 1.3))
@@ -90,9 +101,50 @@ def timer(face: ServerFace, left: float = 1.0) -> tuple[float, Shape, Shape]:
 
 @lru_cache(maxsize=1024)
 def message(face: MessageFace) -> Shape:
-    """Return a capsule or a token."""
+    """Return a token without its nose."""
     size = 2 * face.half_w + 5, 2 * face.half_h + 5
     return Shape(face, *size, partial(message_glyphs.message, face), face.words)
+
+
+@lru_cache(maxsize=1024)
+def _nose(color: int, size: float, heading: int) -> Shape:
+    draw = partial(message_glyphs.nose, color, size, 2 * pi * heading / _HEADINGS)
+    return Shape(("nose", color, size, heading), 2 * size + 2, 2 * size + 2, draw)
+
+
+def nose(face: MessageFace, lane: Lane, place: float = 0.5) -> Placed:
+    """Return the nose of a token, where the lane leaves the token. Its position is relative to the token."""
+    (dx, dy), high = lane.direction(place), face.half_h
+    away = min(high + abs(dx) * (face.half_w - high), high / (abs(dy) or 0.01))
+    return (
+        _nose(face.color, high, round(atan2(dy, dx) * _HEADINGS / (2 * pi))),
+        away * dx,
+        away * dy,
+    )
+
+
+def tokens(signs: Sequence[MessageSign]) -> Iterator[Placed]:
+    """Yield the noses of messages, and then the messages."""
+    for sign in signs:
+        if sign.way.look.has_nose:
+            shape, dx, dy = nose(sign.face, sign.lane, sign.place)
+            yield shape, sign.x + dx, sign.y + dy
+    for sign in signs:
+        yield message(sign.face), sign.x, sign.y
+
+
+def fields(sign: FieldsSign) -> Placed:
+    """Return the deciding fields of a message."""
+    box = sign.box.grown(*(away + 2 for away in sign.box.distances(*sign.token)))
+    draw, center = partial(message_glyphs.fields, sign), box.at(0.5, 0.5)
+    return Shape(sign, box.w, box.h, draw, ", ".join(sign.lines), center), *center
+
+
+def loss(sign: LossSign) -> Placed:
+    """Return the cross of a lost message on its lane."""
+    box = sign.lane.box.grown(8, 8)
+    shape, x, y = _in_place(box, sign, partial(message_glyphs.loss, sign))
+    return shape._replace(about=sign.about), x, y
 
 
 def outline(
@@ -162,37 +214,51 @@ def ground(picture: ClusterPicture) -> Iterator[Placed]:
 def arrowhead(sign: LaneSign) -> Placed:
     """Return the arrowhead of a lane."""
     box = Box.around(*sign.lane[4:], 2 * sign.size, 2 * sign.size)
-    key = "head", sign.lane, sign.face.color, sign.face.is_dot, sign.is_cut
+    box = sign.box if sign.uncut else box
+    key = "head", sign.lane, sign.face.color, sign.face.is_dot, sign.uncut
     return _in_place(box, key, partial(message_glyphs.arrowhead, sign))
 
 
-def _lane(sign: LaneSign, passed: float) -> Placed:
-    def draw(theme: Theme) -> Drawing:
-        yield from message_glyphs.lane_ahead(sign, theme)
-        behind, _ = message_glyphs.lane_pens(sign, theme)
-        yield Figure(message_glyphs.curve(sign.lane.until(passed)), behind)
-
-    return _in_place(sign.lane.box.grown(sign.size, sign.size), (sign, passed), draw)
+def lanes(picture: ClusterPicture) -> Iterator[Placed]:
+    """Yield the lanes, the cross of a lost message, and the fields of a message."""
+    for sign in picture.lanes:
+        yield _in_place(sign.box, sign, partial(message_glyphs.whole_lane, sign))
+    if picture.loss:
+        yield loss(picture.loss)
+    if picture.fields:
+        yield fields(picture.fields)
 
 
 def outlines(picture: ClusterPicture) -> list[Placed]:
-    """Return the outlines of the subject, of the selection, and of the objects that answer a question."""
-    marks = picture.marks
-    selected = picture.selected_signs if marks.selected else []
-    subjects = [
-        sign for sign in map(picture.sign, picture.subjects) if sign and sign not in selected
-    ]
-    placed = [*map(outline, subjects), *(outline(sign, "selected") for sign in selected)]
-    if marks.hovered != marks.selected and (hovered := picture.sign(marks.hovered)):
-        placed.append(outline(hovered, "pointed" if marks.answers else "hovered"))
-    answers = ((picture.sign(picked), mark) for picked, mark in marks.answers)
-    return placed + [answer_mark(sign, mark) for sign, mark in answers if sign]
+    """Return at most one outline for each object: that of an answer, the selection, the subject or the mouse.
+
+    A harmed server has its red outline instead of the last two.
+    """
+    marks, placed = picture.marks, dict[Picked, Placed]()
+    hovered = picture.sign(marks.hovered)
+    if hovered and not _is_harmed(hovered):
+        placed[hovered.picked] = outline(hovered, "hovered")
+    for sign in map(picture.sign, picture.subjects):
+        if sign and not _is_harmed(sign):
+            placed[sign.picked] = outline(sign)
+    for sign in picture.selected_signs if marks.selected else ():
+        placed[sign.picked] = outline(sign, "selected")
+    for picked, mark in marks.answers:
+        if sign := picture.sign(picked):
+            placed[picked] = answer_mark(sign, mark)
+    # The focus of the keyboard must not hide whether an answer is chosen.
+    focus = [outline(hovered, "pointed")] if hovered and marks.answers else []
+    return [*placed.values(), *focus]
+
+
+def _is_harmed(sign: Sign) -> bool:
+    return isinstance(sign, ServerSign) and sign.face.is_broken
 
 
 def whole(picture: ClusterPicture) -> Iterator[Placed]:
     """Yield all parts of a diagram that does not move, from the bottom to the top."""
     yield from ground(picture)
-    yield from map(_lane, picture.lanes, picture.passed)
+    yield from lanes(picture)
     yield from outlines(picture)
     for sign in picture.servers:
         yield server(sign)
@@ -203,7 +269,8 @@ def whole(picture: ClusterPicture) -> Iterator[Placed]:
             yield rest, sign.x, sign.y
             yield knob, sign.x + radius * sin(turn), sign.y - radius * cos(turn)
     yield from map(client, picture.clients)
-    yield from ((message(sign.face), sign.x, sign.y) for sign in picture.messages)
+    yield from tokens([*picture.dots])
+    yield from tokens(picture.tokens)
 
 
 def _placed(box: Box, key: Hashable, draw: Draw, about: str = "") -> Placed:

@@ -8,12 +8,13 @@ from raftviz.core.sim.links.network import Network
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
+from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.islands import Groups
 from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.ring.lanes import lane_of, link_of
 from raftviz.ui.stage.ring.layout import layout
-from raftviz.ui.stage.ring.layout_types import RingLayout, halves
+from raftviz.ui.stage.ring.layout_types import RingLayout, small_font
 from raftviz.ui.stage.ring.symbol_data import (
     ClientSign,
     IslandSign,
@@ -23,7 +24,7 @@ from raftviz.ui.stage.ring.symbol_data import (
     ServerSign,
 )
 
-_VOTE_ORDER = ("granted", "coming", "cannot", "refused")
+_CANDIDATES = ("candidate", "pre-candidate")
 
 _SLOW = 2
 """A link is slow if its fastest message takes this many times as long as the slowest on usual links."""
@@ -41,16 +42,29 @@ def layout_of(
     groups = setting.ring_groups if groups is None else groups
     addresses = tuple(cluster.hosts), tuple(cluster.clients)
     harmed = tuple([client.id for client in state.clients if client.is_broken])
+    contacts = tuple([_contact(state, client) for client in state.clients]) if groups else ()
     return layout(
-        size, *addresses, text_scale, groups, harmed, badge="".join(setting.bug_words[:1])
+        size,
+        *addresses,
+        text_scale,
+        groups,
+        harmed,
+        badge="".join(setting.bug_words[:1]),
+        contacts=contacts,
+        departed=frozenset(client.id for client in state.clients if client.has_left),
     )
+
+
+def _contact(state: StageState, shown: ClientState) -> int:
+    """Return the server that a client waits at, or that has answered it. For an idle client, return 0."""
+    client = state.cluster.clients[shown.id]
+    if shown.is_idle:
+        return 0
+    return (client.operation.asked if client.operation else client.leader) or state.servers[0].id
 
 
 def server_sign(plan: RingLayout, state: StageState, server: ServerState) -> ServerSign:
     """Return a server at its place, without its timer."""
-    votes = sorted(
-        server.votes, key=lambda vote: (_VOTE_ORDER.index(vote[1]), vote[0].voter != server.id)
-    )
     face = ServerFace(
         server.name,
         first_with_color(server.term),
@@ -59,13 +73,10 @@ def server_sign(plan: RingLayout, state: StageState, server: ServerState) -> Ser
         plan.radius,
         plan.font,
         _lines(plan, server, is_own=server.id == _own_server(state)),
-        tuple([vote for _, vote in votes]),
-        server.needed,
         dict(state.stripes).get(server.term, 0),
         server.is_broken,
     )
-    picked = tuple([vote for vote, _ in votes])
-    return ServerSign(server.id, face, *plan.center(server.id), server.words, picked)
+    return ServerSign(server.id, face, *plan.center(server.id), server.words)
 
 
 def _own_server(state: StageState) -> int:
@@ -78,19 +89,18 @@ def _lines(plan: RingLayout, server: ServerState, *, is_own: bool) -> tuple[str,
     """Return the first texts that fit below the name of a server: its word, or its term."""
     room, term = plan.radius / plan.font, short_terms(server.term_text)
     choices: list[tuple[str, ...]] = []
-    # The rim of a candidate says the same as its word.
-    if server.word and not (server.votes and server.role == "candidate"):
-        choices += (server.word,), halves(server.word.replace("-", "- "))
-    is_crashed = server.status is Status.CRASHED
+    # In an election, the term matters most. The card says the role.
+    if server.word and not (server.status is Status.UP and server.role in _CANDIDATES):
+        choices.append((server.word,))
+    if is_crashed := server.status is Status.CRASHED:
+        choices.append(("down",))
     if term and not is_crashed and server.is_seen:
         choices += (f"term {term}",), (f"t{term}",)
     if is_own:
         choices = [*((*lines, "you") for lines in choices), *choices, ("you",)]
-    # A dotted outline leaves more room for its word than a disc.
-    widest = plan.radius * (2.7 if is_crashed else 1.95)
     for lines in choices:
-        is_narrow = all(text_width(line, plan.font) <= widest for line in lines)
-        if is_narrow and room >= 0.5 + 0.9 * len(lines):
+        widest = max(text_width(line, small_font(plan.font)) for line in lines)
+        if widest <= 1.8 * plan.radius and room >= 0.85 + 0.55 * len(lines):
             return lines
     return ()
 

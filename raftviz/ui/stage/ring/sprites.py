@@ -16,7 +16,7 @@ from PySide6.QtGui import QPainter, QPixmap
 
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import shapes
-from raftviz.ui.stage.ring.message_data import MessageFace, Tokens, Way
+from raftviz.ui.stage.ring.message_data import Dots, MessageFace, MessageLook, Way
 from raftviz.ui.stage.ring.shape_painter import paint_placed
 from raftviz.ui.stage.ring.shapes import Shape
 from raftviz.ui.stage.ring.symbol_data import ServerSign
@@ -132,8 +132,8 @@ def draw_fragments(p: QPainter, values: "array[float]", pixmap: QPixmap) -> None
         p.drawPixmapFragments(head, len(values) // DOUBLES, pixmap)
 
 
-class TokenLayer:
-    """Prepares the images of all messages without words, so that Qt can draw them with one call.
+class DotLayer:
+    """Prepares the images of dots and of the tokens of a crowd, so that Qt can draw them with one call.
 
     Between two events, only the x and y values of the images change. They are written through a
     memoryview, which raises an error if the number of values is wrong. Without this check, Qt could
@@ -146,21 +146,42 @@ class TokenLayer:
         self._ways: Sequence[Way] | None = None
         self._images: dict[MessageFace, bytes] = {}
         self._values = array("d")
+        self._nose_images: dict[MessageLook, tuple[bytes, float, float]] = {}
+        self._noses: list[tuple[int, bytes, float, float]] = []
+        """For each nose: the index of its message, its image, and its offset."""
 
-    def lay_out(self, tokens: Tokens) -> "array[float]":
+    def lay_out(self, dots: Dots) -> "array[float]":
         """Return the numbers that Qt needs to draw these messages. The next call overwrites the result."""
         if self._generation != self.atlas.generation:
             self._generation, self._ways, self._images = self.atlas.generation, None, {}
-        if tokens.ways is not self._ways:
-            faces, images = [way.look.token for way in tokens.ways], self._images
+            self._nose_images = {}
+        if dots.ways is not self._ways:
+            faces, images = [way.look.token for way in dots.ways], self._images
             for face in {*faces} - images.keys():
-                cell = self.atlas.sprite(shapes.message(face))
-                images[face] = array("d", fragment(0.0, 0.0, cell, self.atlas.ratio)).tobytes()
-            self._ways, self._values = tokens.ways, array("d", b"".join([images[f] for f in faces]))
-        if tokens.ways:
-            values = memoryview(self._values)
-            values[::DOUBLES], values[1::DOUBLES] = array("d", tokens.xs), array("d", tokens.ys)
+                images[face] = self._image(shapes.message(face))
+            self._note_noses(dots.ways)
+            every = [image for _, image, _, _ in self._noses] + [images[face] for face in faces]
+            self._ways, self._values = dots.ways, array("d", b"".join(every))
+        if dots.ways:
+            values, xs, ys = memoryview(self._values), array("d", dots.xs), array("d", dots.ys)
+            values[::DOUBLES] = array("d", [xs[at] + dx for at, _, dx, _ in self._noses]) + xs
+            values[1::DOUBLES] = array("d", [ys[at] + dy for at, _, _, dy in self._noses]) + ys
         return self._values
+
+    def _note_noses(self, ways: Sequence[Way]) -> None:
+        looks = [
+            (at, way.look) for at, way in enumerate(ways) if way.look.words and way.look.has_nose
+        ]
+        old = self._nose_images
+        self._nose_images = {look: old.get(look) or self._nose(look) for _, look in looks}
+        self._noses = [(at, *self._nose_images[look]) for at, look in looks]
+
+    def _nose(self, look: MessageLook) -> tuple[bytes, float, float]:
+        shape, dx, dy = shapes.nose(look.token, look.lane)
+        return self._image(shape), dx, dy
+
+    def _image(self, shape: Shape) -> bytes:
+        return array("d", fragment(0.0, 0.0, self.atlas.sprite(shape), self.atlas.ratio)).tobytes()
 
 
 _QUARTERS = (

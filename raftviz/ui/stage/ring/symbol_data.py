@@ -3,13 +3,12 @@
 Lengths are in logical pixels, and y grows downwards. A ``color`` is the first term that has this color.
 """
 
-from math import cos, hypot, pi, sin
+from math import hypot
 from typing import Literal
 
 import attrs
 import msgspec
 
-from raftviz.core.explain.vote_states import VoteState
 from raftviz.core.session import selection
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
@@ -18,7 +17,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.islands import Island
 from raftviz.ui.stage.ring.lanes import Lane
-from raftviz.ui.stage.ring.layout_types import IslandArea, rim_room
+from raftviz.ui.stage.ring.layout_types import CROWNED_RADIUS, IslandArea
 
 
 class Sign:
@@ -53,8 +52,7 @@ class Sign:
 class ServerFace(msgspec.Struct, frozen=True, gc=False):
     """The appearance of a server, without its timer and its crown.
 
-    ``lines`` are the texts below its name. ``votes`` are the segments on the rim of a candidate, clockwise
-    from the top; the first ``needed`` of them are thick.
+    ``lines`` are the texts below its name.
     """
 
     name: str
@@ -64,8 +62,6 @@ class ServerFace(msgspec.Struct, frozen=True, gc=False):
     radius: float
     font: float
     lines: tuple[str, ...] = ()
-    votes: tuple[VoteState, ...] = ()
-    needed: int = 0
     stripes: int = 0
     is_broken: bool = False
 
@@ -77,19 +73,15 @@ class ServerFace(msgspec.Struct, frozen=True, gc=False):
     @property
     def has_crown_inside(self) -> bool:
         """Whether the crown has room above the name. Otherwise it sits on the outline."""
-        return self.has_crown and self.radius >= (1.8 + 0.6 * len(self.lines)) * self.font
+        least = CROWNED_RADIUS + 0.6 * (len(self.lines) > 1)
+        return self.has_crown and self.radius >= least * self.font
 
     @property
     def crown_y(self) -> float:
         """The vertical position of the crown's center."""
         if self.has_crown_inside:
-            return -0.58 * (len(self.lines) + 1) * self.font - 0.35 * self.font
+            return -(0.9 + 0.5 * len(self.lines)) * self.font
         return -1.2 * self.radius
-
-    @property
-    def vote_radius(self) -> float:
-        """The radius of the rim with the votes."""
-        return self.radius + 0.52 * rim_room(self.radius)
 
 
 @attrs.frozen
@@ -105,7 +97,6 @@ class ServerSign(Sign):
     x: float
     y: float
     words: str = ""
-    votes: tuple[selection.PickedVote, ...] = ()
     timer: float | None = None
     crown: tuple[float, float] = (0.0, 0.0)
 
@@ -126,30 +117,8 @@ class ServerSign(Sign):
 
     @property
     def reach(self) -> float:
-        """The radius of a circle around the server and its votes."""
-        return self.radius + (rim_room(self.radius) - 2 if self.votes else 2)
-
-    @property
-    def vote_signs(self) -> list["VoteSign"]:
-        """The middles of the segments on the rim."""
-        radius, signs = self.face.vote_radius, []
-        for at, (vote, state) in enumerate(zip(self.votes, self.face.votes, strict=True)):
-            turn = 2 * pi * (at + 0.5) / len(self.votes)
-            signs.append(
-                VoteSign(vote, state, self.x + radius * sin(turn), self.y - radius * cos(turn))
-            )
-        return signs
-
-
-@attrs.frozen
-class VoteSign(Sign):
-    """A vote or a pre-vote on the rim of the candidate that requested it."""
-
-    picked: selection.PickedVote
-    state: VoteState
-    x: float
-    y: float
-    half: tuple[float, float] = (6.0, 6.0)
+        """The radius of a circle around the server and its timer."""
+        return self.radius + 2
 
 
 @attrs.frozen

@@ -115,11 +115,11 @@ def leg_words(index: TimelineIndex, row: int, head_us: int) -> Text:
     ended = index.legs.value(row, "ended")
     fate = MessageFate(index.legs.value(row, "fate"))
     when = index.history.times.when
-    lines = [capitalized(flight_words(flight, index.history.naming))]
+    lines = [capitalized(flight_words(flight, index.naming))]
     if "sent_us" not in flight.unknown:
         lines.append(f"Sent{when('at', flight.sent_us)}")
     end = when("at", index.legs.value(row, "end"))
-    receiver = index.history.naming.mention(flight.target)
+    receiver = index.naming.mention(flight.target)
     match fate:
         case MessageFate.ARRIVED:
             lines.append(f"Received{end}")
@@ -154,7 +154,7 @@ def _sent_on(index: TimelineIndex, row: int) -> str:
     if index.legs.value(after, "end") == end and fate is not MessageFate.SENT_ON:
         ended = index.branch[index.legs.value(after, "ended")]
         if fate is MessageFate.LOST:
-            return f"Lost {at}: {_why_lost(ended, index.history.naming.name(flight_of(index, row).target))}"
+            return f"Lost {at}: {_why_lost(ended, index.naming.name(flight_of(index, row).target))}"
         return f"Delivered early {at} by an action"
     if index.legs.value(after, "held"):
         return f"Held since {time(end)}"
@@ -191,9 +191,9 @@ def mark_words(index: TimelineIndex, mark: ActionMark) -> Text:
     if isinstance(act, MessageAction) and act.choice.id is not None:
         rows = np.flatnonzero(index.legs.column("id") == act.choice.id)
         if len(rows):
-            meant = flight_title(flight_of(index, int(rows[0])), index.history.naming)
-            return event_words(event, record.part, meant, naming=index.history.naming)
-    return event_words(event, record.part, naming=index.history.naming)
+            meant = flight_title(flight_of(index, int(rows[0])), index.naming)
+            return event_words(event, record.part, meant, naming=index.naming)
+    return event_words(event, record.part, naming=index.naming)
 
 
 def mark_tip(index: TimelineIndex, mark: ActionMark) -> Text:
@@ -206,7 +206,7 @@ def mark_tip(index: TimelineIndex, mark: ActionMark) -> Text:
 
 def split_words(index: TimelineIndex, split: Split) -> str:
     """Describe a partition: when it began, and the servers of each island."""
-    islands = (", ".join(map(index.history.naming.name, island)) for island in split.islands)
+    islands = (", ".join(map(index.naming.name, island)) for island in split.islands)
     return f"Partition{index.history.times.when('since', split.start_us)}: {' | '.join(islands)}"
 
 
@@ -217,7 +217,7 @@ def _host_of(index: TimelineIndex, band: Band) -> Host:
 
 def band_words(index: TimelineIndex, band: Band) -> Text:
     """Describe a part of a server's line: the server's role, term and status, and why this part begins."""
-    who, times = index.history.naming.mention(band.lane), index.history.times
+    who, times = index.naming.mention(band.lane), index.history.times
     since, at = times.when("since", band.start_us), times.when("at", band.start_us)
     host = _host_of(index, band)
     if band.status in DOWN and "durable" in host.unknown:

@@ -19,6 +19,7 @@ from raftviz.core.sim.host import SHUT_DOWN, Host, Status
 from raftviz.core.sim.links.network import Flight, HeldFlight, Network
 from raftviz.core.sim.members import role_in_cluster
 from raftviz.core.sim.units import NEVER
+from raftviz.raft.addresses import Naming
 from raftviz.raft.messages import AppendEntriesRequest, Message
 from raftviz.ui.base.theme.event_codes import ROLE_WORDS, Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.message_symbols import SHAPES, shape_of
@@ -98,6 +99,11 @@ class TimelineIndex(BranchIndex):
             self._begin_fresh()
         else:
             self._take_over(parent, branch.fork)
+
+    @property
+    def naming(self) -> Naming:
+        """The names of the servers and clients."""
+        return self.history.naming_in(self.branch)
 
     @property
     def servers(self) -> int:

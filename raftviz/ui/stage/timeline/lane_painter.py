@@ -194,7 +194,7 @@ class _Chart:
         if band.status == StatusCode.PAUSED:
             ground = QColor(theme.surface)
         elif asks or band.role == RoleCode.LEADER:
-            ground = QColor(colors.fill if asks else colors.solid)
+            ground = QColor(colors.fill if asks else colors.line)
         else:
             ground = QColor(colors.line if band.term else theme.faint)
         edge = pen(colors.line if band.term else theme.faint, 1.0)

@@ -91,7 +91,9 @@ class ContinuationSession(Session):
             hides_terms=known.hides_terms,
             details=known.details if details is None else details,
             withheld=known.withheld,
-            staging=Staging(own_server=me, decided_count=stops[0].count, hides_moves=True),
+            staging=Staging(
+                own_server=me, decided_count=stops[0].count, hides_moves=True, is_lesson=True
+            ),
         )
         session = cls(checker, stops, continuation.texts, secrecy)
         session.title = home.title

@@ -3,13 +3,15 @@
 import attrs
 from msgspec.structs import replace
 
+from raftviz.core.explain.harm import Harm
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.sim.decisions.decision import SAVE, OpenDecision
 from raftviz.tools.consequences.consequence import Kind
-from raftviz.ui.stage.logs.knowledge import value_lines
+from raftviz.ui.stage.logs.machine import machine_view
 from raftviz.ui.stage.logs.model import LogsTable
 from raftviz.ui.stage.logs.notes import RowNote
 from raftviz.ui.stage.logs.series import still_table
+from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
 
 
@@ -43,18 +45,22 @@ def harm_tables(harmed: HistoryCursor, correct: HistoryCursor) -> list[LogsTable
 
 
 def _with_same_values(yours: LogsTable, rafts: LogsTable, run: HistoryCursor) -> list[LogsTable]:
-    """Return both tables. If the first shows values, the table of Raft's ``run`` shows the same key."""
-    if not any(row.values for row in yours.rows):
+    """Return both tables. If the first has wrong values, the table of Raft's ``run`` shows the same key."""
+    if not yours.harm.values:
         return [yours, rafts]
-    hosts, key = run.moment.state.hosts, yours.harm.key
-    rows = (replace(row, values=value_lines(hosts[row.server], key)) for row in rafts.rows)
-    return [yours, attrs.evolve(rafts, rows=tuple(rows))]
+    state = attrs.evolve(stage_state(run.moment), harm=Harm(key=yours.harm.key))
+    hosts = state.cluster.hosts
+    rows = (replace(row, machine=machine_view(state, hosts[row.server])) for row in rafts.rows)
+    same = attrs.evolve(
+        rafts, rows=tuple(rows), machine_title=yours.machine_title, is_machine_topic=True
+    )
+    return [yours, same]
 
 
 def _content(table: LogsTable) -> object:
     """Return what a reader compares in two pictures. The times of events do not count."""
     return (
-        [(row.head, [*row.body.log], row.body.known, row.values) for row in table.rows],
+        [(row.head, [*row.body.log], row.body.known, row.machine) for row in table.rows],
         [receipt.text for receipt in table.receipts],
         [row.note for row in table.rows],
     )

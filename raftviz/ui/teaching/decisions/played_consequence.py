@@ -16,6 +16,7 @@ from raftviz.raft.addresses import name, names
 from raftviz.raft.sentences import capitalized
 from raftviz.tools.consequences.consequence import Consequence
 from raftviz.tools.search.verdict.stored import stored_verdict
+from raftviz.tools.search.verdict.story import shown_scenario
 from raftviz.ui.teaching.decisions.consequence_playback import ContinuationSession
 from raftviz.ui.teaching.decisions.ending_tables import ending_tables, harm_tables
 from raftviz.ui.teaching.decisions.endings import RunEnding
@@ -81,7 +82,7 @@ def of_belief(home: Session, variant: str, details: Details | None = None) -> Pl
     """Prepare the story of a bug, by default with the details that the session ``home`` shows."""
     verdict = stored_verdict([variant])
     if verdict is not None and verdict.story is not None:
-        text, moves = verdict.story.scenario, verdict.story.moves
+        text, moves = shown_scenario(verdict.story), verdict.story.moves
         ending = str(capitalized(verdict.ending))
     else:
         statements, ending = _WITHOUT_STORY[variant]
@@ -89,7 +90,9 @@ def of_belief(home: Session, variant: str, details: Details | None = None) -> Pl
     known = home.spoilers.secrecy
     shown = known.details if details is None else details
     secrecy = Secrecy(
-        hides_terms=known.hides_terms, details=shown, staging=Staging(hides_moves=True)
+        hides_terms=known.hides_terms,
+        details=shown,
+        staging=Staging(hides_moves=True, is_lesson=True),
     )
     broken, correct = (_end_of(text, variants, secrecy) for variants in ((variant,), ()))
     first = next((at for at, move in enumerate(moves) if move.in_raft), len(moves))

@@ -11,7 +11,7 @@ import attrs
 from raftviz.core.sim.host import Status
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.message_symbols import SHAPES
-from raftviz.ui.stage.logs.pieces import BlockLook, BracketLook, Look, PointerLook
+from raftviz.ui.stage.logs.pieces import BlockLook, BracketLook, FoldLook, Look, PointerLook
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.ring.message_data import MessageLook
 from raftviz.ui.stage.ring.picture import ClusterPicture
@@ -22,11 +22,10 @@ Servers
 term | Term | Each term has a color and a number. Servers, messages, log entries and the timeline
     use the same colors. If two terms in the picture have the same color, the lower term has stripes.
 role:follower | Follower | A pale disc.
-role:candidate | Candidate | A server that asks for votes. Its rim has a segment for each vote. It wins
-    when the thick segments are filled.
+role:candidate | Candidate | A server that asks for votes. Its disc is pale, and its card counts the votes.
 role:leader | Leader | A filled disc with a crown.
 role:pre-candidate | Pre-candidate | Before the server becomes a candidate, it asks whether it could win
-    an election. Its segments are hollow, because the other servers have not voted yet.
+    an election. The other servers have not voted yet.
 role:learner | Learner | The server receives all log entries, but does not vote yet.
 role:not a member | Not a member | An empty disc: the server's own log does not list it as a member.
     A new or removed server keeps its role until the new list of members reaches it.
@@ -42,25 +41,25 @@ highlighted | Subject | A dark outline: the sentence below the picture, or the c
     this object.
 groups | Two majorities | Each tinted area is a group of servers, with its name beside it. The server
     in both groups has a dark outline, and the sentence below the picture says what follows from this.
-
-Votes on the rim of a candidate
-vote:granted | Granted | A segment in the color of the term: a server has voted for the candidate.
-vote:coming, vote:cannot, vote:refused | Missing | A gray segment: the candidate lacks this vote. Point at
-    it to see why.
+    With the clock, the areas appear only in lessons, or if you enable the detail Majorities or ask why an entry is safe.
 
 Messages between servers
-lane | Message | A message travels on its lane, from the solid line towards the arrowhead. If its words
-    have no room, it shows the number of its sender. Select a message to read it.
+lane | Message | A token travels along its lane. Its nose and the arrowhead point to the receiver. On a small
+    ring, all tokens show only ?, ✓, ✗ or a tile. Select a message to see its fields.
+outdated | Outdated term | A tag shows the term of a message whose receiver already has a higher term.
+lost | Lost message | A cross marks the place where the message was lost.
 shape:vote | RequestVote request | A candidate asks for a vote. Requests are solid.
 shape:granted | Vote granted | A server votes for the candidate. Responses are white.
-shape:refused | Vote rejected | A server does not vote for the candidate, and says why.
-shape:stack | AppendEntries request | The leader sends log entries.
+shape:refused | Vote rejected | A server does not vote for the candidate. “✗ t3” means that the
+    server is already in term 3.
+shape:stack | AppendEntries request | The leader sends log entries. Each tile shows their indexes, in the
+    color of their term.
 shape:dot | Heartbeat | A dot: an AppendEntries request without log entries. Its response is a small
-    ring.
+    ring. If a read waits for the heartbeat, the two say “leader?” and “✓ leader”.
 shape:accepted | AppendEntries response | The follower stores all entries up to this
     index.
 shape:rejected | AppendEntries rejected | The follower rejected the
-    request, for example because the logs differ.
+    request, for example because the logs differ. “✗ t3” means that the follower is already in term 3.
 shape:pre_vote | PreVote request | A server asks whether it would get a vote.
 shape:pre_granted | Pre-vote granted | The server would get the vote.
 shape:pre_refused | Pre-vote rejected | The server would not get the vote.
@@ -75,9 +74,9 @@ shape:received | InstallSnapshot response | The follower has received a part of 
 held | Held | Two bars: the message does not move until you release it.
 
 Clients
-client | Client | A client sends one command at a time. It keeps the last response as its receipt. The receipt for a booking is a ticket.
+client | Client | A client sends one command at a time. It keeps the last response as its receipt. A client with one passenger has this passenger's name, and its receipt is a ticket.
 client:broken | Broken receipt or torn ticket | A red receipt or ticket: the other red symbols contradict what the client was told.
-client:waiting | Waiting | The client has sent this command, and waits for the response.
+client:waiting | Waiting | The client has sent a command to this server, and waits for the response.
 shape:ask | Write or read | A client sends a command to a server.
 shape:done | Response | The cluster has executed the command. For a read, the response has the
     value.
@@ -86,7 +85,8 @@ shape:hint | Not the leader | A response from a server that is not the leader. I
 
 Links
 island | Partition | Servers on different islands cannot exchange messages. Each island says how many
-    voters it has, and whether it can elect a leader and commit entries.
+    voters it has, and whether it can elect a leader and commit entries. A client stands above the
+    island that it talks to.
 cut:both | Cut link | A long barrier: all messages on this link are lost.
 cut:one way | Link cut in one direction | A short barrier: messages in the direction of the arrow are lost.
     Messages in the other direction arrive.
@@ -119,6 +119,11 @@ cell:fold | Folded entries | Scroll to see these entries. If a log ends among th
 cell:snapshot | Snapshot | A snapshot of the state machine replaces these entries.
 cell:memory | Only in memory | A hatched tile: the entry is not on the server's disk yet. If the
     server crashed now, the entry would be lost.
+line:waits | What a server waits for | The last line of a card names the servers whose votes or
+    confirmations have arrived, and how many more are needed. A leader counts itself once it has saved
+    the entry. During joint consensus, old and new voters are counted separately.
+line:voters | Its voters | After the members have changed, each card lists the voters according to its
+    own log. The lists differ until all servers have the entry with the change.
 mark:match_index | matchIndex | The leader knows that this follower's log matches the leader's log
     up to this entry. Select the leader to see it.
 mark:next_index | nextIndex | The next entry that the leader will send to this follower. Select the
@@ -212,13 +217,13 @@ def kinds_in(picture: ClusterPicture) -> Iterator[str]:
         yield f"status:{face.status.value}"
         if face.status is not Status.CRASHED:
             yield f"role:{face.role}"
-        yield from (f"vote:{vote}" for vote in face.votes)
         yield from ["broken"] * face.is_broken
     yield from (kind_of(sign.way.look) for sign in picture.messages)
+    yield from ("outdated" for sign in picture.tokens if sign.face.tag)
     for sign in picture.clients:
         yield client_kind(sign.client)
     yield from (f"{link.kind}:{'one way' if link.one_way else 'both'}" for link in picture.links)
-    parts = {"lane": picture.lanes, "island": picture.islands}
+    parts = {"lane": picture.lanes, "lost": picture.loss, "island": picture.islands}
     yield from (
         kind
         for kind, signs in {**parts, "rules": picture.rules, "groups": picture.groups}.items()
@@ -242,7 +247,7 @@ def kinds_of_piece(look: Look) -> Iterator[str]:
             has = {
                 f"cell:{look.commit}": True,
                 "cell:no-op": look.is_no_op,
-                "cell:members": look.members,
+                "cell:members": look.is_configuration,
                 "cell:struck": look.is_struck,
                 "cell:harmed": look.is_harmed,
                 "cell:memory": look.is_in_memory,
@@ -251,6 +256,8 @@ def kinds_of_piece(look: Look) -> Iterator[str]:
         case BracketLook():
             yield "cell:committed"
         case BlockLook():
-            yield "cell:fold" if look.is_fold else "cell:snapshot"
+            yield "cell:snapshot"
+        case FoldLook():
+            yield "cell:fold"
         case PointerLook():
             yield f"mark:{look.name}"

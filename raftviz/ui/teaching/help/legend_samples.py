@@ -11,12 +11,19 @@ import numpy as np
 
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import new_history
-from raftviz.raft.quorum import Configuration
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.event_codes import Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
-from raftviz.ui.stage.logs.pieces import BlockLook, BracketLook, Look, Piece, PointerLook
+from raftviz.ui.stage.logs.pieces import (
+    BlockLook,
+    BracketLook,
+    FoldLook,
+    Look,
+    Piece,
+    PointerLook,
+    TextLook,
+)
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.scene import (
@@ -93,12 +100,14 @@ SAMPLES: dict[str, Sample] = {
     "cell:committed": (Piece(BracketLook("committed", 12), _TILE.grown(30, -11)),),
     **{f"cell:{commit}": (_tile(commit=commit),) for commit in ("known", "open", "hidden")},
     "cell:no-op": (_tile(text="", is_no_op=True),),
-    "cell:members": (_tile(text="config", members=Configuration((1, 2, 3), learners=(4,))),),
+    "cell:members": (_tile(text="config", is_configuration=True),),
     "cell:struck": (_tile(commit="hidden", is_struck=True),),
     "cell:harmed": (_tile(-26, is_harmed=True), _tile(26, term=3, text="x=2", is_harmed=True)),
-    "cell:fold": (Piece(BlockLook((), 12, is_fold=True), _TILE),),
-    "cell:snapshot": (Piece(BlockLook(("snapshot",), 12), _TILE.grown(24, 0)),),
+    "cell:fold": (Piece(FoldLook(12), _TILE),),
+    "cell:snapshot": (Piece(BlockLook(("snapshot",), 12, 2, "x=1"), _TILE.grown(24, 0)),),
     "cell:memory": (_tile(is_in_memory=True),),
+    "line:waits": (Piece(TextLook("needs 1 more", 12, "text", bold=True), _TILE.grown(30, 0)),),
+    "line:voters": (Piece(TextLook("its voters: S1 S2", 12), _TILE.grown(30, 0)),),
     "mark:match_index": _marked_tile(PointerLook("match_index"), 0, 20),
     "mark:next_index": _marked_tile(PointerLook("next_index"), 0, 20),
     "mark:read_index": _marked_tile(PointerLook("read_index"), 23, 18, 7),

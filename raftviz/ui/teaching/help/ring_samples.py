@@ -4,7 +4,7 @@ from typing import Any, Literal, get_args
 
 from msgspec.structs import replace
 
-from raftviz.core.explain.vote_states import VoteState
+from raftviz.core.explain.message_words import MessageWords
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
@@ -13,13 +13,20 @@ from raftviz.ui.base.theme.message_symbols import SHAPES, Shape
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.islands import Island
 from raftviz.ui.stage.ring import symbol_data as symbols
-from raftviz.ui.stage.ring.capsules import capsule_face, numbered_face, token_face
 from raftviz.ui.stage.ring.group_areas import GroupArea, GroupsSign
 from raftviz.ui.stage.ring.lanes import Lane
 from raftviz.ui.stage.ring.layout import layout
-from raftviz.ui.stage.ring.layout_types import IslandArea, halves
-from raftviz.ui.stage.ring.message_data import LaneSign, MessageLook, MessageSign, Way
+from raftviz.ui.stage.ring.layout_types import IslandArea
+from raftviz.ui.stage.ring.message_data import (
+    Dots,
+    LaneSign,
+    LossSign,
+    MessageLook,
+    TokenTile,
+    Way,
+)
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
+from raftviz.ui.stage.ring.token_faces import token_face, with_badges
 
 WIDTH, HEIGHT = 116.0, 52.0
 """The width and the height of each picture in the legend, in logical pixels."""
@@ -46,51 +53,47 @@ def _alone(**face: Any) -> ClusterPicture:
 
 
 def _with_role(role: ClusterRole) -> ClusterPicture:
-    if "candidate" not in role:
-        return (
-            _alone(role=role, radius=23.0, lines=(role,))
-            if role == "learner"
-            else _alone(role=role)
-        )
-    return _alone(role=role, votes=("granted", "granted", *["coming"] * 3), needed=3)
+    if role == "learner":
+        return _alone(role=role, radius=23.0, lines=(role,))
+    return _alone(role=role)
 
 
 _TEXTS: dict[Shape, str] = {
-    "vote": "vote for me?",
+    "vote": "vote?",
     "granted": "yes",
-    "refused": "no: voted for S2",
-    "stack": "store #4",
-    "accepted": "stored #4",
-    "rejected": "no: I lack #3",
-    "pre_vote": "would you vote?",
-    "pre_granted": "yes, I would",
+    "refused": "no",
+    "stack": "#4 #5",
+    "accepted": "#5",
+    "rejected": "rejects",
+    "pre_vote": "pre-vote?",
+    "pre_granted": "would",
     "pre_refused": "no",
-    "crown": "start an election",
-    "lens": "commit index?",
-    "lens_answer": "#4 is committed",
-    "box": "snapshot to #20",
-    "received": "got a part",
-    "ask": "write x=1",
-    "done": "ok: x=1",
-    "hint": "no: ask S2",
+    "crown": "time out",
+    "lens": "read index?",
+    "lens_answer": "read #4",
+    "box": "snapshot",
+    "received": "part",
+    "ask": "x=1",
+    "done": "ok",
+    "hint": "ask S2",
 }
 """An example of the words of each kind of message."""
 
 
-def _message(shape: Shape, *, is_held: bool = False, has_lane: bool = False) -> ClusterPicture:
-    """Return a picture of a message: a token on its lane, or a capsule."""
+def _message(
+    shape: Shape, tag: str = "", *, is_held: bool = False, has_lane: bool = False
+) -> ClusterPicture:
+    """Return a picture of a token or a dot."""
     term = 0 if shape in {"ask", "done", "hint"} else 2
-    face = token_face(shape, term, _TOKEN, is_routine=shape not in _TEXTS, is_held=is_held)
-    way = Way(1, MessageLook(1, 2, shape, _LANE, face), 0, 0, 0.5)
-    if has_lane or face.is_routine:
-        shown = face if is_held or face.is_routine else numbered_face(face, "S1", _FONT)
-        sign, lanes = MessageSign(way, shown, _X, _Y), (LaneSign(_LANE, face, _TOKEN),)
-        return _cluster(capsules=(sign,), lanes=lanes, passed=(0.5,))
-    faces = (
-        capsule_face(face, lines, _FONT) for lines in ((_TEXTS[shape],), halves(_TEXTS[shape]))
-    )
-    fitting = next(face for face in faces if 2 * face.half_w <= WIDTH)
-    return _cluster(capsules=(MessageSign(way, fitting, _X, _Y),))
+    words = MessageWords("", _TEXTS.get(shape, ""), is_routine=shape not in _TEXTS)
+    face = with_badges(token_face(shape, term, words, _FONT), tag, is_held=is_held)
+    if shape == "stack":
+        face = replace(face, text="", tiles=(TokenTile("#4", term), TokenTile("#5", term)))
+    way = Way(1, MessageLook(1, 2, shape, _LANE, face, words=words), 0, 0.5)
+    lanes = (LaneSign(_LANE, face, _TOKEN),)
+    if face.is_dot:
+        return _cluster(dots=Dots([way], [_X], [_Y]), lanes=lanes)
+    return _cluster(tokens=(way.sign(0),), lanes=lanes * has_lane)
 
 
 def _client(client: ClientState) -> ClusterPicture:
@@ -124,9 +127,10 @@ RING_SAMPLES: dict[str, ClusterPicture] = {
     "broken": _alone(is_broken=True),
     "selected": _cluster(servers=(_server(),), marks=Marks(PickedServer(3))),
     "highlighted": _cluster(servers=(_server(),), subjects=(PickedServer(3),)),
-    **{f"vote:{vote}": _alone(role="candidate", votes=(vote,) * 5) for vote in get_args(VoteState)},
     **{f"shape:{shape}": _message(shape) for shape in SHAPES},
-    "lane": _message("stack", has_lane=True),
+    "lane": _message("vote", has_lane=True),
+    "outdated": _message("vote", "t2"),
+    "lost": _cluster(loss=LossSign(_message("vote", has_lane=True).lanes[0], 0.5)),
     "held": _message("stack", is_held=True, has_lane=True),
     "client": _client(ClientState(-1, "C1", receipts=("ok: x=1",))),
     "client:broken": _client(ClientState(-1, "C1", receipts=("ok: x=1",), is_broken=True)),

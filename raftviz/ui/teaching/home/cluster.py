@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from raftviz.core.explain.subject import NO_SUBJECT
 from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.clients import with_own_client
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.actions.types import Crash, Heal, Request, Restart
 from raftviz.core.sim.clients.client import generate_command
@@ -42,7 +43,7 @@ _FIRST_WRITES_MS = (240, 330, 420)
 
 _START_MS = 510
 
-_LOGS_SHARE = 0.55
+_LOGS_SHARE = 0.6
 """The part of the stage's width for the logs, which are short here."""
 
 _MOST_IDLE_EVENTS = 10_000
@@ -199,6 +200,7 @@ def _first_run() -> Session:
     session = Session.of_settings(_SETTINGS)
     for number, time_ms in enumerate(_FIRST_WRITES_MS, 1):
         session.advance_to(ms(time_ms))
-        session.dispatch(_booking(number))
+        moment = session.moment
+        session.dispatch(with_own_client(_booking(number), moment.state, moment.naming))
     session.advance_to(ms(_START_MS))
     return session

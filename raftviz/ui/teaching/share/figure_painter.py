@@ -39,7 +39,7 @@ def paint_figure_and_texts(
         grid = grid_for(table, _room(area.width(), 0.76 * area.height()), columns)
         rest = area.adjusted(0, grid.room.height, 0, 0)
     else:
-        rest = area.adjusted(grid.shape.right + 32 * unit, 0, 0, 0)
+        rest = area.adjusted(grid.right + 32 * unit, 0, 0, 0)
     _paint_at(painter, area.topLeft(), logs_pieces(table, grid), texts.theme)
     texts.paint(painter, rest, round(38 * unit))
 
@@ -54,7 +54,7 @@ def paint_figure(
 ) -> dict[int, Box]:
     """Paint a figure in the middle of an area, with the fates of ``answers``. Return the places of its servers."""
     grid = grid_for(table, _room(area.width(), area.height()), columns)
-    x, y = area.x() + (area.width() - grid.shape.right) // 2, area.y()
+    x, y = area.x() + (area.width() - grid.right) // 2, area.y()
     # The key below the rows ends at the right edge of the area.
     grid = replace(grid, room=grid.room._replace(width=area.right() - x))
     fates = fate_pieces(answers, grid, (0, 0)) if answers else ()

@@ -25,8 +25,10 @@ from raftviz.ui.stage.logs.model import LogsTable, logs_table
 from raftviz.ui.stage.logs.pieces import (
     SUBJECT,
     BlockLook,
+    FactsLook,
     HeadLook,
     Look,
+    MachineLook,
     NoteLook,
     Piece,
     ScenePart,
@@ -85,6 +87,7 @@ class LogTracks:
         size = grid.shape.small
         return {
             "size": self._room[:2],
+            "right": grid.machine.x if grid.machine else grid.right,
             "grid": (grid.shape.left, _COLUMN * size, grid.shape.small, OUTLINE),
             "first": self._first,
             "snapshot": self._symbol(
@@ -190,9 +193,9 @@ class LogTracks:
 
     def _cell_symbol(self, entry: Entry, high: float, commit: Commitment, *, has_term: bool) -> int:
         assert self._grid is not None
-        shape, members = self._grid.shape, entry.configuration
+        shape = self._grid.shape
         sizes, is_no_op = (shape.small, shape.small), entry.content is None
-        look = TileLook(entry.term, tile_text(entry), sizes, members, has_term, is_no_op, commit)
+        look = TileLook(entry.term, tile_text(entry), sizes, has_term, is_no_op, commit)
         return self._symbol(
             look, _COLUMN * shape.small - 4, high, self._about(entry, _COMMIT_WORDS[commit])
         )
@@ -216,11 +219,16 @@ class LogTracks:
         elif type(look) is HeadLook:
             about = ", ".join(filter(None, (look.head.name, look.head.role, look.head.stored)))
         elif type(look) is NoteLook:
-            about = ", ".join(look.note.lines)
+            about = ", ".join(look.note.lines + look.facts)
+        elif type(look) is FactsLook:
+            about = ", ".join(look.facts)
+        elif type(look) is MachineLook:
+            values = [value.text for value in look.machine.values]
+            about = ", ".join(filter(None, (look.machine.applied, *values, *look.machine.sessions)))
         return self._symbol(look, wide, high, about)
 
     def _about(self, entry: Entry, state: str) -> str:
-        words = entry_words(entry, self._stretch.history.naming)
+        words = entry_words(entry, self._stretch.history.naming_in(self._stretch.branch))
         has_terms = self._table is not None and "terms" in self._table.details
         return str(words if has_terms else words.without("terms")) + state
 

@@ -13,7 +13,7 @@ import attrs
 from PySide6.QtGui import QFont
 
 from raftviz.core.explain.bug_text import title_of
-from raftviz.core.explain.hidden_ideas import shown_text
+from raftviz.core.explain.hidden_ideas import shown_page, shown_text
 from raftviz.core.explain.pages.page_builder import violation_page
 from raftviz.core.explain.point import point_at
 from raftviz.core.properties.properties import FIGURE_3, Violation
@@ -325,7 +325,7 @@ def _violation_cards(stretch: Stretch, secrecy: Secrecy) -> Iterator[dict[str, A
     firsts = sorted(first.values(), key=lambda violation: violation.event)
     for violation in firsts:
         moment = stretch.moment(violation.event + 1)
-        page = violation_page(moment, PickedViolation(0), violation)
+        page = shown_page(violation_page(moment, PickedViolation(0), violation), moment)
         causes = [
             (str(link.words), *_place(stretch, stretch.moment(link.target.number + 1)))
             if isinstance(link.target, PickedEvent) and link.target.number >= stretch.start.count

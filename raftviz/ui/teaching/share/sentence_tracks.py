@@ -146,6 +146,8 @@ class SentenceTracks:
         if not secrecy.shows_terms:
             told, details = shown_headline(told, moment), shown_text(details, moment)
             has_steps = False
+        told = attrs.evolve(told, phrase=moment.naming.renamed(told.phrase))
+        details = moment.naming.renamed(details)
         level = notability(last) if last else Notability.ROUTINE
         return (
             Notability.VIOLATION if told.is_violation else level,

@@ -34,7 +34,7 @@ FINGER_PX = 44
 _WIDTH, _HEIGHT = 720, 420
 """The size of the stage. It fills the width of an upright tablet."""
 
-_HEADINGS_PX, _ROW_PX = 120, 52
+_HEADINGS_PX, _ROW_PX = 105, 58
 _RING_HEIGHT, _WIDEST = 260, 2400
 
 _SHORT_LOGS_SHARES = {0: 0.5, 1: 0.56}
@@ -109,7 +109,8 @@ class StagePictures:
     def ending(self, table: LogsTable, reach: int) -> dict[str, object]:
         """Return a picture for half of the stage, with columns up to the index ``reach``."""
         area = Box(0, 0, _ENDING_WIDTH, _HEADINGS_PX + _ROW_PX * len(table.rows))
-        pieces = logs_pieces(table, grid_for(table, LogsRoom(area.w, area.h), reach))
+        room = LogsRoom(area.w, area.h, has_ring=False, is_lesson=True)
+        pieces = logs_pieces(table, grid_for(table, room, reach))
         spots = [self._spots.number(self._spot(piece, area)) for piece in pieces]
         return {"size": area[2:], "spots": spots}
 
@@ -140,7 +141,7 @@ def _layout(
     needed = {*range(table.extent.compacted + 1, table.last_index + 1)} if is_asked else set()
     tried = []
     for areas in _layouts(table):
-        room = LogsRoom(areas.logs.w, areas.logs.h, _TEXT_PX, least_head=_HEAD)
+        room = LogsRoom(areas.logs.w, areas.logs.h, _TEXT_PX, least_head=_HEAD, is_lesson=True)
         grid = grid_for(table, room, reach)
         tried.append((areas, grid))
         columns = (grid.shape.column_of(entry.index) for entry in entries)

@@ -67,7 +67,7 @@ class StageTracks:
         return {
             "subject": _outlined(subject, state),
             "groups": self.diagram.groups(subject, state),
-            "messages": self.diagram.messages.of_subject(subject),
+            "fields": self.diagram.messages.fields(subject, state.moment),
         }
 
     def noting(

@@ -103,3 +103,10 @@ def test_the_hints_solve_each_level_of_the_catalogue_in_our_number_of_moves():
             standings[verdict.changes] = level.standing(session.moment, session.violations)
     assert standings
     assert standings == dict.fromkeys(standings, Standing.SOLVED)
+
+
+def test_a_hint_wakes_the_client_that_the_window_gave_the_passenger():
+    moves = "elect S1 with S2; copy S1 -> S2; request book Ann to S1"
+    verdict = unsafe("no_sessions", f"{moves}; wake C1; copy S1 -> S2")
+    level, session = played(f"{moves} from C10", verdict)
+    assert result_of(level.hint(session)) == acts.Wake(10)

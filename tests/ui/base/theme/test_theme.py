@@ -110,10 +110,10 @@ def test_no_term_looks_like_the_accent_of_a_selection(theme: Theme) -> None:
 
 
 @pytest.mark.parametrize("name", [name for name, theme in THEMES.items() if theme.dark])
-def test_no_leader_or_line_is_brown_or_olive_in_a_dark_theme(name: str) -> None:
+def test_no_line_or_text_is_brown_or_olive_in_a_dark_theme(name: str) -> None:
     """Brown and olive are dark colors with much yellow. The fills of orange and yellow terms are such colors."""
     for color in THEMES[name].terms:
-        for shade in (color.solid, color.line, color.on_fill):
+        for shade in (color.line, color.on_fill):
             lightness, _, yellow = seen_with("none", shade)
             assert lightness > 55 or yellow < 8, shade
 
@@ -158,6 +158,11 @@ def test_text_on_term_colors_has_enough_contrast(theme: Theme) -> None:
         assert contrast(color.on_fill, color.fill) >= 4.5
         assert contrast(color.on_solid, color.solid) >= 4.5
         assert contrast(color.line, theme.surface) >= 4.5
+
+
+@themes
+def test_each_solid_color_carries_white_text(theme: Theme) -> None:
+    assert {color.on_solid for color in theme.terms} == {"#FFFFFF"}
 
 
 @themes

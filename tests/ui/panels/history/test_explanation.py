@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from PySide6.QtCore import QPoint, QPointF, Qt
+from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
@@ -30,6 +30,7 @@ from raftviz.raft.server import Candidate
 from raftviz.ui.panels.history.explanation import Explanation
 from raftviz.ui.panels.history.rows import Kind, Row
 from raftviz.ui.panels.rules.panel import RulesView
+from raftviz.ui.panels.selection.tables import ValueLabel
 from raftviz.ui.stage.timeline.click_target import ClickTarget
 from tests.core.explain.event_ids import event_id, linked_events
 from tests.ui.panels.history import listed
@@ -409,14 +410,10 @@ class TestWaysToOpen:
             person.press("Right")
         picture = person.window.canvas.picture
         assert picture is not None
-        pip = max(
-            (vote_sign for sign in picture.servers for vote_sign in sign.vote_signs),
-            key=lambda sign: sign.picked.voter,
-        )
-        QTest.mouseClick(person.window.canvas, LEFT, pos=QPoint(round(pip.x), round(pip.y)))
-        assert person.window.controller.selected == pip.picked
-        assert f"S{pip.picked.candidate}" in person.window.canvas.tip_at(QPointF(pip.x, pip.y))
-        person.press("Q")
+        asking = next(sign for sign in picture.servers if sign.face.role == "candidate")
+        QTest.mouseClick(person.window.canvas, LEFT, pos=QPoint(round(asking.x), round(asking.y)))
+        values = person.window.findChildren(ValueLabel)
+        QTest.mouseClick(next(v for v in values if v.text().startswith("requested")), LEFT)
         assert "election_started" in event_id(shown_record(person))
         person.press("O")
         assert isinstance(person.window.controller.selected, PickedVote)

@@ -39,13 +39,13 @@ def notes(person):
 
 
 def test_each_row_of_pasted_logs_says_whether_it_can_win(person):
-    assert notes(person) == ["can win", "cannot win", "can win"]
+    assert notes(person) == ["can win with S2", "cannot win", "can win with S1 S2"]
 
 
 def test_the_answers_follow_a_move(person, qtbot):
     click(person, "S2 crashes")
     qtbot.waitUntil(lambda: panel(person).found is not None)
-    assert notes(person) == ["cannot win", "cannot win", "can win"]
+    assert notes(person) == ["cannot win", "cannot win even if it restarts", "can win with S1"]
 
 
 def test_the_text_stays_as_it_is_typed(person):
@@ -131,7 +131,7 @@ def test_a_whiteboard_shows_its_position_without_marks_in_the_rows(shared_window
     person = shared_window.open(board(WRITTEN))
     assert panel(person).editor.text.toPlainText().startswith("S1: 1")
     assert len(verdicts(person)) == 3
-    assert "can win" not in notes(person)
+    assert "can win" not in str(notes(person))
 
 
 @pytest.mark.parametrize(
@@ -231,4 +231,8 @@ def test_other_logs_are_answered_with_the_changed_rule(person, qtbot):
     paste(person, "1,1,1 | 1,2 | 3")
     person.answer("discard")
     qtbot.waitUntil(lambda: panel(person).found is not None)
-    assert notes(person) == ["can win", "can win", "cannot win"]
+    assert [note.split(" with ")[0] for note in notes(person)] == [
+        "can win",
+        "can win",
+        "cannot win",
+    ]

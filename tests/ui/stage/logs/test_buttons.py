@@ -80,7 +80,7 @@ def test_a_screen_reader_finds_add_a_server(qtbot, person):
     assert wanted.args[0] in person.window.context.actions
 
 
-@pytest.mark.parametrize(("size", "entries"), [((1366, 768), 9), ((1920, 1080), 14)])
+@pytest.mark.parametrize(("size", "entries"), [((1366, 768), 7), ((1920, 1080), 12)])
 def test_the_entries_of_five_servers_are_unfolded(qtbot, size, entries):
     start = starting_with(*[[1] * entries] * 5)
     with open_window(qtbot, Session.of_settings(Settings(start=start))) as person:
@@ -90,3 +90,4 @@ def test_the_entries_of_five_servers_are_unfolded(qtbot, size, entries):
         assert grid.indexes[:entries] == [*range(1, entries + 1)]
         assert grid.cell(1, 0).w >= 3 * grid.shape.small
         assert grid.places.has_buttons
+        assert grid.machine

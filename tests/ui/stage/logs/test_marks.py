@@ -6,7 +6,6 @@ from PySide6.QtGui import QFont
 
 from raftviz.core.explain.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.sim.secrecy import Secrecy
-from raftviz.raft.log import Command, Entry, Log
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
@@ -22,12 +21,12 @@ from raftviz.ui.stage.logs.pieces import (
     BracketLook,
     CapsuleLook,
     HeadLook,
+    MachineLook,
     NoteLook,
     OutlineLook,
     TextLook,
 )
 from raftviz.ui.stage.logs.scene import logs_pieces
-from raftviz.ui.stage.logs.tile_marks import is_repeated
 from raftviz.ui.stage.logs.vote_notes import compared_logs
 from raftviz.ui.stage.model.frame import still_frame
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, board
@@ -70,7 +69,7 @@ def test_a_question_that_builds_on_a_commit_does_not_show_who_knows_it():
     secrecy = Secrecy(given=frozenset({"commits"})).only_facts
     table = logs_table(still_frame(attrs.evolve(board(COMMITTED).moment, secrecy=secrecy)).state)
     assert drawn(table, BracketLook)
-    assert not any(row.body.known or row.values for row in table.rows)
+    assert not any(row.body.known or row.machine for row in table.rows)
 
 
 @pytest.mark.parametrize(
@@ -126,7 +125,7 @@ def test_each_ticket_has_room_for_its_name(width):
 def test_empty_logs_have_no_index():
     table = after("elect S1 with S2 S3")
     shown = logs_pieces(table, grid_for(table, LogsRoom(900, 500, has_buttons=True)))
-    assert "1" not in [piece.look.text for piece in shown if isinstance(piece.look, TextLook)]
+    assert "#1" not in [piece.look.text for piece in shown if isinstance(piece.look, TextLook)]
 
 
 def stale_read():
@@ -140,7 +139,7 @@ def test_a_stale_read_counts_seats_and_tears_no_ticket():
 
 def test_the_column_of_the_values_is_as_wide_as_its_texts():
     grid = grid_for(stale_read(), LogsRoom(900, 500))
-    assert grid.values.w > text_width("seat 2 is Bob", grid.shape.small)
+    assert grid.machine.w > text_width("Bob", grid.shape.small)
 
 
 @pytest.mark.parametrize("width", [450, 600, 900])
@@ -169,7 +168,7 @@ def test_the_reason_for_a_vote_is_shortened_or_omitted_but_never_cut_off(text, s
     log = a_world(3, start=starting_with(*[[1] * 4] * 3)).hosts[1].server.log
     note = RowNote(("✓ votes for S3", *compared_logs(4, 1, log)))
     box = Box(0, 0, typeface.width(text, 12) + spare, 15)
-    assert [line.text for line in draw_look(NoteLook(note, 12), box, LIGHT, typeface)] == [text]
+    assert " ".join(it.text for it in draw_look(NoteLook(note, 12), box, LIGHT, typeface)) == text
 
 
 def test_a_conflicting_entry_is_solid_only_on_the_server_that_executed_it():
@@ -194,7 +193,8 @@ def test_a_lost_command_shows_its_receipt_its_replacement_and_both_values():
     table = after(REPLACED, BUG)
     assert words(table, "harm") == ["ok: x=A", "ok: x=B"]
     assert "x=B" in {tile.look.text for tile in drawn(table, TileLook) if tile.look.is_harmed}
-    assert words(table, "conflict") == ["x is A", "x is B"]
+    values = [value for it in drawn(table, MachineLook) for value in it.look.machine.values]
+    assert [value.text for value in values if value.is_harmed] == ["x=A", "x=B"]
 
 
 def test_a_leader_without_a_committed_entry_has_a_gap():
@@ -214,14 +214,6 @@ def test_a_legal_deletion_is_not_red():
     moment = next(moment for moment in moments(repair()) if table_at(moment).focus.deletions)
     for piece in pieces(moment):
         assert LIGHT.broken not in repr([*draw_look(piece.look, piece.box, LIGHT, QtTypeface(""))])
-
-
-def test_only_the_same_request_of_the_same_client_is_a_repetition():
-    requests = (-1, 1), (-2, 1), (-1, 1), (-1, 2), (-1, 1), (-1, 2), (0, 0), (0, 0)
-    log = Log(
-        [Entry(index, 1, Command("x=1", *request)) for index, request in enumerate(requests, 1)]
-    )
-    assert [entry.index for entry in log if is_repeated(log, entry)] == [3, 5, 6]
 
 
 @pytest.mark.parametrize("given", [frozenset(), frozenset({"commits"})])
@@ -249,7 +241,7 @@ def test_a_read_that_waits_marks_its_read_index():
 
 def test_the_whiteboard_says_what_a_read_waits_for():
     note = after(*READING).rows[0].note
-    assert note.lines == ("read index: #1", "waits for a majority")
+    assert note.lines == ("a read waits: leadership confirmed by S1 · needs 2 more",)
 
 
 def test_an_open_question_hides_the_read_index():

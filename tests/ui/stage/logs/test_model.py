@@ -6,13 +6,14 @@ from msgspec.structs import replace
 
 from raftviz.core.explain.subject import SentenceSubject
 from raftviz.core.session.selection import PickedMessage, PickedServer
+from raftviz.core.sim.details import BASIC_DETAILS
 from raftviz.core.sim.partial_state import PartlyKnownHost
 from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.ui.stage.logs.focus import focus_of
 from raftviz.ui.stage.logs.heads import head_of
-from raftviz.ui.stage.logs.knowledge import value_lines
+from raftviz.ui.stage.logs.machine import machine_view
 from raftviz.ui.stage.logs.model import extent_of, logs_table
 from raftviz.ui.stage.logs.words import cell_words, row_words, table_words
 from raftviz.ui.stage.model.state import stage_state
@@ -68,13 +69,13 @@ def test_with_the_clock_a_voter_gives_its_reason():
 
 
 def test_a_candidate_counts_its_votes():
-    assert ("1 vote, needs 2",) in notes_in(repair())
+    assert ("votes of S1 · needs 1 more",) in notes_in(repair())
 
 
 def test_under_a_condition_for_commits_a_leader_names_no_majority():
     world = led_by(variants=("commits: copies == servers",))
     lines = {line for note in notes_in(world) for line in note}
-    assert {line for line in lines if "confirmed" in line} >= {"1 confirmed", "3 confirmed"}
+    assert "#1 confirmed by S1 · needs 4 more" in lines
 
 
 def test_a_server_says_that_it_is_saving_until_its_entry_is_on_disk():
@@ -168,7 +169,9 @@ def test_the_detail_snapshots_shows_the_state_in_a_snapshot():
     world = sending()
     wait(world, "S1.last_applied == 2")
     do(world, "compact S1")
-    states = [table_at(now(world, *more)).rows[0].body.state for more in ((), ("snapshots",))]
+    secrecies = [Secrecy(details=BASIC_DETAILS | more) for more in (set(), {"snapshots"})]
+    moments = [attrs.evolve(now(world), secrecy=secrecy) for secrecy in secrecies]
+    states = [table_at(moment).rows[0].body.state for moment in moments]
     assert states == ["", "x=5"]
 
 
@@ -241,13 +244,15 @@ def test_a_heartbeat_does_not_change_the_table():
 
 
 def test_a_state_machine_shows_the_same_values_in_whichever_order_it_got_them():
-    host, shown = now(led_by()).state.hosts[1], set()
+    state = stage_state(now(led_by()))
+    host, shown = state.cluster.hosts[1], set()
     for numbers in (range(10, 80), range(79, 9, -1)):
         replica = host.server.replica
         for serial, number in enumerate(numbers, 1):
             replica, _ = replica.apply(Command(client=-1, serial=serial, text=f"k{number}=1"))
-        shown.add(value_lines(replace(host, server=replace(host.server, replica=replica)), ""))
-    assert shown == {("k10 is 1", "k11 is 1 …")}
+        shown.add(machine_view(state, replace(host, server=replace(host.server, replica=replica))))
+    (view,) = shown
+    assert (view.values[0].text, view.count) == ("k10=1", 70)
 
 
 def test_the_words_of_an_entry_name_the_servers_that_know_its_commit():

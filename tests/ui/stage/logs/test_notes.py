@@ -77,7 +77,11 @@ def test_a_changed_commit_rule_is_not_said_to_need_a_majority():
         "cluster 3", "variant commit_needs_all", "timeout S1", "until S1.commit_index == 1"
     )
     counts = {line for moment in moments(world) for line in note(moment, 1) if "confirmed" in line}
-    assert counts == {"1 confirmed", "2 confirmed"}
+    assert {count.split(" · ")[1] for count in counts} == {
+        "needs 3",
+        "needs 2 more",
+        "needs 1 more",
+    }
 
 
 def adding_s4():

@@ -24,7 +24,7 @@ from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.model import logs_table
 from raftviz.ui.stage.logs.moves.offers import MoveOffers, with_buttons
-from raftviz.ui.stage.logs.pieces import BracketLook, NoteLook, OutlineLook, PointerLook, TextLook
+from raftviz.ui.stage.logs.pieces import BracketLook, FactsLook, NoteLook, OutlineLook, PointerLook
 from raftviz.ui.stage.logs.row_pieces import beside_tiles
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.state import stage_state
@@ -170,24 +170,16 @@ def test_a_partition_moves_no_tile():
     assert pieces(now(world), TileLook) == before
 
 
-def test_the_name_of_each_index_stands_beside_its_own_sign():
+def test_an_index_has_its_sign_on_its_tile_and_its_name_in_the_first_line():
     table = table_at(now(repair()), PickedServer(1))
     row = replace(table.rows[1], pointers=(("match_index", 0), ("next_index", 5)))
     table = attrs.evolve(table, rows=(table.rows[0], row))
     grid = grid_for(table, ROOM)
     shown = [piece for piece in logs_pieces(table, grid) if piece.box.y < grid.footer.y]
     signs = {it.look.name: it.box for it in shown if isinstance(it.look, PointerLook)}
-    words = {it.look.text: it.box for it in shown if isinstance(it.look, TextLook)}
-    assert words["matchIndex 0"].touches(signs["match_index"].grown(8, 0))
-    assert words["nextIndex 5"].touches(signs["next_index"].grown(8, 0))
-
-
-def test_the_key_names_no_sign_whose_place_a_deleted_entry_takes():
-    table = next(table for table in map(table_at, moments(repair())) if table.focus.deletions)
-    row = replace(table.rows[2], pointers=(("next_index", 2),))
-    table = attrs.evolve(table, rows=(*table.rows[:2], row))
-    shown = logs_pieces(table, grid_for(table, ROOM))
-    assert not [piece for piece in shown if isinstance(piece.look, PointerLook)]
+    (line,) = [it.look for it in shown if isinstance(it.look, FactsLook)]
+    assert line.facts == ("matchIndex 0", "nextIndex 5")
+    assert signs["next_index"].touches(grid.cell(5, 1))
 
 
 def test_a_narrow_deleted_entry_shows_its_command_instead_of_its_term():
@@ -197,7 +189,7 @@ def test_a_narrow_deleted_entry_shows_its_command_instead_of_its_term():
     grid = grid_for(table, ROOM)
     shape = replace(grid.shape, columns=(grid.shape.columns[0]._replace(w=40),))
     grid = replace(grid, shape=shape)
-    tile, *_ = beside_tiles(table.rows[1], (log[1],), False, grid, table.details)
+    tile, *_ = beside_tiles(table.rows[1], (log[1],), grid, table.details)
     assert (tile.look.text, tile.look.has_term) == ("Dan", False)
 
 
@@ -207,4 +199,4 @@ def test_a_note_does_not_cover_the_text_of_an_unknown_log():
     shown = pieces(session.moment)
     text = next(piece for piece in shown if getattr(piece.look, "text", "") == "log unknown")
     note = next(piece for piece in shown if isinstance(piece.look, NoteLook))
-    assert note.box.x >= text.box.x + text.box.w
+    assert not note.box.touches(text.box)

@@ -49,7 +49,7 @@ def test_the_key_has_room_for_all_of_its_words():
     offers = offers_of(board(COMMITTED))
     pieces = logs_pieces(offers.table, offers.grid)
     texts = {piece.look.text: piece for piece in pieces if isinstance(piece.look, TextLook)}
-    key = texts["this server knows that it is committed"]
+    key = texts["known as committed"]
     assert key.box.w >= text_width(key.look.text, key.look.size)
 
 
@@ -65,7 +65,7 @@ def test_answers_stay_on_their_rows_with_the_values_that_decided():
     assert notes == [
         ("✗ refuses S5", "last term 0 < my 1"),
         ("✓ votes for S5", "in term 2"),
-        ("2 votes, needs 3",),
+        ("votes of S4 S5 · needs 1 more",),
     ]
 
 
@@ -194,7 +194,7 @@ def offers_with_disks(moves):
 
 def test_a_row_can_show_that_its_vote_is_not_on_disk():
     offers = offers_with_disks("variant-on vote_not_persisted; elect S1 with S2")
-    assert offers.table.rows[1].note.lines[-1] == "on disk: term 0, no vote"
+    assert offers.table.rows[1].facts[-1] == "on disk: term 0, no vote"
 
 
 def test_the_vote_on_disk_displaces_no_button():
@@ -245,11 +245,11 @@ def test_a_server_that_refuses_says_that_it_saves_only_its_term():
 
 
 def test_a_voter_shows_its_old_disk_only_while_it_saves():
-    notes = [
-        offers_with_disks(f"elect S1 with S2{mishap}").table.rows[1].note
+    rows = [
+        offers_with_disks(f"elect S1 with S2{mishap}").table.rows[1]
         for mishap in (" but hold write", "")
     ]
-    assert [note.lines[2:] for note in notes] == [
+    assert [row.note.lines[2:] + row.facts for row in rows] == [
         ("saving its vote", "on disk: term 0, no vote"),
         (),
     ]
@@ -296,7 +296,7 @@ def test_a_waiting_message_hides_no_vote():
 def test_at_an_open_question_a_defeated_candidate_shows_the_number_of_refusals():
     session = board(REFUSED)
     session.spoilers.of_lesson = lambda: Secrecy(hides_conclusions=True)
-    assert offers_of(session).table.rows[3].note.lines[:2] == (
+    assert offers_of(session).table.rows[3].note.lines[1:] == (
         "S4 is not elected",
         "3 of 5 refused",
     )
@@ -311,9 +311,9 @@ def test_short_commands_leave_room_for_a_long_one():
 @pytest.mark.parametrize(
     ("moves", "lines"),
     [
-        ("crash S5", ("can win", "once it restarts")),
-        ("crash S2; crash S3; crash S4; crash S5", ("can win", "if it and others run")),
-        (f"{COMMITTED}; crash S5", ("cannot win", "even if it restarts")),
+        ("crash S5", ("can win once it restarts",)),
+        ("crash S2; crash S3; crash S4; crash S5", ("can win if it and others run",)),
+        (f"{COMMITTED}; crash S5", ("cannot win even if it restarts",)),
     ],
 )
 def test_the_row_of_a_crashed_server_says_whether_it_can_win(moves, lines):
@@ -330,7 +330,7 @@ def test_tiles_have_labels_unless_all_fates_are_unknown(logs, has_labels):
 def test_a_waiting_message_does_not_hide_who_can_win():
     session = board(REFUSED)
     table = with_answers(session)
-    assert table.rows[0].note.lines[0] == table.rows[1].note.lines[0]
+    assert all(row.note.lines[0].startswith("can win") for row in table.rows[:2])
 
 
 def test_a_vote_has_room_for_the_last_terms_before_the_lengths():
@@ -342,7 +342,7 @@ def test_a_vote_has_room_for_the_last_terms_before_the_lengths():
         for piece in pieces
         if isinstance(piece.look, NoteLook) and piece.look.note.lines == lines
     )
-    assert note.box.h >= 3 * 1.2 * note.look.size
+    assert note.box.w >= text_width(" · ".join(lines), note.look.size)
 
 
 def test_a_possible_vote_names_the_last_terms_before_the_lengths():
@@ -352,7 +352,7 @@ def test_a_possible_vote_names_the_last_terms_before_the_lengths():
 
 def test_a_row_says_that_the_next_term_of_its_server_is_taken():
     note = with_answers(board("elect S1 with S2 S3")).rows[4].note
-    assert note.lines == ("can win", "from term 2")
+    assert note.lines == ("can win from term 2",)
 
 
 @pytest.mark.parametrize("row", [0, 1])
@@ -396,3 +396,10 @@ def test_the_plus_does_not_cover_a_missing_entry():
     (gap,) = (piece.box for piece in pieces if getattr(piece.look, "kind", "") == "conflict")
     (plus,) = (offer.box for offer in offers.all if offer.key == (2, "write"))
     assert gap.y + gap.h < plus.y
+
+
+def test_the_label_of_a_fate_does_not_cover_the_second_line():
+    answers = result_of(answers_about(read_position("1 | 1 | 1")))
+    grid = grid_for(offers_of(board(COMMITTED)).table, LogsRoom(600, 360))
+    line = grid.note.moved(0, grid.places.tops[0])
+    assert not any(piece.box.touches(line) for piece in fate_pieces(answers, grid, (0, 0)))

@@ -110,7 +110,7 @@ def test_terms_and_votes_are_shown_from_the_normal_level_on(secrecy: Secrecy, is
     world = a_world()
     do(world, "timeout S1")
     server = state_of(world, secrecy).servers[0]
-    assert bool(server.term_text) == bool(server.votes) == is_shown
+    assert bool(server.term_text) == is_shown
 
 
 def test_a_lesson_without_terms_shows_no_terms_at_the_normal_level() -> None:
@@ -146,7 +146,7 @@ def test_a_value_that_a_recording_lacks_is_not_shown(field: str) -> None:
     known = msgspec.structs.asdict(state.cluster.hosts[2])
     host = PartlyKnownHost(**known, unknown=frozenset({field}))
     around = state.setting.around
-    assert server_state(state.moment, host, around, None).words != state.servers[1].words
+    assert server_state(state.moment, host, around).words != state.servers[1].words
 
 
 # Stripes

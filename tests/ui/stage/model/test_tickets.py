@@ -18,7 +18,7 @@ SEATS = "3 machine=seats"
 
 
 @pytest.mark.parametrize(
-    ("moves", "words"), [(BOOKED, "Ann waits at S1"), (SOLD, "Ticket for Ann: seat 1")]
+    ("moves", "words"), [(BOOKED, "Ann waits at S1"), (SOLD, "Ann got seat 1")]
 )
 def test_a_client_is_named_after_its_passenger(moves, words):
     moment = board(moves, SEATS).moment
@@ -29,7 +29,7 @@ def test_a_client_is_named_after_its_passenger(moves, words):
 @pytest.mark.parametrize("moves", [BOOKED, SOLD])
 def test_a_client_without_room_still_names_its_passenger(moves):
     (client,) = stage_state(board(moves, SEATS).moment).clients
-    assert client.wordings[-1] == ("Ann",)
+    assert client.name == "Ann"
 
 
 def test_a_ticket_stands_above_the_logs_with_the_clock():
@@ -51,8 +51,8 @@ def test_a_client_shows_a_torn_ticket_exactly_if_its_booking_is_lost():
     session = board(f"{sold}; {resold}", f"{SEATS}\nvariant no_log_check")
     state = stage_state(session.moment, session.violations)
     words = {client.words for client in state.clients}
-    assert {"Torn ticket for Dan: seat 2", "Torn ticket for Eve: seat 3"} <= words
-    assert not any("Bob" in text and "Torn" in text for text in words)
+    assert {"Dan got seat 2 (broken)", "Eve got seat 3 (broken)"} <= words
+    assert not any("Bob" in text and "broken" in text for text in words)
 
 
 def test_a_question_before_terms_keeps_the_tickets_as_they_were():
@@ -81,3 +81,14 @@ def test_a_step_that_hides_commits_for_a_question_shows_no_passenger(step, is_sh
     run = step_of("replicating-a-command", step)
     run.play_action()
     assert any(not client.is_idle for client in stage_state(run.session.moment).clients) == is_shown
+
+
+def test_a_client_that_books_for_several_says_for_whom():
+    (client,) = stage_state(board(f"{SOLD}; request book Bob; copy S1 -> S2", SEATS).moment).clients
+    assert (client.name, client.status) == ("C1", "got seat 2 for Bob")
+
+
+def test_the_first_passengers_leave_a_crowded_row():
+    sales = "".join(f"; request book P{at} from C{at}; copy S1 -> S2" for at in range(2, 10))
+    clients = stage_state(board(SOLD + sales, SEATS).moment).clients
+    assert [client.name for client in clients if client.has_left] == ["Ann", "P2"]

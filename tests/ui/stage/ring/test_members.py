@@ -11,6 +11,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.server import Leader, PreCandidate
+from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from tests.ui.user import Person, SharedWindow
@@ -141,21 +142,23 @@ def test_commands_that_change_members_are_enabled_according_to_the_selected_serv
     assert possible() == set()
 
 
-def test_during_joint_consensus_each_server_shows_whether_it_is_an_old_or_new_voter(
+def voters_on_cards(person: Person) -> list[str]:
+    return [lines[-1] for lines in notes_in(person.session.moment).values()]
+
+
+def test_during_joint_consensus_each_server_lists_its_old_and_new_voters(
     person: Person,
 ) -> None:
     assert not notes_in(person.session.moment)
     person.window.controller.dispatch(ChangeMembers((1, 2, 3, 4, 5)))
     step_until_voters_change(person)
-    assert notes_in(person.session.moment) == {1: ["saving up to #3", "old and new member"]}
+    joint = "its voters: old S1 S2 S3 · new S1 S2 S3 S4 S5"
+    assert voters_on_cards(person) == [joint, *["its voters: S1 S2 S3"] * 4]
     while (
         len({host.server.log.last_index for host in person.session.moment.state.hosts.values()}) > 1
     ):
         person.session.step()
-    assert {server: lines[-1:] for server, lines in notes_in(person.session.moment).items()} == {
-        **{server: ["old and new member"] for server in (1, 2, 3)},
-        **{server: ["new member"] for server in (4, 5)},
-    }
+    assert voters_on_cards(person) == [joint] * 5
     assert "S1, S2, S3, S4 and S5" in str(summary(person.session.moment))
 
 
@@ -163,27 +166,23 @@ def test_adding_a_single_server_shows_no_joint_consensus(person: Person) -> None
     """Dissertation §4.1: each server needs only a majority of the members in its own log."""
     add(person, 4)
     step_until_voters_change(person)
-    assert notes_in(person.session.moment) == {1: ["saving up to #3"]}
+    assert voters_on_cards(person) == ["its voters: S1 S2 S3 S4", *["its voters: S1 S2 S3"] * 4]
 
 
 def is_asking(record: Record) -> bool:
     return isinstance(record.after, Host) and isinstance(record.after.server.role, PreCandidate)
 
 
-def test_a_pre_candidate_shows_one_symbol_for_each_member(shared_window: SharedWindow) -> None:
+def test_a_pre_candidate_asks_each_other_member(shared_window: SharedWindow) -> None:
     person = shared_window.open(session_of_three(pre_vote=True))
     person.press("K")
     assert person.session.step_to(is_asking)
     shown = picture(person)
     (asking,) = (server for server in shown.servers if server.face.role == "pre-candidate")
-    assert sorted(vote.voter for vote in asking.votes) == [1, 2, 3]
-    assert all(vote.is_pre_vote for vote in asking.votes)
+    rows = inspect(person.session.moment, asking.picked).rows
+    votes = [row.field for row in rows if row.name == "vote"]
+    assert {vote.voter for vote in votes if vote.is_pre_vote} == {1, 2, 3} - {asking.id}
     assert {"pre_vote"} == {sign.way.look.shape for sign in shown.messages}
-    assert (asking.votes[0].voter, asking.face.votes[0], asking.face.needed) == (
-        asking.id,
-        "granted",
-        2,
-    )
 
 
 @pytest.mark.slow
@@ -196,7 +195,7 @@ def test_a_candidate_counts_the_votes_of_both_sets_of_members(person: Person) ->
     person.press("K")
     person.click_server(next(server for server in (2, 3) if person.state.hosts[server].is_up))
     person.press("T")
-    assert "'1 old vote, needs 2', '1 new vote, needs 3'" in str(notes_in(person.session.moment))
+    assert "needs 1 more old, 2 more new" in str(notes_in(person.session.moment))
 
 
 def _knows_joint(person: Person, server: int) -> bool:

@@ -21,7 +21,7 @@ from raftviz.ui.stage.ring import sprites as atlas
 from raftviz.ui.stage.ring.painter import Painter
 from raftviz.ui.stage.ring.picture import Marks
 from raftviz.ui.stage.ring.shape_painter import paint_placed
-from raftviz.ui.stage.ring.sprites import Arcs, Atlas, TokenLayer, draw_fragments
+from raftviz.ui.stage.ring.sprites import Arcs, Atlas, DotLayer, draw_fragments
 from raftviz.ui.stage.ring.symbol_data import ServerFace, ServerSign
 from tests.ui.worlds import candidate, election_world, picture, quiet_world, step_until, world
 
@@ -129,14 +129,14 @@ def test_clearing_a_full_atlas_does_not_change_the_diagram() -> None:
 
 
 def test_a_diagram_without_messages_has_no_fragments_of_earlier_messages() -> None:
-    swarm, many, none = TokenLayer(Atlas(LIGHT, "", 1.0)), quiet_world(), world()
-    assert swarm.lay_out(picture(many, is_still=False).tokens)
-    assert not swarm.lay_out(picture(none).tokens)
+    swarm, many, none = DotLayer(Atlas(LIGHT, "", 1.0)), quiet_world(), world()
+    assert swarm.lay_out(picture(many, is_still=False).dots)
+    assert not swarm.lay_out(picture(none).dots)
 
 
 def test_messages_without_positions_are_rejected() -> None:
-    layer, seen = TokenLayer(Atlas(LIGHT, "", 1.0)), quiet_world()
-    messages = picture(seen, is_still=False).tokens
+    layer, seen = DotLayer(Atlas(LIGHT, "", 1.0)), quiet_world()
+    messages = picture(seen, is_still=False).dots
     assert layer.lay_out(messages)
     with pytest.raises(ValueError, match="different structures"):
         layer.lay_out(attrs.evolve(messages, xs=[], ys=[]))

@@ -17,28 +17,21 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.ui.base.theme.geometry import LineSegment, text_width
-from raftviz.ui.stage.logs.knowledge import (
-    AWAITS_APPLY,
-    AWAITS_MAJORITY,
-    AWAITS_READ_INDEX,
-    read_words,
-)
 from raftviz.ui.stage.logs.notes import DAMAGED_DISK
+from raftviz.ui.stage.logs.waits import waits_of
 from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import layout as ring
 from raftviz.ui.stage.ring.lanes import lane_of, link_of
-from raftviz.ui.stage.ring.message_data import Tokens
-from raftviz.ui.stage.ring.message_layout import MOST_CAPSULES
+from raftviz.ui.stage.ring.message_data import Dots
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
 from raftviz.ui.stage.ring.planned_partition import groups_split_by
 from raftviz.ui.stage.ring.scene import RingScene
 from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.stage.ring.shapes import outlines
 from tests.core.sim.worlds import SEPARATE_MAJORITIES, a_world, do, led_by, played
 from tests.ui.worlds import (
     SIZE,
-    candidate,
-    election_world,
     frame_at,
     leader,
     notes_in,
@@ -46,7 +39,6 @@ from tests.ui.worlds import (
     picture,
     quiet_world,
     step_until,
-    texts_of,
     violated,
     world,
     world_with_lost_message,
@@ -134,7 +126,7 @@ def test_an_earlier_moment_has_the_same_message_positions_again() -> None:
 def test_while_time_passes_heartbeats_are_dots_without_lanes() -> None:
     seen = step_until(world(until_ms=1_000), lambda it: len(it.flights) >= 4)
     shown = picture(seen, is_still=False)
-    assert {sign.face.is_routine for sign in shown.tokens} == {True}
+    assert {sign.face.is_routine for sign in shown.dots} == {True}
     assert not shown.lanes
 
 
@@ -151,7 +143,7 @@ def _all_are_candidates(servers: int) -> World:
 
 def test_in_a_still_picture_of_nine_candidates_each_message_has_its_lane() -> None:
     shown = picture(_all_are_candidates(9))
-    assert len(shown.messages) == 72 > MOST_CAPSULES
+    assert len(shown.messages) == 72
     assert {sign.lane for sign in shown.lanes} == {sign.lane for sign in shown.messages}
 
 
@@ -163,11 +155,11 @@ def test_in_a_larger_crowd_only_the_selected_message_has_a_lane() -> None:
     assert [sign.lane for sign in shown.lanes] == [shown.sign(picked).lane]
 
 
-def test_in_a_crowd_the_messages_of_the_subject_keep_their_words() -> None:
+def test_in_a_crowd_all_messages_keep_their_marks() -> None:
     seen = _all_are_candidates(9)
     seen.run_until(ms(4))  # Where the lanes begin, they are too close for words.
     shown = picture(seen, subject=subject_of(now(seen)))
-    assert {sign.way.look.source for sign in shown.messages if sign.face.lines} == {9}
+    assert all(sign.face.words.endswith("?") for sign in shown.messages)
 
 
 def _broadcast(servers: int) -> World:
@@ -193,7 +185,7 @@ def test_each_message_of_a_broadcast_is_centered_on_its_lane(is_still) -> None:
 
 def test_a_message_among_thousands_has_the_same_position_as_among_few() -> None:
     seen = quiet_world()
-    token = next(iter(picture(seen, is_still=False).tokens))
+    token = next(iter(picture(seen, is_still=False).dots))
     for i in range(1_000):
         seen.schedule_flight(replace(seen.flights[token.id], id=(1 << 40) + i))
     perform(seen, acts.SetLoss(0.0))
@@ -245,7 +237,7 @@ def test_a_crashed_server_has_its_word(servers: int, size: tuple[float, float]) 
     seen = a_world(servers)
     do(seen, "crash S2")
     shown = picture(seen, size=size)
-    assert seen.hosts[2].status_word in (*shown.server(2).face.lines, *texts_of(shown))
+    assert shown.server(2).face.lines in {("crashed",), ("down",)}
 
 
 @pytest.mark.parametrize("term", [7, 123_456, 10**15])
@@ -282,21 +274,21 @@ def test_a_server_that_has_replaced_its_damaged_data_has_no_note() -> None:
 @pytest.mark.parametrize(
     ("before", "server", "lines"),
     [
-        ((), 1, [AWAITS_MAJORITY]),
-        ((), 2, [AWAITS_READ_INDEX]),
+        ((), 1, ["a read waits: leadership confirmed by S1 · needs 1 more"]),
+        ((), 2, ["waits for a read index"]),
         (("option reads local",), 1, []),
         (
             ("fail-apply S1", "request x=1 to S1 from C1", "until S1.commit_index == 2"),
             1,
-            [AWAITS_APPLY.format(2)],
+            ["a read waits: leadership confirmed by S1 · needs 1 more", "waits to apply #2"],
         ),
     ],
 )
 def test_a_server_says_what_its_read_waits_for(before, server, lines) -> None:
     read = f"request get x to S{server} from C2", f"deliver ClientRequest C2 -> S{server}"
-    start = "cluster 3 reads=index", "timeout S1", "until any_leader and logs_agree"
+    start = "cluster 3 reads=index", "timeout S1", "until S1.commit_index == 1 and logs_agree"
     seen = played("\n".join((*start, *before, *read))).world
-    assert [*read_words(seen.hosts[server].server, now(seen).secrecy)[-1:]] == lines
+    assert [*waits_of(stage_state(now(seen)), seen.hosts[server])] == lines
 
 
 def test_a_crashed_server_has_no_timer() -> None:
@@ -317,36 +309,30 @@ def test_a_server_that_violates_a_property_is_marked() -> None:
     assert [sign.id for sign in shown.servers if sign.face.is_broken] == [3]
 
 
-# Votes
+@pytest.mark.parametrize("is_harmed", [False, True])
+@pytest.mark.parametrize("selected", [None, PickedServer(3)])
+def test_a_disc_has_at_most_one_outline(is_harmed, selected) -> None:
+    seen, server = led_by(), PickedServer(3)
+    marks = Marks(selected, highlighted=frozenset({server}), hovered=server)
+    shown = picture(seen, violations=violated(seen, 3) if is_harmed else (), marks=marks)
+    assert len(outlines(shown)) + shown.server(3).face.is_broken == 1
 
 
-def _votes(seen: World) -> dict[int, str]:
-    signs = picture(seen).server(candidate(seen)).vote_signs
-    return {sign.picked.voter: sign.state for sign in signs}
+def test_three_servers_use_the_area_of_the_ring() -> None:
+    top, right, left = ring.layout((400, 540), (1, 2, 3)).servers.values()
+    assert min((right.x - left.x) / 400, (left.y - top.y) / 540) > 0.65
 
 
-def test_a_candidate_has_a_segment_for_each_voter_and_its_own_vote_comes_first() -> None:
-    seen = election_world()
-    assert sorted(_votes(seen)) == [1, 2, 3, 4, 5]
-    assert next(iter(_votes(seen).items())) == (candidate(seen), "granted")
-
-
-def test_the_segment_of_a_crashed_server_shows_that_it_cannot_vote() -> None:
-    seen = election_world()
-    assert _votes(seen)[next(host.id for host in seen.hosts.values() if not host.is_up)] == "cannot"
-
-
-def test_votes_are_shown_as_coming_while_their_requests_are_in_flight() -> None:
-    seen = election_world()
-    seen.run_until(seen.time_us + ms(5))
-    assert [*_votes(seen).values()].count("coming") == 3
-
-
-@pytest.mark.parametrize(("servers", "needed"), [(1, 1), (4, 3), (5, 3), (9, 5)])
-def test_the_rim_of_a_candidate_marks_the_majority(servers: int, needed: int) -> None:
-    seen = a_world(servers)
-    do(seen, "timeout S1")
-    assert picture(seen).server(1).face.needed == needed
+@pytest.mark.parametrize("groups", ["S1 S2 | S3 S4 S5", "S1 | S2 | S3 | S4 S5"])
+@pytest.mark.parametrize("asked", [(1, 3, 2), (4, 1, 3), (2, 2, 2, 2, 2)])
+def test_a_client_stands_above_the_island_that_it_talks_to(groups, asked) -> None:
+    seen = a_world()
+    do(seen, f"partition {groups}", *(f"request x=1 to S{server}" for server in asked))
+    shown = picture(seen, size=(320, 540))
+    for client, server in zip(shown.clients, asked, strict=True):
+        x, y = client.box.at(0.5, 1)
+        (below,) = (island for island in shown.islands if island.box.contains(x, y + 26))
+        assert server in below.servers
 
 
 # Partitions and cut links
@@ -429,7 +415,7 @@ def test_only_the_side_that_uses_joint_consensus_marks_old_and_new_voters() -> N
     seen = played(text.replace("S3.commit_index == 3", "True")).world
     assert seen.hosts[3].server.commit_index < 3
     notes = notes_in(now(seen))
-    assert {server for server in notes if "member" in " ".join(notes[server])} == {3, 4, 5}
+    assert {server for server in notes if "voters: old" in " ".join(notes[server])} == {3, 4, 5}
 
 
 # Motions
@@ -495,7 +481,7 @@ def _with_messages(*places: tuple[float, float]) -> ClusterPicture:
     way = next(iter(shown.messages)).way
     ways = [replace(way, flight_id=i + 1) for i in range(len(places))]
     xs, ys = ([*column] for column in zip(*places, strict=True))
-    return replace(shown, tokens=Tokens(ways, xs, ys), capsules=())
+    return replace(shown, dots=Dots(ways, xs, ys), tokens=())
 
 
 def test_the_nearest_message_within_24_px_is_hit() -> None:
@@ -523,13 +509,6 @@ def test_the_hit_test_finds_a_link() -> None:
 def test_the_hit_test_finds_a_client() -> None:
     shown = picture(quiet_world())
     assert shown.at(shown.clients[0].x, shown.clients[0].y) == PickedClient(-1)
-
-
-def test_the_hit_test_finds_each_vote() -> None:
-    seen = election_world()
-    shown = picture(seen)
-    for vote in shown.server(candidate(seen)).vote_signs:
-        assert shown.at(vote.x, vote.y) == vote.picked
 
 
 def test_the_tooltip_of_a_message_shows_when_it_arrives() -> None:
@@ -629,10 +608,10 @@ def test_no_client_covers_a_server_or_another_client(
     assert not any(a.box.touches(b.box) for a, b in combinations(shown.clients, 2))
 
 
-def test_a_cluster_of_20_servers_has_no_capsules() -> None:
+def test_a_cluster_of_20_servers_has_no_tokens() -> None:
     seen = a_world(20, disk_us=(0, 0))
     do(seen, "timeout S1")
-    assert picture(seen).capsules == ()
+    assert picture(seen).tokens == ()
 
 
 def test_large_text_leaves_room_for_the_servers() -> None:

@@ -207,8 +207,8 @@ class TestIncludedPlans:
         resize(person, 1366, 768)
         fix_sizes(person)
         picture = person.window.canvas.picture
-        leader, (ticket,) = picture.server(1), picture.capsules
-        assert ticket.face.lines
+        leader, (ticket,) = picture.server(1), picture.tokens
+        assert ticket.face.text
         assert not ticket.box.contains(leader.x, leader.y + leader.face.crown_y)
 
     def test_the_summary_ends_with_all_four_rules(self, person: Person) -> None:

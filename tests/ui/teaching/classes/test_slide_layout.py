@@ -140,5 +140,5 @@ def test_both_endings_show_the_value_in_conflict(person: Person, tmp_path: Path)
     show = ask(person, tmp_path, "[A request](lesson:partitions#what-each-side-believes)")
     decide(person, right=35, wrong=80)
     skip_to_endings(person, show)
-    values = [ending.table.rows[0].values for ending in show.vote.story.endings]
-    assert values == [("seat 2 is Cy",), ("no seat 2",)]
+    values = [ending.table.rows[0].machine.values[-1].text for ending in show.vote.story.endings]
+    assert values == ["Cy", "no seat 2"]

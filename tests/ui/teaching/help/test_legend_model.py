@@ -2,7 +2,6 @@
 
 from typing import get_args
 
-from raftviz.core.explain.vote_states import VoteState
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole
 from raftviz.system.class_fields import fields_of
@@ -23,11 +22,11 @@ KINDS = {kind for row in ROWS for kind in row.kinds}
 # Fields that are not symbols: ids, positions and texts.
 PLAIN = {
     ServerFace: {"name", "radius", "font", "lines"},
-    ServerSign: {"id", "face", "x", "y", "words", "votes"},
+    ServerSign: {"id", "face", "x", "y", "words"},
     ClientSign: {"x", "y", "half", "font"},
-    MessageFace: {"half_w", "half_h", "lines", "font"},
-    TileLook: {"term", "text", "sizes", "has_term", "serial", "is_repeated", "is_previous"},
-    ClusterPicture: {"plan", "servers", "clients", "tokens", "capsules", "opacity"},
+    MessageFace: {"half_w", "half_h", "text", "font"},
+    TileLook: {"term", "text", "sizes", "has_term", "serial", "is_skipped", "is_previous"},
+    ClusterPicture: {"plan", "servers", "clients", "dots", "tokens", "opacity"},
     TimelinePicture: {
         *("scale", "lanes", "head_x", "shown", "ticks", "arrows", "bands", "known_count"),
         *("flags", "end_note", "begin_x", "begins_later", "times"),  # shown as text
@@ -41,8 +40,6 @@ SHOWN = {
         "stripes": {"term"},
         "role": {f"role:{role}" for role in get_args(ClusterRole)},
         "status": {f"status:{status.value}" for status in Status if status is not Status.UP},
-        "votes": {f"vote:{state}" for state in get_args(VoteState)},
-        "needed": {"role:candidate"},
         "is_broken": {"broken"},
     },
     ServerSign: {"timer": {"timer:election"}, "crown": {"role:leader"}},
@@ -50,12 +47,14 @@ SHOWN = {
     MessageFace: {
         "is_request": {f"shape:{shape}" for shape in SHAPES},
         "color": {"term"},
-        "number": {"lane"},
-        "mark": {"held", "shape:granted", "shape:refused"},
+        "tiles": {"shape:stack"},
+        "tag": {"outdated"},
+        "is_held": {"held"},
+        "mark": {"shape:granted", "shape:refused"},
         "is_routine": {"shape:dot"},
     },
     TileLook: {
-        "members": {"cell:members"},
+        "is_configuration": {"cell:members"},
         "is_no_op": {"cell:no-op"},
         "commit": {"cell:known", "cell:open", "cell:hidden"},
         "is_struck": {"cell:struck"},
@@ -67,7 +66,8 @@ SHOWN = {
         "islands": {"island"},
         "groups": {"groups"},
         "lanes": {"lane"},
-        "passed": {"lane"},
+        "fields": {"lane"},
+        "loss": {"lost"},
         "rules": {"rules"},
         "marks": {"selected"},
         "subjects": {"highlighted"},
@@ -110,7 +110,7 @@ def test_the_legend_begins_with_the_symbols_in_the_diagram() -> None:
     rows = rows_for(picture(election_world()))
     first = rows[1 : rows.index("Servers")]
     kinds = {kind for row in first if isinstance(row, LegendRow) for kind in row.kinds}
-    assert {"term", "status:crashed", "role:candidate", "vote:coming", "timer:election"} <= kinds
+    assert {"term", "status:crashed", "role:candidate", "timer:election"} <= kinds
     assert not {"role:leader", "island", "cell:committed"} & kinds
 
 

@@ -157,11 +157,10 @@ def ring_of_page(ring, keys, count: int, time_us: int):
     messages = []
     for first, last, look, _, since_us, duration, *rest in ring["messages"]:
         if first <= count < last:
-            route, *words = ring["looks"][look]
-            lane, token, *_ = ring["routes"][route]
+            route, token, *_ = ring["looks"][look]
+            lane, *_ = ring["routes"][route]
             part = sum(rest) + (duration and (time_us - since_us) / duration)
-            faces = [keys[capsule[0]][0] for capsules in words[1:] for capsule in capsules]
-            messages.append(((lane, keys[token][0], *faces), min(1, part)))
+            messages.append(((lane, keys[token][0]), min(1, part)))
     left = [timer and max(0, 1 - (time_us - timer[0]) / timer[1]) for timer in timers]
     return placed, left, sorted(messages, key=repr)
 
@@ -176,9 +175,8 @@ def ring_of_window(frame):
     messages = []
     for way in [sign.way for sign in picture.messages]:
         look = way.look
-        faces = [capsule.face for capsule in (*look.capsules, *look.full)]
         lane = tuple(round(at, 2) for at in look.lane)
-        messages.append(((lane, look.token, *faces), way.part(time_us)))
+        messages.append(((lane, look.token), way.part(time_us)))
     return (
         [
             (shape.key, round(x - shape.center[0], 1), round(y - shape.center[1], 1))

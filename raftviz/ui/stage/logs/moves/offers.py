@@ -23,12 +23,21 @@ from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.ui.base.theme.entry_tile import TileLook, tile_text
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.headings import receipts_line
-from raftviz.ui.stage.logs.layout import MARGIN, MENU_BUTTON, LogGrid
+from raftviz.ui.stage.logs.layout import MARGIN, MENU_BUTTON, TEXT_LINE, LogGrid
 from raftviz.ui.stage.logs.model import LogsTable, leaders_of
-from raftviz.ui.stage.logs.pieces import SELECTION, CapsuleLook, Look, NoteLook, Piece, TextLook
+from raftviz.ui.stage.logs.pieces import (
+    SELECTION,
+    CapsuleLook,
+    FactsLook,
+    Look,
+    NoteLook,
+    Piece,
+    TextLook,
+)
+from raftviz.ui.stage.logs.row_pieces import widest_span
 from raftviz.ui.stage.model.state import StageState
 
-_BUTTONS = (4.2, 5.9, MENU_BUTTON)
+_BUTTONS = (4.1, 5.9, MENU_BUTTON)
 """The widths of the three buttons of a row, as multiples of the text size."""
 
 
@@ -118,14 +127,10 @@ class MoveOffers:
     def _read(self, server: int, at: int) -> Iterator[MoveOffer]:
         """If reads do not go through the log, a click on the values of a server reads from it."""
         options, grid = self.state.setting.around.options[server], self.grid
-        if options.reads != "log" and grid.values and self._cluster.hosts[server].is_up:
+        if options.reads != "log" and grid.machine and self._cluster.hosts[server].is_up:
             move = acts.Request(read_command(self._cluster, options.machine), server)
-            box = grid.shape.tile(grid.values, grid.places.tops[at])
-            values = self.table.rows[at].values
-            look = CapsuleLook(values, "slot", self._size)
-            yield MoveOffer(
-                server, "read", move, box, None if server in self.table.harm.values else look
-            )
+            box = grid.machine.moved(0, grid.places.tops[at])
+            yield MoveOffer(server, "read", move, box, CapsuleLook((), "frame"))
 
     def _buttons(self, server: int, at: int) -> Iterator[MoveOffer]:
         """Yield the buttons below the name. A row without room for them has only the menu of its moves."""
@@ -135,6 +140,9 @@ class MoveOffers:
             if menu:
                 head, wide = self.grid.head(at), MENU_BUTTON * self._size
                 box = Box(head.x + head.w + 2, head.y, wide, min(head.h, wide))
+                if self.grid.places.lines:
+                    y, high = self._bottom_line(at, head.h)
+                    box = Box(head.x, y, wide, high)
                 look = CapsuleLook(menu[:1], "button", self._size)
                 yield MoveOffer(server, "button 2", menu[1], box, look)
             return
@@ -169,11 +177,10 @@ class MoveOffers:
     def _button_row(self, at: int, *buttons: tuple[str, Offered] | None) -> Iterator[MoveOffer]:
         """Yield buttons below the name, or else at the end of the row."""
         server, size, grid = self.table.rows[at].server, self._size, self.grid
-        head, high = grid.head(at), round(1.8 * size)
-        x, y = head.x + 0.6 * size, head.y + head.h + 2
+        x, (y, high) = grid.head(at).x, self._bottom_line(at, grid.head(at).h)
         if not grid.places.has_buttons:
-            side = grid.side(head.y)
-            x, y, high = side.x + side.w - sum(_BUTTONS) * size, side.y, min(high, int(side.h))
+            x = grid.right - sum(_BUTTONS) * size
+            y, high = self._bottom_line(at, grid.shape.high)
         for number, button in enumerate(buttons):
             wide = round(_BUTTONS[number] * size)
             if button:
@@ -185,23 +192,26 @@ class MoveOffers:
     def _beside_tiles(self, server: int, at: int) -> Iterator[MoveOffer]:
         """Yield a button for the first waiting message, and one for the first other move that arrives.
 
-        They stand below the note, or at the end of its line.
+        They stand at the end of the second line. The menu of the card also has those that do not fit.
         """
         buttons = [*self._waiting(server), *islice(self._arrivals(server), 1)]
-        side, size = self.grid.side(self.grid.places.tops[at]), self._size
-        widths = [round(text_width(title, size) + size) for title, _, _ in buttons]
-        shrunk = min(1, side.w / (sum(widths) + 4 * len(widths) or 1))
-        high, has_note = min(side.h, round(1.9 * size)), self.table.rows[at].note is not None
-        x, y = side.x, side.y + (side.h - high) // 2
-        if has_note and side.h >= high + 1.2 * size:
-            y = side.y + side.h - high
-        elif has_note:
-            x += side.w - shrunk * (sum(widths) + 4 * len(widths))
-        for (title, move, is_quiet), wide in zip(buttons, widths, strict=True):
-            place = "waiting" if isinstance(move, acts.Release) else "note"
-            look = CapsuleLook((title,), "offer", size)
-            yield MoveOffer(server, place, move, Box(x, y, shrunk * wide, high), look, is_quiet)
-            x += shrunk * (wide + 4)
+        grid, size = self.grid, self._size
+        y, high = self._bottom_line(at, grid.machine.h if grid.machine else grid.shape.high)
+        x, left = grid.note.x + grid.note.w, min(grid.note.x, grid.shape.right)
+        for title, move, is_quiet in buttons:
+            wide = round(text_width(title, size) + size / 2)
+            if x - wide >= left:
+                place = "waiting" if isinstance(move, acts.Release) else "note"
+                look = CapsuleLook((title,), "offer", size)
+                yield MoveOffer(server, place, move, Box(x - wide, y, wide, high), look, is_quiet)
+                x -= wide + 4
+
+    def _bottom_line(self, at: int, taken: float) -> tuple[float, float]:
+        """Return the top and the height of buttons at the bottom of a card, below the ``taken`` height."""
+        places = self.grid.places
+        bottom = places.high + places.gap - places.padding // 3 * bool(places.lines)
+        high = min(round(1.75 * self._size), bottom - (taken + 1 if places.lines else 0))
+        return places.tops[at] + bottom - high, high
 
     def _waiting(self, server: int) -> Iterator[_Button]:
         """Yield the delivery of a held message to a server, or of its response to a client."""
@@ -303,7 +313,7 @@ class MoveOffers:
         for index in filter(missing.__contains__, grid.indexes):
             box, move = grid.cell(index, at), self.copy(leader, server, index)
             if box and move and box != new:
-                words = ("copy", "here") if box.w >= 3 * grid.shape.small else ()
+                words = ("copy", "here") if box.w >= 2.7 * grid.shape.small else ()
                 slot = CapsuleLook(words, "slot", grid.shape.small)
                 is_taken = index in struck or (server, index) in self.table.harm.gaps
                 is_free = index > end and not is_taken
@@ -315,7 +325,11 @@ class MoveOffers:
             return  # A class sees only the picture.
         for offer in self.all:
             look = offer.look
-            if offer == pointed and isinstance(look, CapsuleLook) and look.kind != "link":
+            if (
+                offer == pointed
+                and isinstance(look, CapsuleLook)
+                and look.kind not in ("link", "frame")
+            ):
                 look = attrs.evolve(look, kind="pointed")
             if look and (not offer.is_quiet or offer.server == row):
                 yield Piece(look, offer.box)
@@ -338,23 +352,26 @@ class MoveOffers:
         """Return the look of an entry that the user drags."""
         entry, shape = self._cluster.hosts[server].server.log[index], self.grid.shape
         has_term = "terms" in self.table.details
-        return TileLook(entry.term, tile_text(entry), (shape.size, shape.small), None, has_term)
+        return TileLook(entry.term, tile_text(entry), (shape.size, shape.small), has_term)
 
 
 def with_buttons(pieces: list[Piece], buttons: list[Piece]) -> Iterator[Piece]:
-    """Yield the pieces of the rows, and then the buttons. Notes, values and gaps give way to them."""
+    """Yield the pieces of the rows, and then the buttons. Lines of text and gaps give way to them."""
     boxes = [button.box for button in buttons if isinstance(button.look, CapsuleLook)]
     for piece in pieces:
         box = piece.box
-        for button in filter(box.touches, boxes) if isinstance(piece.look, NoteLook) else ():
-            if button.y - box.y >= 0.3 * box.h:
-                box = box._replace(h=button.y - box.y)
-            else:
-                box = box._replace(w=max(0, min(box.w, button.x - box.x - 4)))
+        if isinstance(piece.look, NoteLook | FactsLook):
+            box = _free_part(box, round(TEXT_LINE * piece.look.size), boxes)
         if isinstance(piece.look, CapsuleLook) and piece.look.kind == "conflict":
             tops = [button.y for button in boxes if button.x == box.x and button.touches(box)]
             box = box._replace(h=tops[0] - box.y - 2) if tops and tops[0] > box.y else box
         is_covered = isinstance(piece.look, TextLook) and any(map(box.touches, boxes))
-        if box.w and not is_covered and not (isinstance(piece.look, CapsuleLook) and box in boxes):
+        if box.w and not is_covered:
             yield replace(piece, box=box)
     yield from buttons
+
+
+def _free_part(box: Box, line: int, taken: list[Box]) -> Box:
+    """Return the largest free part of a text's box: beside the ``taken`` boxes, or in its first or last line."""
+    parts = box, box._replace(y=box.y + box.h - line, h=line), box._replace(h=line)
+    return max([widest_span(part, taken) for part in parts], key=lambda part: part.w * part.h)

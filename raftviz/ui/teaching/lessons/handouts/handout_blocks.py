@@ -8,12 +8,13 @@ from itertools import islice
 import attrs
 
 from raftviz.core.reference.source_code import source_of, without_docstring
-from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.scenario.action_grammar import shown_statement
 from raftviz.core.scenario.syntax_tree import ActionStatement
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.core.sim.viewpoint import as_seen
+from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.rules import RULES
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.blocks import (
@@ -106,7 +107,7 @@ def solution_html(block: Block) -> str:
         case Solution():
             statements = (placed.statement for placed in block.statements)
             acts = [
-                act_to_text(statement.act)
+                shown_statement(statement.act, STANDARD_NAMING)
                 for statement in statements
                 if isinstance(statement, ActionStatement)
             ]

@@ -58,7 +58,7 @@ def _image(moment: Moment, ratio: float) -> QImage:
     image.fill(LIGHT.surface)
     subject = argument_subject(moment_headline(moment, ()).argument, moment)
     with QPainter(image) as painter:
-        paint_stage(painter, still_frame(moment, (), subject), areas, LIGHT)
+        paint_stage(painter, still_frame(moment, (), subject), areas, LIGHT, is_lesson=True)
     return image
 
 

@@ -28,7 +28,7 @@ def click(person: Person, x: float, y: float) -> None:
 
 def drawn(person: Person):
     picture = person.window.canvas.picture
-    return [*picture.capsules, *picture.tokens]
+    return [*picture.tokens, *picture.dots]
 
 
 def fresh_vote(person: Person):
@@ -99,7 +99,7 @@ def test_a_click_on_the_barrier_offers_to_restore_the_link(shared_window: Shared
 
 
 def test_with_two_candidates_each_request_shows_whose_it_is(person: Person) -> None:
-    person.window.resize(1366, 768)  # A larger ring has room for words instead of numbers.
+    person.window.resize(1366, 768)
     for server in (1, 3):
         person.window.controller.dispatch(acts.Timeout(server))
         person.session.advance_to(person.session.time_us + ms(3))
@@ -107,6 +107,5 @@ def test_with_two_candidates_each_request_shows_whose_it_is(person: Person) -> N
     signs = drawn(person)
     assert {sign.way.look.source for sign in signs} == {1, 3}
     for sign in signs:
-        assert sign.face.number == ("" if sign.face.lines else str(sign.way.look.source))
+        assert sign.way.look.has_nose
         assert sign.lane in [lane.lane for lane in person.window.canvas.picture.lanes]
-    assert {sign.face.number for sign in signs} >= {"1", "3"}

@@ -1,15 +1,19 @@
-"""The capsules of messages: what they say, and which messages have one."""
+"""The tokens of messages: what they say, and what stands beside them."""
 
 import attrs
 import pytest
+from msgspec.structs import replace
 
 from raftviz.core.explain.message_words import stage_words
-from raftviz.core.explain.subject import subject_of
+from raftviz.core.explain.subject import SentenceSubject, subject_of
+from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.details import BASIC_DETAILS
 from raftviz.core.sim.secrecy import Secrecy
+from raftviz.ui.stage.ring.message_data import TokenTile
 from raftviz.ui.stage.ring.picture import Marks
 from tests.core.sim.worlds import played, sent_messages
 from tests.ui.stage.random_runs import every_moment
+from tests.ui.stage.token_check import token_faults
 from tests.ui.worlds import now, picture, world
 
 STAGE = (580.0, 460.0)
@@ -23,7 +27,7 @@ def shown_after(text, **looks):
 
 
 def words_of(shown):
-    return [capsule.face.words for capsule in shown.capsules]
+    return [token.face.words for token in shown.tokens]
 
 
 def said(text):
@@ -64,13 +68,13 @@ def test_while_time_passes_heartbeats_and_their_responses_have_no_words():
         seen.step()
         shown = picture(seen, is_still=False)
         count += len(shown.messages)
-        assert not shown.capsules
+        assert not shown.tokens
     assert count
 
 
 def test_each_request_of_a_broadcast_has_its_words_and_its_lane():
     shown = shown_after("cluster 5 seed=1\ntimeout S1\nrun 8ms")
-    assert words_of(shown) == ["vote for me?"] * 4
+    assert words_of(shown) == ["vote?"] * 4
     assert len({sign.lane for sign in shown.lanes}) == 4
 
 
@@ -80,32 +84,55 @@ def test_a_request_is_solid_and_a_response_is_white():
     assert kinds == {(True, True), (False, False)}
 
 
-def selected_request(command):
-    seen = played(f"cluster 3 seed=1\n{LEADER}request {command} to S1\nrun 20ms").world
-    picked = picture(seen).capsules[0].picked
-    return picture(seen, size=STAGE, marks=Marks(selected=picked)).sign(picked)
+def tokens_during(text, size=STAGE):
+    """Return the words of all tokens that a scenario shows."""
+    moments = every_moment(played(text).world)
+    return {words for moment in moments for words in words_of(picture(moment, size=size))}
 
 
-def test_a_selected_request_names_the_commands_of_its_entries():
-    assert selected_request("x=5").face.lines[0] == "store #2 (x=5)"
+@pytest.mark.parametrize(
+    ("scenario", "words"),
+    [
+        ("\ntimeout S1\ntimeout S2", {"vote?", "✓ yes", "✗ no"}),
+        ("\nserver S2 term=5\ntimeout S1", {"vote? (t1)", "✗ t5"}),
+        ("\nserver S1 term=1 log=1,1\ntimeout S1", {"✗ rejects", "#1 #2 #3", "✓ #3"}),
+        (f"\n{LEADER}request x=5 to S2", {"x=5", "✗ ask S1", "ok"}),
+        (f'reads=index\n{LEADER}request "get x" to S1', {"leader?", "✓ leader", "x is not set"}),
+    ],
+)
+def test_tokens_say_what_they_are(scenario, words):
+    assert words <= tokens_during(f"cluster 3 seed=1 {scenario}\nrun 140ms")
 
 
-def test_a_long_command_is_shortened():
-    assert selected_request(f"x={'5' * 60}").face.lines[0] == "store #2 (x=55555555…)"
+def test_on_a_small_ring_all_tokens_have_only_their_marks():
+    text = "cluster 5 seed=1\ntimeout S1\ntimeout S2\nrun 20ms"
+    assert tokens_during(text, (220.0, 300.0)) == {"?", "✓", "✗"}
 
 
 @pytest.mark.parametrize("action", ["timeout S1", "timeout S1\nuntil leader == S1"])
-def test_only_the_subject_shows_the_last_entry_or_the_previous_entry(action):
+def test_only_a_named_message_shows_the_last_entry_or_the_previous_entry(action):
     seen = played(f"cluster 3 seed=1 disk=0ms\nserver S1 term=4 log=1,1,3\n{action}").world
-    subject = subject_of(now(seen))
-    seen.run_until(seen.time_us + 5_000)
-    assert "#3" in "".join(words_of(picture(seen, size=STAGE, subject=subject)))
-    assert "#3" not in "".join(words_of(picture(seen, size=STAGE)))
+    named = SentenceSubject(messages=frozenset({max(seen.flights)}))
+    assert picture(seen, subject=named).fields.lines[-1].endswith("#3, t3")
+    assert picture(seen, subject=subject_of(now(seen))).fields is None
 
 
-def test_a_message_that_waited_for_the_disk_belongs_to_the_event_that_decided_it():
-    seen = played("cluster 3 seed=1 disk=5ms\ntimeout S1\nrun 6ms").world
-    assert {sign.way.event for sign in picture(seen).messages} == {0}
+def test_a_request_between_the_two_highlighted_servers_shows_its_fields():
+    marks = Marks(highlighted=frozenset({PickedServer(1), PickedServer(3)}))
+    shown = shown_after(
+        "cluster 3 seed=1\nserver S1 term=1 log=1\ntimeout S1\nrun 6ms", marks=marks
+    )
+    (sign,) = (sign for sign in shown.tokens if sign.way.look.target == 3)
+    assert shown.fields.token == (sign.x, sign.y)
+
+
+def test_a_lost_message_leaves_a_cross_while_the_sentence_is_about_it():
+    seen = played("cluster 3 seed=1\ncrash S2\ntimeout S1\nrun 30ms").world
+    moments = [*every_moment(seen)]
+    crosses = [picture(moment, subject=subject_of(moment)).loss for moment in moments]
+    (cross,) = filter(None, crosses)
+    assert cross.about.endswith("from S1 to S2")
+    assert not any(picture(moment).loss for moment in moments)
 
 
 def test_a_message_that_waits_for_the_disk_is_not_on_the_wire():
@@ -121,45 +148,49 @@ def test_no_message_names_a_hidden_term(secrecy):
     words = [
         text for moment in moments for text in words_of(picture(moment, subject=subject_of(moment)))
     ]
-    assert "no" in words
-    assert not any("term" in text for text in words)
+    assert "✗ no" in words
+    assert not any("t1" in text or "t5" in text for text in words)
 
 
 def test_a_request_to_another_island_has_words_and_stays_off_that_island():
     seen = played("cluster 5 seed=1\npartition S1 S2 S3\ntimeout S1\nrun 4ms").world
     for later_us in (0, 2_000):
         shown = picture(seen, seen.time_us + later_us, size=STAGE, is_still=False)
-        boxes = [sign.box for sign in shown.capsules if sign.face.lines]
+        boxes = [sign.box for sign in shown.tokens]
         touched = {sign.servers for sign in shown.islands if any(map(sign.box.touches, boxes))}
         assert touched == {(1, 2, 3)}
 
 
-def test_a_click_on_the_edge_of_a_capsule_selects_its_message():
+def test_a_click_on_the_edge_of_a_token_selects_its_message():
     shown = shown_after("cluster 5 seed=1\ntimeout S1\nrun 6ms")
-    capsule = next(sign for sign in shown.capsules if sign.face.lines)
-    assert shown.at(capsule.box.x + 3, capsule.y) == capsule.picked
+    token = shown.tokens[0]
+    assert shown.at(token.box.x + 3, token.y) == token.picked
 
 
 CROWD = "cluster 7 seed=1\ntimeout S1\ntimeout S5\ntimeout S7\nrun 6ms"
 
 
-def test_a_selected_message_is_the_first_to_get_room():
+@pytest.mark.slow
+def test_the_fields_of_a_selected_message_move_and_cover_nothing():
     seen = played(CROWD).world
-    for sign in picture(seen).messages:
-        assert picture(seen, marks=Marks(selected=sign.picked)).capsules[0].id == sign.id
+    tokens = picture(seen).tokens
+    for sign in tokens:
+        shown = picture(seen, marks=Marks(selected=sign.picked))
+        assert {*shown.tokens} == {*tokens}
+        assert shown.fields.token == (sign.x, sign.y)
+        assert shown.plan.is_free(shown.fields.box)
+        assert not any(shown.fields.box.touches(other.box) for other in tokens)
 
 
-def test_a_capsule_without_room_becomes_a_token_with_the_number_of_its_sender():
-    tokens = [sign for sign in shown_after(CROWD).capsules if sign.face.number]
-    assert {(sign.way.look.source, sign.face.number) for sign in tokens} == {
-        (server, str(server)) for server in (1, 5, 7)
-    }
+def test_a_token_has_the_same_form_in_a_crowd():
+    alone = shown_after("cluster 7 seed=1\ntimeout S1\nrun 6ms").tokens[0]
+    assert {sign.face for sign in shown_after(CROWD).tokens} == {alone.face}
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [(410.0, 520.0), (300.0, 440.0)])
 @pytest.mark.parametrize("servers", [3, 5, 9])
-def test_each_message_is_at_its_position_and_no_text_covers_another_message(servers, size):
+def test_each_message_is_drawn_and_no_token_covers_a_server(servers, size):
     start = f"cluster {servers} seed=3 loss=10%\ntimeout S1\ntimeout S3\nrequests every 30ms"
     for moment in every_moment(played(f"{start}\nat 90ms partition S1\nrun 60ms").world):
         shown, flights = (
@@ -167,18 +198,14 @@ def test_each_message_is_at_its_position_and_no_text_covers_another_message(serv
             moment.state.flights,
         )
         assert sorted(sign.id for sign in shown.messages) == sorted(flights)
-        for sign in shown.messages:
-            if not sign.way.look.is_cut:
-                place = sign.lane.at(flights[sign.id].position(moment.time_us))
-                assert sign.box.grown(shown.plan.token, shown.plan.token).contains(*place)
-            if sign.face.font:
-                assert sign.face.font >= 12
-                assert shown.plan.is_free(sign.box)
-                assert [other for other in shown.messages if other.box.touches(sign.box)] == [sign]
+        for sign in shown.tokens:
+            assert sign.face.font >= 12
+            assert shown.plan.is_free(sign.box)
 
 
 def test_the_message_of_a_client_has_words_in_a_crowd():
-    assert shown_after(f"{CROWD}\nrequest x=5 to S3").capsules[0].way.look.shape == "ask"
+    crowd = "cluster 5 seed=1\ntimeout S1\ntimeout S2\ntimeout S5\nrun 6ms"
+    assert "x=5" in words_of(shown_after(f"{crowd}\nrequest x=5 to S3"))
 
 
 def test_a_leader_that_does_not_wait_for_a_confirmation_does_not_ask_for_one():
@@ -192,3 +219,23 @@ def test_no_server_names_the_leader_while_roles_are_hidden():
     moment = attrs.evolve(now(played(text).world), secrecy=secrecy)
     (refusal,) = (flight for flight in moment.state.flights.values() if flight.target < 0)
     assert stage_words(moment, refusal, has_terms=False).text == "no"
+
+
+@pytest.mark.parametrize(
+    "wrong",
+    [
+        {"mark": "no"},
+        {"text": "no"},
+        {"tag": "t1"},
+        {"tiles": (TokenTile("#1", 1),)},
+        {"is_request": True},
+        {"is_routine": True},
+    ],
+)
+def test_the_check_of_tokens_notices_a_wrong_token(wrong):
+    moment = now(played("cluster 5 seed=1\ntimeout S1\nrun 15ms").world)
+    shown = picture(moment)
+    vote = next(sign for sign in shown.tokens if sign.face.words == "✓ yes")
+    spoiled = attrs.evolve(vote, face=replace(vote.face, **wrong))
+    assert not token_faults(shown, moment)
+    assert token_faults(replace(shown, tokens=(spoiled,)), moment)

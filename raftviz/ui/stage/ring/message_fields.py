@@ -1,0 +1,65 @@
+"""Places the deciding fields of one message beside its token, where they cover nothing."""
+
+from collections.abc import Collection, Sequence
+from functools import lru_cache
+from itertools import product
+from math import hypot
+
+from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
+from raftviz.ui.stage.ring.lanes import Lane, token_font
+from raftviz.ui.stage.ring.layout_types import RingLayout, line_height
+from raftviz.ui.stage.ring.message_data import FieldsSign, MessageSign
+
+_GRID, _GAP = 8, 7
+"""The distance in pixels between the places that the search tries, and the gap around the fields."""
+
+
+def fields_sign(
+    plan: RingLayout,
+    messages: Sequence[MessageSign],
+    named: Collection[int],
+    taken: Sequence[Box] = (),
+) -> FieldsSign | None:
+    """Return the fields of the named message, or None if they add nothing or have no room.
+
+    If several messages are named and have the same fields, the first one shows them.
+    """
+    signs = [sign for sign in messages if sign.id in named]
+    wordings = {words.fields for sign in signs if (words := sign.way.look.words)}
+    if len(wordings) != 1 or (lines := wordings.pop()) == (signs[0].face.text,):
+        return None
+    boxes = (*taken, *(sign.box for sign in messages))
+    lanes = frozenset(sign.lane for sign in messages)
+    return _placed(plan, lines, (signs[0].x, signs[0].y), boxes, lanes)
+
+
+@lru_cache(maxsize=16)
+def _placed(
+    plan: RingLayout,
+    lines: tuple[str, ...],
+    token: tuple[float, float],
+    taken: tuple[Box, ...],
+    lanes: frozenset[Lane],
+) -> FieldsSign | None:
+    font = token_font(plan)
+    wide = max(text_width(line, font) for line in lines) + 0.5 * font
+    high = len(lines) * line_height(font) + 0.5 * font
+    corners = product(
+        range(_GAP, int(plan.width - wide), _GRID), range(_GAP, int(plan.height - high), _GRID)
+    )
+    boxes = [Box(x, y, wide, high) for x, y in corners]
+    boxes.sort(key=lambda box: hypot(*box.distances(*token)))
+    points = [point for lane in lanes for point in lane.points(16)]
+    best = None
+    for box in boxes:
+        room = box.grown(_GAP, _GAP)
+        if any(map(room.touches, taken)) or not plan.is_free(room):
+            continue
+        if any(room.contains(*point) for point in points):
+            continue
+        sign = FieldsSign(lines, box, token, font)
+        line = LineSegment(*token, *sign.anchor)
+        if all(line.distance(*plan.center(server)) > plan.radius for server in plan.servers):
+            return sign
+        best = best or sign
+    return best

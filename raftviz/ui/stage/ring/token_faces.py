@@ -1,0 +1,123 @@
+"""Calculates the token of a message. Its form does not depend on the other messages or on its position."""
+
+from collections.abc import Sequence
+from functools import lru_cache
+from itertools import groupby
+from math import ceil
+
+from msgspec.structs import replace
+
+from raftviz.core.explain.message_words import MessageWords
+from raftviz.raft.addresses import Address
+from raftviz.raft.log import Entry
+from raftviz.ui.base.theme.geometry import text_width
+from raftviz.ui.base.theme.message_symbols import REFUSALS, REQUESTS, Shape
+from raftviz.ui.base.theme.short_terms import short_terms
+from raftviz.ui.base.theme.theme import first_with_color
+from raftviz.ui.stage.ring.lanes import free_stretch, lane_of, token_font, tokens_have_words
+from raftviz.ui.stage.ring.layout_types import RingLayout
+from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, MessageMark, TokenTile
+
+MARK = 0.95
+"""The width of a mark such as ✓, in text sizes."""
+
+UNKNOWN_REQUEST, UNKNOWN_RESPONSE = "request", "response"
+"""The shapes of messages whose deciding field a recording lacks."""
+
+_MOST_TILES, _MOST_CHARACTERS = 3, 6
+"""Beyond these limits, several entries share one tile."""
+
+_MARKS: dict[Shape, MessageMark] = {
+    **dict.fromkeys(("granted", "pre_granted", "accepted", "received", "lens_answer"), "yes"),
+    **dict.fromkeys(REFUSALS, "no"),
+}
+
+
+def part_width(text: str, font: float) -> float:
+    """Return the width of a tile or a tag. A tile without a text is a small square."""
+    return text_width(text, font) + 0.35 * font if text else 0.8 * font
+
+
+def _tiles(entries: Sequence[Entry]) -> tuple[TokenTile, ...]:
+    """Return a tile for each entry, or else for each term, or else one neutral tile for all."""
+    groups: list[Sequence[Entry]] = [[entry] for entry in entries[: _MOST_TILES + 1]]
+    if sum(len(f"#{group[0].index}") for group in groups) > _MOST_CHARACTERS:
+        groups = [[*group] for _, group in groupby(entries, lambda entry: entry.term)]
+        if len(groups) >= _MOST_TILES:
+            groups = [entries]
+    return tuple([_tile(group[0], group[-1]) for group in groups])
+
+
+def _tile(first: Entry, last: Entry) -> TokenTile:
+    text = f"#{first.index}" if first is last else f"#{first.index}–{last.index}"
+    return TokenTile(text, first_with_color(first.term) if first.term == last.term else 0)
+
+
+@lru_cache(maxsize=512)
+def token_face(
+    shape: Shape, term: int, words: MessageWords, font: float, *, is_small: bool = False
+) -> MessageFace:
+    """Return the token of a message. If it ``is_small``, it has only a mark or a tile."""
+    is_request, color = shape in REQUESTS or shape == UNKNOWN_REQUEST, first_with_color(term)
+    if words.is_routine:
+        return MessageFace(is_request, color, 0.35 * font, 0.35 * font, font, is_routine=True)
+    mark: MessageMark = "no" if words.is_refusal_by_term else _MARKS.get(shape, "")
+    if words.is_uncertain:
+        mark = ""
+    if is_small:
+        face = MessageFace(is_request, color, ceil(0.6 * font), ceil(0.6 * font), font, mark)
+        if shape in {"stack", "box"}:
+            last = first_with_color(words.entries[-1].term) if words.entries else color
+            return replace(face, tiles=(TokenTile("", last),))
+        if shape == "done" and not words.is_uncertain:
+            return replace(face, mark="yes")
+        return replace(face, mark="ask") if is_request else face
+    text = short_terms(words.label) if words.is_refusal_by_term else words.label
+    if tiles := _tiles(words.entries):
+        wide = sum(part_width(tile.text, font) for tile in tiles) + 4
+    else:
+        wide = text_width(text, font) + (0.8 + MARK * bool(mark)) * font
+    high = ceil(0.75 * font)
+    return MessageFace(is_request, color, max(high, ceil(wide / 2)), high, font, mark, text, tiles)
+
+
+def with_badges(face: MessageFace, tag: str = "", *, is_held: bool = False) -> MessageFace:
+    """Return a token with the two bars of a held message at its start, and a tag at its end."""
+    if not tag and not is_held:
+        return face
+    more = MARK * face.font * is_held + (part_width(tag, face.font) if tag else 0)
+    high = max(face.half_h, ceil(0.65 * face.font))
+    return replace(face, half_w=ceil(face.half_w + more / 2), half_h=high, tag=tag, is_held=is_held)
+
+
+@lru_cache(maxsize=4096)
+def message_look(
+    plan: RingLayout,
+    link: tuple[Address, Address],
+    shape: Shape,
+    term: int,
+    words: MessageWords | None,
+    *,
+    has_tag: bool = False,
+    is_held: bool = False,
+    is_cut: bool = False,
+) -> MessageLook:
+    """Return the token and the lane of a message. In a diagram without labels, it has no ``words``."""
+    lane, font = lane_of(plan, *link, is_cut=is_cut), token_font(plan)
+    if words is None:
+        plain = MessageWords("", is_routine=shape in {"dot", "accepted"})
+        size = 1.4 * plan.token if plain.is_routine else max(7.0, 1.4 * plan.token)
+        face = token_face(shape, term, plain, size, is_small=True)
+        return MessageLook(*link, shape, lane, with_badges(face, is_held=is_held), is_cut)
+    face = token_face(shape, term, words, font, is_small=not tokens_have_words(plan))
+    tag = short_terms(f"t{term}") if has_tag else ""
+    face = with_badges(face, "" if tag == face.text else tag, is_held=is_held)
+    if face.is_dot:
+        return MessageLook(*link, shape, lane, face, is_cut, words)
+    # On another island, the token would seem to have crossed the partition.
+    own = plan.island_of(link[0])
+    barred = tuple([area.box for area in plan.islands if area is not own]) if is_cut else ()
+    if min(link) < 0 < max(link) and (crown := plan.crown_room(max(link))):
+        barred += (crown,)
+    stretch = free_stretch(plan, lane, face.half_w, face.half_h, barred)
+    return MessageLook(*link, shape, lane, face, is_cut, words, stretch)

@@ -1,0 +1,42 @@
+"""A client has the name of its only passenger on the screen, and its number in files."""
+
+import attrs
+import pytest
+
+from raftviz.core.scenario.action_grammar import act_from_text, act_to_text
+from raftviz.raft.addresses import Naming
+from tests.core.sim.whiteboards import board
+
+
+def sale(*requests: str):
+    moves = "".join(f"; request {request}; copy S1 -> S2" for request in requests)
+    return board(f"elect S1 with S2{moves}", "3 machine=seats").moment
+
+
+@pytest.mark.parametrize(
+    ("requests", "names"),
+    [
+        (("book Ann", "book Bob from C2"), ["Ann", "Bob"]),
+        (("book Ann", "book Ann", "get"), ["Ann"]),
+        (("book Ann", "book Bob"), ["C1"]),
+        (("book Ann", "book Ann from C2"), ["Ann", "Ann (2)"]),
+        (("book S2", "book C1 from C2"), ["C1", "C2"]),
+    ],
+)
+def test_a_client_has_one_name_in_the_whole_branch(requests, names):
+    end = sale(*requests)
+    for count in range(end.count + 1):
+        assert [*map(attrs.evolve(end, count=count).naming.name, end.state.clients)] == names
+
+
+def test_files_keep_the_number():
+    assert sale("book Ann").history.naming.name(-1) == "C1"
+
+
+@pytest.mark.parametrize("name", ["Kim", "kim", '"Kim"', "C2"])
+@pytest.mark.parametrize(
+    "action", ["wake {}", "request get from {}", "drop ClientResponse S1 -> {}"]
+)
+def test_a_typed_name_is_saved_as_the_number(action, name):
+    typed = act_from_text(action.format(name), 3, naming=Naming(clients={-2: "Kim"}))
+    assert act_to_text(typed) == action.format("C2")

@@ -1,0 +1,118 @@
+"""Each server is a card, and all that is said about it has a fixed place inside its border."""
+
+import attrs
+import pytest
+from msgspec.structs import replace
+
+from raftviz.ui.base.theme.entry_tile import TileLook
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.theme.primitive_painter import QtTypeface
+from raftviz.ui.base.theme.primitives import Label
+from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.stage.logs import pieces as looks
+from raftviz.ui.stage.logs.glyphs import draw_look
+from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
+from raftviz.ui.stage.logs.machine import IncomingSnapshot, MachineView, ValueChip
+from raftviz.ui.stage.logs.scene import logs_pieces
+from tests.core.sim.whiteboards import board
+from tests.core.sim.worlds import a_world
+from tests.ui.stage.card_check import CardCheck
+from tests.ui.stage.logs.tables import ROOM, now, pieces, sending, starting_with, table_at
+
+pytestmark = pytest.mark.usefixtures("qapp")
+
+
+def table_with(servers, entries):
+    return table_at(now(a_world(servers, start=starting_with(*[[1] * entries] * servers))))
+
+
+def with_first_row(table, **changes):
+    return attrs.evolve(table, rows=(replace(table.rows[0], **changes), *table.rows[1:]))
+
+
+def shown(table, kind):
+    return [it for it in logs_pieces(table, grid_for(table, ROOM)) if isinstance(it.look, kind)]
+
+
+def texts(look, box):
+    drawing = draw_look(look, box, LIGHT, QtTypeface(""))
+    return [part.text for part in drawing if isinstance(part, Label) and part.text]
+
+
+@pytest.mark.parametrize(
+    ("fault", "spoil"),
+    [
+        ("outside", lambda note: [replace(note, box=note.box.moved(0, 10))]),
+        ("overlap", lambda note: [note, note]),
+        ("cut", lambda note: [replace(note, look=looks.TextLook("saving " * 40, 12))]),
+        ("missing", lambda note: [replace(note, box=note.box._replace(w=9))]),
+    ],
+)
+def test_the_check_of_the_cards_notices_a_fault(fault, spoil):
+    whole = pieces(now(sending()))
+    note = next(piece for piece in whole if isinstance(piece.look, looks.NoteLook))
+    spoiled = [piece for piece in whole if piece is not note] + spoil(note)
+    assert not [*CardCheck().faults(whole)]
+    assert {kind for kind, _ in CardCheck().faults(spoiled)} == {fault}
+
+
+@pytest.mark.parametrize("servers", [3, 5, 9])
+def test_a_growing_log_moves_no_card_and_resizes_no_tile(servers):
+    grids = [grid_for(table_with(servers, entries), ROOM) for entries in (1, 4, 30)]
+    assert len({(it.card(1), it.note, it.machine, it.shape.columns[-1].w) for it in grids}) == 1
+
+
+def test_three_cards_use_most_of_the_height():
+    places = grid_for(table_with(3, 2), LogsRoom(620, 510)).places
+    assert places.bottom - places.top > 0.75 * 510
+
+
+@pytest.mark.parametrize("has_facts", [False, True])
+def test_an_unused_line_takes_no_height(has_facts):
+    table = attrs.evolve(table_with(5, 2), has_facts=has_facts)
+    assert grid_for(table, ROOM).places.lines == 1 + has_facts
+
+
+@pytest.mark.parametrize("is_topic", [False, True])
+@pytest.mark.parametrize(("servers", "room"), [(9, ROOM), (5, ROOM._replace(is_lesson=True))])
+def test_without_room_the_state_machine_stays_only_as_the_topic(servers, room, is_topic):
+    table = attrs.evolve(table_with(servers, 9), is_machine_topic=is_topic)
+    assert bool(grid_for(table, room).machine) is is_topic
+
+
+def test_a_state_machine_counts_the_values_that_it_leaves_out():
+    machine = MachineView("", tuple(map(ValueChip, ("Ann", "Bob", "Cy", "Dan"))), 9)
+    more, *values = texts(looks.MachineLook(machine, 12), Box(0, 0, 118, 40))
+    assert (more, values[-1]) == (f"+{9 - len(values)}", "Dan")
+
+
+@pytest.mark.parametrize("servers", [3, 5, 12])
+def test_a_skipped_tile_has_room_for_its_word(servers):
+    table = table_with(servers, 5)
+    table = with_first_row(table, body=replace(table.rows[0].body, skipped=frozenset({4, 5})))
+    words = [text for it in shown(table, TileLook) for text in texts(it.look, it.box)]
+    assert words.count("skipped") == 2
+
+
+def test_a_partial_snapshot_shows_its_progress():
+    table = with_first_row(table_with(3, 1), incoming=IncomingSnapshot(4, 0.5, "has half"))
+    bar, line = shown(table, looks.ProgressLook | looks.FactsLook)
+    assert (bar.look.share, texts(line.look, line.box)) == (0.5, ["has half"])
+
+
+def test_a_fold_is_no_block():
+    blocks = shown(table_with(3, 30), looks.FoldLook | looks.BlockLook)
+    assert [type(it.look) for it in blocks] == [looks.FoldLook] * 3
+
+
+def test_each_ticket_stands_exactly_above_its_column():
+    bookings = "".join(
+        f'request "book {name}" to S1; ' for name in ("Maximiliane-Wilhelmine", "Cy")
+    )
+    table = table_at(board(f"elect S1 with S2; {bookings}copy S1 -> S2", "3 machine=seats").moment)
+    tickets = sorted(it.box.at(0.5, 0)[0] for it in shown(table, looks.CapsuleLook))
+    assert tickets == [grid_for(table, ROOM).cell(index, 0).at(0.5, 0)[0] for index in (1, 2)]
+
+
+def test_the_key_names_the_dots_of_heartbeats():
+    assert shown(table_with(5, 2), looks.HeartbeatLook)

@@ -1,0 +1,196 @@
+"""A card says what its server waits for, with names, and by the rule in force."""
+
+import attrs
+import pytest
+from msgspec.structs import replace
+
+from raftviz.core.sim.details import USUAL_DETAILS
+from raftviz.core.sim.partial_state import PartlyKnownHost
+from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
+from raftviz.ui.stage.logs.notes import RowNote, facts_of, note_of, wordings
+from raftviz.ui.stage.model.state import stage_state
+from tests.core.sim.worlds import played
+from tests.ui.stage.card_lines import line_faults
+from tests.ui.stage.logs.tables import moments, now, table_at
+
+ASKS = "cluster 5; whiteboard on; elect S1 with S2"
+WROTE = "cluster 5 no_op=off; whiteboard on; elect S1 with S2 S3 S4; request x=1 to S1"
+OLD = f"{WROTE}; copy S1 -> S2; crash S1; restart S1; elect S1 with S2 S3 S4"
+LED = "timeout S1; run 100ms"
+JOINS = f"cluster 5 members=3 reads=index; {LED}; members S1 S2 S3 S4 S5"
+JOINT = f"{JOINS}; until S1.last_log_index == 3; partition S1; run 10ms"
+READ = "request get x to S1 from C2; deliver ClientRequest C2 -> S1"
+RIVALS = "cluster 5; whiteboard on; elect S1; elect S2 with S1"
+
+
+def after(script, variant=""):
+    script = script.replace("; ", f"; variant {variant}; ", 1) if variant else script
+    return played(script.replace("; ", "\n")).world
+
+
+def parts(moment, server=1):
+    note = table_at(moment).rows[server - 1].note
+    return note.lines if note else ()
+
+
+NOTES = {
+    ASKS: "votes of S1 S2 · needs 1 more",
+    RIVALS: "votes of S1 · needs 2 more · ✗ refuses S2 · voted S1 in term 1",
+    "cluster 3 pre_vote=on; timeout S1": "pre-votes of S1 · needs 1 more",
+    "cluster 3; timeout S1": "votes of S1 · needs 1 more · saving its vote",
+    "cluster 3; timeout S1; until any_leader": "#1 not confirmed yet · needs 2 · saving up to #1",
+    WROTE: "#1 confirmed by S1 · needs 2 more",
+    f"{WROTE}; copy S1 -> S2 but hold response": "#1 confirmed by S1 · needs 2 more",
+    f"{WROTE}; elect S2 with S3 S4; request x=2 to S2; copy S2 -> S3 S4": (
+        "its #1 confirmed by S1 · needs 2 more"
+    ),
+    OLD: "#1 waits for an entry of term 2",
+    f"{OLD}; request x=2 to S1": "#2 confirmed by S1 · needs 2 more · #1 waits for #2",
+    JOINT: "#3 confirmed by S1 · needs 1 more old, 2 more new",
+    f"cluster 3; {LED}; partition S1 S2; members S2 S3; run 60ms": (
+        "#2 confirmed by S2 · needs 1 more · S1 does not count"
+    ),
+    f"{JOINS}; crash S5; run 100ms": "waits for S5 to catch up to #2",
+    f"cluster 3; {LED}; transfer S2": "leadership transfer: waits for S2 to start an election",
+    f"cluster 3; crash S3; {LED}; compact S1; restart S3; until in_flight(InstallSnapshot) > 0; run 5ms": (
+        "sending its snapshot to S3"
+    ),
+}
+
+
+@pytest.mark.parametrize("script", NOTES)
+def test_a_server_says_what_it_waits_for(script):
+    assert " · ".join(parts(now(after(script)))) == NOTES[script]
+
+
+@pytest.mark.parametrize("script", NOTES)
+def test_each_note_has_a_wording_for_a_narrow_card(script):
+    *_, shortest = wordings(parts(now(after(script))))
+    assert len(" · ".join(shortest)) <= 24
+
+
+def test_a_read_has_both_counts_in_joint_consensus():
+    first = parts(now(after(f"{JOINT}; {READ}")))[0]
+    assert first == "a read waits: leadership confirmed by S1 · needs 1 more old, 2 more new"
+
+
+@pytest.mark.parametrize(
+    ("script", "variant", "text"),
+    [
+        (ASKS, '"wins: votes >= 4"', "votes of S1 S2 · needs 2 more"),
+        (ASKS, '"wins: votes > servers"', "votes of S1 S2 · no number is enough"),
+        (ASKS, "votes_counted_not_set", "2 votes · needs 1 more"),
+        (OLD, "commit_any_term", "#1 confirmed by S1 · needs 2 more"),
+        (OLD, "old_entries_block", "#1 confirmed by S1 · no number is enough"),
+        (OLD, '"commits: copies >= 4 and entryTerm == currentTerm"', NOTES[OLD]),
+        (JOINT, "even_majority", "#3 confirmed by S1 · needs 0 more old, 2 more new"),
+        (
+            JOINT,
+            '"commits: copies == servers"',
+            "#3 confirmed by S1 · needs 2 more old, 4 more new",
+        ),
+    ],
+)
+def test_a_count_follows_the_rule_in_force(script, variant, text):
+    assert parts(now(after(script, variant)))[0] == text
+
+
+def test_a_count_does_not_reveal_a_hidden_bug():
+    world = after(WROTE, "commit_needs_all")
+    world.history.hidden_variants = frozenset({"commit_needs_all"})
+    assert parts(now(world)) == ("#1 confirmed by S1",)
+
+
+def test_a_count_does_not_run_the_function_of_a_user():
+    world = after(WROTE)
+    world.history.own_rules = {"replicated_index": pytest.fail}
+    assert parts(now(world)) == ("#1 confirmed by S1 · needs an unknown number",)
+
+
+@pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(hides_conclusions=True)])
+@pytest.mark.parametrize(("script", "facts"), [(ASKS, ("votes of S1 S2",)), (WROTE, ()), (OLD, ())])
+def test_a_question_hides_what_a_server_needs(script, facts, secrecy):
+    assert parts(attrs.evolve(now(after(script)), secrecy=secrecy)) == facts
+
+
+@pytest.mark.parametrize(
+    ("script", "detail", "left"),
+    [
+        (ASKS, "votes", ()),
+        (WROTE, "commits", ()),
+        (OLD, "terms", ("#1 waits for a newer entry",)),
+        ("cluster 3; timeout S1", "disks", ("votes of S1 · needs 1 more",)),
+    ],
+)
+def test_a_note_omits_what_a_lesson_has_not_introduced(script, detail, left):
+    secrecy = Secrecy(details=USUAL_DETAILS - {detail}, withheld=frozenset({detail}))
+    assert parts(attrs.evolve(now(after(script)), secrecy=secrecy)) == left
+
+
+def lacking(script, field):
+    state = stage_state(now(after(script)))
+    host = state.cluster.hosts[1]
+    return state, PartlyKnownHost(host.server, host.disk, unknown=frozenset({field}))
+
+
+@pytest.mark.parametrize(
+    ("script", "field", "note"),
+    [(ASKS, "votes", RowNote(("votes unknown",))), (WROTE, "match_index", None)],
+)
+def test_what_a_recording_lacks_is_not_counted(script, field, note):
+    assert note_of(*lacking(script, field), ()) == note
+
+
+def test_the_voters_of_an_unknown_log_are_unknown():
+    assert facts_of(*lacking(JOINT, "log")) == ("its voters: unknown",)
+
+
+@pytest.mark.parametrize(
+    ("action", "is_used"), [("members S1 S2", True), ("damage S2", True), ("crash S2", False)]
+)
+def test_the_line_for_facts_is_there_during_the_whole_run_or_never(action, is_used):
+    world = after(f"cluster 3; {LED}; {action}; run 20ms")
+    assert {table_at(moment).has_facts for moment in moments(world)} == {is_used}
+
+
+@pytest.mark.parametrize(
+    ("script", "true", "false"),
+    [
+        (ASKS, "1 more", "2 more"),
+        (ASKS, "S2", "S3"),
+        (JOINT, "2 more new", "1 more new"),
+        (JOINT, "by S1", "by S1 S2"),
+        (JOINT, "voters: S1 S2 S3", "voters: S1 S2"),
+        (f"{JOINT}; {READ}", "leadership confirmed by S1", "leadership confirmed by S2"),
+        (OLD, NOTES[OLD], ""),
+    ],
+)
+def test_the_check_of_random_pauses_notices_a_wrong_line(script, true, false):
+    def spoiled(lines):
+        return tuple(line.replace(true, false) for line in lines)
+
+    moment = now(after(script))
+    rows = table_at(moment).rows
+    wrong = [
+        replace(row, facts=spoiled(row.facts), note=row.note and RowNote(spoiled(row.note.lines)))
+        for row in rows
+    ]
+    assert not line_faults(rows, moment)
+    assert line_faults(wrong, moment)
+
+
+def test_in_a_contested_election_each_voter_keeps_the_vote_that_it_gave():
+    world = after("cluster 6; partition S1 S2 S3; timeout S1; timeout S4; run 60ms")
+    votes = [parts(now(world), voter)[:1] for voter in (2, 5)]
+    assert votes == [("✓ votes for S1",), ("✓ votes for S4",)]
+
+
+def test_a_leader_that_ignores_a_candidate_keeps_its_count():
+    start = f"cluster 3 check_quorum=on; {LED}; crash S3; cut S1 -> S2"
+    world = after(f"{start}; timeout S2; request x=1 to S1; run 50ms")
+    assert parts(now(world))[::2] == ("✗ ignores S2", "#2 confirmed by S1 · needs 1 more")
+
+
+def test_a_narrow_card_counts_its_voters():
+    *_, shortest = wordings(table_at(now(after(JOINT))).rows[0].facts)
+    assert shortest == ("3 old, 5 new voters",)

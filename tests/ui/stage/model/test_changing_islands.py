@@ -1,0 +1,26 @@
+"""Whether an island can commit while the members change."""
+
+from raftviz.raft.cluster import Options
+from raftviz.ui.stage.model.state import stage_state
+from tests.core.sim.worlds import do, led_by, wait
+from tests.ui.worlds import now
+
+
+def island_of(world, server):
+    return next(island for island in stage_state(now(world)).islands if server in island.servers)
+
+
+def test_a_leader_that_removes_itself_can_commit_with_the_new_voters():
+    world = led_by(1, 3)
+    do(world, "members S2")
+    wait(world, "S1.last_log_index == 3")
+    do(world, "partition S1 S2 | S3")
+    assert island_of(world, 1).can_commit
+
+
+def test_followers_cannot_commit_with_voters_that_their_leader_is_replacing():
+    world = led_by(1, 5, members=3, options=Options(check_quorum=True))
+    do(world, "members S4 S5")
+    wait(world, "joint_consensus")
+    do(world, "partition S1 S2 S3 | S4 S5")
+    assert not island_of(world, 1).can_commit

@@ -1,0 +1,87 @@
+"""Tokens give way to each other along their lanes, and never jump."""
+
+from itertools import combinations, pairwise
+from math import dist
+from random import Random
+
+import attrs
+import pytest
+
+from raftviz.core.sim.history import Moment
+from raftviz.ui.stage.ring.scene import RingScene
+from tests.core.sim.worlds import do, played
+from tests.ui.stage.random_runs import every_moment
+from tests.ui.worlds import frame_at, now
+
+RING = (385.0, 535.0)
+"""The size of the ring in a window of 1366×768."""
+
+
+def contested(seed):
+    """Return an election with three candidates."""
+    random = Random(seed)
+    servers = random.choice((3, 4, 5, 5, 5))
+    candidates = random.sample(range(1, servers + 1), 3)
+    starts = "".join(f"timeout S{at}\nrun {random.randint(1, 3000)}us\n" for at in candidates)
+    return played(f"cluster {servers} seed={seed}\n{starts}run 60ms").world
+
+
+def frames(seen, times):
+    end = now(seen)
+    for time_us in times:
+        yield frame_at(Moment(end.history, end.branch, end.branch.count_at(time_us), time_us))
+
+
+def places(picture):
+    return {sign.id: (sign.x, sign.y) for sign in picture.messages}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("size", [RING, (240.0, 395.0)])
+def test_tokens_overlap_in_at_most_2_percent_of_the_pauses_of_contested_elections(size):
+    overlaps = []
+    for seed in range(101, 131):
+        seen, scene = contested(seed), RingScene()
+        for frame in frames(seen, sorted(Random(seed).sample(range(seen.time_us), 40))):
+            boxes = [sign.box for sign in scene.picture(frame, size).tokens]
+            if boxes:
+                overlaps.append(any(box.touches(other) for box, other in combinations(boxes, 2)))
+    assert len(overlaps) > 500
+    assert sum(overlaps) <= 0.02 * len(overlaps)
+
+
+def test_pausing_moves_no_token():
+    scene = RingScene()
+    for frame in frames(contested(5), range(0, 30_000, 3_000)):
+        playing = scene.picture(attrs.evolve(frame, is_still=False), RING)
+        assert scene.picture(frame, RING).messages == playing.messages
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("start", ["", "server S2 term=3", "partition S1 S2", "requests every 9ms"])
+@pytest.mark.parametrize("direction", [1, -1])
+def test_no_token_jumps_while_it_flies(start, direction):
+    seen = played(f"cluster 5 seed=2\n{start}\ntimeout S1\ntimeout S3\ntimeout S4\nrun 40ms").world
+    scene, times = RingScene(), range(0, seen.time_us, 50)[::direction]
+    shown = [scene.picture(frame, RING) for frame in frames(seen, times)]
+    for before, after in pairwise(shown):
+        for sign in after.messages:
+            # A lane moves with its client, when another client joins the row.
+            if (old := before.message(sign.id)) and old.lane == sign.lane:
+                assert dist((old.x, old.y), (sign.x, sign.y)) < 8
+
+
+def test_holding_a_message_moves_no_token():
+    seen, scene = played("cluster 5 seed=1\ntimeout S1\ntimeout S2\nrun 7ms").world, RingScene()
+    before = places(scene.picture(frame_at(now(seen)), RING))
+    do(seen, "hold RequestVote S1 -> S3")
+    after = scene.picture(frame_at(now(seen)), RING)
+    assert any(sign.face.is_held for sign in after.tokens)
+    assert all(dist(place, before[at]) < 0.01 for at, place in places(after).items())
+
+
+def test_a_message_keeps_its_form_from_start_to_end():
+    scene, faces = RingScene(), {}
+    for moment in every_moment(contested(5)):
+        for sign in scene.picture(frame_at(moment), RING).messages:
+            assert faces.setdefault(sign.id, sign.face) == sign.face

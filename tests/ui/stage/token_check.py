@@ -1,0 +1,129 @@
+"""Compares the tokens with the fields of the simulator's messages, without the code that words them."""
+
+import re
+from collections.abc import Iterator
+
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import CRASHED
+from raftviz.raft import messages as raft
+from raftviz.ui.stage.ring.picture import ClusterPicture
+
+_REQUESTS = {
+    raft.RequestVoteRequest: "vote?",
+    raft.PreVoteRequest: "pre-vote?",
+    raft.TimeoutNowRequest: "time out",
+    raft.ReadIndexRequest: "read index?",
+    raft.InstallSnapshotRequest: "snapshot",
+}
+
+
+def token_faults(ring: ClusterPicture, moment: Moment) -> list[str]:
+    """Describe each token that does not say what its message contains."""
+    has_words = any(sign.face.text or _indexes(sign.face) for sign in ring.messages)
+    return [
+        f"{fault}: “{sign.face.words}” for {moment.state.flights[sign.id].message}"
+        for sign in ring.messages
+        for fault in _faults(sign.face, moment.state.flights[sign.id], moment, has_words)
+    ]
+
+
+def _faults(face, flight, moment, has_words) -> Iterator[str]:
+    message, request = flight.message, _request_of(flight, moment)
+    if face.is_request != type(message).__name__.endswith("Request"):
+        yield "fill"
+    tag = _tag(flight, moment)
+    if face.tag != ("" if tag == face.text else tag):
+        yield "tag"
+    if face.is_routine:
+        heartbeat = request if getattr(message, "success", False) else message
+        if heartbeat and getattr(heartbeat, "entries", True):
+            yield "dot"
+    else:
+        yield from _content_faults(face, message, request, moment, has_words)
+
+
+def _content_faults(face, message, request, moment, has_words) -> Iterator[str]:
+    entries = getattr(message, "entries", ())
+    mark, texts = _expected(message, request, moment)
+    if has_words:
+        if _indexes(face) != [entry.index for entry in entries]:
+            yield "tiles"
+        if not (_is_client_text(face.text, message) if texts is None else face.text in texts):
+            yield "text"
+    elif face.is_request:
+        has_tile = bool(entries) or isinstance(message, raft.InstallSnapshotRequest)
+        mark = "" if has_tile else "ask"
+        if bool(face.tiles) != has_tile:
+            yield "tiles"
+    elif isinstance(message, raft.ClientResponse):
+        mark = "yes"
+    if face.mark != mark:
+        yield "mark"
+
+
+def _indexes(face) -> list[int]:
+    ends = [re.findall(r"\d+", tile.text) for tile in face.tiles if tile.text]
+    return [index for end in ends for index in range(int(end[0]), int(end[-1]) + 1)]
+
+
+def _tag(flight, moment) -> str:
+    term, host = getattr(flight.message, "term", 0), moment.state.hosts.get(flight.target)
+    if not term or host is None:
+        return ""
+    receiver = host.disk.durable if host.status is CRASHED else host.server
+    return f"t{term}" if term < receiver.current_term else ""
+
+
+def _request_of(flight, moment):
+    """Return the message whose arrival made the sender create this one, or None."""
+    created = None
+    for number in range(flight.cause, -1, -1):
+        record = moment.branch[number]
+        if record.part == flight.source > 0:
+            waiting = (sent for write in record.before.disk.writes for _, sent in write.messages)
+            if not any(sent is flight.message for sent in waiting):
+                created = getattr(record.event, "flight", None)
+                break
+    return created and created.message
+
+
+def _expected(message, request, moment) -> tuple[str, set[str] | None]:
+    """Return the mark, and the texts that are right. The texts of clients have their own check."""
+    term = getattr(message, "term", 0)
+    # A pre-vote asks for the next term, so an equal term is too low already.
+    is_stale = getattr(request, "term", term) < term + isinstance(request, raft.PreVoteRequest)
+
+    def refusal(word):
+        return "no", {f"t{term}" if is_stale else word}
+
+    match message:
+        case raft.AppendEntriesRequest():
+            found = "", {"leader?" if message.round and not message.entries else ""}
+        case raft.AppendEntriesResponse(success=True):
+            found = "yes", {f"#{message.match_index}" if request.entries else "leader"}
+        case raft.AppendEntriesResponse():
+            found = refusal("rejects")
+        case raft.RequestVoteResponse() | raft.PreVoteResponse():
+            word = "would" if isinstance(message, raft.PreVoteResponse) else "yes"
+            found = ("yes", {word}) if message.vote_granted else refusal("no")
+        case raft.InstallSnapshotResponse():
+            found = (
+                refusal("") if is_stale else ("yes", {"snapshot" if message.installed else "part"})
+            )
+        case raft.ReadIndexResponse():
+            found = "yes", {f"read #{message.read_index}"}
+        case raft.NotLeader(leader_id=leader):
+            found = "no", {f"ask {moment.naming.name(leader)}" if leader else "not leader"}
+        case raft.ClientRequest() | raft.ClientResponse():
+            found = "", None
+        case _:
+            found = "", {_REQUESTS[type(message)]}
+    return found
+
+
+def _is_client_text(text, message) -> bool:
+    if isinstance(message, raft.ClientRequest):
+        true = message.command.text
+    else:
+        true = message.result or "not set"
+    return text[:-1].split(" is ")[-1] in true if text.endswith("…") else text.endswith(true)
