@@ -8,7 +8,7 @@ from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.logs.pieces import BlockLook, CardLook, MachineLook, NoteLook
+from raftviz.ui.stage.logs.pieces import CardLook, MachineLook, NoteLook
 
 
 class CardCheck:
@@ -56,8 +56,6 @@ def _is_cut(text, look):
     written = []
     if isinstance(look, TileLook) and not (look.is_configuration or look.is_no_op):
         written = [look.text]
-    elif isinstance(look, BlockLook):
-        written = [look.values]
     elif isinstance(look, MachineLook):
-        written = [*[value.text for value in look.machine.values], *look.machine.sessions]
+        written = [value.text for value in look.machine.values]
     return not any(whole.startswith(text[:-1]) for whole in written)

@@ -46,6 +46,7 @@ class TileLook(msgspec.Struct, frozen=True, gc=False):
     is_in_memory: bool = False
     serial: str = ""
     is_skipped: bool = False
+    """Whether the texts leave room for a tag."""
     is_configuration: bool = False
     is_harmed: bool = False
     is_previous: bool = False
@@ -99,10 +100,20 @@ def tile(box: Box, look: TileLook, theme: Theme, typeface: Typeface) -> Drawing:
         ends = inner.grown(-2, -2)
         yield Figure(segment(ends.at(0, 1), ends.at(1, 0)), Stroke(theme.muted, theme.stroke))
     room = box.grown(-0.5, -1)
-    if look.is_skipped and typeface.width(SKIPPED, look.sizes[1]) <= room.w:
-        yield from _skipped(room, look, theme, typeface, ink)
-    else:
-        yield from _content(room, look, typeface, ink)
+    if look.is_skipped:
+        size = look.sizes[1]
+        room = room._replace(h=tag_box(box, size).y - room.y)
+        if room.h < size:
+            return
+        if room.h < 2.2 * size and look.text:
+            look = replace(look, has_term=False, serial="")
+    yield from _content(room, look, typeface, ink)
+
+
+def tag_box(box: Box, size: int) -> Box:
+    """Return the place of the tag on the lower edge of a skipped tile. Low cards have little room below it."""
+    high, below = round(1.25 * size), size // 2 if box.h >= 4 * size else 2
+    return box._replace(y=box.y + box.h + below - high, h=high)
 
 
 def _upper_text(room: Box, look: TileLook, typeface: Typeface) -> str:
@@ -117,25 +128,14 @@ def _upper_text(room: Box, look: TileLook, typeface: Typeface) -> str:
     return text if typeface.width(text, size) <= room.w else ""
 
 
-def _skipped(room: Box, look: TileLook, theme: Theme, typeface: Typeface, ink: str) -> Drawing:
-    """Draw the tag of a skipped command, and above it as much of the entry as fits."""
-    size = look.sizes[1]
-    rest = room._replace(h=room.h - 1.2 * size)
-    if rest.h >= size:
-        shown = look if rest.h >= 2.2 * size else replace(look, has_term=False, serial="")
-        yield from _content(rest, shown, typeface, ink)
-        room = room._replace(y=rest.y + rest.h, h=1.2 * size)
-    yield Figure(rounded(room, 0.5 * size), Stroke(theme.text, theme.stroke), theme.surface)
-    yield typeface.in_box(SKIPPED, room, size, theme.text)
-
-
 def _content(room: Box, look: TileLook, typeface: Typeface, ink: str) -> Drawing:
     size, small = look.sizes
     term, text = _upper_text(room, look, typeface), NO_OP if look.is_no_op else look.text
     beside = typeface.width(term, small) + 4 if term and room.h < 2.2 * small else 0
     needed = typeface.width(text, small)
-    if not (look.is_no_op or look.is_configuration or look.is_previous):
-        needed = min(needed, 3 * small) if beside else 0  # Only a user's command can be shortened.
+    is_own_word = look.is_no_op or look.is_configuration
+    if not (is_own_word or look.is_previous):  # Only a user's command can be shortened.
+        needed = min(needed, (3 if beside else 2.2) * small) if term else 0
     if not text or room.w - beside < needed:
         yield typeface.in_box(term, room, small, ink)
         return
@@ -151,5 +151,5 @@ def _content(room: Box, look: TileLook, typeface: Typeface, ink: str) -> Drawing
     yield typeface.in_box(term, room._replace(y=top, h=above), small, ink)
     if typeface.width(text, size, bold=True) > room.w - 4:
         size = min(size, small)
-    is_bold = typeface.width(text, size, bold=True) <= room.w - 2
+    is_bold = not is_own_word and typeface.width(text, size, bold=True) <= room.w - 2
     yield typeface.in_box(text, room._replace(y=top + above, h=below), size, ink, bold=is_bold)

@@ -77,6 +77,7 @@ class SlideLayout(QObject):
             if show.vote.is_active or (is_aside and (text.hides_picture or text.question is None)):
                 text = SlideText()
             self._set_zoom(max(1.0, min(window.width() / _WIDTH, window.height() / _HEIGHT)))
+            window.stage.logs.set_what_if(active=show.detours.current is not None)
             if stop is not None:  # Only the later entries of a moment are known.
                 window.stage.set_empty_logs(shown=bool(slide.moment and longest_log(slide)))
             step_title = slide.run.current.step.title if slide.run and len(slide.steps) > 1 else ""

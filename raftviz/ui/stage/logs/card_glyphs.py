@@ -18,10 +18,17 @@ from raftviz.ui.base.theme.primitives import (
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.logs.layout import TEXT_LINE
+from raftviz.ui.stage.logs.machine import ValueChip
 from raftviz.ui.stage.logs.notes import wordings
 from raftviz.ui.stage.logs.pieces import CardLook, FactsLook, HeadLook, MachineLook, NoteLook
 
 _SEPARATOR = " · "
+
+_LOW_LINE, _CHIP_LINE, _CHIP_GAP = 1.15, 1.75, 0.25
+"""In a state machine: the least height of a line, that of a row of values, and the gap between two values.
+
+They are multiples of the text size.
+"""
 
 _PlacedText = tuple[int, str, int, float]
 """The number of a part, some of its text, and the line and the x coordinate at which this text begins."""
@@ -90,7 +97,9 @@ def draw_note(look: NoteLook, box: Box, theme: Theme, typeface: Typeface) -> Dra
     """Draw the longest wording that fits. If there is room, its first part is bold."""
     size, note = look.size, look.note
     titles, ink = max(1, note.harm_lines), theme.broken if note.harm_lines else theme.text
-    with_facts = [note.lines + facts for facts in wordings(look.facts) if facts]
+    # To make room for facts, a note can become shorter, but it loses none of its parts.
+    whole = [parts for parts in wordings(note.lines) if len(parts) == len(note.lines)]
+    with_facts = [parts + facts for parts in whole for facts in wordings(look.facts) if facts]
     for parts in (*with_facts, *wordings(note.lines)):
         for bold in (titles, 0):
             if placed := _wrapped(parts, bold, box, size, typeface):
@@ -143,40 +152,67 @@ def draw_machine(look: MachineLook, box: Box, theme: Theme, typeface: Typeface) 
     """
     machine, size = look.machine, look.size
     yield Figure(rounded(box, min(0.5 * size, box.h / 4)), fill=theme.window)
-    inner, count = box.grown(-0.3 * size, 0), max(1, int(box.h / (1.15 * size)))
+    count = max(1, int(box.h / (_LOW_LINE * size)))
     has_applied = count > 1 + bool(machine.sessions) or not machine.values
-    sessions = machine.sessions[: max(0, count - 1 - has_applied)]
-    rows = 1 + has_applied + len(sessions)
-    high = min(1.5 * size, box.h / min(count, rows + 0.3))
+    inner = box.grown(-0.5 * size, 0)
+    sessions = _session_lines(look, inner.w, count - 1 - has_applied, typeface)
+    texts = has_applied + len(sessions)
+    spare = box.h - (texts * TEXT_LINE + _CHIP_LINE) * size
+    inner = inner.grown(0, -min(max(0, spare / 2), 0.35 * size))
+    high = min(TEXT_LINE * size, inner.h / min(count, texts + 1.3))
     line = inner._replace(h=high)
     if has_applied:
         applied = first_fitting((machine.applied, machine.short_applied), size, line.w, typeface)
         yield typeface.in_box(applied, line, size, theme.muted, align=-1)
         line = line.moved(0, high)
-    chips = line._replace(h=min(2.1 * size, box.h - (rows - 1) * high))
-    yield from _chips(look, chips.grown(0, -max(0, chips.h - 1.3 * size) / 5), theme, typeface)
+    chips = line._replace(h=inner.h - texts * high)
+    yield from _chips(look, chips, theme, typeface)
     for at, session in enumerate(sessions):
         room = line.moved(0, chips.h + at * high)
         yield typeface.in_box(session, room, size, theme.text, align=-1)
 
 
-def _chips(look: MachineLook, line: Box, theme: Theme, typeface: Typeface) -> Drawing:
+def _session_lines(look: MachineLook, width: float, most: int, typeface: Typeface) -> list[str]:
+    """Return the lines of the sessions. A session takes more than one line only if the others keep theirs."""
+    lines: list[str] = []
+    sessions, size = look.machine.sessions[: max(0, most)], look.size
+    for session in sessions:
+        box = Box(0, 0, width, most // len(sessions) * TEXT_LINE * size)
+        forms = (_wrapped(parts, 0, box, size, typeface) for parts in wordings((session,)))
+        placed = next((form for form in forms if 0 < len(form) <= most // len(sessions)), [])
+        lines += [text for _, text, _, _ in placed]
+    return lines
+
+
+def _chips(look: MachineLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw the newest values that fit, after the number of the others. A harmed value is left out last."""
-    size, values, gap = look.size, [*look.machine.values], 0.2 * look.size
+    size, values = look.size, [*look.machine.values]
+    line = box._replace(h=min(box.h, _CHIP_LINE * size))
     while True:
         hidden = look.machine.count - len(values)
         more = f"+{hidden}" if hidden > 0 else ""
-        x = typeface.width(more, size) + 2 * gap if more else 0
-        widths = [typeface.width(value.text, size, bold=True) + 0.7 * size for value in values]
-        if len(values) <= 1 or x + sum(widths) + gap * (len(values) - 1) <= line.w:
+        indent = typeface.width(more, size) + _CHIP_GAP * size if more else 0
+        places = [*_chip_places(values, line, indent, size, typeface)]
+        if len(values) <= 1 or places[-1].y + line.h <= box.y + box.h + 1:
             break
         values.remove(min(values, key=lambda value: value.is_harmed))
     if more:
         yield typeface.in_box(more, line, size, theme.muted, align=-1)
-    for value, wide in zip(values, widths, strict=True):
-        chip = line._replace(x=line.x + x, w=min(wide, line.w - x))
+    for value, place in zip(values, places, strict=True):
+        chip = place.grown(0, -max(0, line.h - 1.2 * size) / 4)
         edge, ink = (theme.broken,) * 2 if value.is_harmed else (theme.muted, theme.text)
         stroke = Stroke(edge, (1 + value.is_harmed) * theme.stroke)
         yield Figure(rounded(chip, chip.h / 3), stroke, theme.surface)
         yield typeface.in_box(value.text, chip.grown(-2, 0), size, ink, bold=True)
-        x += wide + gap
+
+
+def _chip_places(
+    values: list[ValueChip], line: Box, x: float, size: int, typeface: Typeface
+) -> Iterator[Box]:
+    """Yield the boxes of values, which begin at ``x`` in a line and continue in the lines below it."""
+    for value in values:
+        wide = typeface.width(value.text, size, bold=True) + 0.7 * size
+        if x and x + wide > line.w and len(values) > 1:
+            x, line = 0, line.moved(0, line.h)
+        yield line._replace(x=line.x + x, w=min(wide, line.w - x))
+        x += wide + _CHIP_GAP * size

@@ -56,7 +56,7 @@ def columns_for(
     """Return a column for each index of ``shown``, and folds for the others.
 
     ``span`` is the index up to which all logs have a snapshot, and the last index. The ``marked``
-    columns keep the room for a broken receipt or for “skipped”, if the others can still show their terms.
+    columns keep the room for a broken receipt, if the others can still show their terms.
     """
     (compacted, last), before = span, 0
     parts: list[tuple[int, int, float, bool]] = []

@@ -3,7 +3,7 @@
 from itertools import starmap
 
 from raftviz.ui.base.theme.answer_mark import BADGE, answer_ring
-from raftviz.ui.base.theme.entry_tile import TileLook, corner_of, tile
+from raftviz.ui.base.theme.entry_tile import SKIPPED, TileLook, corner_of, tile
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Drawing,
@@ -20,6 +20,7 @@ from raftviz.ui.base.theme.primitives import (
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.logs import card_glyphs as cards
 from raftviz.ui.stage.logs import pieces
+from raftviz.ui.stage.logs.notes import wordings
 
 _POINTERS = {
     "next_index": ((0.5, 0), (1, 1), (0, 1)),
@@ -62,6 +63,11 @@ def draw_look(look: pieces.Look, box: Box, theme: Theme, typeface: Typeface) -> 
             yield from _bracket(look, box, theme, typeface)
         case pieces.BlockLook():
             yield from _block(look, box, theme, typeface)
+        case pieces.SkippedLook(size, wide):
+            wide = min(max(wide, typeface.width(SKIPPED, size) + 5), box.w)
+            tag = rounded(box.grown((wide - box.w) / 2, 0), 0.5 * size)
+            yield Figure(tag, Stroke(theme.text, theme.stroke), theme.surface)
+            yield typeface.in_box(SKIPPED, box, size, theme.text)
         case pieces.PointerLook(name):
             shape = polygon(starmap(box.at, _POINTERS[name])) if name in _POINTERS else oval(box)
             yield Figure(shape, round_stroke(theme.surface, 3))
@@ -97,7 +103,8 @@ def _block(look: pieces.BlockLook, box: Box, theme: Theme, typeface: Typeface) -
     outline = Stroke(theme.term(look.term).line, (2 if look.term else 1) * theme.stroke)
     yield Figure(rounded(inner, corner_of(inner)), outline, theme.window)
     title = cards.first_fitting(look.titles, size, box.w - 6, typeface)
-    lines = tuple(filter(None, (title, look.values)))
+    texts = (text for (text,) in wordings((look.values,)))
+    lines = tuple(filter(None, (title, cards.first_fitting(texts, size, box.w - 8, typeface))))
     yield from _lines(lines, box.grown(-2, 0), size, theme.text, typeface)
 
 

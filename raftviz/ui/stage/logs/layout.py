@@ -39,8 +39,8 @@ _HEAD, _PLAIN_HEAD, _NARROW_ROOM = 12.4, 11.0, 34
 _COMMAND, _TERM_ONLY, _MACHINE, _SESSIONS = 3.55, 2.6, 10.0, 12.0
 _LEAST_NOTE, _NOTE, _WIDEST_NOTE, _NARROW_CARD = 7, 16, 26, 40
 
-_LEAST_COLUMNS = 5
-"""A state machine that is not the topic gives way to this number of columns."""
+_LEAST_COLUMNS, _NARROW_MACHINE = 5, 7.0
+"""To leave room for this number of columns, a state machine that is not the topic shrinks to this width."""
 
 _FEW_SERVERS = 3
 _CARD, _SHORT_CARD = 69, 47
@@ -74,6 +74,7 @@ class LogsRoom(NamedTuple):
     least_head: float = 0
     """The least width of a row's name, role, term and vote, as a multiple of the text size."""
     is_lesson: bool = False
+    is_what_if: bool = False
 
     @property
     def prefers_entries(self) -> bool:
@@ -82,8 +83,8 @@ class LogsRoom(NamedTuple):
 
     @property
     def has_menus(self) -> bool:
-        """Whether a card has at least the button for its menu. A slide offers moves only in its logs."""
-        return self.has_buttons and not self.is_slide
+        """Whether a card has at least the button for its menu. On a slide, that needs a what-if."""
+        return self.has_buttons and (self.is_what_if or not self.is_slide)
 
 
 class RowShape(msgspec.Struct, frozen=True, gc=False):
@@ -250,8 +251,7 @@ def grid_for(
     else:
         shown = range(scroll[0] + 1, min(last, scroll[0] + across.capacity) + 1)
     span = extent.compacted, last
-    skipped = [index for index in shown if any(index in row.body.skipped for row in table.rows)]
-    logs, whole = (extent.logs, (*harmed[:2], *skipped)) if table.has_commands else ((), ())
+    logs, whole = (extent.logs, harmed[:2]) if table.has_commands else ((), ())
     columns = columns_for(across, logs, span, shown, whole)
     size = small if table.has_commands else round(1.25 * small)
     shape = RowShape(columns, left, places.high, size, small)
@@ -262,10 +262,10 @@ def grid_for(
     if room.width < _NARROW_CARD * small and not places.has_buttons:
         # In a narrow card, the lines begin below the name.
         start = MARGIN + round((_INDENT + (MENU_BUTTON + 0.4) * room.has_menus) * small)
-    note = Box(start, places.high + places.gap - line, end - start, line)
+    note = Box(start, places.high + min(places.gap - line, line + small // 2), end - start, line)
     if not places.lines:
         note = Box(end - machine - notes + inset, 0, max(0, notes - inset), places.high)
-    is_high = places.lines > 1 and table.has_sessions
+    is_high = places.lines > 1 and (table.has_sessions or not table.has_facts)
     box = Box(end - machine + 2, 0, machine - 2, note.y if is_high else places.high)
     return LogGrid(
         room, shape, places, across.capacity, end + inset, note, box if machine else None
@@ -276,7 +276,7 @@ def grid_basis(table: LogsTable) -> object:
     """Return what the grid depends on. Tables of the same servers with an equal basis have equal grids."""
     focus = table.focus
     named = focus.entries, focus.check, focus.deletions, table.selected_check
-    rows = [(row.head.label, row.body.skipped) for row in table.rows]
+    rows = [row.head.label for row in table.rows]
     parts = _machine_width(table), table.is_machine_topic, table.has_sessions, table.has_facts
     return table.extent, named, rows, parts, table.commit, table.harm, table.details, table.you
 
@@ -300,9 +300,13 @@ def _end_widths(
     """Return how much of the ``free`` width the state machine takes, and the note of a card of one line."""
     column, machine = round(_COMMAND * size), round(_machine_width(table) * size)
     prefers_entries = room.prefers_entries
-    needed = max(3, last if prefers_entries else min(last, _LEAST_COLUMNS)) * column
-    if not table.is_machine_topic and (has_note or free - machine < needed):
-        machine = 0
+    if not table.is_machine_topic:
+        if "sessions" not in table.details or not prefers_entries:
+            spare = max(free - _LEAST_COLUMNS * column, _NARROW_MACHINE * size)
+            machine = min(machine, floor(spare))
+        needed = max(3, last) if prefers_entries and not table.has_sessions else 3.5
+        if has_note or free - machine < needed * column:
+            machine = 0
     if free - machine < column:
         machine = 0
     free -= machine
@@ -320,6 +324,9 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
         card = _TWO_LINES_BELOW if lines > 1 else _ONE_LINE_BELOW
         wanted = min(across, room.height / ((card + 0.1) * rows + 7), _LARGEST_SLIDE_PX)
         wanted = max(wanted, min(room.size, across * 1.3))
+        if room.has_menus:  # The buttons stand below the name.
+            high = room.height / ((_ONE_LINE_BELOW + 0.1) * rows + 7)
+            wanted = min(wanted, room.width / _NARROW_ROOM, high)
     else:
         across = room.width / (_SHORT_CARD if rows <= _FEW_SERVERS else _CARD)
         if table.you:  # The logs of a decision do not grow.
@@ -352,7 +359,8 @@ def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> 
     if not (lines and room.has_notes):
         highest = _TWO_LINES_BELOW if lines else _ONE_LINE_BELOW
     pitch = floor(min(max(free / rows, _LOWEST * size), highest * size))
-    has_room = pitch >= _WITH_BUTTONS * size and room.width >= _NARROW_ROOM * size
+    with_buttons = _ONE_LINE_BELOW if room.is_slide else _WITH_BUTTONS
+    has_room = pitch >= with_buttons * size and room.width >= _NARROW_ROOM * size
     has_buttons = room.has_menus and has_room and rows < 7
     if pitch >= _ROOMY * size:
         lines = 2  # Deleted entries and a leader's indexes then leave the second line alone.
@@ -360,7 +368,7 @@ def _places(room: LogsRoom, size: int, rows: int, scrolled: int, lines: int) -> 
     texts = lines * round(TEXT_LINE * size)
     spare = pitch - texts - _LOW_TILE * size
     padding = round(min(max(spare / 5, 2), 0.7 * size))
-    inner = pitch - 2 * padding - (round(0.6 * padding) if lines else padding)
+    inner = pitch - 3 * padding
     # Signs and labels reach beyond the lower edge of a tile.
     overhang = size // (2 * max(1, lines)) if room.has_notes else 2
     high = min(inner - texts - overhang, round(_HIGH_TILE * size))

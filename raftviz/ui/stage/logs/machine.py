@@ -11,8 +11,10 @@ from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.raft.server import Follower, Leader, Server
 from raftviz.raft.state_machine import Replica
+from raftviz.system.plurals import counted
 from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.logs.knowledge import shows_knowledge
+from raftviz.ui.stage.logs.waits import NotePart
 from raftviz.ui.stage.model.state import StageState
 
 _TITLES = {"seats": "seats sold", "counter": "counter", "lock": "lock"}
@@ -123,7 +125,11 @@ def snapshot_values(state: StageState, host: Host) -> str:
     keys = _newest_keys(moment, replica, snapshot.last_included_index)
     older = len(replica.values) - len(keys)
     texts = [_value_text(moment, replica, key) for key in keys]
-    return " · ".join([f"+{older}", *texts] if older else texts)
+    lists = [
+        " · ".join([f"+{older + at}", *texts[at:]] if older + at else texts)
+        for at in range(len(texts))
+    ]
+    return NotePart(lists[0], *lists[1:], counted(len(replica.values), "value")) if lists else ""
 
 
 def incoming_snapshot(state: StageState, host: Host) -> IncomingSnapshot | None:
@@ -194,5 +200,7 @@ def _sessions(state: StageState, server: Server, skipped: tuple[int, ...]) -> tu
         if key in sessions and len(texts) < _MOST_SESSIONS:
             serial, result = sessions[key]
             name = moment.naming.name(client) if client else f"session {key}"
-            texts.append(for_display(f"{name}·{serial} → {result[:_LONGEST_VALUE] or 'none'}"))
+            request, result = f"{name}'s request {serial}", result[:_LONGEST_VALUE] or "none"
+            forms = f"{request}: {result}", f"{name}: {result}", request, name
+            texts.append(NotePart(*map(for_display, forms)))
     return tuple(texts)

@@ -25,6 +25,7 @@ from raftviz.ui.stage.logs.pieces import (
     Piece,
     PointerLook,
     ScenePart,
+    SkippedLook,
     TextLook,
 )
 from raftviz.ui.stage.logs.row_pieces import POINTER_WORDS, beside_tiles, body_pieces
@@ -96,8 +97,8 @@ def logs_pieces(table: LogsTable, grid: LogGrid) -> list[Piece]:
 
 
 def signs_last(pieces: Iterable[Piece]) -> list[Piece]:
-    """Move the signs of indexes to the end, so that the outline of their tile does not cover them."""
-    return sorted(pieces, key=lambda piece: type(piece.look) is PointerLook)
+    """Move tags and the signs of indexes to the end, so that the outline of their tile does not cover them."""
+    return sorted(pieces, key=lambda piece: type(piece.look) in (PointerLook, SkippedLook))
 
 
 def _key_symbols(table: LogsTable, grid: LogGrid) -> tuple[tuple[Look, ...], ...]:

@@ -61,6 +61,7 @@ class LogsView(PaintedArea):
     def __init__(self) -> None:
         super().__init__()
         self._slide_zoom: float | None = None
+        self._is_what_if = False
         self.is_in_lesson = False
         self.answers = PictureInput(self, (PickedEntry, PickedServer), self._show_answers, _key_of)
         self.moves = RowsInput(self, self._repaint)
@@ -257,6 +258,12 @@ class LogsView(PaintedArea):
         self._slide_zoom = zoom
         self._fit()
 
+    def set_what_if(self, *, active: bool) -> None:
+        """Set whether a slide shows a what-if, in which its cards have buttons."""
+        if active != self._is_what_if:
+            self._is_what_if = active
+            self._fit()
+
     def _fit(self) -> None:
         """Calculate the grid and the ranges of the scroll bars, which count columns and rows.
 
@@ -268,12 +275,13 @@ class LogsView(PaintedArea):
         state = self._frame.state if self._frame and self.offers_moves else None
         has_buttons = bool(state and not state.moment.history.is_recording and not table.you)
         # The scroll bar always has its room, so that no card moves when the first entry is folded.
-        height = self.contentsRect().height() - self.horizontalScrollBar().sizeHint().height()
-        room = logs_room(size.width(), height, self._style)
+        across, down = self.horizontalScrollBar(), self.verticalScrollBar()
+        bar = min(across.sizeHint().height(), across.maximumHeight())
+        room = logs_room(size.width(), self.contentsRect().height() - bar, self._style)
         room = room._replace(has_buttons=has_buttons, is_lesson=self.is_in_lesson)
         if self._slide_zoom is not None:
-            room = room._replace(size=round(room.size * self._slide_zoom), is_slide=True)
-        across, down = self.horizontalScrollBar(), self.verticalScrollBar()
+            zoomed = round(room.size * self._slide_zoom)
+            room = room._replace(size=zoomed, is_slide=True, is_what_if=self._is_what_if)
         grid = layout.grid_for(table, room, self._reach, (None, down.value()), self._asked)
         # A folded log can be scrolled by one column at least.
         has_fold = any(column.is_fold for column in grid.shape.columns)

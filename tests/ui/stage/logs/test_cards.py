@@ -13,9 +13,12 @@ from raftviz.ui.stage.logs import pieces as looks
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogsRoom, grid_for
 from raftviz.ui.stage.logs.machine import IncomingSnapshot, MachineView, ValueChip
+from raftviz.ui.stage.logs.notes import RowNote
 from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.logs.waits import NotePart
 from tests.core.sim.whiteboards import board
 from tests.core.sim.worlds import a_world
+from tests.ui.fixed_typeface import FixedTypeface
 from tests.ui.stage.card_check import CardCheck
 from tests.ui.stage.logs.tables import ROOM, now, pieces, sending, starting_with, table_at
 
@@ -87,11 +90,58 @@ def test_a_state_machine_counts_the_values_that_it_leaves_out():
 
 
 @pytest.mark.parametrize("servers", [3, 5, 12])
-def test_a_skipped_tile_has_room_for_its_word(servers):
-    table = table_with(servers, 5)
-    table = with_first_row(table, body=replace(table.rows[0].body, skipped=frozenset({4, 5})))
-    words = [text for it in shown(table, TileLook) for text in texts(it.look, it.box)]
-    assert words.count("skipped") == 2
+def test_tags_span_the_skipped_tiles_and_widen_no_column(servers):
+    plain = table_with(servers, 5)
+    table = with_first_row(plain, body=replace(plain.rows[0].body, skipped=frozenset({2, 4, 5})))
+    grid, tags = grid_for(table, ROOM), shown(table, looks.SkippedLook)
+    assert grid == grid_for(plain, ROOM)
+    assert [texts(it.look, it.box) for it in tags] == [["skipped"]] * 2
+    edges = {index: grid.cell(index, 0).at(0.5, 1) for index in grid.indexes}
+    tagged = [[index for index in edges if it.box.contains(*edges[index])] for it in tags]
+    assert tagged == [[2], [4, 5]]
+
+
+def fixed_texts(look, width, height):
+    drawing = draw_look(look, Box(0, 0, width, height), LIGHT, FixedTypeface())
+    return [part.text for part in drawing if isinstance(part, Label) and part.text]
+
+
+def test_a_high_state_machine_has_a_second_row_of_values():
+    names = ["Ann", "Bob", "Eve", "Dan"]
+    machine = MachineView("", tuple(map(ValueChip, names)), 4)
+    assert fixed_texts(looks.MachineLook(machine, 12), 118, 70) == names
+
+
+def test_a_session_without_room_has_a_shorter_wording():
+    machine = MachineView(sessions=(NotePart("Cy's request 1: seat 2", "Cy: seat 2"),))
+    assert fixed_texts(looks.MachineLook(machine, 12), 84, 50) == ["Cy: seat 2"]
+
+
+def test_a_narrow_snapshot_counts_the_values_that_it_leaves_out():
+    look = looks.BlockLook(("snapshot",), 12, 1, NotePart("Ann · Bob · Cy", "+2 · Cy"))
+    assert fixed_texts(look, 70, 40) == ["snapshot", "+2 · Cy"]
+
+
+def test_a_thin_deleted_tile_shows_only_its_term():
+    assert fixed_texts(TileLook(7, "x=M", is_struck=True), 19, 40) == ["t7"]
+
+
+def test_a_note_that_shares_its_line_becomes_shorter_for_the_facts():
+    note = RowNote((NotePart("#4 confirmed by S1 · needs 1 more", "#4 needs 1 more"),))
+    look = looks.NoteLook(note, 12, ("its voters: S1 S2",))
+    assert fixed_texts(look, 240, 15) == ["#4 needs 1 more", "· its voters: S1 S2"]
+
+
+@pytest.mark.parametrize("room", [LogsRoom(470, 430), LogsRoom(620, 480, 18)])
+def test_a_narrow_card_keeps_its_state_machine_while_the_log_grows(room):
+    room = room._replace(has_buttons=True)
+    (box,) = {grid_for(table_with(3, entries), room).machine for entries in (1, 5, 30)}
+    assert box
+
+
+def test_the_lines_of_a_high_card_follow_its_log():
+    grid = grid_for(table_with(3, 2), LogsRoom(620, 510))
+    assert grid.note.y == grid.facts.y + grid.facts.h
 
 
 def test_a_partial_snapshot_shows_its_progress():

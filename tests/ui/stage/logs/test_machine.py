@@ -68,7 +68,7 @@ def test_a_crashed_server_has_no_state_machine():
 
 def test_a_repeat_is_marked_beside_the_session_that_recognized_it():
     row = table(repeated()).rows[0]
-    assert (row.body.skipped, row.machine.sessions) == ({2}, ("C1·1 → 5",))
+    assert (row.body.skipped, row.machine.sessions) == ({2}, ("C1's request 1: 5",))
 
 
 def test_a_repeat_is_marked_exactly_while_its_server_has_passed_it():

@@ -31,6 +31,7 @@ from raftviz.ui.stage.logs.vote_notes import compared_logs
 from raftviz.ui.stage.model.frame import still_frame
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_C, board
 from tests.core.sim.worlds import a_world
+from tests.ui.fixed_typeface import FixedTypeface
 from tests.ui.stage.logs.tables import moments, now, pieces, repair, starting_with, table_at
 
 ELECTED = f"{COMMITTED}; elect S5; elect S5 with S3 S4"
@@ -138,8 +139,15 @@ def test_a_stale_read_counts_seats_and_tears_no_ticket():
 
 
 def test_the_column_of_the_values_is_as_wide_as_its_texts():
-    grid = grid_for(stale_read(), LogsRoom(900, 500))
-    assert grid.machine.w > text_width("Bob", grid.shape.small)
+    machines = drawn(stale_read(), MachineLook, 900)
+    assert machines
+    for piece in machines:
+        machine, parts = (
+            piece.look.machine,
+            draw_look(piece.look, piece.box, LIGHT, FixedTypeface()),
+        )
+        texts = [part.text for part in parts if isinstance(part, Label)]
+        assert texts == [machine.applied, *[value.text for value in machine.values]]
 
 
 @pytest.mark.parametrize("width", [450, 600, 900])

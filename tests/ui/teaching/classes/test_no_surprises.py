@@ -176,6 +176,20 @@ class TestIncludedPlans:
         QApplication.processEvents()
         assert show.shown.stops[1].sentence in projected(person)
 
+    def test_the_cards_have_buttons_only_in_a_what_if(self, person: Person) -> None:
+        def has_buttons() -> bool:
+            fix_sizes(person)
+            looks = [piece.look for piece in person.window.logs.pieces()]
+            return any(getattr(look, "lines", ()) == ("Crash",) for look in looks)
+
+        show = present(person, CLASS, 4, -1)
+        resize(person, 1366, 768)
+        assert not has_buttons()
+        show.detours.begin()
+        assert has_buttons()
+        press(person, "present-next")
+        assert not has_buttons()
+
     def test_page_down_first_stops_a_playing_what_if(self, person: Person) -> None:
         show = present(person, CLASS, 1)
         show.detours.perform(Crash(1))

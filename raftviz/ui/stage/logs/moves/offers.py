@@ -111,7 +111,7 @@ class MoveOffers:
 
     def _of_row(self, at: int) -> Iterator[MoveOffer]:
         server = self.table.rows[at].server
-        if not self.grid.room.is_slide:
+        if self.grid.room.has_menus or not self.grid.room.is_slide:
             yield from self._buttons(server, at)
         if self.state.is_whiteboard:
             yield from self._beside_tiles(server, at)
@@ -209,7 +209,7 @@ class MoveOffers:
     def _bottom_line(self, at: int, taken: float) -> tuple[float, float]:
         """Return the top and the height of buttons at the bottom of a card, below the ``taken`` height."""
         places = self.grid.places
-        bottom = places.high + places.gap - places.padding // 3 * bool(places.lines)
+        bottom = places.high + places.gap
         high = min(round(1.75 * self._size), bottom - (taken + 1 if places.lines else 0))
         return places.tops[at] + bottom - high, high
 
@@ -321,7 +321,7 @@ class MoveOffers:
 
     def pieces(self, pointed: MoveOffer | None, row: int) -> Iterator[Piece]:
         """Yield the visible offers, while the user points at an offer and at the row of a server."""
-        if self.grid.room.is_slide and not (pointed or row):
+        if self.grid.room.is_slide and not (self.grid.room.is_what_if or pointed or row):
             return  # A class sees only the picture.
         for offer in self.all:
             look = offer.look
