@@ -8,12 +8,10 @@ from raftviz.core.analysis.position import Position, Terms
 from raftviz.core.analysis.reigns import Reign
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import play_move
-from raftviz.core.sim.actions.clients import with_own_client
 from raftviz.core.sim.actions.possible_moves import lettered_command, missing_indexes, next_command
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
-from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.rules import log_is_up_to_date
 from raftviz.raft.server import Server
 
@@ -97,8 +95,7 @@ class _MovePlayer:
     def write(self, leader: int, command: str = "") -> None:
         machine = self.world.settings.options.machine
         self.connect(leader, ())
-        request = acts.Request(command or next_command(self.world, machine), leader)
-        self.play(with_own_client(request, self.world, STANDARD_NAMING))
+        self.play(acts.Request(command or next_command(self.world, machine), leader))
 
     def copy(self, leader: int, copies: Mapping[int, int]) -> None:
         """Copy up to an index for each follower. Followers that get the same share a move."""

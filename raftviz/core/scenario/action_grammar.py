@@ -496,7 +496,9 @@ def _type_without_none(type_: object) -> object:
 def usage_of(kind: type[Action]) -> str:
     """Return the syntax of an action, such as ``request COMMAND [to SERVER] [from CLIENT]``."""
     parts = ((f"{part.after} {part.syntax.usage}".lstrip(), part) for part in parts_of(kind))
-    return " ".join((kind.word, *(f"[{text}]" if p.is_optional else text for text, p in parts)))
+    pieces = [(f"[{text}]" if p.is_optional else text).partition("   ") for text, p in parts]
+    remarks = "".join(gap + remark for _, gap, remark in pieces)
+    return " ".join((kind.word, *(syntax for syntax, _, _ in pieces))) + remarks
 
 
 def example_of(kind: type[Action]) -> str:

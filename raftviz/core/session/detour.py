@@ -14,6 +14,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.targets import selector_of
 from raftviz.core.sim.actions.types import Action, ExchangeMove, Hold, Whiteboard
+from raftviz.core.sim.clients.client_names import ClientPlan
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import GROUP_SIZE, History, Moment
 from raftviz.core.sim.links.network import Flight, HeldFlight
@@ -93,6 +94,9 @@ def _checked_past(moment: Moment) -> Checker:
     history = History(source.settings, source.start)
     history.hidden_variants, history.is_bug_hunt = source.hidden_variants, source.is_bug_hunt
     history.own_rules = source.own_rules
+    # A client keeps its neutral name, even if its second passenger comes after this moment.
+    neutral = source.passengers_in(moment.branch).keys() - moment.naming.clients.keys()
+    history.client_plan = ClientPlan(dict.fromkeys(neutral, ""))
     checker = Checker(history)
     for first in range(0, moment.count, GROUP_SIZE):
         end = min(first + GROUP_SIZE, moment.count)

@@ -19,7 +19,12 @@ import attrs
 import msgspec
 
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.clients.client_names import client_names
+from raftviz.core.sim.clients.client_names import (
+    ClientPlan,
+    Passengers,
+    client_names,
+    passengers_of,
+)
 from raftviz.core.sim.commit_history import CommitHistory, Committed
 from raftviz.core.sim.events import Acted, Delivered, Event, Lost
 from raftviz.core.sim.host import Host
@@ -139,8 +144,10 @@ class Branch:
         self.hidden = False
         self.latest_proof: tuple[int, RunProof | None] | None = None
         """The cache of ``find_proof``, with the number of events up to the last action that it covers."""
-        self.naming: Naming | None = None
-        """The cache of ``History.naming_in``. Each action of a client clears it."""
+        self.passengers: Passengers | None = None
+        """The cache of ``History.passengers_in``. Each action of a client clears it."""
+        self.naming: tuple[list[Passengers], Naming] | None = None
+        """The cache of ``History.naming_in``, with the passengers from which it follows."""
         self.skips: dict[int, list[tuple[int, tuple[int, ...]]]] = {}
         self.skips_read = fork
         """The index of ``repeats.py``: for each server, its skipped entries after each event that changed them."""
@@ -190,7 +197,7 @@ class Branch:
             if type(record.event) is Acted:
                 self._acts.append(local)
                 if record.part < 0:
-                    self.naming = None
+                    self.passengers = None
             before, after = record.before, record.after
             if (
                 after is not before
@@ -418,6 +425,7 @@ class History:
         self.is_bug_hunt: bool = False
         """Whether students search for an enabled bug. Then new events say what happened, but not why."""
         self._own_rules: Mapping[str, Callable[..., Any]] = {}
+        self.client_plan = ClientPlan()
         self.needs_own_rules = False
         """Whether some events can depend on rules that the user wrote."""
         self.continues_recording = False
@@ -453,11 +461,23 @@ class History:
         """Return the names on the screen, where a client can have the name of its passenger."""
         if self.recording is not None or self.settings.options.machine != "seats":
             return self.naming
-        if branch.naming is None:
+        sources = self.passengers_beside(branch)
+        if branch.naming is None or branch.naming[0] != sources:
+            branch.naming = sources, Naming(clients=client_names(sources))
+        return branch.naming[1]
+
+    def passengers_beside(self, branch: Branch) -> list[Passengers]:
+        """Return the passengers of a branch, then those of the other branches, and the planned ones."""
+        others = (other for other in self.branches if other is not branch and not other.hidden)
+        return [*map(self.passengers_in, (branch, *others)), self.client_plan.passengers]
+
+    def passengers_in(self, branch: Branch) -> Passengers:
+        """Return for whom the clients of a branch book."""
+        if branch.passengers is None:
             parts = [record.after for record in branch.acts(0, len(branch))]
             clients = (part for part in reversed(parts) if isinstance(part, Client))
-            branch.naming = Naming(clients=client_names(self.start.clients.values(), clients))
-        return branch.naming
+            branch.passengers = passengers_of(self.start.clients.values(), clients)
+        return branch.passengers
 
     @property
     def is_recording(self) -> bool:
@@ -593,7 +613,7 @@ class Moment:
         if count == len(branch):
             return self
         known = Branch(-1, branch.name, branch, count, branch.time_at(count))
-        known.naming = self.naming
+        known.passengers = branch.passengers
         return Moment(self.history, known, self.count, self.time_us, self.secrecy)
 
     @property

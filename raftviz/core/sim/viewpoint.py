@@ -7,6 +7,7 @@ the network or another server. As in a recording, the set ``unknown`` of a host 
 import attrs
 from msgspec.structs import replace
 
+from raftviz.core.sim.clients.client_names import ClientPlan
 from raftviz.core.sim.commit_history import CommitHistory
 from raftviz.core.sim.decisions.decision import ACCEPT, DELETE, LEAD, STEP_DOWN, VOTE
 from raftviz.core.sim.details import USUAL_DETAILS, Details
@@ -49,6 +50,7 @@ def as_seen(moment: Moment) -> Moment:
     network = Network(quality, is_whiteboard=moment.network.is_whiteboard)
     start = State(now, hosts, {}, network, flights)
     history = History(moment.history.settings, start, commits=CommitHistory([me]))
+    history.client_plan = ClientPlan(moment.naming.clients)
     history.root.begin_with(flights)
     details = USUAL_DETAILS | (secrecy.details & {"disks", "snapshots"})
     details -= secrecy.withheld & _NEEDLESS.get(secrecy.viewpoint.decision, frozenset())

@@ -1,7 +1,14 @@
-"""In the lessons and class plans of raftviz, each passenger has a client."""
+"""In the lessons and class plans of raftviz, each passenger has a client. Other lessons reuse clients."""
 
 import re
 from pathlib import Path
+
+import pytest
+
+from raftviz.core.sim.actions.clients import Request, with_own_client
+from raftviz.teaching.lessons.catalog import read_file
+from raftviz.teaching.lessons.running.runner import LessonRun
+from tests.teaching.lessons.sample_lessons import start_lesson
 
 LESSONS = Path(__file__).parents[3] / "lessons"
 
@@ -11,3 +18,45 @@ def test_passengers_and_clients_form_pairs():
         text = path.read_text(encoding="utf-8")
         pairs = set(re.findall(r'request "?book (\w+)(?:.* from (C\d+))?', text))
         assert len(pairs) == len(dict(pairs)) == len({client for _, client in pairs}), path.name
+
+
+HEAD = """---
+title: Seats
+servers: 3
+cluster: machine=seats
+seed: 1
+start: |
+  timeout S1
+  run 100ms
+  request "book Ann" to S1
+  run 100ms
+---
+"""
+
+
+def client_of_booking(run: LessonRun) -> int:
+    session = run.session
+    return -session.dispatch(with_own_client(Request("book Kim", 1), session.moment)).part
+
+
+def test_a_booking_in_a_lesson_of_a_teacher_comes_from_the_first_idle_client():
+    assert client_of_booking(start_lesson("# One\nBook.\n", HEAD)) == 1
+
+
+def test_a_client_is_neutral_before_a_later_step_reuses_it():
+    run = start_lesson('# One\nLook.\n# Two\nLook.\n```{do}\nrequest "book Bob"\n```\n', HEAD)
+    assert run.session.moment.naming.name(-1) == "C1"
+
+
+@pytest.mark.parametrize(("removed", "client"), [("^$", 6), (r" from C\d", 1)])
+@pytest.mark.usefixtures("shipped")
+def test_a_copy_in_homework_reserves_clients_only_in_the_shipped_edition(removed, client, tmp_path):
+    text = (LESSONS / "06-replicating-a-command.md").read_text(encoding="utf-8")
+    (copy := tmp_path / "copy.md").write_text(re.sub(removed, "", text), encoding="utf-8")
+    assert client_of_booking(LessonRun(read_file(copy))) == client
+
+
+@pytest.mark.usefixtures("shipped")
+def test_a_shipped_lesson_gives_a_new_passenger_the_next_client():
+    moment = LessonRun(read_file(LESSONS / "03-a-leader-falls.md")).session.moment
+    assert with_own_client(Request("book Kim"), moment).client == 2

@@ -121,7 +121,7 @@ def walked_texts(shared_window, run: str, steps: int = 2) -> Iterator[str]:
 
 
 def has_number_of_client(text: str) -> bool:
-    return bool(re.search(r"\bC1\d\b", text))
+    return bool(re.search(r"\bC\d+\b", text))
 
 
 @pytest.mark.parametrize("run", RUNS)
@@ -141,7 +141,7 @@ def test_other_requests_leave_the_names_as_they_are(shared_window):
     )
     *_, person = acting(shared_window, "", actions)
     assert [*map(person.window.controller.naming.name, person.state.clients)] == [
-        "C1",
         "Kim",
         "Bob",
+        "C3",
     ]

@@ -1,5 +1,7 @@
 """The actions on clients: send a request now, or send requests regularly."""
 
+from itertools import count
+
 import attrs
 from msgspec.structs import replace
 
@@ -10,6 +12,7 @@ from raftviz.core.sim.actions.targets import resolve
 from raftviz.core.sim.clients import client
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Acted
+from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import Naming, name
@@ -20,9 +23,6 @@ NO_REQUEST = "{} has no command to send"
 STILL_WAITING = "{} is still waiting for a response"
 
 NO_REGULAR_REQUESTS = "no client writes regularly"
-
-_FIRST_OWN_CLIENT = 10
-"""The lower numbers stay free for later steps of a lesson, and for reads and regular writes."""
 
 
 @attrs.frozen
@@ -69,14 +69,30 @@ class Request(Action):
         world.apply_client_change(Acted(self), -1, asker, after, because)
 
 
-def with_own_client(act: Action, scene: ActionContext, naming: Naming) -> Action:
-    """If a booking names no client, give it the idle client of its passenger, or else a new one."""
-    if not isinstance(act, Request) or act.client or not (passenger := passenger_of(act.command)):
+def with_own_client(act: Action, at: Moment | World) -> Action:
+    """If a booking names no client, give it the idle client of its passenger, or else the first unused one.
+
+    Regular bookings also get a client that belongs to no passenger.
+    """
+    history, plan = at.history, at.history.client_plan
+    if history.settings.options.machine != "seats" or history.is_recording or plan.reuses_clients:
         return act
-    for known in scene.clients.values():
-        if naming.clients.get(known.id) == passenger and known.operation is None:
-            return attrs.evolve(act, client=-known.id)
-    return attrs.evolve(act, client=max(_FIRST_OWN_CLIENT, 1 - min(scene.clients, default=0)))
+    if not isinstance(act, Request | SetRequests) or act.client:
+        return act
+    clients = at.state.clients if isinstance(at, Moment) else at.clients
+    names = history.naming_in(at.branch).clients
+    if isinstance(act, Request):
+        if not (passenger := passenger_of(act.command)):
+            return act
+        for address in (address for address, known in names.items() if known == passenger):
+            own = clients.get(address)
+            # If a reserved client were busy, the lesson could not make its own booking.
+            if own.operation is None if own else address not in plan.passengers:
+                return attrs.evolve(act, client=-address)
+    elif not (act.every_us and names) or any(known.every_us for known in clients.values()):
+        return act
+    used = set(clients).union(*history.passengers_beside(at.branch))
+    return attrs.evolve(act, client=next(number for number in count(1) if -number not in used))
 
 
 def _idle_client(scene: ActionContext, number: int) -> Client:
@@ -129,20 +145,25 @@ class SetRequests(Action):
     """Make a client write at this interval. “requests off” stops the client."""
 
     every_us: action.Interval
+    client: action.RequestClient | None = attrs.field(default=None, metadata={"after": "from"})
 
     word = "requests"
     phrase = "{every_us}"
     activity = "start or stop regular writes"
 
     def check(self, scene: ActionContext) -> None:
-        """Raise NoEffect if the action stops the regular requests, but there are none."""
+        """Raise NoEffect if the action stops the regular requests but there are none, or names a second writer."""
         if not self.every_us and not any(c.every_us for c in scene.clients.values()):
             raise NoEffect(NO_REGULAR_REQUESTS)
+        if self.client and any(c.every_us and c.id != -self.client for c in scene.clients.values()):
+            raise NoEffect("another client already writes regularly")
 
     def perform(self, world: World) -> None:
         """Start or stop the regular requests of a client."""
         self.check(world)
         regular = next((c for c in world.clients.values() if c.every_us), None)
+        if regular is None and self.client:
+            regular = world.clients.get(-self.client, Client(-self.client))
         after = replace(
             regular or world.client_index.idle_client(),
             every_us=self.every_us,

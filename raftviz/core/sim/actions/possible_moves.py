@@ -11,7 +11,6 @@ from raftviz.core.sim.actions.targets import held_flights, selector_of
 from raftviz.core.sim.clients.client import generate_command
 from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.core.sim.world import World
-from raftviz.raft.addresses import STANDARD_NAMING
 
 _FIRST_PASSENGERS = ("Ann", "Bob", "Dan")
 
@@ -55,7 +54,7 @@ def missing_indexes(scene: ActionContext, leader: int, follower: int) -> range:
 def next_request(world: World, leader: int) -> acts.Action:
     """Return a request with a new command. A new passenger gets a new client."""
     request = acts.Request(next_command(world, world.cluster.options.machine), leader)
-    return with_own_client(request, world, STANDARD_NAMING)
+    return with_own_client(request, world)
 
 
 def next_command(scene: ActionContext, machine: str) -> str:

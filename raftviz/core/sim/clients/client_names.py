@@ -1,11 +1,14 @@
 """Name each client after its passenger, if it books for only one.
 
-The names follow from all actions of a branch, also the later ones. So no name changes while the branch plays.
+The names follow from all actions of all branches, also the later ones. So no name changes during playback, and
+two compared branches agree.
 """
 
 import re
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
+
+import attrs
 
 from raftviz.core.sim.clients.client import Client
 from raftviz.raft.addresses import Address
@@ -14,24 +17,53 @@ from raftviz.system.text_rules import for_display
 
 _STANDARD_NAME = re.compile(r"[cs]\d+", re.IGNORECASE)
 
+Passengers = Mapping[Address, str]
+"""The passenger of each client that books. A client with several passengers has an empty text."""
 
-def client_names(start: Iterable[Client], after_actions: Iterable[Client]) -> dict[Address, str]:
-    """Return the names for the states of the clients at the start and after each action, oldest first.
 
-    If a passenger uses a second client, its name is like “Ann (2)”.
+@attrs.frozen
+class ClientPlan:
+    """The ``passengers`` for whom a lesson will book. Their clients are reserved.
+
+    If the lesson ``reuses_clients``, a booking of the user comes from the first idle client, as in a file.
     """
-    neutral = {client.id for client in start if client.serial or client.every_us}
-    passengers: dict[Address, str] = {}
+
+    passengers: Passengers = attrs.field(factory=dict)
+    reuses_clients: bool = False
+
+
+def sole_passengers(bookings: Iterable[tuple[Address, str]]) -> Passengers:
+    """Combine pairs of a client and a passenger."""
+    found: dict[Address, str] = {}
+    for address, passenger in bookings:
+        if found.setdefault(address, passenger) != passenger:
+            found[address] = ""
+    return found
+
+
+def passengers_of(start: Iterable[Client], after_actions: Iterable[Client]) -> Passengers:
+    """Return the passengers for the states of the clients at the start and after each action, oldest first."""
+    bookings = [(client.id, "") for client in start if client.serial or client.every_us]
     for client in after_actions:
         command = client.waiting or (client.operation.command.text if client.operation else "")
         passenger = passenger_of(command)
-        is_other = passenger and passengers.setdefault(client.id, passenger) != passenger
-        if is_other or client.every_us or _STANDARD_NAME.fullmatch(passenger):
-            neutral.add(client.id)
+        if client.every_us or _STANDARD_NAME.fullmatch(passenger):
+            bookings.append((client.id, ""))
+        elif passenger:
+            bookings.append((client.id, passenger))
+    return sole_passengers(bookings)
+
+
+def client_names(sources: Sequence[Passengers]) -> dict[Address, str]:
+    """Return the names in the branch whose passengers are the first of ``sources``.
+
+    If a passenger uses a second client in this branch, its name is like “Ann (2)”.
+    """
+    bookings = (booking for source in sources for booking in source.items())
     names, uses = {}, Counter[str]()
-    for address, passenger in passengers.items():
-        if address not in neutral:
-            name = for_display(passenger)
+    for address, passenger in sole_passengers(bookings).items():
+        if name := for_display(passenger):
             uses[name] += 1
-            names[address] = name if uses[name] == 1 else f"{name} ({uses[name]})"
+            is_second = uses[name] > 1 and address in sources[0]
+            names[address] = f"{name} ({uses[name]})" if is_second else name
     return names

@@ -21,7 +21,6 @@ from raftviz.core.sim.actions.possible_moves import (
     reachable,
 )
 from raftviz.core.sim.world import World
-from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.server import Candidate, Leader
 from raftviz.teaching.lessons.running.trials import Plan, StepTrial, action_of
 
@@ -142,7 +141,7 @@ class MoveSearch:
         if not isinstance(first, acts.Request):
             return way
         offered = acts.Request(next_command(world, world.settings.options.machine), first.target)
-        own = with_own_client(offered, world, STANDARD_NAMING)
+        own = with_own_client(offered, world)
         end = yield from self._playing(self._start, (_statement(own), *way[1:]))
         return way if end.trial.open else end.plan
 
@@ -198,7 +197,7 @@ def _moves(world: World) -> Iterator[acts.Action]:
         yield acts.Elect(server, tuple(other for other in world.hosts if other != server))
         yield acts.Elect(server, _others(world, server))
     for move in possible_moves(world, world.settings.options.machine):
-        yield with_own_client(move, world, STANDARD_NAMING)
+        yield with_own_client(move, world)
 
 
 def _position(trial: StepTrial) -> tuple[object, ...]:

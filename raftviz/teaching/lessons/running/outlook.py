@@ -340,7 +340,7 @@ class LookAhead:
                 continue
             solved = yield from self._solving(before, cursor)
             if not solved.open:
-                naming = self._session.history.naming
+                naming = self._session.history.naming_in(at.branch)
                 words = event_words(event, at.branch[number].part, "a message", naming=naming)
                 cause = why_open(task.condition, failed.world, solved.world)
                 sentence = proven or f"After “{words}”, {verdict}. {cause}".strip()

@@ -28,6 +28,7 @@ from raftviz.teaching.lessons.progress.evidence import LessonMove
 from raftviz.teaching.lessons.progress.move_log import MoveLog
 from raftviz.teaching.lessons.running.assumptions import AssumptionGuard, Place, StepCircumstances
 from raftviz.teaching.lessons.running.block_runner import BlockRunner
+from raftviz.teaching.lessons.running.client_plan import client_plan
 from raftviz.teaching.lessons.running.open_questions import continued_question, secrecy_of
 from raftviz.teaching.lessons.running.outlook import DeadEnd, LookAhead
 from raftviz.teaching.lessons.running.question_runner import QuestionRunner
@@ -71,6 +72,7 @@ class LessonRun:
         self._hide_causes()
         if lesson.hidden_variant:
             session.history.hidden_variants = frozenset({lesson.hidden_variant})
+        session.history.client_plan = client_plan(lesson)
         self.start_failures = session.run_statements(lesson.start)
         self.begin(0)
         session.spoilers.of_lesson = lambda: self.secrecy

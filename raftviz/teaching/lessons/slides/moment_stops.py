@@ -7,6 +7,7 @@ import attrs
 
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.clients.client_names import ClientPlan
 from raftviz.core.sim.units import instant_text
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.running.correct_answer import CorrectAnswer
@@ -62,6 +63,7 @@ def prepare_moment(slide: Slide, moment: ShownMoment) -> PreparedSlide:
         )
         session.restore_cursor(prediction.asked)
         prepared.run = LessonRun(lesson, session)
+        session.history.client_plan = ClientPlan()  # No statement follows the moment.
         stops = _with_question(stops, prediction, prepared.run, choices)
     prepared.add(stops)
     return prepared

@@ -86,7 +86,7 @@ def _way(run: TrialRun, moves: Sequence[acts.Action]) -> list[tuple[object, acts
     """Return each position with its move, the last first. As in the window, each passenger gets a client."""
     way = []
     for planned in moves:
-        move = with_own_client(planned, run.world, run.end.naming)
+        move = with_own_client(planned, run.world)
         if isinstance(move, acts.Wake) and move.why_not(run.world):
             move = run.retry
         way.append((_position(run.world), without_message_id(move)))

@@ -398,9 +398,7 @@ class SessionController(SessionSelector):
         bar. The clock keeps running, or stays paused.
         """
         self.acting.emit()
-        branch, history = self.session.branch, self.session.history
-        if history.settings.options.machine == "seats" and not history.is_recording:
-            act = with_own_client(act, self.session.moment.state, self.naming)
+        branch, act = self.session.branch, with_own_client(act, self.session.moment)
         try:
             record = self.session.dispatch(act)
         except ActionError as error:

@@ -200,7 +200,6 @@ def _first_run() -> Session:
     session = Session.of_settings(_SETTINGS)
     for number, time_ms in enumerate(_FIRST_WRITES_MS, 1):
         session.advance_to(ms(time_ms))
-        moment = session.moment
-        session.dispatch(with_own_client(_booking(number), moment.state, moment.naming))
+        session.dispatch(with_own_client(_booking(number), session.moment))
     session.advance_to(ms(_START_MS))
     return session

@@ -107,6 +107,7 @@ def test_the_hints_solve_each_level_of_the_catalogue_in_our_number_of_moves():
 
 def test_a_hint_wakes_the_client_that_the_window_gave_the_passenger():
     moves = "elect S1 with S2; copy S1 -> S2; request book Ann to S1"
+    moves += "; copy S1 -> S2; request book Bob to S1"
     verdict = unsafe("no_sessions", f"{moves}; wake C1; copy S1 -> S2")
-    level, session = played(f"{moves} from C10", verdict)
-    assert result_of(level.hint(session)) == acts.Wake(10)
+    level, session = played(f"{moves} from C2", verdict)
+    assert result_of(level.hint(session)) == acts.Wake(2)

@@ -14,7 +14,9 @@ def what_if_title(detour: Detour) -> str:
     for number in numbers:
         event, history = detour.branch[number].event, detour.history
         if isinstance(event, Acted) and not event.note:
-            title = move_title(event.act, history.state_at(detour.branch, number), history.naming)
+            title = move_title(
+                event.act, history.state_at(detour.branch, number), detour.moment.naming
+            )
             return f"What if: {title}" if number == numbers[-1] else f"What if: {title}, …"
     return ""
 
