@@ -31,6 +31,7 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     receipts contradict each other, one ``is_later``. A client that ``is_idle`` has a place, but is not drawn.
     If the client ``is_passenger``, its name already says for whom it books.
     A client that ``is_rejected`` by the server waits for its next attempt. One that ``has_left`` takes no room.
+    ``contact`` is the server at which it waits, or that has answered it, or 0.
     """
 
     id: Address
@@ -44,6 +45,7 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     is_passenger: bool = False
     is_rejected: bool = False
     has_left: bool = False
+    contact: int = 0
 
     @property
     def statuses(self) -> tuple[str, ...]:
@@ -100,7 +102,11 @@ def client_state(moment: Moment, client: Client, harm: Harm) -> ClientState:
     """Return what the stage shows of a client."""
     naming, operation, secrecy = moment.naming, client.operation, moment.secrecy
     state = partial(
-        ClientState, client.id, naming.name(client.id), is_passenger=client.id in naming.clients
+        ClientState,
+        client.id,
+        naming.name(client.id),
+        is_passenger=client.id in naming.clients,
+        contact=(operation.asked if operation else client.leader) or 0,
     )
     if secrecy.hides_clients:
         return state(is_idle=True)

@@ -5,10 +5,11 @@ from math import pi, sin
 
 import msgspec
 
-from raftviz.core.sim.history import NETWORK, Moment
-from raftviz.core.sim.links.network import Link, LinkQuality, Network
+from raftviz.core.sim.history import NETWORK, Moment, State
+from raftviz.core.sim.links.network import HeldFlight, Link, LinkQuality, Network
 from raftviz.core.sim.links.partition import PartitionSide, separate_groups
 from raftviz.raft.quorum import Configuration, is_quorum
+from raftviz.raft.server import Leader
 from raftviz.ui.stage.model.motion import Start
 
 Groups = tuple[tuple[int, ...], ...]
@@ -19,19 +20,26 @@ _MOST_SEARCHED = 20
 
 
 class Island(msgspec.Struct, frozen=True, gc=False):
-    """The servers of an island, its size in words, and whether it can commit. None hides the conclusion."""
+    """The servers of an island, its size in words, and whether it can commit. None hides the conclusion.
+
+    The conclusion ``is_provisional`` if a change of the members that is under way can reverse it.
+    """
 
     servers: tuple[int, ...]
     size_words: str
     can_commit: bool | None
     has_leader: bool = True
     short_size_words: str = ""
+    is_provisional: bool = False
 
     @property
     def verdicts(self) -> tuple[str, ...]:
         """The conclusion in words, from the longest wording to the shortest."""
         if self.can_commit is None:
             return ()
+        if self.is_provisional:
+            able = "commits" if self.has_leader else "can elect"
+            return f"{able if self.can_commit else 'no commit'} for now", "may commit"
         if not self.can_commit:
             return "cannot commit", "no commit"
         return ("can commit", "commits") if self.has_leader else ("can elect a leader", "can elect")
@@ -105,7 +113,7 @@ def _regrouping(moment: Moment, servers: tuple[int, ...], groups: Groups) -> Reg
 
 
 def islands_of(
-    groups: Groups, sides: tuple[PartitionSide, ...], *, hides_conclusions: bool
+    cluster: State, groups: Groups, sides: tuple[PartitionSide, ...], *, hides_conclusions: bool
 ) -> tuple[Island, ...]:
     """Describe each group. If a group has a link that works in one direction, it has several sides."""
     servers = [server for group in groups for server in group]
@@ -124,8 +132,30 @@ def islands_of(
         if voters.intersection(group) - running:
             words, short = f"{short if all_vote else words} running", f"{short} running"
         can_commit = None if hides_conclusions else best.can_commit
-        islands.append(Island(group, words, can_commit, best.has_leader, short))
+        is_provisional = _may_reverse(cluster, running, can_commit=best.can_commit)
+        islands.append(Island(group, words, can_commit, best.has_leader, short, is_provisional))
     return tuple(islands)
+
+
+def _may_reverse(cluster: State, running: set[int], *, can_commit: bool) -> bool:
+    """Return whether a leader is changing to voters with which an island would have the other conclusion.
+
+    The change advances on an island if its own leader can commit, or if a message has passed the barrier.
+    """
+    for host in cluster.hosts.values():
+        role, members = host.server.role, host.server.log.configuration
+        if not host.is_up or not isinstance(role, Leader):
+            continue
+        goal = role.tasks.change or members
+        if goal is None or is_quorum(running, Configuration(goal.voters)) == can_commit:
+            continue
+        if (role.tasks.change and can_commit and host.id in running) or any(
+            flight.target in running and flight.source not in running
+            for flight in cluster.flights.values()
+            if flight.source > 0 and flight.lost_why != "cut" and type(flight) is not HeldFlight
+        ):
+            return True
+    return False
 
 
 def _joint_words(members: Configuration, running: set[int]) -> tuple[str, str]:

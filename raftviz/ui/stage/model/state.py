@@ -187,7 +187,7 @@ def _islands(moment: Moment, cluster: State, setting: StageBackdrop) -> tuple[Is
         return ()
     sides = partition_sides(cluster.hosts, setting.network, cluster_at(moment), quorums_at(moment))
     is_hidden = moment.secrecy.hides_conclusions or "commits" not in setting.around.details
-    return islands_of(setting.groups, sides, hides_conclusions=is_hidden)
+    return islands_of(cluster, setting.groups, sides, hides_conclusions=is_hidden)
 
 
 def _stripes(cluster: State, servers: tuple[ServerState, ...]) -> Stripes:

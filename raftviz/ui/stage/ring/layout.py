@@ -2,7 +2,7 @@
 
 The servers are on a ring that is as large as possible, because the messages need the room between them.
 During a partition, each island has a ring of its own. The clients stand in a row above the ring,
-which has its room from the start. During a partition, each client stands above the island that it talks to.
+which has its room from the start. They keep their places during a partition, away from all islands.
 """
 
 from collections.abc import Iterator, Sequence
@@ -63,13 +63,11 @@ def layout(
     harmed: tuple[Address, ...] = (),
     *,
     badge: str = "",
-    contacts: tuple[int, ...] = (),
     departed: frozenset[Address] = frozenset(),
 ) -> RingLayout:
     """Return the positions of these servers and clients in a diagram of this size.
 
-    A ``harmed`` client is wider than the others. A long ``badge`` gets two lines. During a partition,
-    ``contacts`` has the server that each client talks to, or 0 for a client that is not drawn.
+    A ``harmed`` client is wider than the others. A long ``badge`` gets two lines.
     The ``departed`` clients take no room.
     """
     width, height = max(120.0, size[0]), max(100.0, size[1])
@@ -90,18 +88,7 @@ def layout(
     pills = dict.fromkeys(clients, row._replace(w=0)) | _pills(row, present, harmed, font)
     plan = RingLayout(width, height, ring, 0, 0, font, {}, pills, (), footer, has_labels=True)
     plan = _with_servers(plan, dict(zip(servers, spots, strict=True)), radius)
-    if not groups:
-        return plan
-    cells, pills = [], dict(pills)
-    for group, cell in _cells(groups, room, font):
-        own = [client for client, server in zip(clients, contacts, strict=False) if server in group]
-        # An island below another one gives its own top to the clients.
-        taken = min(row.h + 3, cell.h / 3) if clients and cell.y > room.y else 0
-        above = cell._replace(h=0.9 * taken) if taken else row._replace(x=cell.x, w=cell.w)
-        pills |= _pills(above, own, harmed, font)
-        top = cell.y + taken if cell.y > room.y else row.y + row.h + _MARGIN
-        cells.append((group, Box(cell.x, top, cell.w, cell.y + cell.h - top)))
-    return _with_islands(attrs.evolve(plan, clients=pills), cells)
+    return _with_islands(plan, [*_cells(groups, room, font)]) if groups else plan
 
 
 def _pills(

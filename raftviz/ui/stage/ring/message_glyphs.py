@@ -187,6 +187,8 @@ def link(sign: LinkSign, theme: Theme) -> Drawing:
         yield Figure(path, round_stroke(theme.accent, 2 * theme.stroke))
         return
     yield Figure(path, round_stroke(theme.faint, theme.stroke))
+    if sign.kind == "contact":
+        return
     if sign.one_way:
         yield from _head(lane, size, theme.faint)
     if sign.kind == "cut":

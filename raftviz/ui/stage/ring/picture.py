@@ -132,7 +132,7 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     def _barrier_at(self, x: float, y: float) -> selection.Picked | None:
         """Return the link whose barrier or wave is at a point."""
         for link in self.links:
-            if link.kind != "pointed" and dist((x, y), link.lane.at(0.5)) <= 2.2 * link.size:
+            if link.is_faulty and dist((x, y), link.lane.at(0.5)) <= 2.2 * link.size:
                 return link.picked
         return None
 
@@ -145,9 +145,7 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
             if (away := hypot(x - sign.x, y - sign.y)) <= _ALONG_LANE or sign.lane in drawn
         ]
         near += [
-            (link.lane.distance(x, y), 0.0, link.picked)
-            for link in self.links
-            if link.kind != "pointed"
+            (link.lane.distance(x, y), 0.0, link.picked) for link in self.links if link.is_faulty
         ]
         distance, _, picked = min(near, key=itemgetter(0, 1), default=(inf, 0.0, None))
         return picked if distance <= _NEAR_LANE else None

@@ -13,7 +13,6 @@ from raftviz.core.session.selection import (
     PickedLink,
     PickedMessage,
     PickedServer,
-    server_of,
 )
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.host import Host
@@ -156,7 +155,8 @@ def _named_messages(ways: Sequence[Way], frame: StageFrame, marks: Marks) -> fro
 def still_parts(plan: RingLayout, frame: StageFrame, marks: Marks = NO_MARKS) -> ClusterPicture:
     """Return the diagram without the parts that move between two events."""
     state, actors, argument = frame.state, frame.subject.actors, frame.subject.argument
-    links = [*signs.link_signs(plan, state.setting.network)]
+    clients = signs.client_signs(plan, state, actors)
+    links = [*signs.contact_signs(plan, clients), *signs.link_signs(plan, state.setting.network)]
     for link in {marks.selected, marks.hovered}:
         if isinstance(link, PickedLink) and {link.source, link.target} <= {
             *plan.servers,
@@ -169,8 +169,8 @@ def still_parts(plan: RingLayout, frame: StageFrame, marks: Marks = NO_MARKS) ->
     is_resting = frame.subject.messages is not None
     if is_resting or not any(isinstance(picked, PickedServer) for picked in subjects):
         subjects += [PickedServer(actor) if actor > 0 else PickedClient(actor) for actor in actors]
-    # The outline of a selection or an answer replaces the red one. The card still shows the harm.
-    outlined = {PickedServer(server_of(marks.selected) or 0), *dict(marks.answers)}
+    # The outline of an answer replaces the red one. The card still shows the harm.
+    outlined = dict(marks.answers)
     servers = (
         replace(server, is_broken=False) if PickedServer(server.id) in outlined else server
         for server in state.servers
@@ -178,7 +178,7 @@ def still_parts(plan: RingLayout, frame: StageFrame, marks: Marks = NO_MARKS) ->
     return ClusterPicture(
         plan,
         tuple([signs.server_sign(plan, state, server) for server in servers]),
-        signs.client_signs(plan, state, actors),
+        clients,
         signs.island_signs(plan, state),
         tuple(links),
         signs.rules_mark(plan, state.setting.bug_words),

@@ -232,7 +232,7 @@ def lanes(picture: ClusterPicture) -> Iterator[Placed]:
 def outlines(picture: ClusterPicture) -> list[Placed]:
     """Return at most one outline for each object: that of an answer, the selection, the subject or the mouse.
 
-    A harmed server has its red outline instead of the last two.
+    A harmed server has its red outline instead of the last three. Its card shows the selection.
     """
     marks, placed = picture.marks, dict[Picked, Placed]()
     hovered = picture.sign(marks.hovered)
@@ -242,7 +242,8 @@ def outlines(picture: ClusterPicture) -> list[Placed]:
         if sign and not _is_harmed(sign):
             placed[sign.picked] = outline(sign)
     for sign in picture.selected_signs if marks.selected else ():
-        placed[sign.picked] = outline(sign, "selected")
+        if not _is_harmed(sign):
+            placed[sign.picked] = outline(sign, "selected")
     for picked, mark in marks.answers:
         if sign := picture.sign(picked):
             placed[picked] = answer_mark(sign, mark)

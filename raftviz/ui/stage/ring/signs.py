@@ -1,6 +1,6 @@
 """Gives the servers, clients, islands and links of a ``StageState`` their places and their faces."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from itertools import permutations
 
 from raftviz.core.sim.host import Status
@@ -8,7 +8,6 @@ from raftviz.core.sim.links.network import Network
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
-from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.islands import Groups
 from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.model.state import StageState
@@ -42,7 +41,6 @@ def layout_of(
     groups = setting.ring_groups if groups is None else groups
     addresses = tuple(cluster.hosts), tuple(cluster.clients)
     harmed = tuple([client.id for client in state.clients if client.is_broken])
-    contacts = tuple([_contact(state, client) for client in state.clients]) if groups else ()
     return layout(
         size,
         *addresses,
@@ -50,17 +48,8 @@ def layout_of(
         groups,
         harmed,
         badge="".join(setting.bug_words[:1]),
-        contacts=contacts,
         departed=frozenset(client.id for client in state.clients if client.has_left),
     )
-
-
-def _contact(state: StageState, shown: ClientState) -> int:
-    """Return the server that a client waits at, or that has answered it. For an idle client, return 0."""
-    client = state.cluster.clients[shown.id]
-    if shown.is_idle:
-        return 0
-    return (client.operation.asked if client.operation else client.leader) or state.servers[0].id
 
 
 def server_sign(plan: RingLayout, state: StageState, server: ServerState) -> ServerSign:
@@ -171,6 +160,14 @@ def link_signs(plan: RingLayout, network: Network) -> Iterator[LinkSign]:
             yield LinkSign(
                 source, target, lane, "cut" if kind == "cut" else "slow", plan.token, one_way
             )
+
+
+def contact_signs(plan: RingLayout, clients: Iterable[ClientSign]) -> Iterator[LinkSign]:
+    """Yield the link from each client to the island that it talks to. Its place does not tell this."""
+    for sign in clients:
+        client, server = sign.client.id, sign.client.contact
+        if plan.island_of(server):
+            yield LinkSign(client, server, lane_of(plan, client, server), "contact", plan.token)
 
 
 def rules_mark(plan: RingLayout, texts: tuple[str, ...]) -> RulesMark | None:

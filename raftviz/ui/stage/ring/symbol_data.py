@@ -163,9 +163,14 @@ class LinkSign:
     source: Address
     target: Address
     lane: Lane
-    kind: Literal["cut", "slow", "pointed"]
+    kind: Literal["cut", "slow", "pointed", "contact"]
     size: float
     one_way: bool = False
+
+    @property
+    def is_faulty(self) -> bool:
+        """Whether the link has a barrier or a wave."""
+        return self.kind in {"cut", "slow"}
 
     @property
     def picked(self) -> selection.PickedLink:

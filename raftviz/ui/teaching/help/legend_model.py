@@ -11,7 +11,16 @@ import attrs
 from raftviz.core.sim.host import Status
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.message_symbols import SHAPES
-from raftviz.ui.stage.logs.pieces import BlockLook, BracketLook, FoldLook, Look, PointerLook
+from raftviz.ui.stage.logs.pieces import (
+    BlockLook,
+    BracketLook,
+    CardLook,
+    FoldLook,
+    Look,
+    MachineLook,
+    PointerLook,
+    ProgressLook,
+)
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.ring.message_data import MessageLook
 from raftviz.ui.stage.ring.picture import ClusterPicture
@@ -21,8 +30,9 @@ _TEXT = """\
 Servers
 term | Term | Each term has a color and a number. Servers, messages, log entries and the timeline
     use the same colors. If two terms in the picture have the same color, the lower term has stripes.
-role:follower | Follower | A pale disc.
-role:candidate | Candidate | A server that asks for votes. Its disc is pale, and its card counts the votes.
+role:follower | Follower | A pale disc. The card of the server says its role.
+role:candidate | Candidate | A server that asks for votes. Its disc is pale like that of a follower.
+    Its card says the role, and counts the votes.
 role:leader | Leader | A filled disc with a crown.
 role:pre-candidate | Pre-candidate | Before the server becomes a candidate, it asks whether it could win
     an election. The other servers have not voted yet.
@@ -35,7 +45,7 @@ status:crashed | Crashed | A dotted outline: the server has crashed. It has lost
     its memory, but not the data on its disk.
 status:paused | Paused | The server does not run, but it keeps the data in its
     memory. Messages to the server wait until you resume it.
-broken | Harm | A red outline: the server violates a property of Raft. Its row says how.
+broken | Harm | A red outline: the server violates a property of Raft. Its card says how.
 selected | Selected | A blue outline: you have selected this object.
 highlighted | Subject | A dark outline: the sentence below the picture, or the current lesson step, is about
     this object.
@@ -50,8 +60,8 @@ outdated | Outdated term | A tag shows the term of a message whose receiver alre
 lost | Lost message | A cross marks the place where the message was lost.
 shape:vote | RequestVote request | A candidate asks for a vote. Requests are solid.
 shape:granted | Vote granted | A server votes for the candidate. Responses are white.
-shape:refused | Vote rejected | A server does not vote for the candidate. “✗ t3” means that the
-    server is already in term 3.
+shape:refused, shape:pre_refused | Vote rejected | A server does not give its vote or pre-vote.
+    “✗ t3” means that the server is already in term 3.
 shape:stack | AppendEntries request | The leader sends log entries. Each tile shows their indexes, in the
     color of their term.
 shape:dot | Heartbeat | A dot: an AppendEntries request without log entries. Its response is a small
@@ -62,7 +72,6 @@ shape:rejected | AppendEntries rejected | The follower rejected the
     request, for example because the logs differ. “✗ t3” means that the follower is already in term 3.
 shape:pre_vote | PreVote request | A server asks whether it would get a vote.
 shape:pre_granted | Pre-vote granted | The server would get the vote.
-shape:pre_refused | Pre-vote rejected | The server would not get the vote.
 shape:crown | TimeoutNow request | The leader tells another server to start an election immediately,
     so that this server becomes the next leader.
 shape:lens | ReadIndex request | To answer a read request, a follower asks the leader for the index
@@ -85,8 +94,10 @@ shape:hint | Not the leader | A response from a server that is not the leader. I
 
 Links
 island | Partition | Servers on different islands cannot exchange messages. Each island says how many
-    voters it has, and whether it can elect a leader and commit entries. A client stands above the
-    island that it talks to.
+    voters it has, and whether it can elect a leader and commit entries. “For now” means that a change of the
+    members is under way, which can reverse this.
+contact:both | Client in a partition | A thin line joins each client to the server that it talks to.
+    Clients belong to no island.
 cut:both | Cut link | A long barrier: all messages on this link are lost.
 cut:one way | Link cut in one direction | A short barrier: messages in the direction of the arrow are lost.
     Messages in the other direction arrive.
@@ -96,9 +107,15 @@ Bugs
 rules | Enabled bug | Servers run a version of Raft with this bug. Click this label in the
     picture to enable or disable bugs.
 
-Logs
+Cards
+card | Card | Each server has a card: on the left its name, role, term and vote, in the middle its log,
+    and on the right its state machine. The border of a leader has the color of its term.
+machine | State machine | How far the server has applied its log, and its newest values. “+3” counts
+    the values that have no room. A crashed server has lost its state machine.
+machine:session | Session | The serial number of a client's last command, and its result. With them,
+    the server recognizes a repeated command.
 cell:committed | Committed entries | A bracket: the entries in these columns are committed, even if no
-    server knows this now. If a row has another entry there, the bracket names the committed one.
+    server knows this now. If a log has another entry there, the bracket names the committed one.
 cell:known | Known as committed | A solid tile: this server knows that the entry is committed. The tile
     shows the entry's term and command.
 cell:open | Not known as committed | A pale tile: the entry is not committed, or its server does not
@@ -107,23 +124,27 @@ cell:hidden | Commits are hidden | An empty tile: the picture does not show whet
     of a commit, for example during a question.
 cell:no-op | No-op | An entry without a command. Each leader begins its term with one. In a narrow
     column, it shows only its term.
-cell:members | New members | An entry that changes the members of the cluster. A filled dot is a
-    member that can vote. A ring is a learner, which cannot vote. During joint consensus, the
-    upper row shows the old members, and the lower row shows the new members.
+cell:members | New members | An entry that changes the members of the cluster. It says “joint” if both
+    the old and the new voters decide. Select it to see the members.
+cell:skipped | Skipped repeat | The server had already executed this command, so it has not executed
+    it again.
 cell:struck | Deleted | The server has just deleted this entry. If another entry has replaced it, it
     is below that entry.
 cell:harmed | Entries in conflict | Red entries contradict each other, or the red receipt or ticket above
     their column. This never happens in correct Raft.
 cell:fold | Folded entries | Scroll to see these entries. If a log ends among them, the text shows
     its last index.
-cell:snapshot | Snapshot | A snapshot of the state machine replaces these entries.
+cell:snapshot | Snapshot | A snapshot of the state machine replaces these entries. The block shows
+    the last index and term, and the values.
+snapshot:part | Partial snapshot | A bar shows how much of the leader's snapshot has arrived.
 cell:memory | Only in memory | A hatched tile: the entry is not on the server's disk yet. If the
     server crashed now, the entry would be lost.
 line:waits | What a server waits for | The last line of a card names the servers whose votes or
     confirmations have arrived, and how many more are needed. A leader counts itself once it has saved
-    the entry. During joint consensus, old and new voters are counted separately.
-line:voters | Its voters | After the members have changed, each card lists the voters according to its
-    own log. The lists differ until all servers have the entry with the change.
+    the entry. During joint consensus, old and new voters are counted separately. The same line tells
+    what the server has just decided.
+line:voters | Its voters | After the members have changed, the first line below a log lists the voters
+    according to this log. The lists differ until all servers have the entry with the change.
 mark:match_index | matchIndex | The leader knows that this follower's log matches the leader's log
     up to this entry. Select the leader to see it.
 mark:next_index | nextIndex | The next entry that the leader will send to this follower. Select the
@@ -248,6 +269,7 @@ def kinds_of_piece(look: Look) -> Iterator[str]:
                 f"cell:{look.commit}": True,
                 "cell:no-op": look.is_no_op,
                 "cell:members": look.is_configuration,
+                "cell:skipped": look.is_skipped,
                 "cell:struck": look.is_struck,
                 "cell:harmed": look.is_harmed,
                 "cell:memory": look.is_in_memory,
@@ -257,6 +279,14 @@ def kinds_of_piece(look: Look) -> Iterator[str]:
             yield "cell:committed"
         case BlockLook():
             yield "cell:snapshot"
+        case ProgressLook():
+            yield "snapshot:part"
+        case CardLook():
+            yield "card"
+        case MachineLook(machine):
+            yield "machine"
+            if machine.sessions:
+                yield "machine:session"
         case FoldLook():
             yield "cell:fold"
         case PointerLook():

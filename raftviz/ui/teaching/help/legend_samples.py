@@ -15,13 +15,19 @@ from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.event_codes import Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import Lanes, TimeScale
+from raftviz.ui.stage.logs.heads import RowHead
+from raftviz.ui.stage.logs.machine import MachineView, ValueChip
 from raftviz.ui.stage.logs.pieces import (
     BlockLook,
     BracketLook,
+    CardLook,
     FoldLook,
+    HeadLook,
     Look,
+    MachineLook,
     Piece,
     PointerLook,
+    ProgressLook,
     TextLook,
 )
 from raftviz.ui.stage.ring.picture import ClusterPicture
@@ -42,6 +48,7 @@ Sample = ClusterPicture | LogsSample | TimelinePicture
 
 _X, _Y = WIDTH / 2, HEIGHT / 2
 _TILE = Box(_X - 24, _Y - 20, 48, 40)
+_CARD = Box(0, 3, WIDTH, HEIGHT - 6)
 
 
 def _tile(dx: float = 0.0, **look: Any) -> Piece:
@@ -54,6 +61,19 @@ def _tile(dx: float = 0.0, **look: Any) -> Piece:
 def _marked_tile(look: Look, x: float, y: float, half: float = 5.0) -> LogsSample:
     """Return a log entry with a sign, whose center is at this distance from that of the entry."""
     return _tile(), Piece(look, Box.around(_X + x, _Y + y, half, half))
+
+
+def _card(role: str) -> LogsSample:
+    """Return the beginning of the card of a server with this role."""
+    head = RowHead("S3", role, 2, "2", is_leader=role == "leader")
+    border = CardLook(head.term * head.is_leader)
+    return Piece(border, _CARD), Piece(HeadLook(head, 12), _CARD.grown(-5, -4))
+
+
+def _machine(*sessions: str) -> LogsSample:
+    """Return a state machine with two values."""
+    values = ValueChip("x=1"), ValueChip("y=2")
+    return (Piece(MachineLook(MachineView("applied #3", values, 2, sessions), 12), _CARD),)
 
 
 LANES = Lanes(1, 4.0, HEIGHT - 8.0, 6.0)
@@ -96,7 +116,19 @@ def _arrow(
 
 SAMPLES: dict[str, Sample] = {
     **RING_SAMPLES,
-    # Logs
+    # Cards
+    "card": _card("leader"),
+    "role:candidate": _card("candidate"),
+    "role:pre-candidate": (
+        Piece(CardLook(), _CARD),
+        Piece(TextLook("pre-candidate", 12, "text"), _CARD),
+    ),
+    "machine": _machine(),
+    "machine:session": _machine("C1·2 → ok"),
+    "snapshot:part": (Piece(ProgressLook(0.6), _TILE.grown(20, -14)),),
+    "cell:skipped": (
+        Piece(TileLook(2, "x=1", commit="known", is_skipped=True), _TILE.grown(16, 0)),
+    ),
     "cell:committed": (Piece(BracketLook("committed", 12), _TILE.grown(30, -11)),),
     **{f"cell:{commit}": (_tile(commit=commit),) for commit in ("known", "open", "hidden")},
     "cell:no-op": (_tile(text="", is_no_op=True),),

@@ -91,7 +91,8 @@ class DiagramTracks:
     def _note_layers(self, count: int, state: StageState) -> RingLayout:
         """Add the symbols that stand still, and return their layout."""
         plan = signs.layout_of(state, self._size, self._text_scale)
-        self._note("ground", count, (plan, state.setting, state.islands), self._ground, state)
+        ground = plan, state.setting, state.islands, state.clients if plan.islands else ()
+        self._note("ground", count, ground, self._ground, state)
         self._note("glides", count, (plan, state.setting), self._glide, state)
         self._note("clients", count, (plan, state.clients), self._clients, state)
         self._note("servers", count, (plan, state.servers, state.stripes), self._servers, state)

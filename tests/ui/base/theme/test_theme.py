@@ -110,12 +110,16 @@ def test_no_term_looks_like_the_accent_of_a_selection(theme: Theme) -> None:
 
 
 @pytest.mark.parametrize("name", [name for name, theme in THEMES.items() if theme.dark])
-def test_no_line_or_text_is_brown_or_olive_in_a_dark_theme(name: str) -> None:
-    """Brown and olive are dark colors with much yellow. The fills of orange and yellow terms are such colors."""
+def test_no_leader_or_line_is_brown_or_olive_in_a_dark_theme(name: str) -> None:
+    """Brown and olive are dark colors with much yellow. The fills of orange and yellow terms are such colors.
+
+    White text needs a lightness below 50. There, only a vivid orange does not look brown.
+    """
     for color in THEMES[name].terms:
-        for shade in (color.line, color.on_fill):
-            lightness, _, yellow = seen_with("none", shade)
-            assert lightness > 55 or yellow < 8, shade
+        for shade in (color.solid, color.line, color.on_fill):
+            lightness, red, yellow = seen_with("none", shade)
+            is_vivid_orange = shade == color.solid and lightness > 49 and red > 35 and yellow > 55
+            assert lightness > 55 or yellow < 8 or is_vivid_orange, shade
 
 
 @themes

@@ -2,7 +2,7 @@
 
 from raftviz.raft.cluster import Options
 from raftviz.ui.stage.model.state import stage_state
-from tests.core.sim.worlds import do, led_by, wait
+from tests.core.sim.worlds import do, led_by, run, wait
 from tests.ui.worlds import now
 
 
@@ -24,3 +24,19 @@ def test_followers_cannot_commit_with_voters_that_their_leader_is_replacing():
     wait(world, "joint_consensus")
     do(world, "partition S1 S2 S3 | S4 S5")
     assert not island_of(world, 1).can_commit
+
+
+def test_a_leader_that_is_about_to_need_unreachable_voters_commits_only_for_now():
+    world = led_by(1, 5, members=3)
+    do(world, "members S2 S5", "partition S1 S3 S5 | S2 S4")
+    assert island_of(world, 1).verdicts[0] == "commits for now"
+
+
+def test_a_conclusion_is_provisional_until_the_last_confirmation_has_crossed():
+    world = led_by(1, 5, members=3, seed=60, options=Options(check_quorum=False))
+    do(world, "members S4 S5")
+    run(world, 85)
+    do(world, "partition S1 S4 S5 | S2 S3")
+    before = island_of(world, 1).verdicts[0]
+    run(world, 10)
+    assert (before, island_of(world, 1).verdicts[0]) == ("no commit for now", "can commit")

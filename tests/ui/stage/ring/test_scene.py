@@ -325,14 +325,26 @@ def test_three_servers_use_the_area_of_the_ring() -> None:
 
 @pytest.mark.parametrize("groups", ["S1 S2 | S3 S4 S5", "S1 | S2 | S3 | S4 S5"])
 @pytest.mark.parametrize("asked", [(1, 3, 2), (4, 1, 3), (2, 2, 2, 2, 2)])
-def test_a_client_stands_above_the_island_that_it_talks_to(groups, asked) -> None:
+def test_a_line_joins_a_client_to_the_island_that_it_talks_to(groups, asked) -> None:
     seen = a_world()
     do(seen, f"partition {groups}", *(f"request x=1 to S{server}" for server in asked))
     shown = picture(seen, size=(320, 540))
-    for client, server in zip(shown.clients, asked, strict=True):
-        x, y = client.box.at(0.5, 1)
-        (below,) = (island for island in shown.islands if island.box.contains(x, y + 26))
-        assert server in below.servers
+    ends = [(link.source, link.target) for link in shown.links if link.kind == "contact"]
+    assert ends == [*zip(seen.clients, asked, strict=True)]
+
+
+def test_clients_keep_their_places_in_a_partition() -> None:
+    seen = a_world()
+    do(seen, "request x=1 to S1", "request x=2 to S4")
+    before = picture(seen).plan.clients
+    do(seen, "partition S1 S2 | S3 S4 S5")
+    assert picture(seen).plan.clients == before
+
+
+def test_a_harmed_server_stays_red_while_it_is_selected() -> None:
+    seen = led_by()
+    shown = picture(seen, violations=violated(seen, 3), marks=Marks(PickedServer(3)))
+    assert shown.server(3).face.is_broken
 
 
 # Partitions and cut links

@@ -25,7 +25,7 @@ PLAIN = {
     ServerSign: {"id", "face", "x", "y", "words"},
     ClientSign: {"x", "y", "half", "font"},
     MessageFace: {"half_w", "half_h", "text", "font"},
-    TileLook: {"term", "text", "sizes", "has_term", "serial", "is_skipped", "is_previous"},
+    TileLook: {"term", "text", "sizes", "has_term", "serial", "is_previous"},
     ClusterPicture: {"plan", "servers", "clients", "dots", "tokens", "opacity"},
     TimelinePicture: {
         *("scale", "lanes", "head_x", "shown", "ticks", "arrows", "bands", "known_count"),
@@ -55,6 +55,7 @@ SHOWN = {
     },
     TileLook: {
         "is_configuration": {"cell:members"},
+        "is_skipped": {"cell:skipped"},
         "is_no_op": {"cell:no-op"},
         "commit": {"cell:known", "cell:open", "cell:hidden"},
         "is_struck": {"cell:struck"},
@@ -62,7 +63,7 @@ SHOWN = {
         "is_in_memory": {"cell:memory"},
     },
     ClusterPicture: {
-        "links": {"cut:both", "cut:one way", "slow:both", "slow:one way"},
+        "links": {"cut:both", "cut:one way", "slow:both", "slow:one way", "contact:both"},
         "islands": {"island"},
         "groups": {"groups"},
         "lanes": {"lane"},
