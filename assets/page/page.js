@@ -95,7 +95,7 @@
       const [{ context, scale }, [x, y], ahead] = [this, onLane(lane, place), onLane(lane, place + 0.001)];
       const turn = Math.atan2(ahead[1] - y, ahead[0] - x);
       const [dx, dy] = [Math.cos(turn), Math.sin(turn)];
-      const away = Math.min(high + Math.abs(dx) * (wide - high), high / Math.abs(dy));
+      const away = 0.45 * high + Math.min(high + Math.abs(dx) * (wide - high), high / Math.abs(dy));
       Object.assign(context, { fillStyle: pen[2] }).beginPath();
       for (const [along, across] of [[away + high, 0], [away - 0.6 * high, 0.8 * high], [away - 0.6 * high, -0.8 * high]]) {
         context.lineTo((x + along * dx - across * dy) * scale, (y + along * dy + across * dx) * scale);

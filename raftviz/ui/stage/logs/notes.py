@@ -1,6 +1,7 @@
 """The two lines below the log of a card: the standing facts, and a note about the present."""
 
 from collections.abc import Iterable, Iterator
+from functools import lru_cache
 from itertools import islice
 
 import msgspec
@@ -125,11 +126,16 @@ def _have_changed(members: Iterable[Host]) -> bool:
     return any(shown_log(host).configurations for host in members)
 
 
+@lru_cache(maxsize=1)
+def _shows_voters(state: StageState) -> bool:
+    return _have_changed(state.cluster.hosts.values())
+
+
 def _facts(state: StageState, host: Host) -> Iterator[str]:
     server, around = host.server, state.setting.around
     if host.disk.bad_bits:
         yield DAMAGED_DISK
-    if _have_changed(state.cluster.hosts.values()):
+    if _shows_voters(state):
         yield _voters(state, host)
     if around.details >= _DISK_DETAILS and "durable" not in host.unknown:
         stored = host.disk.durable

@@ -86,7 +86,20 @@ def layout(
     ring, spots = _on_ring(len(servers), room, radius, _TALLEST)
     present = [client for client in clients if client not in departed]
     pills = dict.fromkeys(clients, row._replace(w=0)) | _pills(row, present, harmed, font)
-    plan = RingLayout(width, height, ring, 0, 0, font, {}, pills, (), footer, has_labels=True)
+    plan = RingLayout(
+        width,
+        height,
+        ring,
+        0,
+        0,
+        font,
+        {},
+        pills,
+        (),
+        footer,
+        has_labels=True,
+        text_scale=text_scale,
+    )
     plan = _with_servers(plan, dict(zip(servers, spots, strict=True)), radius)
     return _with_islands(plan, [*_cells(groups, room, font)]) if groups else plan
 

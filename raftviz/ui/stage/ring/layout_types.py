@@ -81,6 +81,7 @@ class RingLayout:
     islands: tuple[IslandArea, ...]
     footer: Box
     has_labels: bool
+    text_scale: float
 
     @property
     def reach(self) -> float:

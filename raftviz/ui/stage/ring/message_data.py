@@ -4,7 +4,9 @@ A message is one object on its lane: a token, or a dot for a heartbeat and its s
 Lengths are in logical pixels. A ``color`` is the first term that has this color, or 0 for clients.
 """
 
+from array import array
 from collections.abc import Iterator, Sequence
+from functools import cached_property
 from typing import Literal, NamedTuple
 
 import attrs
@@ -31,7 +33,7 @@ class TokenTile(NamedTuple):
     color: int
 
 
-class MessageFace(msgspec.Struct, frozen=True, gc=False):
+class MessageFace(msgspec.Struct, frozen=True, gc=False, cache_hash=True):
     """The appearance of a message: solid if it ``is_request``, and otherwise white.
 
     ``tag`` names an outdated term. A heartbeat or its success ``is_routine``.
@@ -77,7 +79,12 @@ class MessageLook:
     words: MessageWords | None = None
     stretch: tuple[float, float] = (0.0, 1.0)
 
-    @property
+    @cached_property
+    def route(self) -> bytes:
+        """The lane and the stretch as eight doubles, for NumPy."""
+        return array("d", (*self.lane, *self.stretch)).tobytes()
+
+    @cached_property
     def has_nose(self) -> bool:
         """Whether the token points to its receiver. Dots and the tokens of large clusters do not."""
         return self.words is not None and not self.token.is_dot

@@ -1,18 +1,16 @@
-"""Calculates the trajectories and the positions of the messages in flight."""
+"""Calculates the undisturbed trajectory of a message, and the positions of many messages."""
 
-import struct
 from array import array
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
-from itertools import starmap
+from collections.abc import Iterable, Sequence
+from operator import attrgetter
 from typing import Any
 
-import attrs
 from msgspec.structs import replace
 
 from raftviz.core.explain.message_words import DECIDING_FIELDS, stage_words
 from raftviz.core.sim.events import Lost
-from raftviz.core.sim.host import CRASHED
+from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.raft.messages import message_name
 from raftviz.ui.base.theme.message_symbols import REQUESTS, shape_of
@@ -20,7 +18,6 @@ from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.ring.lanes import lane_of
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import Dots, LaneSign, LossSign, MessageLook, Way
-from raftviz.ui.stage.ring.token_courses import with_courses
 from raftviz.ui.stage.ring.token_faces import UNKNOWN_REQUEST, UNKNOWN_RESPONSE, message_look
 
 MOST_LANES = 100
@@ -32,82 +29,34 @@ _WAITING = 0.8
 _MANY = 100
 """From this number of messages on, NumPy calculates their positions."""
 
-_COURSE = struct.Struct("11d")
-"""A message's motion: its lane, ``since_us``, ``progress`` and ``rate`` of its way, and its stretch."""
+
+def shown_term(host: Host) -> int:
+    """Return the term of a server, also if it has crashed. Return 0 if the term is unknown."""
+    server = host.disk.durable if host.status is CRASHED else host.server
+    return 0 if "current_term" in host.unknown else server.current_term
 
 
-@attrs.frozen(eq=False)
-class Trajectories:
-    """The trajectories of the messages in flight. ``of`` is what they depend on, besides the messages."""
-
-    of: tuple[object, ...]
-    known: Mapping[int, tuple[Flight, bool, Way]]
-    """For each id: the message, whether it has a tag, and its undisturbed trajectory."""
-    flying: tuple[Way, ...]
-
-
-def basis_of(plan: RingLayout, state: StageState) -> tuple[object, ...]:
-    """Return what trajectories depend on, besides their messages. On the whiteboard, held ones queue."""
-    history, cluster = state.moment.history, state.cluster
-    secrets = state.moment.secrecy, history.hidden_variants, history.is_bug_hunt
-    return plan, history, secrets, state.setting, cluster.network.is_whiteboard and cluster.flights
-
-
-def trajectories(
-    plan: RingLayout, state: StageState, before: Trajectories | None, time_us: float
-) -> Trajectories:
-    """Return the trajectories in a state. At ``time_us``, the tokens of ``before`` keep their places."""
-    of = basis_of(plan, state)
-    old = before.known if before is not None and before.of == of else {}
-    known = {}
-    for flight in state.cluster.flights.values():
-        # Two branches can use the same id for different messages. So compare the messages themselves.
-        kept = old.get(flight.id)
-        has_tag = plan.has_labels and _has_tag(state, flight)
-        if kept is None or kept[0] is not flight or kept[1] != has_tag:
-            kept = flight, has_tag, way_of(plan, state, flight, has_tag=has_tag)
-        known[flight.id] = kept
-    ways = [way for _, _, way in known.values()]
-    if state.moment.network.is_whiteboard:
-        ways = _queued(ways)
-    flying = shown_ways(ways, state)
-    if plan.has_labels:
-        earlier = {
-            way.flight_id: way
-            for way in (before.flying if before else ())
-            if before
-            and way.flight_id in known
-            and known[way.flight_id][0].message is before.known[way.flight_id][0].message
-            and (way.rate or not state.is_whiteboard)
-        }
-        flying = with_courses(flying, earlier, time_us)
-    return Trajectories(of, known, flying)
-
-
-def _has_tag(state: StageState, flight: Flight) -> bool:
+def has_tag(state: StageState, flight: Flight, receiver: Host | None) -> bool:
     """Return whether a token names its term, because its receiver has a higher one.
 
     If a student decides about the message, it always names its term. Otherwise, the tag would be a hint.
     """
-    term, host = getattr(flight.message, "term", 0), state.cluster.hosts.get(flight.target)
-    if not term or host is None or "term" in flight.unknown or "terms" not in state.details:
+    term = getattr(flight.message, "term", 0)
+    if not term or receiver is None or "term" in flight.unknown or "terms" not in state.details:
         return False
-    if state.moment.secrecy.viewpoint:
-        return True
-    receiver = host.disk.durable if host.status is CRASHED else host.server
-    return term < receiver.current_term and "current_term" not in host.unknown
+    return bool(state.moment.secrecy.viewpoint) or term < shown_term(receiver)
 
 
-def _queued(ways: Sequence[Way]) -> list[Way]:
+def queued(ways: Sequence[Way]) -> list[Way]:
     """Let the messages that were held as they were sent wait in a line before their receivers."""
     waiting = [way for way in ways if way.look.token.is_held and not way.progress]
     lengths, ahead = Counter(way.look.lane for way in waiting), Counter[object]()
-    queued = [way for way in ways if way not in waiting]
+    placed = [way for way in ways if way not in waiting]
     for way in waiting:
         lane = way.look.lane
-        queued.append(replace(way, progress=_WAITING * (1 - ahead[lane] / lengths[lane])))
+        placed.append(replace(way, progress=_WAITING * (1 - ahead[lane] / lengths[lane])))
         ahead[lane] += 1
-    return queued
+    return placed
 
 
 def shown_ways(ways: Iterable[Way], state: StageState) -> tuple[Way, ...]:
@@ -172,13 +121,17 @@ class DotPlacer:
 
     def __init__(self, ways: Sequence[Way]) -> None:
         self.ways = ways
-        self._rows = [(*w.look.lane, w.since_us, w.progress, w.rate, *w.look.stretch) for w in ways]
-        self._courses, self._gives_way = None, any(way.course for way in ways)
-        if len(ways) >= _MANY:
-            import numpy as np  # noqa: PLC0415 - the import is slow, and only many messages need it
+        self._courses, self._gives_way = None, any(map(attrgetter("course"), ways))
+        if len(ways) < _MANY:
+            self._rows = [
+                (*w.look.lane, w.since_us, w.progress, w.rate, *w.look.stretch) for w in ways
+            ]
+            return
+        import numpy as np  # noqa: PLC0415 - the import is slow, and only many messages need it
 
-            rows = starmap(_COURSE.pack, self._rows)
-            self._courses = np.frombuffer(b"".join(rows)).reshape(-1, 11).T.copy()
+        routes = np.frombuffer(b"".join([way.look.route for way in ways])).reshape(-1, 8)
+        motions = (map(attrgetter(name), ways) for name in ("since_us", "progress", "rate"))
+        self._courses = [*routes.T.copy(), *(np.fromiter(it, float, len(ways)) for it in motions)]
 
     def at(self, time_us: float, steps: int = 0) -> Dots:
         """Return the messages at a time. ``steps`` is described in ``Way.part``."""
@@ -201,7 +154,7 @@ class DotPlacer:
         return self._many_at(self._courses, time_us)
 
     def _many_at(self, courses: Any, time_us: float) -> Dots:
-        x1, y1, cx, cy, x2, y2, since_us, progress, rate, low, high = courses
+        x1, y1, cx, cy, x2, y2, low, high, since_us, progress, rate = courses
         part = low + (high - low) * (progress + rate * (time_us - since_us)).clip(0.0, 1.0)
         rest = 1 - part
         first, middle, last = rest * rest, 2 * rest * part, part * part

@@ -28,13 +28,12 @@ from raftviz.ui.stage.ring.message_fields import fields_sign
 from raftviz.ui.stage.ring.message_layout import (
     MOST_LANES,
     DotPlacer,
-    Trajectories,
     lane_sign,
     loss_sign,
-    trajectories,
 )
 from raftviz.ui.stage.ring.picture import NO_MARKS, ClusterPicture, Marks
 from raftviz.ui.stage.ring.symbol_data import LinkSign, ServerSign
+from raftviz.ui.stage.ring.trajectories import Trajectories, trajectories
 
 _CROWD = 40
 """More tokens are placed and painted together with the dots, which is faster. Their noses do not turn."""
@@ -77,7 +76,7 @@ class RingScene:
         of = (state, size, text_scale, frame.subject, frame.is_still, marks)
         if of != self._of:
             plan = signs.layout_of(state, size, text_scale)
-            self._laid = trajectories(plan, state, self._laid, time_us)
+            self._laid = trajectories(plan, state, self._laid)
             self._of, self._still = of, still_parts(plan, frame, marks)
             self._sort(self._laid.flying, frame, marks)
         steps, plan = _LANE_STEPS * reduced_motion, self._still.plan
@@ -106,15 +105,17 @@ class RingScene:
         plan, named = self._still.plan, _named_messages(ways, frame, marks)
         self._named = named if frame.is_still and plan.has_labels else frozenset()
         self._tokens = [way for way in ways if way.look.has_nose] if plan.has_labels else []
+        with_lanes = self._tokens
         if len(self._tokens) > _CROWD:
+            with_lanes = [way for way in self._tokens if way.flight_id in named]
             self._tokens = [way for way in self._tokens if way.course or way.flight_id in named]
         self._tokens.sort(key=lambda way: way.flight_id in named)
         ids = {way.flight_id for way in self._tokens}
         self._dots = DotPlacer([way for way in ways if way.flight_id not in ids] if ids else ways)
         self._loss = loss_sign(plan, frame.state, frame.subject.number)
         self._lanes: tuple[LaneSign, ...] = ()
-        every = [*(self._dots.ways if frame.is_still else ()), *self._tokens]
-        for shown in (every, self._tokens, [way for way in every if way.flight_id in named]):
+        every = [*self._dots.ways, *self._tokens] if frame.is_still else with_lanes
+        for shown in (every, with_lanes, [way for way in every if way.flight_id in named]):
             looks = {way.look.lane: way.look for way in shown}.values()
             if len(looks) <= MOST_LANES:
                 self._lanes = tuple([lane_sign(plan, look) for look in looks])

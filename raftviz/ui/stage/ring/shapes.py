@@ -115,7 +115,7 @@ def _nose(color: int, size: float, heading: int) -> Shape:
 def nose(face: MessageFace, lane: Lane, place: float = 0.5) -> Placed:
     """Return the nose of a token, where the lane leaves the token. Its position is relative to the token."""
     (dx, dy), high = lane.direction(place), face.half_h
-    away = min(high + abs(dx) * (face.half_w - high), high / (abs(dy) or 0.01))
+    away = 0.45 * high + min(high + abs(dx) * (face.half_w - high), high / (abs(dy) or 0.01))
     return (
         _nose(face.color, high, round(atan2(dy, dx) * _HEADINGS / (2 * pi))),
         away * dx,

@@ -119,8 +119,9 @@ def client_signs(
     """
     if named is None or len(state.clients) <= _MOST_CLIENTS or not _own_server(state):
         named = state.cluster.clients
-    flights = state.cluster.flights.values()
-    named = {*named, *(end for flight in flights for end in (flight.source, flight.target))}
+    else:
+        flights = state.cluster.flights.values()
+        named = {*named, *(end for flight in flights for end in (flight.source, flight.target))}
     return tuple(
         [
             ClientSign(client, *plan.center(client.id), (box.w / 2, box.h / 2), plan.font)

@@ -169,9 +169,7 @@ class DotLayer:
         return self._values
 
     def _note_noses(self, ways: Sequence[Way]) -> None:
-        looks = [
-            (at, way.look) for at, way in enumerate(ways) if way.look.words and way.look.has_nose
-        ]
+        looks = [(at, way.look) for at, way in enumerate(ways) if way.look.has_nose]
         old = self._nose_images
         self._nose_images = {look: old.get(look) or self._nose(look) for _, look in looks}
         self._noses = [(at, *self._nose_images[look]) for at, look in looks]

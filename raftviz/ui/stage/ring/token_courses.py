@@ -28,7 +28,7 @@ _SAMPLES, _GAP = 64, 4.0
 _BLEND = 6
 """The number of steps in which a token changes over to another course."""
 
-_MOST_PLANNED = 32
+MOST_PLANNED = 32
 """Among more messages, a new token would find no free course, so it does not search for one."""
 
 _MOST_YIELDING = 4
@@ -53,7 +53,7 @@ def with_courses(
             planned[way.flight_id] = old
         else:
             fresh.append(way)
-    gives_way = len(ways) <= _MOST_PLANNED and any(way.look.has_nose for way in ways)
+    gives_way = len(ways) <= MOST_PLANNED and any(way.look.has_nose for way in ways)
 
     def plan(way: Way, others: Iterable[Way]) -> tuple[Way, list[Way]]:
         old = earlier.get(way.flight_id)
@@ -67,7 +67,7 @@ def with_courses(
         best, obstacles = plan(way, planned.values() if gives_way else ())
         changed = [best]
         for yielding in (
-            _choices(obstacles) if way.look.has_nose and len(ways) <= _MOST_PLANNED / 2 else ()
+            _choices(obstacles) if way.look.has_nose and len(ways) <= MOST_PLANNED / 2 else ()
         ):
             others = [other for other in planned.values() if other not in yielding]
             for moved in (way, *yielding):
@@ -107,7 +107,9 @@ def _planned(
         for _, places in avoided:
             blocked = [*map(or_, blocked, places)]
         if not way.rate:
-            path = [_nearest(_ALL & ~blocked[0] or _ALL, now)] * (_STEPS + 1)
+            # The rest of the course is for the time after the release.
+            place = _nearest(_ALL & ~blocked[0] or _ALL, now)
+            path = [max(place, min(step, place + 2 * (step - now - 1))) for step in _UNDISTURBED]
         elif before:
             place = round((before.place(time_us) - first) / (last - first or 1) * _STEPS)
             path = _path(blocked, now, min(max(place, 0), _STEPS))
@@ -115,19 +117,30 @@ def _planned(
             path = _path(blocked)
         course = [first + (last - first) * at / _STEPS for at in path]
         way = replace(way, course=() if path == _UNDISTURBED else tuple(course))
-        bits = [1 << place for place in path[now:]]
+        bits = [1 << place for place in path[now : None if way.rate else now + 1]]
         if not (hit := [other for other, places in avoided if any(map(and_, places[now:], bits))]):
             break
     if hit:
         hit += [other for other, places in by_tokens if other not in hit and any(places[now:])]
-    return _continued(way, before, time_us) if before else way, hit
+    return continued(way, before, time_us) if before else way, hit
 
 
-def _continued(way: Way, before: Way, time_us: float) -> Way:
+def on_course_of(way: Way, other: Way) -> Way:
+    """Return a trajectory with the course of another. A held token is wider, so it keeps off the servers."""
+    if not other.course and other.look.stretch == way.look.stretch:
+        return replace(way, course=())
+    way, (first, last) = replace(way, course=other.course or other.look.stretch), way.look.stretch
+    if way.rate or first <= way.place_at(way.progress) <= last:
+        return way
+    places = (way.place_at(step / _STEPS) for step in _UNDISTURBED)
+    return replace(way, course=tuple([min(max(place, first), last) for place in places]))
+
+
+def continued(way: Way, before: Way, time_us: float) -> Way:
     """Return the trajectory of a changed message, such that it starts where its token is now."""
     place = before.place(time_us)
     if not way.rate:
-        return replace(way, course=(before.place(way.since_us),) * 2)
+        return on_course_of(way, before)
     if not (offset := place - way.place(time_us)):
         return way
     now, course = way.part(time_us) * _STEPS, []

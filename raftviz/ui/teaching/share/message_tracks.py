@@ -12,6 +12,7 @@ from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, Way
 from raftviz.ui.stage.ring.message_fields import fields_sign
 from raftviz.ui.stage.ring.message_glyphs import lane_pen, line_color
+from raftviz.ui.stage.ring.trajectories import Trajectories, basis_of, trajectories
 from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
 from raftviz.ui.teaching.share.drawings import THEMES, Table
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
@@ -23,7 +24,7 @@ class MessageTracks:
     def __init__(self, symbols: ShapeSymbols, stretch: Stretch, kinds: set[str]) -> None:
         start = stretch.moment(stretch.start.count)
         self._symbols, self._start, self._kinds = symbols, start, kinds
-        self._laid: message_layout.Trajectories | None = None
+        self._laid: Trajectories | None = None
         self._count = 0
         self._looks, self._routes, self._courses = Table(), Table(), Table()
         self._known: dict[Hashable, int] = {}
@@ -70,12 +71,7 @@ class MessageTracks:
 
     def _note_state(self, plan: RingLayout, state: StageState) -> None:
         before, last = self._laid, state.moment.last
-        if (
-            not plan.has_labels
-            and before
-            and last
-            and before.of == message_layout.basis_of(plan, state)
-        ):
+        if not plan.has_labels and before and last and before.of == basis_of(plan, state):
             # A large cluster has thousands of messages, which do not depend on each other.
             flights = (flight for flight in last.flights if is_shown(flight, state.details))
             ways = [message_layout.way_of(plan, state, flight) for flight in flights]
@@ -83,12 +79,12 @@ class MessageTracks:
                 self._begin(way, plan)
             self._end(last.ended)
             return
-        self._laid = message_layout.trajectories(plan, state, before, state.moment.time_us)
+        self._laid = trajectories(plan, state, before)
         old = {way.flight_id: way for way in before.flying} if before else {}
         for flight_id in self._flying.keys() - {way.flight_id for way in self._laid.flying}:
             self._end(flight_id)
         for way in self._laid.flying:
-            if old.get(way.flight_id) is not way:
+            if old.get(way.flight_id) != way:
                 self._begin(way, plan)
 
     def _end(self, flight_id: int | None) -> None:

@@ -32,6 +32,17 @@ def frames(seen, times):
         yield frame_at(Moment(end.history, end.branch, end.branch.count_at(time_us), time_us))
 
 
+def longest_jump(seen, times):
+    scene = RingScene()
+    return max(
+        dist((old.x, old.y), (sign.x, sign.y))
+        for before, after in pairwise(scene.picture(frame, RING) for frame in frames(seen, times))
+        for sign in after.messages
+        # A lane moves with its client, when another client joins the row.
+        if (old := before.message(sign.id)) and old.lane == sign.lane
+    )
+
+
 def places(picture):
     return {sign.id: (sign.x, sign.y) for sign in picture.messages}
 
@@ -50,6 +61,24 @@ def test_tokens_overlap_in_at_most_2_percent_of_the_pauses_of_contested_election
     assert sum(overlaps) <= 0.02 * len(overlaps)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("start", ["", "requests every 9ms", "partition S1 S2"])
+def test_the_places_do_not_depend_on_the_way_to_a_moment(start):
+    actions = "timeout S1\ntimeout S3\nrun 2ms\nhold RequestVote S1 -> S2\ntimeout S4\nrun 400ms"
+    seen, scene = played(f"cluster 5 seed=2\n{start}\n{actions}").world, RingScene()
+    times = [*range(0, 24_000, 4_000), *range(400_000, 380_000, -4_000), 15_000, 9_000]
+    for frame in frames(seen, times):
+        assert places(scene.picture(frame, RING)) == places(RingScene().picture(frame, RING))
+
+
+@pytest.mark.slow
+def test_no_token_jumps_in_traffic_that_never_rests():
+    seen = played(
+        "cluster 5 seed=2\ntimeout S1\nrequests every 3ms\nrun 300ms\ntimeout S3\nrun 20ms"
+    ).world
+    assert longest_jump(seen, range(299_000, seen.time_us, 50)) < 8
+
+
 def test_pausing_moves_no_token():
     scene = RingScene()
     for frame in frames(contested(5), range(0, 30_000, 3_000)):
@@ -62,13 +91,7 @@ def test_pausing_moves_no_token():
 @pytest.mark.parametrize("direction", [1, -1])
 def test_no_token_jumps_while_it_flies(start, direction):
     seen = played(f"cluster 5 seed=2\n{start}\ntimeout S1\ntimeout S3\ntimeout S4\nrun 40ms").world
-    scene, times = RingScene(), range(0, seen.time_us, 50)[::direction]
-    shown = [scene.picture(frame, RING) for frame in frames(seen, times)]
-    for before, after in pairwise(shown):
-        for sign in after.messages:
-            # A lane moves with its client, when another client joins the row.
-            if (old := before.message(sign.id)) and old.lane == sign.lane:
-                assert dist((old.x, old.y), (sign.x, sign.y)) < 8
+    assert longest_jump(seen, range(0, seen.time_us, 50)[::direction]) < 8
 
 
 def test_holding_a_message_moves_no_token():

@@ -1,0 +1,187 @@
+"""Calculates the trajectories of all messages in a state, however the user has reached this state.
+
+The course of a token depends on the tokens before it. So the courses are planned event by event, from the
+start of a *burst*: the last time at which the network was quiet. Traffic that never rests has no such start.
+There, tokens pass over each other, and a jump in time never has to plan more than a few events.
+"""
+
+from bisect import bisect_left
+from collections.abc import Mapping
+from typing import NamedTuple
+
+import attrs
+
+from raftviz.core.explain.message_words import message_words
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.links.network import Flight, HeldFlight
+from raftviz.ui.stage.model.state import StageState, stage_state
+from raftviz.ui.stage.ring.layout_types import RingLayout
+from raftviz.ui.stage.ring.message_data import Way
+from raftviz.ui.stage.ring.message_layout import has_tag, queued, shown_term, shown_ways, way_of
+from raftviz.ui.stage.ring.signs import layout_of
+from raftviz.ui.stage.ring.token_courses import MOST_PLANNED, continued, on_course_of, with_courses
+
+_LONGEST_BURST = 128
+"""The maximum number of events of a burst."""
+
+
+class _Known(NamedTuple):
+    """A message with its trajectory, and the start of its burst with the trajectory that was planned there."""
+
+    flight: Flight
+    way: Way
+    start: int | None = None
+    planned: Way | None = None
+
+
+@attrs.frozen(eq=False)
+class Trajectories:
+    """The trajectories of the messages in flight. The other fields only save work in the next state."""
+
+    flying: tuple[Way, ...]
+    of: tuple[object, ...]
+    known: Mapping[int, _Known] = {}
+    bursts: Mapping[tuple[object, ...], "_Burst"] = {}
+
+
+def basis_of(plan: RingLayout, state: StageState) -> tuple[object, ...]:
+    """Return what trajectories depend on, besides their messages. On the whiteboard, held ones queue."""
+    cluster = state.cluster
+    terms = plan.has_labels and [*map(shown_term, cluster.hosts.values())]
+    waiting = cluster.network.is_whiteboard and cluster.flights
+    return plan, _run_of(state.moment), state.setting, terms, waiting
+
+
+def _run_of(moment: Moment) -> tuple[object, ...]:
+    return moment.branch, moment.secrecy, moment.history.hidden_variants, moment.history.is_bug_hunt
+
+
+def trajectories(plan: RingLayout, state: StageState, before: Trajectories | None) -> Trajectories:
+    """Return the trajectories in a state. They do not depend on those ``before``."""
+    of, moment, flights = basis_of(plan, state), state.moment, state.cluster.flights
+    if moment.network.is_whiteboard or moment.secrecy.viewpoint:
+        return Trajectories(_without_clock(plan, state), of)
+    old = before.known if before and before.of == of else {}
+    view = _run_of(moment), plan.width, plan.height, plan.text_scale
+    known, bursts = {}, dict[tuple[object, ...], _Burst]()
+    for number, flight in flights.items():
+        kept = old.get(number)
+        if kept is None or kept.flight is not flight:
+            kept, start = None, _start_of_burst(moment, flight) if plan.has_labels else None
+        else:
+            start = kept.start
+        planned = None
+        if start is not None:
+            if (key := (view, start)) not in bursts:
+                burst = before.bursts.get(key) if before else None
+                bursts[key] = burst or _Burst(plan, state, start)
+            planned = bursts[key].ways_at(moment.count).get(number)
+        if kept is None or kept.planned is not planned:
+            kept = _Known(flight, _way(plan, state, flight, planned), start, planned)
+        known[number] = kept
+    return Trajectories(shown_ways([kept.way for kept in known.values()], state), of, known, bursts)
+
+
+def _without_clock(plan: RingLayout, state: StageState) -> tuple[Way, ...]:
+    """Return the trajectories on the whiteboard or in a decision. There, no message is moving."""
+    moment, hosts = state.moment, state.cluster.hosts
+    ways = [
+        way_of(plan, state, flight, has_tag=has_tag(state, flight, hosts.get(flight.target)))
+        for flight in state.cluster.flights.values()
+    ]
+    shown = shown_ways(queued(ways), state)
+    time_us = moment.branch.time_at(moment.count)
+    return with_courses(shown, {}, time_us) if plan.has_labels else shown
+
+
+def _way(plan: RingLayout, state: StageState, flight: Flight, planned: Way | None) -> Way:
+    """Return a trajectory with its planned course. The message can have changed after its burst."""
+    if not plan.has_labels:
+        return way_of(plan, state, flight)
+    moment, sent = state.moment, flight.caught if isinstance(flight, HeldFlight) else flight
+
+    def has_tag_at(count: int) -> bool:
+        return has_tag(state, flight, moment.history.host_at(moment.branch, flight.target, count))
+
+    is_tagged = flight.target > 0 and has_tag_at(moment.count)
+    way = way_of(plan, state, flight, has_tag=is_tagged)
+    if planned and planned.look.lane != way.look.lane:
+        planned = None
+    if is_tagged and not (planned and planned.look.token.tag):
+        counts = range(max(0, flight.cause + 1), moment.count + 1)
+        if later := bisect_left(counts, 1, key=has_tag_at):
+            untagged = way_of(plan, state, sent)
+            planned = continued(
+                way_of(plan, state, sent, has_tag=True),
+                on_course_of(untagged, planned or untagged),
+                moment.branch.time_at(counts[later]),
+            )
+    if planned is None and sent is not flight:
+        planned = way_of(plan, state, sent, has_tag=is_tagged)
+    return on_course_of(way, planned) if planned else way
+
+
+def _start_of_burst(moment: Moment, flight: Flight) -> int | None:
+    """Return the number of events before the burst of a message, or None if it belongs to no burst.
+
+    If the network is never empty, it is enough for a token that no other token moves between servers.
+    """
+    sent = min(max(0, flight.cause), moment.count)
+
+    def is_moving_token(other: Flight) -> bool:
+        is_moving = min(other.source, other.target) > 0 and type(other) is not HeldFlight
+        return is_moving and message_words(moment, other) is not None
+
+    for disturbs in (None, is_moving_token):
+        start = sent
+        while sent - start < _LONGEST_BURST:
+            if len(flights := moment.branch.flights(start)) > MOST_PLANNED:
+                return None
+            causes = [max(0, other.cause) for other in filter(disturbs, flights.values())]
+            if (first := min(causes, default=start)) >= start:
+                return start
+            start = first
+        if message_words(moment, flight) is None:
+            break
+    return None
+
+
+class _Burst:
+    """Plans the courses after each event, from the count ``start`` on, in the layout of that event."""
+
+    def __init__(self, plan: RingLayout, state: StageState, start: int) -> None:
+        self._plan, self._state, self._start = plan, state, start
+        self._flights = dict(state.moment.branch.flights(start))
+        self._undisturbed: dict[int, Way] = {}
+        self._planned: list[dict[int, Way]] = []
+
+    def ways_at(self, count: int) -> Mapping[int, Way]:
+        """Return the trajectories after ``count`` events, or at the end of the burst."""
+        at = min(count - self._start, _LONGEST_BURST)
+        while len(self._planned) <= at:
+            self._planned.append(self._next(self._start + len(self._planned)))
+        return self._planned[at]
+
+    def _next(self, count: int) -> dict[int, Way]:
+        history, branch = self._state.moment.history, self._state.moment.branch
+        time_us, record = branch.time_at(count), branch[count - 1] if self._planned else None
+        if record:
+            record.update_flights(self._flights)
+        if record is None or record.part <= 0:
+            # Clients and the network change the layout.
+            moment = attrs.evolve(self._state.moment, count=count, time_us=time_us)
+            self._state, size = stage_state(moment), (self._plan.width, self._plan.height)
+            self._plan = layout_of(self._state, size, self._plan.text_scale)
+            changed = [*self._flights.values()]
+        else:
+            arriving = (other for other in self._flights.values() if other.target == record.part)
+            changed = [*record.flights, *arriving]
+        plan, state, ways = self._plan, self._state, self._undisturbed
+        for flight in changed:
+            ends = flight.source, flight.target
+            if all(end in plan.servers or end in plan.clients for end in ends):
+                host = history.host_at(branch, flight.target, count) if flight.target > 0 else None
+                ways[flight.id] = way_of(plan, state, flight, has_tag=has_tag(state, flight, host))
+        shown = shown_ways([ways[number] for number in self._flights if number in ways], state)
+        planned = with_courses(shown, self._planned[-1] if record else {}, time_us)
+        return {way.flight_id: way for way in planned}
