@@ -1,7 +1,7 @@
 """At whatever time a run is paused, the stage draws the state of the simulator, and nothing else."""
 
 from collections import Counter
-from itertools import combinations, islice
+from itertools import islice
 from random import Random
 
 import attrs
@@ -20,7 +20,7 @@ from tests.ui.stage.card_check import CardCheck
 from tests.ui.stage.card_lines import line_faults
 from tests.ui.stage.client_check import client_faults, is_ticket
 from tests.ui.stage.random_runs import random_run, random_sale
-from tests.ui.stage.resting.picture_check import SeenPicture, text_faults
+from tests.ui.stage.resting.picture_check import SeenPicture, passed_tokens, text_faults
 from tests.ui.stage.token_check import token_faults
 from tests.ui.worlds import now
 
@@ -167,7 +167,7 @@ def test_the_check_notices_a_wrong_client_or_ticket(stage):
 
 def without_passed_tokens(ring):
     """Tokens may pass over each other. ring/test_token_courses.py limits how often they do."""
-    passed = {low for low, high in combinations(ring.tokens, 2) if low.box.touches(high.box)}
+    passed = passed_tokens(ring)
     return replace(ring, tokens=tuple(sign for sign in ring.tokens if sign not in passed))
 
 

@@ -68,7 +68,9 @@ def _indexes(face) -> list[int]:
 
 def _tag(flight, moment) -> str:
     term, host = getattr(flight.message, "term", 0), moment.state.hosts.get(flight.target)
-    if not term or host is None:
+    is_lost = getattr(flight, "caught", flight).lost_why == "cut"
+    is_cut = is_lost and moment.network.is_cut(flight.source, flight.target)
+    if not term or host is None or is_cut:
         return ""
     receiver = host.disk.durable if host.status is CRASHED else host.server
     return f"t{term}" if term < receiver.current_term else ""

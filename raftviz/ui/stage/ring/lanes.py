@@ -109,7 +109,7 @@ def _spread(plan: RingLayout, line: LineSegment) -> float:
     if not plan.has_labels:
         return 1.4 * plan.token
     (ux, uy), font = line.direction, token_font(plan)
-    wide, high = (2.1, 0.95) if tokens_have_words(plan) else (0.8, 0.8)
+    wide, high = (2.1, 0.95) if tokens_have_words(plan) else (0.95, 0.95)
     most = max(high * font, 0.13 * dist(line[:2], line[2:]))
     return min(most, font * (wide * abs(uy) + high * abs(ux)))
 

@@ -7,7 +7,7 @@ If no course is free, the others may change the rest of their courses. Otherwise
 The search divides the flight into steps, and the lane into places. A set of places is the bits of an integer.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import lru_cache
 from operator import and_, or_
 
@@ -19,10 +19,10 @@ from raftviz.ui.stage.ring.message_data import Way
 _STEPS = 32
 """An undisturbed token advances by one place in each of these steps."""
 
-_FASTEST, _FARTHEST = 4, 20
+_FASTEST, _FARTHEST = 4, 24
 """The maximum number of places that a token advances in a step, and that it is ahead or behind."""
 
-_SAMPLES, _GAP = 64, 4.0
+_SAMPLES, _GAP = 64, 3.0
 """The number of parts of another token's lane that the search distinguishes, and the gap in pixels."""
 
 _BLEND = 6
@@ -41,6 +41,11 @@ _NEAR = [
     for step in range(_STEPS + 1)
 ]
 
+_Hits = dict[int, int]
+"""For the id of each token that is in the way: the number of steps in which it is hit."""
+
+_Plan = Callable[[Way, Iterable[Way]], tuple[Way, _Hits]]
+
 
 def with_courses(
     ways: Sequence[Way], earlier: Mapping[int, Way], time_us: float
@@ -55,42 +60,47 @@ def with_courses(
             fresh.append(way)
     gives_way = len(ways) <= MOST_PLANNED and any(way.look.has_nose for way in ways)
 
-    def plan(way: Way, others: Iterable[Way]) -> tuple[Way, list[Way]]:
+    def plan(way: Way, others: Iterable[Way]) -> tuple[Way, _Hits]:
         old = earlier.get(way.flight_id)
         return _planned(
-            way, others, old if old and old.look.lane == way.look.lane else None, time_us
+            replace(way, course=()),
+            others,
+            old if old and old.look.lane == way.look.lane else None,
+            time_us,
         )
 
     # A token on a short lane has the least choice, so it chooses first.
     fresh.sort(key=lambda way: (way.look.token.is_dot, round(way.look.lane.length)))
     for way in fresh:
-        best, obstacles = plan(way, planned.values() if gives_way else ())
-        changed = [best]
-        for yielding in (
-            _choices(obstacles) if way.look.has_nose and len(ways) <= MOST_PLANNED / 2 else ()
-        ):
-            others = [other for other in planned.values() if other not in yielding]
-            for moved in (way, *yielding):
-                new, hit = plan(replace(moved, course=()), others)
-                if hit:
-                    break
-                others.append(new)
-            else:
-                changed = others
-                break
-        planned.update({new.flight_id: new for new in changed})
+        planned[way.flight_id], hits = plan(way, planned.values() if gives_way else ())
+        if hits and way.look.has_nose and len(ways) <= MOST_PLANNED / 2:
+            planned = _with_room_for(way, planned, hits, plan)
     return tuple([planned[way.flight_id] for way in ways])
 
 
-def _choices(obstacles: list[Way]) -> list[list[Way]]:
-    """Return the groups of tokens that could change their courses for a new token."""
-    nearest = obstacles[:_MOST_YIELDING]
-    return [[way] for way in nearest] + [nearest] * (len(nearest) > 1)
+def _with_room_for(way: Way, planned: dict[int, Way], hits: _Hits, plan: _Plan) -> dict[int, Way]:
+    """Let other tokens change their courses for a new one, if tokens then overlap for a shorter time."""
+    nearest = sorted(hits, key=lambda number: -hits[number])[:_MOST_YIELDING]
+    best, least, new = planned, sum(hits.values()), way.flight_id
+    for yielding in [[number] for number in nearest] + [nearest] * (len(nearest) > 1):
+        tried = {number: it for number, it in planned.items() if number not in (new, *yielding)}
+        cost = 0
+        tried[new], _ = plan(way, tried.values())
+        # The new token chooses again at the end, so its hits count only then.
+        for number in (*yielding, new):
+            tried.pop(number, None)
+            tried[number], left = plan(planned[number], tried.values())
+            cost += sum(left.values()) - left.get(new, 0)
+        if not cost:
+            return tried
+        if cost < least:
+            best, least = tried, cost
+    return best
 
 
 def _planned(
     way: Way, others: Iterable[Way], before: Way | None, time_us: float
-) -> tuple[Way, list[Way]]:
+) -> tuple[Way, _Hits]:
     """Return a trajectory that avoids the others. If that fails, also return the tokens in its way.
 
     A dot avoids only tokens. A token avoids dots if it can.
@@ -101,7 +111,7 @@ def _planned(
         for other in others
         if (way.look.has_nose or other.look.has_nose) and (places := _taken(way, other, time_us))
     ]
-    by_tokens, hit = [(other, places) for other, places in taken if other.look.has_nose], []
+    by_tokens, hit = [(other, places) for other, places in taken if other.look.has_nose], _Hits()
     for avoided in (taken, by_tokens)[: bool(taken) + (len(by_tokens) < len(taken))]:
         blocked = [0] * (_STEPS + 1)
         for _, places in avoided:
@@ -118,10 +128,14 @@ def _planned(
         course = [first + (last - first) * at / _STEPS for at in path]
         way = replace(way, course=() if path == _UNDISTURBED else tuple(course))
         bits = [1 << place for place in path[now : None if way.rate else now + 1]]
-        if not (hit := [other for other, places in avoided if any(map(and_, places[now:], bits))]):
+        hit = {
+            other.flight_id: sum(map(bool, map(and_, places[now:], bits)))
+            for other, places in avoided
+            if any(places[now:])
+        }
+        if not any(hit.values()):
+            hit = {}
             break
-    if hit:
-        hit += [other for other, places in by_tokens if other not in hit and any(places[now:])]
     return continued(way, before, time_us) if before else way, hit
 
 
@@ -168,7 +182,9 @@ def _taken(way: Way, other: Way, time_us: float) -> list[int]:
         if -gain <= part <= 1 + gain:
             places = covered[round(other.place_at(part) * _SAMPLES)]
             if places and keeps_order:
-                is_behind = step / _STEPS <= part + 1e-9
+                is_behind = step / _STEPS <= part + 1e-9 * (
+                    1 if way.flight_id > other.flight_id else -1
+                )
                 places |= _ALL & -places if is_behind else places - 1
             blocked[step] = places
     return blocked

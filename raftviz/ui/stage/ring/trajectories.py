@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.core.explain.message_words import message_words
 from raftviz.core.sim.history import Moment
@@ -89,8 +90,9 @@ def _without_clock(plan: RingLayout, state: StageState) -> tuple[Way, ...]:
         way_of(plan, state, flight, has_tag=has_tag(state, flight, hosts.get(flight.target)))
         for flight in state.cluster.flights.values()
     ]
-    shown = shown_ways(queued(ways), state)
     time_us = moment.branch.time_at(moment.count)
+    resting = [replace(way, progress=way.part(time_us), rate=0.0) for way in queued(ways)]
+    shown = shown_ways(resting, state)
     return with_courses(shown, {}, time_us) if plan.has_labels else shown
 
 
@@ -107,7 +109,7 @@ def _way(plan: RingLayout, state: StageState, flight: Flight, planned: Way | Non
     way = way_of(plan, state, flight, has_tag=is_tagged)
     if planned and planned.look.lane != way.look.lane:
         planned = None
-    if is_tagged and not (planned and planned.look.token.tag):
+    if way.look.token.tag and not (planned and planned.look.token.tag):
         counts = range(max(0, flight.cause + 1), moment.count + 1)
         if later := bisect_left(counts, 1, key=has_tag_at):
             untagged = way_of(plan, state, sent)

@@ -10,7 +10,7 @@ import pytest
 from raftviz.core.sim.history import Moment
 from raftviz.ui.stage.ring.scene import RingScene
 from tests.core.sim.worlds import do, played
-from tests.ui.stage.random_runs import every_moment
+from tests.ui.stage.random_runs import every_moment, random_run
 from tests.ui.worlds import frame_at, now
 
 RING = (385.0, 535.0)
@@ -24,6 +24,10 @@ def contested(seed):
     candidates = random.sample(range(1, servers + 1), 3)
     starts = "".join(f"timeout S{at}\nrun {random.randint(1, 3000)}us\n" for at in candidates)
     return played(f"cluster {servers} seed={seed}\n{starts}run 60ms").world
+
+
+def with_faults(seed):
+    return random_run(3 + seed % 3, Random(seed), actions=4)
 
 
 def frames(seen, times):
@@ -49,13 +53,14 @@ def places(picture):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [RING, (240.0, 395.0)])
-def test_tokens_overlap_in_at_most_2_percent_of_the_pauses_of_contested_elections(size):
+@pytest.mark.parametrize("run", [contested, with_faults])
+def test_tokens_overlap_in_at_most_2_percent_of_the_pauses_on_a_whole_network(run, size):
     overlaps = []
     for seed in range(101, 131):
-        seen, scene = contested(seed), RingScene()
+        seen, scene = run(seed), RingScene()
         for frame in frames(seen, sorted(Random(seed).sample(range(seen.time_us), 40))):
             boxes = [sign.box for sign in scene.picture(frame, size).tokens]
-            if boxes:
+            if boxes and not frame.state.setting.network.cuts:
                 overlaps.append(any(box.touches(other) for box, other in combinations(boxes, 2)))
     assert len(overlaps) > 500
     assert sum(overlaps) <= 0.02 * len(overlaps)

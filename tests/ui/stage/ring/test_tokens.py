@@ -203,6 +203,11 @@ def test_each_message_is_drawn_and_no_token_covers_a_server(servers, size):
             assert shown.plan.is_free(sign.box)
 
 
+def test_an_outdated_message_that_ends_at_a_partition_has_no_tag():
+    shown = shown_after("cluster 3 seed=1\nserver S2 term=3\npartition S1\ntimeout S1\nrun 3ms")
+    assert {sign.face.words for sign in shown.tokens} == {"vote?"}
+
+
 def test_the_message_of_a_client_has_words_in_a_crowd():
     crowd = "cluster 5 seed=1\ntimeout S1\ntimeout S2\ntimeout S5\nrun 6ms"
     assert "x=5" in words_of(shown_after(f"{crowd}\nrequest x=5 to S3"))

@@ -222,7 +222,7 @@ class TestIncludedPlans:
         fix_sizes(person)
         picture = person.window.canvas.picture
         leader, (ticket,) = picture.server(1), picture.tokens
-        assert ticket.face.text
+        assert ticket.face.words
         assert not ticket.box.contains(leader.x, leader.y + leader.face.crown_y)
 
     def test_the_summary_ends_with_all_four_rules(self, person: Person) -> None:
