@@ -176,6 +176,8 @@ def _taken(way: Way, other: Way, time_us: float) -> list[int]:
         start_us = way.since_us - way.progress / way.rate
         start = other.progress + other.rate * (start_us - other.since_us)
         gain = other.rate / way.rate / _STEPS
+    # Of two tokens that start together, the faster one is ahead, or else the one that was sent first.
+    tie = 1e-9 if (way.rate, other.flight_id) < (other.rate, way.flight_id) else -1e-9
     keeps_order, blocked = way.rate and lane == look.lane, [0] * (_STEPS + 1)
     for step in range(_STEPS + 1):
         part = start + gain * step
