@@ -167,7 +167,8 @@ def free_stretch(
 ) -> tuple[float, float]:
     """Return the positions between which a token covers no server, no ``barred`` box and no arrowhead.
 
-    If the lane is too short, the token covers the arrowhead, or else stays as far from the servers as it can.
+    If the lane is too short for two tokens, a token may cover the arrowhead. If it is too short for one, the
+    token stays as far from the servers as it can.
     """
     boxes = [Box.around(*point, half_w + 1, half_h + 1) for point in lane.points(_STEPS)]
     free = [
@@ -180,7 +181,7 @@ def free_stretch(
     def room(at: int) -> float:
         return min(hypot(*boxes[at].distances(x, y)) for x, y, _, _ in plan.servers.values())
 
-    if len(clear) < _STEPS / 4:
+    if len(clear) < _STEPS / 4 or boxes[clear[0]].touches(boxes[clear[-1]]):
         clear = free or [max(range(_STEPS + 1), key=room)]
     runs = (
         [at for _, at in run] for _, run in groupby(enumerate(clear), lambda two: two[1] - two[0])

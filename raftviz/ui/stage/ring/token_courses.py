@@ -184,9 +184,7 @@ def _taken(way: Way, other: Way, time_us: float) -> list[int]:
         if -gain <= part <= 1 + gain:
             places = covered[round(other.place_at(part) * _SAMPLES)]
             if places and keeps_order:
-                is_behind = step / _STEPS <= part + 1e-9 * (
-                    1 if way.flight_id > other.flight_id else -1
-                )
+                is_behind = step / _STEPS <= part + tie
                 places |= _ALL & -places if is_behind else places - 1
             blocked[step] = places
     return blocked

@@ -84,6 +84,12 @@ def test_no_token_jumps_in_traffic_that_never_rests():
     assert longest_jump(seen, range(299_000, seen.time_us, 50)) < 8
 
 
+def test_a_short_lane_has_room_for_a_request_and_a_response():
+    for frame in frames(contested(728), range(10_000, 20_000, 2_000)):
+        tokens = RingScene().picture(frame, (240.0, 395.0)).tokens
+        assert not any(one.box.touches(other.box) for one, other in combinations(tokens, 2))
+
+
 def test_pausing_moves_no_token():
     scene = RingScene()
     for frame in frames(contested(5), range(0, 30_000, 3_000)):
