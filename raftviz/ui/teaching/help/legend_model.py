@@ -56,7 +56,7 @@ groups | Two majorities | Each tinted area is a group of servers, with its name 
 Messages between servers
 lane | Message | A token travels along its lane. Its nose and the arrowhead point to the receiver. On a small
     ring, all tokens show only ?, ✓, ✗ or a tile. Select a message to see its fields.
-outdated | Outdated term | A tag shows the term of a message whose receiver already has a higher term.
+outdated | Outdated term | A tag shows the term of a message that can reach a server with a higher term.
 lost | Lost message | A cross marks the place where the message was lost.
 shape:vote | RequestVote request | A candidate asks for a vote. Requests are solid.
 shape:granted | Vote granted | A server votes for the candidate. Responses are white.
