@@ -30,13 +30,22 @@ class SpoilerGuard:
         return self.level if self.of_slide is NO_CHANGE else self.of_slide.applied_to(self.level)
 
     @property
+    def given(self) -> Details:
+        """The conclusions that stay during the vote of a slide: only values, and only if it names them."""
+        return self.of_slide.named & {"values"}
+
+    @property
     def secrecy(self) -> Secrecy:
         """What must not be shown now."""
         if self.of_lesson:
             secrecy = self.of_lesson()
         else:
             details = self.details
-            secrecy = NO_SECRETS if details is USUAL_DETAILS else Secrecy(details=details)
+            secrecy = (
+                NO_SECRETS
+                if details is USUAL_DETAILS
+                else Secrecy(details=details, given=self.given)
+            )
         if hidden := self.of_slide.hidden:
             secrecy = attrs.evolve(secrecy, withheld=secrecy.withheld | hidden)
         if self.decided_count:

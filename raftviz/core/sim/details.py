@@ -56,11 +56,14 @@ class DetailChange:
 
     shown: Details = frozenset()
     hidden: Details = frozenset()
+    named: Details = frozenset()
+    """Those of the shown details that an author has asked for by name."""
 
     def then(self, later: "DetailChange") -> "DetailChange":
         """Return both changes as one. If they name the same detail, the later one decides."""
         shown, hidden = self.shown - later.hidden, self.hidden - later.shown
-        return DetailChange(shown | later.shown, hidden | later.hidden)
+        named = self.named - later.hidden
+        return DetailChange(shown | later.shown, hidden | later.hidden, named | later.named)
 
     def applied_to(self, level: Details) -> Details:
         """Return the details to show. A class that does not know terms gets no advanced details either."""

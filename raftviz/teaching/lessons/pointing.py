@@ -32,8 +32,10 @@ MOST_TARGETS = 30
 NONE = "None of them"
 
 _SHOWN_BY: dict[str, Details] = {
-    "is_committed": frozenset({"commits", "commit_index"}),
-    "can_be_lost": frozenset({"commits", "commit_index"}),
+    "is_committed": frozenset({"commits", "commit_index", "values"}),
+    "can_be_lost": frozenset({"commits", "commit_index", "values"}),
+    "value": frozenset({"values"}),
+    "last_applied": frozenset({"values"}),
     "next_index": frozenset({"indexes"}),
     "match_index": frozenset({"indexes"}),
 }

@@ -134,6 +134,9 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
     if "commit_index" in state.details or moment.secrecy.viewpoint:
         key = "this server knows that it is committed", "known as committed"
         texts = [text for text in texts if text not in key]
+    yield from (row.body.skipped for row in table.rows if row.body.skipped)
+    if "values" not in moment.secrecy.given:
+        yield from (row.machine for row in table.rows if row.machine)
     lines = [
         line for row in table.rows for line in (*row.facts, *(row.note.lines if row.note else ()))
     ]
@@ -288,3 +291,27 @@ def test_no_text_names_a_server_that_the_stage_hides() -> None:
         for text in (str(summary(moment)), *tooltips(moment))
     ]
     assert not re.findall(r"S[2-9]|\d servers", " ".join(texts))
+
+
+def shows_values(moment: Moment) -> bool:
+    return any(row.machine for row in logs_table(still_frame(moment).state).rows)
+
+
+@pytest.mark.parametrize("detail", ["values", "commit_index"])
+@pytest.mark.parametrize(
+    ("where", "is_kept"),
+    [('value(it, "x") == "1"', False), ("it.last_applied > 1", False), ("it.id == 1", True)],
+)
+def test_a_step_keeps_its_values_unless_they_are_the_answer(detail, where, is_kept) -> None:
+    text = KNOWN_COMMIT.replace('value(it, "x") == "1"', where)
+    run = start_lesson(text.replace("show: commits", f"show: {detail}"))
+    assert shows_values(run.session.moment) == is_kept
+
+
+@pytest.mark.parametrize("detail", ["values", "commit_index"])
+def test_a_slide_and_its_page_keep_values_for_a_vote_only_by_name(detail: str) -> None:
+    (slide,) = slides_of(own_plan().replace(b"  at:", f"  show: {detail}\n  at:".encode()))
+    (run,) = slide.shared_runs("A vote")
+    for moment in (slide.session.moment, next(run.moments(run.stretches[0]))):
+        assert moment.secrecy.shows_only_facts
+        assert shows_values(moment) == (detail == "values")

@@ -25,7 +25,8 @@ def read_details(
             raise error(f"unknown detail “{word}” in “{key}”{hint}", at)
         return frozenset(title for title in DETAIL_TITLES if title in words.values())
 
-    change = DetailChange(named("show", DETAIL_TITLES), named("hide", (*can_hide, *DETAIL_TITLES)))
+    shown = named("show", DETAIL_TITLES)
+    change = DetailChange(shown, named("hide", (*can_hide, *DETAIL_TITLES)), named=shown)
     if both := change.shown & change.hidden:
         message = f"“{min(both)}” is in “show” and in “hide”; delete it from one of the lines"
         raise error(message, settings["hide"][1])

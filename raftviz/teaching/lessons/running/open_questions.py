@@ -40,10 +40,13 @@ def continued_question(progress: StepProgress) -> Question | None:
     return question if question and question.own_server == server else None
 
 
-def secrecy_of(progress: StepProgress, servers: int, level: Details) -> Secrecy:
+def secrecy_of(
+    progress: StepProgress, servers: int, level: Details, given: Details = frozenset()
+) -> Secrecy:
     """Return what must not be shown. A question is open until the lesson shows its correct answer.
 
     This includes the time in which the student still works on the tasks before the question.
+    ``given`` are the details that a slide keeps for its question.
     """
     questions = open_questions(progress)
     # A step can also hide what would answer a later question, or what students have not learned yet.
@@ -55,7 +58,7 @@ def secrecy_of(progress: StepProgress, servers: int, level: Details) -> Secrecy:
         hides_terms="terms" in change.hidden,
         withheld=change.hidden,
         details=change.applied_to(level),
-        given=frozenset(detail for directive in directives for detail in directive.details.shown),
+        given=given.union(*(directive.details.shown for directive in directives)),
         staging=Staging(_own_server(progress), progress.decided_count, is_lesson=True),
     )
     if not questions:

@@ -98,7 +98,9 @@ class LessonRun:
         """What must not be shown, because it would answer an open question."""
         session = self.session
         servers = len(session.history.start.hosts)
-        secrecy = secrecy_of(self.current, servers, session.spoilers.details)
+        secrecy = secrecy_of(
+            self.current, servers, session.spoilers.details, session.spoilers.given
+        )
         if (viewpoint := self._viewpoint) is not None:
             return attrs.evolve(secrecy.only_facts, viewpoint=viewpoint)
         step = self.current

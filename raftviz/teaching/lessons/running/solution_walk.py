@@ -132,7 +132,12 @@ def _solved_part(
     if answer := progress.answers.get(at):
         deciding = stop_position(session.history, answer)
         result = deciding or Cursor(answer.branch, answer.count, answer.correct.time_us)
-        secrecy = secrecy_of(progress, session.history.settings.servers, session.spoilers.details)
+        secrecy = secrecy_of(
+            progress,
+            session.history.settings.servers,
+            session.spoilers.details,
+            session.spoilers.given,
+        )
         return StepPart(blocks, positions, result, secrecy, answer, deciding is not None)
     result, branch = progress.position, progress.done_tasks.get(at, start.cursor).branch
     shared = max(start.cursor.count, result.branch.shared_with(branch))

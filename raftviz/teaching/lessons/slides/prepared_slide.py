@@ -239,7 +239,8 @@ class PreparedSlide:
             for side in sides_of(self.session)
         )
         questions = tuple(filter(None, [prediction]))
-        secrecy = Secrecy(details=self.session.spoilers.details)
+        guard = self.session.spoilers
+        secrecy = Secrecy(details=guard.details, given=guard.given, withheld=guard.of_slide.hidden)
         secrecy = without_answers(secrecy, (prediction.question for prediction in questions))
         passages = tuple(self._passages(prediction))
         shared = SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)

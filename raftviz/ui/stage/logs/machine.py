@@ -57,10 +57,10 @@ class IncomingSnapshot(msgspec.Struct, frozen=True, gc=False):
 def is_machine_topic(state: StageState) -> bool:
     """Return whether the values matter: for the harm, for a lesson's step, or for reads that avoid the log."""
     secrecy = state.moment.secrecy
-    if state.harm.values or "values" in secrecy.given:
+    if state.harm.values or "values" in secrecy.given & state.details:
         return True
     has_reads = state.setting.around.cluster.options.reads != "log"
-    return has_reads and "values" not in secrecy.withheld
+    return has_reads and "values" not in secrecy.withheld and not secrecy.hides_conclusions
 
 
 def machine_title(state: StageState) -> str:

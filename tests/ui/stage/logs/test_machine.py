@@ -134,3 +134,8 @@ def test_a_screen_reader_gets_the_values_and_the_skipped_entries():
     state = stage_state(now(repeated()))
     lines = str(row_words(state, logs_table(state).rows[0])).splitlines()
     assert {"Counter: 5", "Skipped as repeated: #2"} <= {*lines}
+
+
+@pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(hides_conclusions=True)])
+def test_an_open_question_hides_the_value_that_a_read_will_get(secrecy):
+    assert table(cluster("request x=1 to S1", reads="index"), secrecy).rows[0].machine is None
