@@ -155,6 +155,8 @@ class Branch:
         self._times: list[int] = []
         self._by_part: dict[Address, array[int]] = defaultdict(partial(array, "q"))
         self._acts: list[int] = []
+        self._rejected_acts: dict[Callable[[Record], bool], int] = {}
+        """For each condition of ``has_act``, how many of the first actions are known not to meet it."""
         self._checkpoints: list[tuple[int, dict[int, Flight]]] = []
         self._note_at = GROUP_SIZE
         self._latest: tuple[int, dict[int, Flight]] = (0, {})
@@ -296,6 +298,20 @@ class Branch:
     def acts(self, first: int, count: int) -> Iterator[Record]:
         """Yield the records of all actions from event ``first`` to ``count - 1``, newest first."""
         return map(self.__getitem__, self.act_numbers(first, count))
+
+    def has_act(self, condition: Callable[[Record], bool], count: int) -> bool:
+        """Return whether an action among the first ``count`` events meets a condition.
+
+        Later calls with the same function continue the search, so each frame can ask.
+        """
+        for branch, end in self.with_ancestors(count):
+            acts, at = branch._acts, branch._rejected_acts.get(condition, 0)
+            while at < len(acts) and not condition(branch._records[acts[at]]):
+                at += 1
+            branch._rejected_acts[condition] = at
+            if at < len(acts) and branch.fork + acts[at] < end:
+                return True
+        return False
 
     def act_numbers(self, first: int, count: int) -> Iterator[int]:
         """Yield the event numbers of all actions from ``first`` to ``count - 1``, newest first."""

@@ -38,6 +38,14 @@ class CardCheck:
                 if box.touches(other):
                     yield "overlap", f"{text} / {other_text}"
 
+    def read(self, pieces, grid):
+        """Return the server, the piece and the painted texts for each piece in a card."""
+        return [
+            (row + 1, piece, [text for text, _ in self._texts(piece)])
+            for piece in pieces
+            if (row := grid.row_at(piece.box.at(0, 0.5)[1])) is not None
+        ]
+
     def _texts(self, piece):
         key = piece.look, piece.box
         if key not in self._drawn:

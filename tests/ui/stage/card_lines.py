@@ -4,32 +4,88 @@ import re
 
 from raftviz.core.sim.host import CRASHED
 from raftviz.raft.server import Candidate, Leader, PreCandidate
+from raftviz.ui.stage.logs.pieces import FactsLook, NoteLook
 
-_COUNT = re.compile(r"needs|confirmed|votes of|waits for an entry")
+_COUNT = re.compile(r"needs|confirmed|votes? from|has its own|waits for an entry")
+
+_NAMES = r"(S\d(?: S\d)*)(?! does not count)"
+_CLAIMS = (
+    ("needs", r"needs (\d old, \d new|\d)"),
+    ("index", r"#(\d+)(?::| confirmed| not confirmed| waits for an entry)"),
+    ("term", r"(?:waits for an entry of term |needs a t)(\d+)"),
+    ("copies", rf"confirmed by {_NAMES}"),
+    ("copies", r"(\d) cop"),
+    ("votes", rf"votes? from {_NAMES}"),
+    ("votes", r"(?<!\w)(\d) (?:pre-)?votes?\b"),
+    ("voters", rf"(?:its voters:|new) {_NAMES}"),
+    ("voters", r"(\d) (?:new )?voter"),
+    ("old voters", rf"old {_NAMES}"),
+    ("old voters", r"(\d) old, \d new voter"),
+)
 
 
 def line_faults(rows, moment):
     """Return the server, the shown texts and the true texts for each line that differs."""
     hosts, faults = moment.state.hosts, []
-    has_changed = any(_log(host).configurations for host in hosts.values())
     for row in rows:
         host, parts = hosts[row.server], row.note.lines if row.note else ()
-        changes = _log(host).configurations
-        members = changes[-1][1] if changes else moment.history.settings.cluster.configuration
-        old, new = _names(members.outgoing), _names(members.voters)
-        voters = f"its voters: old {old} · new {new}" if old else f"its voters: {new}"
         is_harmed = bool(row.note and row.note.harm_lines)
-        counts = [*_votes(host, members)]
-        if not is_harmed:
-            counts += _leader_counts(host, members, moment)
+        voters, counts = _true_lines(row, hosts, moment)
         saves = any(part.startswith(("saving", "disk full")) for part in parts)
         pairs = (
-            ([fact for fact in row.facts if "voters" in fact], [voters] * has_changed),
+            ([fact for fact in row.facts if "voters" in fact], voters),
             ([part.removeprefix("its ") for part in parts if _COUNT.search(part)], counts),
             (saves, bool(host.disk.writes) and not is_harmed),
         )
         faults += [(row.server, shown, true) for shown, true in pairs if shown != true]
     return faults
+
+
+def painted_line_faults(painted, rows, moment):
+    """Yield each painted count or list of voters that is wrong, and each missing one.
+
+    A card may shorten its lines, but keeps its first count. Only a note can take the place of the voters.
+    """
+    hosts = moment.state.hosts
+    for row in rows:
+        lines = [
+            (piece.look, " ".join(texts))
+            for server, piece, texts in painted
+            if server == row.server and isinstance(piece.look, FactsLook | NoteLook)
+        ]
+        shown = {*_claims(" | ".join(text for _, text in lines))}
+        voters, counts = _true_lines(row, hosts, moment)
+        true = [[*_claims(line)] for line in (*counts, *voters)]
+        for claim in shown.difference(*true):
+            yield "wrong line", row.server, claim
+        if counts and shown.isdisjoint(true[0]):
+            yield "no count", row.server, lines
+        shares_line = any(isinstance(look, NoteLook) and look.facts for look, _ in lines)
+        if voters and not shares_line and shown.isdisjoint(true[-1]):
+            yield "no voters", row.server, lines
+
+
+def _claims(text):
+    """Yield what a text says in any of its wordings. A list of names also tells their number."""
+    text = text.replace(" ·", "").replace(" more", "")
+    text = text.replace("has its own", "1").replace("not confirmed yet", "not confirmed: 0 copies")
+    for kind, pattern in _CLAIMS:
+        for found in re.findall(pattern, text):
+            yield kind, found
+            if found.startswith("S"):
+                yield kind, str(found.count("S"))
+
+
+def _true_lines(row, hosts, moment):
+    host = hosts[row.server]
+    changes = _log(host).configurations
+    members = changes[-1][1] if changes else moment.history.settings.cluster.configuration
+    old, new = _names(members.outgoing), _names(members.voters)
+    voters = f"its voters: old {old} · new {new}" if old else f"its voters: {new}"
+    counts = [*_votes(host, members)]
+    if not (row.note and row.note.harm_lines):
+        counts += _leader_counts(host, members, moment)
+    return [voters] * any(_log(other).configurations for other in hosts.values()), counts
 
 
 def _log(host):
@@ -58,8 +114,13 @@ def _votes(host, members):
     role = host.server.role
     if host.is_up and isinstance(role, Candidate | PreCandidate):
         names, need = _count(role.granted, members)
-        noun = "votes" if isinstance(role, Candidate) else "pre-votes"
-        yield f"{noun} of {names}{need}" if names else f"0 {noun}{need}"
+        noun = "vote" if isinstance(role, Candidate) else "pre-vote"
+        if names == f"S{host.id}":
+            yield f"has its own {noun}{need}"
+        else:
+            yield (
+                f"{noun}{'s' * (' ' in names)} from {names}{need}" if names else f"0 {noun}s{need}"
+            )
 
 
 def _leader_counts(host, members, moment):

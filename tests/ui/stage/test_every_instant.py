@@ -17,8 +17,9 @@ from raftviz.ui.stage.logs.pieces import HeadLook
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.move_campaign import random_session
 from tests.ui.stage.card_check import CardCheck
-from tests.ui.stage.card_lines import line_faults
+from tests.ui.stage.card_lines import line_faults, painted_line_faults
 from tests.ui.stage.client_check import client_faults, is_ticket
+from tests.ui.stage.machine_check import machine_faults
 from tests.ui.stage.random_runs import random_run, random_sale
 from tests.ui.stage.resting.picture_check import SeenPicture, passed_tokens, text_faults
 from tests.ui.stage.token_check import token_faults
@@ -145,6 +146,11 @@ def test_the_stage_draws_the_state_at_random_times(stage, run, part):
             assert token_faults(drawn.ring, moment) == [], moment.count
             assert [*cards.faults(drawn.pieces)] == [], moment.count
             assert client_faults(drawn, moment) == [], moment.count
+            painted = cards.read(drawn.pieces, drawn.grid)
+            assert [*painted_line_faults(painted, stage.logs.table.rows, moment)] == [], (
+                moment.count
+            )
+            assert [*machine_faults(painted, drawn.grid, moment)] == [], moment.count
 
 
 @pytest.mark.slow

@@ -44,7 +44,14 @@ from raftviz.ui.stage.logs.machine import (
     snapshot_values,
 )
 from raftviz.ui.stage.logs.news import news_of, seen_news
-from raftviz.ui.stage.logs.notes import Lines, RowNote, facts_of, note_of, uses_facts
+from raftviz.ui.stage.logs.notes import (
+    Lines,
+    RowNote,
+    facts_of,
+    have_members_changed,
+    note_of,
+    uses_facts,
+)
 from raftviz.ui.stage.logs.replication import ConsistencyCheck, check_of
 from raftviz.ui.stage.logs.waits import shows_saving
 from raftviz.ui.stage.model.state import StageState
@@ -140,7 +147,7 @@ class LogsTable:
     faults: str = ""
     """The partition, the cut links and the enabled bugs in one line, for a picture without a ring."""
     has_facts: bool = False
-    """Whether this run or step uses the first line below the logs."""
+    """Whether this run, this step or the selection uses the first line below the logs."""
 
     @property
     def last_index(self) -> int:
@@ -171,10 +178,75 @@ class LogsTable:
         return [row.server for row in self.rows].index(server)
 
 
+class RowBuilder:
+    """Creates the rows of successive states. An event changes one server, so most rows can be used again."""
+
+    def __init__(self) -> None:
+        self._shared: object = None
+        self._last: dict[int, tuple[Host, object, LogRow]] = {}
+
+    def rows(
+        self,
+        state: StageState,
+        news: Mapping[int, Lines],
+        pointers: Mapping[int, Pointers],
+        *,
+        has_values: bool,
+    ) -> Iterator[LogRow]:
+        """Yield the rows. All that a row depends on besides its host must be in ``shared`` or ``basis``."""
+        moment, hosts = state.moment, state.cluster.hosts
+        has_voters = have_members_changed(hosts.values())
+        shared = moment.branch, moment.secrecy, state.setting, has_values, has_voters
+        # The note of a recording can also depend on the last event.
+        if shared != self._shared or moment.history.is_recording:
+            self._shared, self._last = shared, {}
+        commits = [known for _, known in moment.committed.logs]
+        for (server, host), shown in zip(hosts.items(), state.servers, strict=True):
+            lines, indexes = news.get(server, ()), pointers.get(server, ())
+            incoming, last = incoming_snapshot(state, host), self._last.get(server)
+            basis = shown, lines, indexes, incoming, commits
+            if last is None or last[0] is not host or last[1] != basis:
+                skipped = shown_skips(state, host)
+                body = _body(state, host, known_commit(state, host))
+                row = LogRow(
+                    server,
+                    head_of(state, host),
+                    replace(body, skipped=frozenset(skipped)) if skipped else body,
+                    note_of(state, host, lines),
+                    indexes,
+                    self._machine(state, host, skipped) if has_values else None,
+                    incoming,
+                    facts_of(state, host),
+                )
+                last = self._last[server] = host, basis, row
+            yield last[2]
+
+    def _machine(
+        self, state: StageState, host: Host, skipped: tuple[int, ...]
+    ) -> MachineView | None:
+        """Return the end of a card. Sessions also depend on the log, so they are never used again."""
+        for other, _, row in self._last.values():
+            is_same = (
+                other.server.replica is host.server.replica
+                and other.server.last_applied == host.server.last_applied
+                and (other.status, other.unknown) == (host.status, host.unknown)
+            )
+            if (
+                is_same
+                and row.machine
+                and not (skipped or row.machine.sessions or state.harm.values)
+            ):
+                return row.machine
+        return machine_view(state, host, skipped)
+
+
 def logs_table(
-    state: StageState, subject: SentenceSubject = NO_SUBJECT, selected: Picked | None = None
+    state: StageState,
+    subject: SentenceSubject = NO_SUBJECT,
+    selected: Picked | None = None,
+    builder: RowBuilder | None = None,
 ) -> LogsTable:
-    """Return what the rows show."""
+    """Return what the rows show. For many successive states, pass the same ``builder`` to save time."""
     if viewpoint := state.moment.secrecy.viewpoint:
         return _seen_table(state, viewpoint)
     moment, hosts, details = state.moment, state.cluster.hosts, state.details
@@ -185,11 +257,12 @@ def logs_table(
     focus = focus_of(moment, subject)
     election = _election(state, subject)
     pointers = _pointers(state, leaders, selected, request)
+    # On a slide, another line would change the size of all texts.
+    is_chosen = request is not None or isinstance(selected, PickedServer)
+    selects_pointers = bool(pointers) and is_chosen and not moment.secrecy.is_slide
     news = news_of(state, focus, election)
     title = machine_title(state)
-    rows = tuple(
-        [_row(state, host, news, pointers, has_values=bool(title)) for host in hosts.values()]
-    )
+    rows = tuple((builder or RowBuilder()).rows(state, news, pointers, has_values=bool(title)))
     return LogsTable(
         rows,
         extent_of(_logs(rows)),
@@ -206,7 +279,7 @@ def logs_table(
         election=election,
         selected_check=check_of(request, hosts[request.target]) if request else None,
         faults="   ·   ".join(_faults(state)),
-        has_facts=uses_facts(state),
+        has_facts=selects_pointers or any(row.facts for row in rows) or uses_facts(state),
     )
 
 
@@ -268,28 +341,6 @@ def _seen_table(state: StageState, viewpoint: Viewpoint) -> LogsTable:
     found = extent_of(logs)
     extent = Extent(found.logs, found.last_index, tuple(sorted(ends)), 0, found.has_snapshot)
     return LogsTable(tuple(rows), extent, details=details, you=you, has_facts=uses_facts(state))
-
-
-def _row(
-    state: StageState,
-    host: Host,
-    news: Mapping[int, Lines],
-    pointers: Mapping[int, Pointers],
-    *,
-    has_values: bool,
-) -> LogRow:
-    skipped = shown_skips(state, host)
-    body = _body(state, host, known_commit(state, host))
-    return LogRow(
-        host.id,
-        head_of(state, host),
-        replace(body, skipped=frozenset(skipped)) if skipped else body,
-        note_of(state, host, news.get(host.id, ())),
-        pointers.get(host.id, ()),
-        machine_view(state, host, skipped) if has_values else None,
-        incoming_snapshot(state, host),
-        facts=facts_of(state, host),
-    )
 
 
 def _body(state: StageState, host: Host, known: int | None) -> RowBody:

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
-from itertools import islice
 
 import msgspec
 
@@ -22,9 +21,6 @@ DAMAGED_DISK = "disk: damaged"
 _LONGEST_MISTAKE = 80
 
 _MOST_WAITS = 2
-
-_MOST_ACTIONS = 50
-"""Only this number of the last actions can reserve the line for facts, because each frame reads them."""
 
 _DISK_DETAILS = frozenset({"disks", "voted_for"})
 
@@ -97,7 +93,7 @@ def facts_of(state: StageState, host: Host) -> Lines:
 
 
 def uses_facts(state: StageState) -> bool:
-    """Return whether cards need a line for facts. Other times of the run count, so that heights stay the same."""
+    """Return whether a run reserves the line for facts at all its times, so that heights stay the same."""
     moment, around = state.moment, state.setting.around
     if "indexes" in state.details or moment.secrecy.viewpoint:
         return "indexes" in state.details
@@ -106,12 +102,8 @@ def uses_facts(state: StageState) -> bool:
     history, end = moment.history, moment.known_count
     if len(around.cluster.configuration.voters) < len(history.start.hosts):
         return True
-    return (
-        any(map(_brings_facts, islice(moment.branch.acts(0, end), _MOST_ACTIONS)))
-        or _have_changed(
-            history.host_at(moment.branch, server, end) for server in state.cluster.hosts
-        )
-        or any(facts_of(state, host) for host in state.cluster.hosts.values())
+    return moment.branch.has_act(_brings_facts, end) or have_members_changed(
+        history.host_at(moment.branch, server, end) for server in state.cluster.hosts
     )
 
 
@@ -122,13 +114,14 @@ def _brings_facts(action: Record) -> bool:
     return isinstance(after, Network) and bool(after.overrides)
 
 
-def _have_changed(members: Iterable[Host]) -> bool:
+def have_members_changed(members: Iterable[Host]) -> bool:
+    """Return whether a log contains a change of the members. Then each card lists its voters."""
     return any(shown_log(host).configurations for host in members)
 
 
 @lru_cache(maxsize=1)
 def _shows_voters(state: StageState) -> bool:
-    return _have_changed(state.cluster.hosts.values())
+    return have_members_changed(state.cluster.hosts.values())
 
 
 def _facts(state: StageState, host: Host) -> Iterator[str]:

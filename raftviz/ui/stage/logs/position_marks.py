@@ -16,16 +16,19 @@ from raftviz.ui.stage.logs.notes import Lines, RowNote
 from raftviz.ui.stage.logs.pieces import SUBJECT, CapsuleLook, Piece
 from raftviz.ui.stage.logs.row_pieces import fitting
 from raftviz.ui.stage.logs.vote_notes import compared_logs
-from raftviz.ui.stage.logs.waits import NotePart
+from raftviz.ui.stage.logs.waits import NotePart, vote_count
+from raftviz.ui.stage.model.state import StageState
 
 _SIGNS = {"safe": "✓", "open": "○", "doomed": "✗", "unknown": "?"}
 """What stands for each fate on a tile that is too narrow for the word."""
 
 
-def with_candidacies(table: LogsTable, answers: PositionAnswers, selected: int) -> LogsTable:
+def with_candidacies(
+    state: StageState, table: LogsTable, answers: PositionAnswers, selected: int
+) -> LogsTable:
     """Say beside each server whether it can win, or how it would answer the selected one.
 
-    An election that is still open keeps these places for its votes.
+    An election that is still open keeps these places for its votes. A candidate always keeps its count.
     """
     if table.election and table.election.is_going_on:
         return table
@@ -38,6 +41,9 @@ def with_candidacies(table: LogsTable, answers: PositionAnswers, selected: int) 
         for voter in {*asking.voters, *asking.refusing} - {selected}:
             verdict = "✓ would vote" if voter in asking.voters else "✗ would refuse"
             notes[voter] = verdict, *compared_logs(*last, logs[voter], both=asking.by_changed_rule)
+    for server, host in state.cluster.hosts.items():
+        for count in vote_count(state, host):
+            notes[server] = count, *notes.get(server, ())
     rows = (
         replace(row, note=RowNote(notes[row.server]) if row.server in notes else None)
         for row in table.rows

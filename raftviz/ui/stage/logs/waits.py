@@ -76,7 +76,9 @@ def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
     named = short = counted(len(count.agreed), noun)
     # With another rule, the candidate stores only a number.
     if count.agreed and (cluster.rules.add_vote is RULES.add_vote or noun != "vote"):
-        named = f"{noun}s of {_names(state, count.agreed)}"
+        named = f"{noun}{'s' * (len(count.agreed) > 1)} from {_names(state, count.agreed)}"
+        if count.agreed == (host.id,):
+            named = f"has its own {noun}"
     yield _with_need(state, count, _VOTE_RULES, named, short)
 
 

@@ -115,7 +115,9 @@ class LogsView(PaintedArea):
         self.table = logs_table(frame.state, frame.subject, self._picked)
         if solved := self._shown_solution:
             is_asked = not (self._entry or self.is_in_lesson)
-            self.table = with_candidacies(self.table, solved, self._selected * is_asked)
+            self.table = with_candidacies(
+                frame.state, self.table, solved, self._selected * is_asked
+            )
         self._fit()
         if (words := table_words(frame.state, self.table)) != self.accessibleDescription():
             self.setAccessibleDescription(words)

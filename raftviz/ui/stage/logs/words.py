@@ -37,7 +37,7 @@ def table_words(state: StageState, table: LogsTable) -> str:
 
 
 def row_words(state: StageState, row: LogRow) -> Text:
-    """Describe a server in one line: its status, its term, and how much of its log is committed."""
+    """Describe a card: its server, its facts, its state machine, its note and its indexes."""
     if state.moment.secrecy.viewpoint:
         seen = item_lines(state.moment, 0, PickedServer(row.server))
         return joined("\n", (seen, *(row.note.lines if row.note else ())))
@@ -60,8 +60,8 @@ def row_words(state: StageState, row: LogRow) -> Text:
         commit=commit,
         applied=applied,
     )
-    words = joined(", ", filter(None, (words, row.head.vote)))
-    words = joined("\n", (words, *_machine_lines(state, row)))
+    words = joined(", ", filter(None, (words, row.head.vote, row.head.label)))
+    words = joined("\n", (words, *map(str, row.facts), *_machine_lines(state, row)))
     if row.note:
         words = joined("\n", (words, ", ".join(row.note.lines)))
     pointers = dict(row.pointers)
@@ -75,7 +75,12 @@ def row_words(state: StageState, row: LogRow) -> Text:
 
 
 def _machine_lines(state: StageState, row: LogRow) -> Iterator[str]:
-    """Describe the state machine of a card, its skipped entries, and a snapshot that is arriving."""
+    """Describe the state machine of a card, its skipped entries, and its snapshots."""
+    log = row.body.log
+    if log.snapshot_index and row.body.unknown.isdisjoint(("log", "entries")):
+        term = f" of term {log.snapshot_term}" if "terms" in state.details else ""
+        values = f": {row.body.state}" if row.body.state else ""
+        yield f"Snapshot up to entry {log.snapshot_index}{term}{values}"
     if row.machine and row.machine.values:
         texts = [chip.text for chip in row.machine.values]
         if older := row.machine.count - len(texts):

@@ -4,8 +4,9 @@ The pieces come from ``logs_scene``. A part of the scene is arranged only if it 
 after the previous event, and rows with equal entries are arranged only once.
 """
 
+import re
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Hashable, Iterable
 from functools import lru_cache
 
 from msgspec.structs import replace
@@ -21,7 +22,8 @@ from raftviz.ui.stage.layout import StageLayout
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.layout import LogGrid, LogsRoom, grid_basis, grid_for
 from raftviz.ui.stage.logs.marks import OUTLINE
-from raftviz.ui.stage.logs.model import LogsTable, logs_table
+from raftviz.ui.stage.logs.model import LogsTable, RowBuilder, logs_table
+from raftviz.ui.stage.logs.notes import wordings
 from raftviz.ui.stage.logs.pieces import (
     SUBJECT,
     BlockLook,
@@ -45,6 +47,8 @@ EARLIER_ENTRIES = 200
 _COLUMN = 4
 """The width of a column while the reader scrolls, as a multiple of the text size."""
 
+_NOT_AN_INDEX = re.compile(r"(?<![#0-9])[0-9]+")
+
 _COMMIT_WORDS = {"known": ", committed", "open": ", not known to be committed", "hidden": ""}
 
 
@@ -63,6 +67,7 @@ class LogTracks:
         self._table: LogsTable | None = None
         self._grid: LogGrid | None = None
         self._last_grid: tuple[object, LogGrid] | None = None
+        self._builder = RowBuilder()
         self._first = 0
         self.kinds: set[str] = set()
         """The ids of the rows of the legend that explain the pieces so far."""
@@ -111,7 +116,7 @@ class LogTracks:
         # Separate loops are faster, because the code of each one stays in the processor's cache.
         tables, before = {}, self._table
         for count, state, subject in steps:
-            table = logs_table(state, subject)
+            table = logs_table(state, subject, builder=self._builder)
             self._tracks["whiteboard"].note(count, int(state.is_whiteboard))
             if table != before:
                 tables[count] = table
@@ -239,8 +244,17 @@ class LogTracks:
             Box(-2, -2, wide + 4, high + 4),
             lambda theme: draw_look(look, Box(0, 0, wide, high), theme, self._typeface),
             about,
-            # The tiles of all terms with the same color can share a drawing.
-            (replace(look, term=first_with_color(look.term)), str(look.term))
-            if type(look) is TileLook
-            else look,
+            _drawing_basis(look),
         )
+
+
+def _drawing_basis(look: Look) -> Hashable:
+    """Return what a drawing depends on. Tiles of one color share it, and so do notes that differ in indexes."""
+    if type(look) is TileLook:
+        return replace(look, term=first_with_color(look.term)), str(look.term)
+    if type(look) is NoteLook and not look.facts:
+        whole, *shorter = wordings(look.note.lines)
+        texts = " ".join(map(" ".join, (whole, *shorter)))
+        fixed = tuple(map(int, _NOT_AN_INDEX.findall(texts)))
+        return replace(look, note=replace(look.note, lines=whole)), fixed
+    return look

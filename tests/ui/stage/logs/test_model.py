@@ -69,7 +69,7 @@ def test_with_the_clock_a_voter_gives_its_reason():
 
 
 def test_a_candidate_counts_its_votes():
-    assert ("votes of S1 · needs 1 more",) in notes_in(repair())
+    assert ("has its own vote · needs 1 more",) in notes_in(repair())
 
 
 def test_under_a_condition_for_commits_a_leader_names_no_majority():

@@ -4,6 +4,7 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
+from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.partial_state import PartlyKnownHost
 from raftviz.core.sim.secrecy import OPEN_QUESTION, Secrecy
@@ -11,7 +12,7 @@ from raftviz.ui.stage.logs.notes import RowNote, facts_of, note_of, wordings
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import played
 from tests.ui.stage.card_lines import line_faults
-from tests.ui.stage.logs.tables import moments, now, table_at
+from tests.ui.stage.logs.tables import all_words, moments, now, table_at
 
 ASKS = "cluster 5; whiteboard on; elect S1 with S2"
 WROTE = "cluster 5 no_op=off; whiteboard on; elect S1 with S2 S3 S4; request x=1 to S1"
@@ -34,10 +35,10 @@ def parts(moment, server=1):
 
 
 NOTES = {
-    ASKS: "votes of S1 S2 · needs 1 more",
-    RIVALS: "votes of S1 · needs 2 more · ✗ refuses S2 · voted S1 in term 1",
-    "cluster 3 pre_vote=on; timeout S1": "pre-votes of S1 · needs 1 more",
-    "cluster 3; timeout S1": "votes of S1 · needs 1 more · saving its vote",
+    ASKS: "votes from S1 S2 · needs 1 more",
+    RIVALS: "has its own vote · needs 2 more · ✗ refuses S2 · voted S1 in term 1",
+    "cluster 3 pre_vote=on; timeout S1": "has its own pre-vote · needs 1 more",
+    "cluster 3; timeout S1": "has its own vote · needs 1 more · saving its vote",
     "cluster 3; timeout S1; until any_leader": "#1 not confirmed yet · needs 2 · saving up to #1",
     WROTE: "#1 confirmed by S1 · needs 2 more",
     f"{WROTE}; copy S1 -> S2 but hold response": "#1 confirmed by S1 · needs 2 more",
@@ -77,8 +78,8 @@ def test_a_read_has_both_counts_in_joint_consensus():
 @pytest.mark.parametrize(
     ("script", "variant", "text"),
     [
-        (ASKS, '"wins: votes >= 4"', "votes of S1 S2 · needs 2 more"),
-        (ASKS, '"wins: votes > servers"', "votes of S1 S2 · no number is enough"),
+        (ASKS, '"wins: votes >= 4"', "votes from S1 S2 · needs 2 more"),
+        (ASKS, '"wins: votes > servers"', "votes from S1 S2 · no number is enough"),
         (ASKS, "votes_counted_not_set", "2 votes · needs 1 more"),
         (OLD, "commit_any_term", "#1 confirmed by S1 · needs 2 more"),
         (OLD, "old_entries_block", "#1 confirmed by S1 · no number is enough"),
@@ -108,7 +109,9 @@ def test_a_count_does_not_run_the_function_of_a_user():
 
 
 @pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(hides_conclusions=True)])
-@pytest.mark.parametrize(("script", "facts"), [(ASKS, ("votes of S1 S2",)), (WROTE, ()), (OLD, ())])
+@pytest.mark.parametrize(
+    ("script", "facts"), [(ASKS, ("votes from S1 S2",)), (WROTE, ()), (OLD, ())]
+)
 def test_a_question_hides_what_a_server_needs(script, facts, secrecy):
     assert parts(attrs.evolve(now(after(script)), secrecy=secrecy)) == facts
 
@@ -119,7 +122,7 @@ def test_a_question_hides_what_a_server_needs(script, facts, secrecy):
         (ASKS, "votes", ()),
         (WROTE, "commits", ()),
         (OLD, "terms", ("#1 waits for a newer entry",)),
-        ("cluster 3; timeout S1", "disks", ("votes of S1 · needs 1 more",)),
+        ("cluster 3; timeout S1", "disks", ("has its own vote · needs 1 more",)),
     ],
 )
 def test_a_note_omits_what_a_lesson_has_not_introduced(script, detail, left):
@@ -194,3 +197,26 @@ def test_a_leader_that_ignores_a_candidate_keeps_its_count():
 def test_a_narrow_card_counts_its_voters():
     *_, shortest = wordings(table_at(now(after(JOINT))).rows[0].facts)
     assert shortest == ("3 old, 5 new voters",)
+
+
+def test_an_early_action_reserves_the_line_for_facts():
+    world = after(f"cluster 3; {LED}; damage S2" + "; partition S1; heal" * 30)
+    assert table_at(moments(world)[0]).has_facts
+
+
+def test_the_indexes_of_a_selected_leader_get_the_line_for_facts():
+    moment = now(after(WROTE))
+    assert [table_at(moment, PickedServer(server)).has_facts for server in (1, 2)] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("action", "line"),
+    [
+        ("members S1 S2", "its voters: S1 S2"),
+        ("damage S1", "disk: damaged"),
+        ("compact S1", "Snapshot up to entry 2 of term 1: x=1"),
+    ],
+)
+def test_a_screen_reader_gets_the_facts_of_a_card(action, line):
+    world = after(f"cluster 3; {LED}; request x=1 to S1; run 100ms; {action}; run 100ms")
+    assert line in all_words(now(world))[0].splitlines()

@@ -37,7 +37,8 @@ def offers_of(session, room=ROOM):
 
 def with_answers(session, selected=0):
     answers = result_of(answers_at(session.moment))
-    return with_candidacies(offers_of(session).table, answers, selected)
+    offers = offers_of(session)
+    return with_candidacies(offers.state, offers.table, answers, selected)
 
 
 def test_each_row_has_the_commit_index_of_its_server():
@@ -65,7 +66,7 @@ def test_answers_stay_on_their_rows_with_the_values_that_decided():
     assert notes == [
         ("✗ refuses S5", "last term 0 < my 1"),
         ("✓ votes for S5", "in term 2"),
-        ("votes of S4 S5 · needs 1 more",),
+        ("votes from S4 S5 · needs 1 more",),
     ]
 
 
@@ -403,3 +404,9 @@ def test_the_label_of_a_fate_does_not_cover_the_second_line():
     grid = grid_for(offers_of(board(COMMITTED)).table, LogsRoom(600, 360))
     line = grid.note.moved(0, grid.places.tops[0])
     assert not any(piece.box.touches(line) for piece in fate_pieces(answers, grid, (0, 0)))
+
+
+def test_a_candidate_keeps_its_count_beside_who_can_win():
+    note = with_answers(board("elect S5; elect S1 with S2 S3")).rows[4].note
+    assert note.lines[0] == "has its own vote · needs 2 more"
+    assert "win" in note.lines[1]
