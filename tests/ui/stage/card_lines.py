@@ -44,7 +44,7 @@ def line_faults(rows, moment):
 def painted_line_faults(painted, rows, moment):
     """Yield each painted count or list of voters that is wrong, and each missing one.
 
-    A card may shorten its lines, but keeps its first count. Only a note can take the place of the voters.
+    A card may shorten its lines, but keeps a count that comes first. Only a note can take the place of the voters.
     """
     hosts = moment.state.hosts
     for row in rows:
@@ -58,7 +58,8 @@ def painted_line_faults(painted, rows, moment):
         true = [[*_claims(line)] for line in (*counts, *voters)]
         for claim in shown.difference(*true):
             yield "wrong line", row.server, claim
-        if counts and shown.isdisjoint(true[0]):
+        follows_decision = row.note and not _COUNT.search(row.note.lines[0])
+        if counts and not follows_decision and shown.isdisjoint(true[0]):
             yield "no count", row.server, lines
         shares_line = any(isinstance(look, NoteLook) and look.facts for look, _ in lines)
         if voters and not shares_line and shown.isdisjoint(true[-1]):

@@ -1,6 +1,7 @@
 """Compares the painted state machines, skipped entries and snapshots with a simulator without bugs."""
 
 import re
+from itertools import takewhile
 
 from raftviz.core.sim.host import CRASHED
 from raftviz.ui.stage.logs.pieces import BlockLook, MachineLook
@@ -15,7 +16,7 @@ def machine_faults(painted, grid, moment):
     for host in moment.state.hosts.values():
         card = [(piece, texts) for server, piece, texts in painted if server == host.id]
         faults = (
-            *_state_faults(card, host, grid, effects),
+            *_state_faults(card, host, grid, effects, moment.naming),
             *_skip_faults(card, host, commands.keys() - effects.keys()),
             *_snapshot_faults(card, host, effects),
             *_progress_faults(card, host, moment),
@@ -42,7 +43,7 @@ def _says(text, true):
     return true.startswith(text[:-1]) if text.endswith("…") else text == true
 
 
-def _state_faults(card, host, grid, effects):
+def _state_faults(card, host, grid, effects, naming):
     machines = [texts for piece, texts in card if isinstance(piece.look, MachineLook)]
     if len(machines) != (grid.machine is not None and host.status is not CRASHED):
         yield "machine", machines
@@ -50,14 +51,18 @@ def _state_faults(card, host, grid, effects):
     wordings = f"applied up to #{index}" if index else "nothing applied", f"applied #{index}"
     for texts in machines:
         applied = [text for text in texts if "applied" in text]
-        sessions = [text for text in texts if "→" in text]
+        upper = [*takewhile(lambda text: not re.search(":|'s", text), texts)]
+        sessions = " ".join(texts[len(upper) :])
         has_room = grid.places.lines and not sessions
         if any(text not in wordings for text in applied) or (has_room and not applied):
             yield "applied", texts
-        stored = [f"{serial} → {result or 'none'}" for serial, result in replica.sessions.values()]
-        if not all(any(_says(text.split("·")[1], true) for true in stored) for text in sessions):
+        for client, (serial, result) in replica.sessions.items():
+            said = re.escape(f": {result or 'none'}")
+            true = rf"{naming.name(client)}('s request {serial}({said})?|{said})( |$)"
+            sessions = re.sub(true, "", sessions)
+        if sessions:
             yield "session", texts
-        chips = [text for text in texts if text not in applied + sessions]
+        chips = [text for text in upper if text not in applied]
         older = int(chips.pop(0)) if chips and chips[0].startswith("+") else 0
         values = _values(replica, index, effects)
         if older + len(chips) != len(values) or not all(map(_says, chips, values[older:])):
@@ -66,10 +71,13 @@ def _state_faults(card, host, grid, effects):
 
 def _skip_faults(card, host, repeats):
     applied = 0 if host.status is CRASHED else host.server.last_applied
+    tags = [piece.box for piece, texts in card if "skipped" in texts]
     for piece, texts in card:
-        is_skipped = piece.entry and piece.entry.index in repeats and piece.entry.index <= applied
-        if ("skipped" in texts) != bool(is_skipped):
-            yield "skipped", texts
+        if piece.entry:
+            index, x = piece.entry.index, piece.box.at(0.5, 0)[0]
+            has_tag = any(tag.x < x < tag.x + tag.w for tag in tags)
+            if has_tag != (index in repeats and index <= applied):
+                yield "skipped", texts
 
 
 def _snapshot_faults(card, host, effects):
@@ -82,9 +90,11 @@ def _snapshot_faults(card, host, effects):
         index, term = snapshot.last_included_index, snapshot.last_included_term
         if not texts or {*re.findall(r"[#t]\d+", texts[0])} - {f"#{index}", f"t{term}"}:
             yield "snapshot", texts
-        values = " · ".join(_values(snapshot.replica, index, effects))
-        has_room = piece.box.h >= 2.4 * piece.look.size
-        if (texts[1:] or has_room) and not _says("".join(texts[1:]), values):
+        values = _values(snapshot.replica, index, effects)
+        true = [" · ".join([f"+{at}", *values[at:]]) for at in range(1, len(values))]
+        true += " · ".join(values), f"{len(values)} value{'s' * (len(values) != 1)}"
+        has_room = piece.box.h >= 2.4 * piece.look.size and piece.box.w >= 6 * piece.look.size
+        if (texts[1:] or has_room) and "".join(texts[1:]) not in true:
             yield "snapshot values", texts
 
 

@@ -32,7 +32,7 @@ REMOVES = f"{LED}; partition S1; members S1 S2; run 20ms"
         (REPEATED, "x=1", "", "values"),
         (REPEATED, "#3", "#2", "applied"),
         (COMPACTED, "applied.*", "", "applied"),
-        (REPEATED, "·1", "·2", "session"),
+        (REPEATED, "ok", "none", "session"),
         (REPEATED, "skipped", "", "skipped"),
         (REPEATED, "no-op", "skipped", "skipped"),
         (COMPACTED, "snapshot.*", "snapshot #1", "snapshot"),
