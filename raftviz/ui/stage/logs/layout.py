@@ -4,7 +4,7 @@ The size of a card depends on the room and on the number of servers, so no card 
 """
 
 from functools import lru_cache
-from math import floor
+from math import ceil, floor
 from typing import NamedTuple
 
 import msgspec
@@ -40,7 +40,10 @@ _COMMAND, _TERM_ONLY, _MACHINE, _SESSIONS = 3.55, 2.6, 10.0, 12.0
 _LEAST_NOTE, _NOTE, _WIDEST_NOTE, _NARROW_CARD = 7, 16, 26, 40
 
 _LEAST_COLUMNS, _NARROW_MACHINE = 5, 7.0
-"""To leave room for this number of columns, a state machine that is not the topic shrinks to this width."""
+"""To leave room for this number of columns, a state machine that is not the topic shrinks to this width.
+
+Then it gives way, unless the run has chosen its kind or shows sessions.
+"""
 
 _FEW_SERVERS = 3
 _CARD, _SHORT_CARD = 69, 47
@@ -301,11 +304,13 @@ def _end_widths(
     column, machine = round(_COMMAND * size), round(_machine_width(table) * size)
     prefers_entries = room.prefers_entries
     if not table.is_machine_topic:
-        if "sessions" not in table.details or not prefers_entries:
-            spare = max(free - _LEAST_COLUMNS * column, _NARROW_MACHINE * size)
-            machine = min(machine, floor(spare))
-        needed = max(3, last) if prefers_entries and not table.has_sessions else 3.5
-        if has_note or free - machine < needed * column:
+        needed = _LEAST_COLUMNS * column + ceil(FOLD * size)
+        machine = min(machine, floor(max(free - needed, _NARROW_MACHINE * size)))
+        if prefers_entries and not table.has_sessions:
+            needed = max(3, last) * column
+        elif table.has_sessions or table.has_chosen_machine:
+            needed = 3 * column + ceil(FOLD * size)
+        if has_note or free - machine < needed:
             machine = 0
     if free - machine < column:
         machine = 0

@@ -138,6 +138,8 @@ class LogsTable:
     machine_title: str = ""
     """The heading of the state machines, or "" if the cards do not show them."""
     is_machine_topic: bool = False
+    has_chosen_machine: bool = False
+    """Whether the run has another state machine than the usual map, which may thus be its topic."""
     has_sessions: bool = False
     has_commands: bool = True
     receipts: tuple[Receipt, ...] = ()
@@ -273,6 +275,7 @@ def logs_table(
         state.harm,
         machine_title=title,
         is_machine_topic=bool(title) and is_machine_topic(state),
+        has_chosen_machine=moment.history.settings.options.machine != "map",
         has_sessions=bool(title)
         and ("sessions" in details or any(row.body.skipped for row in rows)),
         receipts=tuple(receipts_at(moment)) if _shows_receipts(state) else (),

@@ -133,9 +133,10 @@ def test_a_note_that_shares_its_line_becomes_shorter_for_the_facts():
 
 
 @pytest.mark.parametrize("room", [LogsRoom(470, 430), LogsRoom(620, 480, 18)])
-def test_a_narrow_card_keeps_its_state_machine_while_the_log_grows(room):
+def test_a_narrow_card_keeps_a_chosen_state_machine_while_the_log_grows(room):
     room = room._replace(has_buttons=True)
-    (box,) = {grid_for(table_with(3, entries), room).machine for entries in (1, 5, 30)}
+    tables = [attrs.evolve(table_with(3, count), has_chosen_machine=True) for count in (1, 5, 30)]
+    (box,) = {grid_for(table, room).machine for table in tables}
     assert box
 
 
