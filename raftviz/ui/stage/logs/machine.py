@@ -195,7 +195,7 @@ def _sessions(state: StageState, server: Server, skipped: tuple[int, ...]) -> tu
     if is_topic:
         for key in sorted(islice(sessions, _SEARCHED_ENTRIES), key=abs):
             clients.setdefault(key, min(key, 0))
-    texts = []
+    texts: list[str] = []
     for key, client in clients.items():
         if key in sessions and len(texts) < _MOST_SESSIONS:
             serial, result = sessions[key]

@@ -41,6 +41,7 @@ _KEY_WORDS: dict[Look, tuple[str, ...]] = {
     **{PointerLook(name): (words,) for name, words in POINTER_WORDS.items()},
 }
 
+_KEY_HALF_WIDTHS: dict[type, float] = {TileLook: 0.5, HeartbeatLook: 0.7}
 _LINK = 9.5
 """The width that the key leaves for “Add a server”, as a multiple of the text size."""
 
@@ -126,7 +127,7 @@ def _key(grid: LogGrid, groups: tuple[tuple[Look, ...], ...], faults: str) -> It
         widths = [round(text_width(text, size) + 2 * size) for text in key.values()]
         if (x := line.x + line.w - sum(widths)) >= left:
             for (look, text), wide in zip(key.items(), widths, strict=True):
-                half = {TileLook: 0.5, HeartbeatLook: 0.7}.get(type(look), 0.36) * size
+                half = _KEY_HALF_WIDTHS.get(type(look), 0.36) * size
                 yield Piece(look, Box.around(x + 1.5 * size - half, line.at(0, 0.5)[1], half, half))
                 box = line._replace(x=x + 1.9 * size, w=wide - 1.9 * size)
                 yield Piece(TextLook(text, size, align=-1), box)
