@@ -123,7 +123,7 @@ def island(sign: symbol_data.IslandSign, theme: Theme, typeface: Typeface) -> Dr
             return next(found, "")
 
         words = sign.island.size_words
-        text = fitting(words, sign.island.short_size_words, bold=True) or words
+        text = fitting(words, sign.island.short_size_words, bold=True)
         yield typeface.around(text, (0, y), sign.font, theme.text, bold=True, most=most)
         if verdicts := sign.island.verdicts:
             ink = theme.good if can_commit else theme.muted

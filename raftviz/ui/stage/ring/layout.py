@@ -195,7 +195,7 @@ def _with_islands(plan: RingLayout, cells: Sequence[tuple[tuple[int, ...], Box]]
     font, areas, rings = plan.font, [], []
     for group, box in cells:
         high = 2 * line_height(font) + 0.4 * font
-        high *= plan.has_labels and box.h > high + 3.6 * font and box.w > 0.8 * _CAPTION * font
+        high *= plan.has_labels and box.h > high + 3.6 * font and box.w > 0.65 * _CAPTION * font
         wide = min(box.w, _CAPTION * font)
         caption = Box(box.x + (box.w - wide) / 2, box.y + box.h - high, wide, high)
         areas.append(IslandArea(group, box, caption))

@@ -200,3 +200,10 @@ def test_a_note_does_not_cover_the_text_of_an_unknown_log():
     text = next(piece for piece in shown if getattr(piece.look, "text", "") == "log unknown")
     note = next(piece for piece in shown if isinstance(piece.look, NoteLook))
     assert not note.box.touches(text.box)
+
+
+def test_narrow_cards_show_four_bookings_without_a_fold():
+    bookings = "; ".join(f"request book {name} to S1" for name in ("Ann", "Bob", "Cy", "Dan"))
+    session = board(f"elect S1 with S2; {bookings}", "3 machine=seats")
+    grid = grid_for(table_at(session.moment), LogsRoom(450, 450, has_buttons=True))
+    assert grid.indexes[:4] == [1, 2, 3, 4]
