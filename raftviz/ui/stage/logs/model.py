@@ -198,7 +198,8 @@ class RowBuilder:
         """Yield the rows. All that a row depends on besides its host must be in ``shared`` or ``basis``."""
         moment, hosts = state.moment, state.cluster.hosts
         has_voters = have_members_changed(hosts.values())
-        shared = moment.branch, moment.secrecy, state.setting, has_values, has_voters
+        secrets = moment.secrecy, moment.hides_bug, moment.history.is_bug_hunt
+        shared = moment.branch, moment.naming, secrets, state.setting, has_values, has_voters
         # The note of a recording can also depend on the last event.
         if shared != self._shared or moment.history.is_recording:
             self._shared, self._last = shared, {}

@@ -31,7 +31,7 @@ from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.painted_area import PaintedArea, set_scroll_range
 from raftviz.ui.stage.logs import layout
 from raftviz.ui.stage.logs.marks import answer_marks, differing, user_marks
-from raftviz.ui.stage.logs.model import LogRow, LogsTable, logs_table
+from raftviz.ui.stage.logs.model import LogRow, LogsTable, RowBuilder, logs_table
 from raftviz.ui.stage.logs.moves.edit_offers import EditOffers
 from raftviz.ui.stage.logs.moves.input import RowsInput
 from raftviz.ui.stage.logs.moves.offers import MoveOffers, with_buttons
@@ -79,6 +79,9 @@ class LogsView(PaintedArea):
         self._renderer = LogsRenderer(self._style)
         self._grid: layout.LogGrid | None = None
         self.table: LogsTable | None = None
+        self._rows = RowBuilder()
+        self._fitted: tuple[object, ...] = ()
+        self._buttons: list[Piece] = []
         self._arranged: list[Piece] = []
         self._arranged_of: tuple[object, ...] = ()
         self._frame: StageFrame | None = None
@@ -112,13 +115,18 @@ class LogsView(PaintedArea):
             self._read(frame)
 
     def _read(self, frame: StageFrame) -> None:
-        self.table = logs_table(frame.state, frame.subject, self._picked)
+        self.table = logs_table(frame.state, frame.subject, self._picked, self._rows)
         if solved := self._shown_solution:
             is_asked = not (self._entry or self.is_in_lesson)
             self.table = with_candidacies(
                 frame.state, self.table, solved, self._selected * is_asked
             )
-        self._fit()
+        if self._grid is None or self._basis(self.table) != self._fitted:
+            self._fit()
+        else:  # Most events, such as heartbeats, change no card.
+            self._offer_moves(self.table)
+            if self.moves.pieces() != self._buttons:
+                self._repaint()
         if (words := table_words(frame.state, self.table)) != self.accessibleDescription():
             self.setAccessibleDescription(words)
 
@@ -266,24 +274,33 @@ class LogsView(PaintedArea):
             self._is_what_if = active
             self._fit()
 
-    def _fit(self) -> None:
-        """Calculate the grid and the ranges of the scroll bars, which count columns and rows.
+    def _basis(self, table: LogsTable) -> tuple[object, ...]:
+        """Return all that a new frame can change in the picture, except the buttons."""
+        committed = table.commit.entries_at(self.grid.indexes)
+        return table, committed, self._room(table), self._follows, self._shown_solution
 
-        Until the user scrolls, the most interesting entries stay visible.
-        """
-        table, size, skipped = self.table, self.viewport().size(), self._skipped
-        if table is None or self._moves_itself:
-            return
+    def _room(self, table: LogsTable) -> layout.LogsRoom:
         state = self._frame.state if self._frame and self.offers_moves else None
         has_buttons = bool(state and not state.moment.history.is_recording and not table.you)
         # The scroll bar always has its room, so that no card moves when the first entry is folded.
-        across, down = self.horizontalScrollBar(), self.verticalScrollBar()
+        across, size = self.horizontalScrollBar(), self.viewport().size()
         bar = min(across.sizeHint().height(), across.maximumHeight())
         room = logs_room(size.width(), self.contentsRect().height() - bar, self._style)
         room = room._replace(has_buttons=has_buttons, is_lesson=self.is_in_lesson)
         if self._slide_zoom is not None:
             zoomed = round(room.size * self._slide_zoom)
             room = room._replace(size=zoomed, is_slide=True, is_what_if=self._is_what_if)
+        return room
+
+    def _fit(self) -> None:
+        """Calculate the grid and the ranges of the scroll bars, which count columns and rows.
+
+        Until the user scrolls, the most interesting entries stay visible.
+        """
+        table, skipped = self.table, self._skipped
+        if table is None or self._moves_itself:
+            return
+        room, across, down = self._room(table), self.horizontalScrollBar(), self.verticalScrollBar()
         grid = layout.grid_for(table, room, self._reach, (None, down.value()), self._asked)
         # A folded log can be scrolled by one column at least.
         has_fold = any(column.is_fold for column in grid.shape.columns)
@@ -299,15 +316,21 @@ class LogsView(PaintedArea):
             scroll = skipped + across.value(), down.value()
             grid = layout.grid_for(table, room, self._reach, scroll)
         self._moves_itself = False
-        self._grid, self.moves.offers = grid, None
+        self._grid = grid
+        self._fitted = self._basis(table)
+        self._offer_moves(table)
+        self._place_button()
+        self._repaint()
+
+    def _offer_moves(self, table: LogsTable) -> None:
+        grid, self.moves.offers = self.grid, None
+        state = self._frame.state if self._frame and grid.room.has_buttons else None
         secrecy = state.moment.secrecy if state and not self._only_answers else None
         is_free = secrecy and (not secrecy.staging.hides_moves or self.offers_skip())
-        if state and has_buttons and is_free:
+        if state and is_free:
             adds = (self.adds_servers and not self.is_in_lesson) or self._offers is EditOffers
             kind = self._offers if state.is_whiteboard else MoveOffers
             self.moves.offers = kind(state, table, grid, self._selected, adds_servers=adds)
-        self._place_button()
-        self._repaint()
 
     def _scrolled(self, value: int) -> None:
         """Scroll the logs. If the newest entries are now visible, also show new entries from now on."""
@@ -340,8 +363,9 @@ class LogsView(PaintedArea):
             self._arranged, self._arranged_of = logs_pieces(table, grid), of
         fates = fate_pieces(solved, grid, (self._selected, self._entry)) if solved else ()
         marks = user_marks(table, grid, highlighted, self._picked)
+        self._buttons = self.moves.pieces()
         return [
-            *signs_last(with_buttons(self._arranged, [*self.moves.pieces(), *marks, *fates])),
+            *signs_last(with_buttons(self._arranged, [*self._buttons, *marks, *fates])),
             *answer_marks(table, grid, self.answers.marks, self.answers.pointed),
         ]
 

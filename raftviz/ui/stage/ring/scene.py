@@ -173,7 +173,9 @@ def still_parts(plan: RingLayout, frame: StageFrame, marks: Marks = NO_MARKS) ->
     # The outline of an answer replaces the red one. The card still shows the harm.
     outlined = dict(marks.answers)
     servers = (
-        replace(server, is_broken=False) if PickedServer(server.id) in outlined else server
+        replace(server, is_broken=False)
+        if server.is_broken and PickedServer(server.id) in outlined
+        else server
         for server in state.servers
     )
     return ClusterPicture(

@@ -1,13 +1,14 @@
 """Gives the servers, clients, islands and links of a ``StageState`` their places and their faces."""
 
 from collections.abc import Collection, Iterable, Iterator
+from functools import lru_cache
 from itertools import permutations
 
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.links.network import Network
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.short_terms import short_terms
-from raftviz.ui.base.theme.theme import first_with_color
+from raftviz.ui.base.theme.theme import Stripes, first_with_color
 from raftviz.ui.stage.model.islands import Groups
 from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.model.state import StageState
@@ -54,6 +55,13 @@ def layout_of(
 
 def server_sign(plan: RingLayout, state: StageState, server: ServerState) -> ServerSign:
     """Return a server at its place, without its timer."""
+    return _server_sign(plan, server, state.stripes, is_own=server.id == _own_server(state))
+
+
+@lru_cache(maxsize=128)
+def _server_sign(
+    plan: RingLayout, server: ServerState, stripes: Stripes, *, is_own: bool
+) -> ServerSign:
     face = ServerFace(
         server.name,
         first_with_color(server.term),
@@ -61,8 +69,8 @@ def server_sign(plan: RingLayout, state: StageState, server: ServerState) -> Ser
         server.status,
         plan.radius,
         plan.font,
-        _lines(plan, server, is_own=server.id == _own_server(state)),
-        dict(state.stripes).get(server.term, 0),
+        _lines(plan, server, is_own=is_own),
+        dict(stripes).get(server.term, 0),
         server.is_broken,
     )
     return ServerSign(server.id, face, *plan.center(server.id), server.words)

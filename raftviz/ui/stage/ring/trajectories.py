@@ -69,8 +69,9 @@ def trajectories(plan: RingLayout, state: StageState, before: Trajectories | Non
         kept = old.get(number)
         if kept is None or kept.flight is not flight:
             kept, start = None, _start_of_burst(moment, flight) if plan.has_labels else None
-        else:
-            start = kept.start
+        elif (start := kept.start) is None:
+            known[number] = kept
+            continue
         planned = None
         if start is not None:
             if (key := (view, start)) not in bursts:

@@ -25,3 +25,11 @@ def test_the_rows_of_unchanged_servers_are_used_again():
     builder, states = RowBuilder(), map(stage_state, moments(led_by())[-2:])
     before, after = (logs_table(state, builder=builder).rows for state in states)
     assert sum(old is not new for old, new in zip(before, after, strict=True)) <= 1
+
+
+def test_a_note_stops_telling_the_needed_votes_when_a_bug_hunt_begins():
+    builder, states = RowBuilder(), map(stage_state, moments(led_by()))
+    state = next(it for it in states if any(server.role == "candidate" for server in it.servers))
+    before = logs_table(state, builder=builder)
+    state.moment.history.is_bug_hunt = True
+    assert logs_table(state, builder=builder) == logs_table(state) != before

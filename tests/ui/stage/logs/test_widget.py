@@ -266,3 +266,17 @@ def test_heartbeats_do_not_arrange_the_logs(view: LogsView, monkeypatch) -> None
         view.grab()
 
     assert not calls
+
+
+@pytest.mark.parametrize("offers_moves", [False, True])
+def test_the_cards_are_painted_again_only_if_an_event_changes_them(view, monkeypatch, offers_moves):
+    world, updates = World.at(new_history(Settings(servers=3))), []
+    world.run_until(ms(1_000))
+    view.offers_moves = offers_moves
+    view.show_frame(now(world))
+    before = view.pieces()
+    monkeypatch.setattr(view.viewport(), "update", lambda: updates.append(len(world.branch)))
+    world.step()
+    view.show_frame(now(world))
+    assert view.pieces() == before
+    assert not updates
