@@ -644,5 +644,5 @@ def test_large_text_hardly_shrinks_the_servers_in_a_low_diagram(
 
 
 def test_two_islands_have_room_for_their_words_at_large_text():
-    plan = layout((290, 470), (1, 2, 3, 4, 5), text_scale=1.5, groups=((1, 3, 5), (2, 4)))
+    plan = ring.layout((290, 470), (1, 2, 3, 4, 5), text_scale=1.5, groups=((1, 3, 5), (2, 4)))
     assert [area.caption.h > 0 for area in plan.islands] == [True, True]
