@@ -10,7 +10,7 @@ a *count*: the number of events before this position.
 
 from array import array
 from bisect import bisect_left, bisect_right
-from collections import defaultdict
+from collections import defaultdict, deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Any
@@ -149,8 +149,9 @@ class Branch:
         self.naming: tuple[list[Passengers], Naming] | None = None
         """The cache of ``History.naming_in``, with the passengers from which it follows."""
         self.skips: dict[int, list[tuple[int, tuple[int, ...]]]] = {}
-        self.skips_read = fork
         """The index of ``repeats.py``: for each server, its skipped entries after each event that changed them."""
+        self.possible_skips: deque[int] = deque()
+        """The events that this index has yet to read. Those that apply a single new command are left out."""
         self._records: list[Record] = []
         self._times: list[int] = []
         self._by_part: dict[Address, array[int]] = defaultdict(partial(array, "q"))
@@ -201,13 +202,13 @@ class Branch:
                 if record.part < 0:
                     self.passengers = None
             before, after = record.before, record.after
-            if (
-                after is not before
-                and isinstance(after, Host)
-                and isinstance(before, Host)
-                and after.server.commit_index > before.server.commit_index
-            ):
-                self._all_commits.note(self.fork + local, after)
+            if after is not before and isinstance(after, Host) and isinstance(before, Host):
+                old, new = before.server, after.server
+                if new.commit_index > old.commit_index:
+                    self._all_commits.note(self.fork + local, after)
+                applied = new.last_applied - old.last_applied
+                if applied and (applied != 1 or new.replica.sessions is old.replica.sessions):
+                    self.possible_skips.append(self.fork + local)
             local += 1
         if local >= self._note_at and flights is not None:
             # Regularly store which messages are in flight. If there are many messages, store them

@@ -1,7 +1,7 @@
 """Finds the entries that a server has skipped, because its sessions recognized a repeated request (§8).
 
 The log alone cannot tell this: a bug can execute a repeat, and the first request can be in a snapshot.
-So each event in which a server applies entries is read once, when the stage first needs it.
+So each event in which a server may have skipped one is read once, when the stage first needs it.
 """
 
 from bisect import bisect_left
@@ -30,8 +30,7 @@ def skipped_indexes(moment: Moment, host: Host) -> tuple[int, ...]:
 def _skipped_before(history: History, branch: Branch, count: int, server: int) -> tuple[int, ...]:
     lines = [*branch.with_ancestors(count)]
     for line, end in reversed(lines):
-        if line.skips_read < end:
-            _read(history, line, end)
+        _read(history, line, end)
     return _noted(branch, count, server)
 
 
@@ -45,14 +44,14 @@ def _noted(branch: Branch, count: int, server: int) -> tuple[int, ...]:
 
 def _read(history: History, branch: Branch, count: int) -> None:
     """Note the skipped entries in the events of a branch that have not been read yet."""
-    first = branch.skips_read
-    for number, record in enumerate(branch.records(first, count), first):
+    unread = branch.possible_skips
+    while unread and unread[0] < count:
+        number = unread.popleft()
+        record = branch[number]
         before, after = record.before, record.after
         if not (isinstance(before, Host) and isinstance(after, Host)):
             continue
         applied = before.server.last_applied
-        if after.server.last_applied == applied:
-            continue
         found = _skipped(before.server, after.server) if before.unknown.isdisjoint(_NEEDED) else []
         if found:
             bugs = history.network_at(branch, number).variants_of(after.id)
@@ -63,7 +62,6 @@ def _read(history: History, branch: Branch, count: int) -> None:
             kept = [at for at in earlier if at <= after.server.last_applied]
             change = number, tuple([*kept, *found][-_MOST_KEPT:])
             branch.skips.setdefault(after.id, []).append(change)
-    branch.skips_read = count
 
 
 def _skipped(before: Server, after: Server) -> list[int]:
@@ -71,8 +69,6 @@ def _skipped(before: Server, after: Server) -> list[int]:
     entries = after.log.slice_with_compacted(before.last_applied + 1, after.last_applied)
     replica, found = before.replica, []
     commands = [(entry.index, entry.command) for entry in entries if entry.command]
-    if len(commands) == 1 and after.replica.sessions is not replica.sessions:
-        return []  # The usual case: one new command, which has changed its session.
     for index, command in commands:
         if _is_repeat(command, replica.sessions.get(command.session_key)):
             found.append(index)

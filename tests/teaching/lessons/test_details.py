@@ -43,7 +43,7 @@ def test_each_detail_has_a_title():
         (NORMAL, "show: disks", "hide: disks, conclusions", NORMAL),
         (FULL, "hide: votes, disks", "show: disks", FULL - {"votes"}),
         (BASIC, "hide: roles, timers", "show: roles", NORMAL - {"timers"}),
-        (FULL, "", "hide: terms", NORMAL - {"terms"}),
+        (FULL, "", "hide: terms", NORMAL - {"terms", "values"}),
     ],
 )
 def test_a_step_combines_the_level_with_its_lesson(level, head, watch, details):
@@ -68,7 +68,7 @@ def test_a_wrong_name_is_an_error_in_its_line(head, watch, line, named):
 
 def test_the_page_of_a_step_has_its_details_also_at_an_open_question():
     shared = shared_step(lesson_with("", "show: disks"), 0)
-    assert shared.secrecy.with_open_question.details == NORMAL - {"commits"} | {"disks"}
+    assert shared.secrecy.with_open_question.details == NORMAL - {"commits", "values"} | {"disks"}
 
 
 def test_the_page_of_a_session_has_its_level():
@@ -96,7 +96,7 @@ def test_the_first_level_tells_a_commit_without_its_reason():
 def test_a_slide_changes_the_details_of_its_window_and_its_page():
     slide = slide_with("show: disks\nhide: votes")
     (shared,) = slide.shared_runs("")
-    details = BASIC | {"terms", "commits", "disks"}
+    details = BASIC | {"terms", "commits", "values", "disks"}
     assert slide.session.moment.secrecy.details == shared.secrecy.details == details
 
 

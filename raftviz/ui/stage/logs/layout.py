@@ -240,7 +240,9 @@ def grid_for(
     is_beside = has_notes and not places.lines
     machine, notes = _end_widths(table, room, small, end - left, last, has_note=is_beside)
     free = max(end - left - machine - notes, tight)
-    if (room.prefers_entries or last <= _LEAST_COLUMNS) and (last - 1) * tight <= free < last * tight:
+    if (room.prefers_entries or last <= _LEAST_COLUMNS) and (
+        last - 1
+    ) * tight <= free < last * tight:
         tight = floor(free / last)
     fold = min(SNAPSHOT * small, free / 2) if extent.has_snapshot else FOLD * small
     # In a low tile, the command stands beside the term. So does the serial number of a request.
