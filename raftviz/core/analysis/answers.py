@@ -6,7 +6,12 @@ from typing import Any, Literal
 
 import attrs
 
-from raftviz.core.analysis.clusters import NoPositionError, position_at, settings_of
+from raftviz.core.analysis.clusters import (
+    NoPositionError,
+    members_can_change,
+    position_at,
+    settings_of,
+)
 from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.analysis.fates import Circumstances, FateFinder
 from raftviz.core.analysis.leader_steps import LeaderSteps, leader_steps
@@ -20,6 +25,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import PAUSED, servers_with_lost_data
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import STANDARD_NAMING, standard_name
+from raftviz.raft.quorum import Configuration
 from raftviz.raft.sentences import Text, paragraph, say
 from raftviz.raft.server import Persistent, Server
 from raftviz.system.generators import result_of
@@ -44,7 +50,7 @@ class Candidacy:
 
     Of the ``refusing`` servers, the ``longer`` ones have its ``last_term``, and the others have a higher one,
     unless they refuse ``by_changed_rule``. If its next term is taken, it can get the ``needed`` votes only
-    from the ``later_term`` on.
+    from the ``later_term`` on. It asks only the ``members`` that its own log names, and only if it ``may_run``.
     """
 
     server: int
@@ -57,6 +63,8 @@ class Candidacy:
     later_term: int | None
     needed: str
     by_changed_rule: bool
+    members: Configuration
+    may_run: bool
 
 
 @attrs.frozen
@@ -112,7 +120,7 @@ class EntryFate:
 class PositionAnswers:
     """The answers about a position, whose logs lack their first ``skipped`` entries.
 
-    If the run ``has_changed_rules``, only the candidacies and restarts are known.
+    If rules or members change, raftviz ``knows_only_elections``, and the ``origin`` says why.
     """
 
     position: Position
@@ -121,7 +129,7 @@ class PositionAnswers:
     restarts: RestartChances
     fates: tuple[EntryFate, ...]
     skipped: int = 0
-    has_changed_rules: bool = False
+    knows_only_elections: bool = False
 
     @property
     def why_fates_are_unknown(self) -> Text:
@@ -135,8 +143,8 @@ class PositionAnswers:
     @property
     def assumptions(self) -> str:
         """What the answers take for granted."""
-        if self.has_changed_rules:
-            return "The answers follow the rules that the servers have now."
+        if self.knows_only_elections:
+            return "The answers follow the rules that the servers have now, and the members in each candidate's log."
         if not self.position.assumed:
             return ASSUMPTIONS
         return (
@@ -199,14 +207,19 @@ def answers_at(moment: Moment) -> Generator[None, None, PositionAnswers]:
 
 
 def possible_answers_at(moment: Moment) -> Generator[None, None, PositionAnswers]:
-    """Answer like ``answers_at``. With changed rules, say who can win, and leave the rest unknown."""
-    if moment.hides_bug or moment.history.is_bug_hunt or not _has_changed_rules(moment):
+    """Answer like ``answers_at``. With changed rules or members, say only who can win."""
+    has_changed_rules = _has_changed_rules(moment)
+    is_secret = moment.hides_bug or moment.history.is_bug_hunt
+    if is_secret or not (has_changed_rules or members_can_change(moment)):
         return (yield from answers_at(moment))
     _check_servers(moment)
-    position, around = position_at(moment)
-    origin = Possibility(None, "With a changed rule, raftviz knows only who can win.")
+    position, around = position_at(moment, needs_fixed_members=False)
+    cause = "With a changed rule" if has_changed_rules else "If the members can change"
+    origin = Possibility(None, f"{cause}, raftviz knows only who can win.")
     elections = _elections_at(moment)
-    return PositionAnswers(position, origin, *elections, (), around.skipped, has_changed_rules=True)
+    return PositionAnswers(
+        position, origin, *elections, (), around.skipped, knows_only_elections=True
+    )
 
 
 def winners_after_restart(moment: Moment) -> list[int]:
@@ -354,7 +367,10 @@ def _candidacies(
     new_term = max(server.current_term for server in servers.values()) + 1
     for own in running:
         me, last, next_term = own.id, rules.last_log(own), own.current_term + 1
-        near = [other for other in running if not (is_cut(me, other.id) or is_cut(other.id, me))]
+        members = rules.cluster.configuration_of(own)
+        may_run = rules.cluster_of(own).rules.may_start_election(own, members)
+        asked = [other for other in running if may_run and members.has_vote(other.id)]
+        near = [other for other in asked if not (is_cut(me, other.id) or is_cut(other.id, me))]
         voters = [
             other
             for other in near
@@ -363,14 +379,18 @@ def _candidacies(
         ]
         refusing = [other for other in near if other not in voters]
         # The first term in which each voter is still free to vote for this server.
-        free = sorted(
-            next_term
-            if rules.is_free(voter, me, next_term)
+        free = {
+            voter.id: next_term
+            if voter is own or rules.is_free(voter, me, next_term)
             else voter.current_term + (not rules.is_free(voter, me, voter.current_term))
             for voter in voters
-            if voter is not own
+        }
+        winning_terms = (
+            term
+            for term in sorted({*free.values()})
+            if rules.can_win(own, [voter for voter in free if free[voter] <= term])
         )
-        first_term = max(free[: max(0, rules.needed(own) - 1)], default=0)
+        first_term = next(winning_terms, max(free.values(), default=0))
         yield Candidacy(
             me,
             tuple(voter.id for voter in voters),
@@ -382,6 +402,8 @@ def _candidacies(
             first_term if first_term > next_term else None,
             rules.needed_text(own),
             not all(map(rules.votes_like_raft, (own, *near))),
+            members,
+            may_run,
         )
 
 

@@ -72,7 +72,16 @@ def setup_of(position: Position) -> Iterator[acts.Action]:
     yield from map(acts.Crash, sorted(position.down))
 
 
-def position_at(moment: Moment) -> tuple[Position, Circumstances]:
+def members_can_change(moment: Moment) -> bool:
+    """Return whether a log contains a configuration, or a server was no member at the start."""
+    hosts = moment.state.hosts.values()
+    has_spares = len(moment.history.settings.configuration.members) < len(hosts)
+    return has_spares or any(host.server.log.configurations for host in hosts)
+
+
+def position_at(
+    moment: Moment, *, needs_fixed_members: bool = True
+) -> tuple[Position, Circumstances]:
     """Return the position of a cluster. Raises NoPositionError.
 
     Long logs, and those with snapshots, begin at the last committed entry. A log without it counts as empty.
@@ -81,9 +90,7 @@ def position_at(moment: Moment) -> tuple[Position, Circumstances]:
     logs = [host.server.log for host in hosts.values()]
     if any(host.unknown for host in hosts.values()):
         raise NoPositionError("the recording does not contain the whole state of each server")
-    if any(log.configurations for log in logs) or len(
-        moment.history.settings.configuration.members
-    ) < len(hosts):
+    if needs_fixed_members and members_can_change(moment):
         raise NoPositionError("the members of this cluster can change")
     is_long = any(log.snapshot_index or log.last_index > MOST_ENTRIES for log in logs)
     first = max(1, moment.committed.last_index) if is_long else 0

@@ -45,8 +45,8 @@ def election_outlook(answers: PositionAnswers, moment: Moment) -> Text:
 
 def safety_outlook(answers: PositionAnswers) -> Text:
     """Say what is safe, briefly enough for a slide."""
-    if answers.has_changed_rules:
-        return "What is safe is known only for the rules of Raft."
+    if answers.knows_only_elections:
+        return "What is safe is known only for the rules of Raft, with fixed members."
     if answers.origin.is_possible is False:
         return paragraph(
             "This position cannot occur. Suppose that it could.", *_safety_sentences(answers)
@@ -73,7 +73,15 @@ def _safety_sentences(answers: PositionAnswers) -> Iterator[Text]:
 
 def candidacy_text(candidacy: Candidacy) -> Text:
     """Say who would vote for a server, why the others would not, and what it must do first."""
-    template = "In a new <term>, {server} gets {votes} ({voters}), and needs {needed}."
+    members, server = candidacy.members, _NAMES.mention(candidacy.server)
+    if not candidacy.may_run:
+        return say(
+            "{server} starts no <election>, because its log gives it no vote.", server=server
+        )
+    template = "In a new <term>, {server} gets {votes}"
+    template += " ({voters})" * bool(candidacy.voters) + ", and needs {needed}."
+    if members.outgoing:
+        template += " The old voters are {old}, and the new voters are {new}."
     higher = [other for other in candidacy.refusing if other not in candidacy.longer]
     if candidacy.refusing and candidacy.by_changed_rule:
         template += " By the changed rule, it gets no vote from {refusing}."
@@ -92,7 +100,9 @@ def candidacy_text(candidacy: Candidacy) -> Text:
         )
     return say(
         template,
-        server=_NAMES.mention(candidacy.server),
+        server=server,
+        old=_NAMES.mentions(members.outgoing),
+        new=_NAMES.mentions(members.voters),
         votes=counted(len(candidacy.voters), "vote"),
         voters=_NAMES.mentions(candidacy.voters),
         needed=candidacy.needed,

@@ -30,11 +30,25 @@ def _all_moves(scene: ActionContext, machine: str) -> Iterator[acts.Action]:
         for receiver in reachable(scene, acts.ReachVoters, server):
             yield acts.ReachVoters(server, (receiver,))
         for receiver in reachable(scene, acts.Copy, server):
-            yield acts.Copy(server, (receiver,))
+            yield whole_copy(scene, server, (receiver,))
             for index in missing_indexes(scene, server, receiver)[:-1]:
                 yield acts.Copy(server, (receiver,), index)
     for flight in held_flights(scene):
         yield from (acts.Release(selector_of(flight)), acts.Drop(selector_of(flight)))
+
+
+def whole_copy(scene: ActionContext, leader: int, receivers: tuple[int, ...]) -> acts.Copy:
+    """Return the move that copies the log of a leader, and stops before its next configuration.
+
+    During a change of the members, the responses let the leader append the next configuration. A copy
+    without a limit would deliver that entry too, and so run through the whole change.
+    """
+    log = scene.hosts[leader].server.log
+    members = log.configuration
+    is_changing = members and (
+        members.outgoing or members.joining or members.learners != members.permanent
+    )
+    return acts.Copy(leader, receivers, log.last_index if is_changing else None)
 
 
 def reachable(

@@ -19,6 +19,7 @@ from raftviz.core.sim.actions.possible_moves import (
     next_command,
     possible_moves,
     reachable,
+    whole_copy,
 )
 from raftviz.core.sim.world import World
 from raftviz.raft.server import Candidate, Leader
@@ -187,9 +188,9 @@ def _moves(world: World) -> Iterator[acts.Action]:
     """Yield the moves to try, first those that reach all servers or avoid a later term."""
     for server, host in world.hosts.items():
         if followers := reachable(world, acts.Copy, server):
-            yield acts.Copy(server, followers)
+            yield whole_copy(world, server, followers)
             if len(_up_to_term(world, followers, host.server.current_term)) < len(followers):
-                yield from (acts.Copy(server, (follower,)) for follower in followers)
+                yield from (whole_copy(world, server, (follower,)) for follower in followers)
             yield from _partial_copies(world, server, followers)
     for server, host in world.hosts.items():
         if voters := _up_to_term(world, _others(world, server), host.server.current_term + 1):

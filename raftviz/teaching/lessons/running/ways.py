@@ -23,6 +23,8 @@ _IDEAS: dict[type, str] = {
     acts.ReachVoters: "An election is still open. Which servers should receive the vote request?",
     acts.Request: "The next step is a command of a client. Which server should receive it?",
     acts.Crash: "A crash ends a server's role, and only its disk remains. Where would that help?",
+    acts.ChangeMembers: "The next step is a change of the members. Which servers should vote afterwards?",
+    acts.Compact: "The next step is a snapshot. Which server should replace its applied entries?",
     acts.Restart: "You need a server that has crashed.",
     acts.Release: "A message is still waiting. What would it change now?",
 }

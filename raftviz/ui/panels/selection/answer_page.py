@@ -25,7 +25,7 @@ def verdicts(answers: PositionAnswers, moment: Moment) -> tuple[str, str, str]:
     return (
         answer_text.origin_word(answers.origin).removesuffix("."),
         "\n".join(winners),
-        "\n".join(losses) or ("Unknown" if answers.has_changed_rules else "Nothing"),
+        "\n".join(losses) or ("Unknown" if answers.knows_only_elections else "Nothing"),
     )
 
 

@@ -164,11 +164,11 @@ class Answers(QWidget):
 
     def _show_entry(self, entry: PickedEntry, session: Session) -> None:
         moment, word = session.moment, "unknown" if self.found or self._problem else _SEARCHING
-        if self.found and self.found.has_changed_rules:
-            self.reasons.show_plain("With a changed rule, raftviz knows only who can win.")
-        elif _is_surely_committed(moment, entry):
+        if _is_surely_committed(moment, entry):
             word = "no"
             self.reasons.show_plain("It is committed, so every later leader has it (§5.4).")
+        elif self.found and self.found.knows_only_elections:
+            self.reasons.show_plain(str(self.found.origin.reason))
         for number, fate in enumerate(self.found.fates if self.found and word != "no" else ()):
             if (fate.index, fate.entry[-1]) == (entry.index, entry.term):
                 self._fate, word = number, _LOSS_WORDS[fate.lost.is_possible]

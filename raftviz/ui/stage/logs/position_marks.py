@@ -73,6 +73,8 @@ def _chance(candidacy: Candidacy) -> Lines:
     if candidacy.can_win:
         others = [voter for voter in candidacy.voters if voter != candidacy.server]
         return (f"can win with {names(others)}" if others else "can win alone",)
+    if not candidacy.may_run:
+        return "cannot win", "has no vote"
     if not candidacy.refusing:
         return "cannot win", "reaches too few"
     cause = "refused by" if candidacy.by_changed_rule else "behind"

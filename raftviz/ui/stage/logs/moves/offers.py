@@ -16,6 +16,7 @@ from raftviz.core.sim.actions.possible_moves import (
     next_command,
     reachable,
     read_command,
+    whole_copy,
 )
 from raftviz.core.sim.actions.targets import held_flights, selector_of
 from raftviz.core.sim.host import CRASHED, PAUSED
@@ -172,7 +173,7 @@ class MoveOffers:
             for other in followers
         )
         title = "Copy to all" if has_news else "Heartbeat"
-        return (title, acts.Copy(leader, followers)) if followers else None
+        return (title, whole_copy(self._cluster, leader, followers)) if followers else None
 
     def _button_row(self, at: int, *buttons: tuple[str, Offered] | None) -> Iterator[MoveOffer]:
         """Yield buttons below the name, or else at the end of the row."""
@@ -241,7 +242,8 @@ class MoveOffers:
             yield "Try the next term", acts.Elect(server), False
         if leader := self._leader_of(server):
             title, is_hidden = self._copy_title(leader, server)
-            yield title, acts.Copy(leader, (server,)), not (is_hidden and self._rests)
+            move = whole_copy(self._cluster, leader, (server,))
+            yield title, move, not (is_hidden and self._rests)
 
     def _copy_title(self, leader: int, server: int) -> tuple[str, bool]:
         """Return the title of a copy, and whether it brings something for which the row has no free slot."""
@@ -276,8 +278,9 @@ class MoveOffers:
 
     def copy(self, leader: int, server: int, index: int) -> acts.Copy | None:
         """Return the move that copies up to an index, or all entries for 0. Return None if it is impossible."""
-        is_all = index in (0, self._cluster.hosts[leader].server.log.last_index)
-        move = acts.Copy(leader, (server,), None if is_all else index)
+        move = acts.Copy(leader, (server,), index)
+        if index in (0, self._cluster.hosts[leader].server.log.last_index):
+            move = whole_copy(self._cluster, leader, (server,))
         return None if move.why_not(self._cluster) else move
 
     def _next_cell(self, server: int, at: int) -> Box | None:
