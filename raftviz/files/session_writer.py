@@ -287,7 +287,7 @@ class SessionWriter:
             act = attrs.evolve(act, choice=attrs.evolve(act.choice, id=None))
         words = act_to_text(act)
         try:
-            same = act_from_text(words, self._history.settings.servers) == act
+            same = act_from_text(words, self._history.most_servers) == act
         except ScriptError:
             same = False
         if not same:

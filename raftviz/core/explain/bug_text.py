@@ -103,7 +103,7 @@ ALL_SERVERS = "all servers"
 
 def servers_with(moment: Moment, variant: str) -> str:
     """Return the servers that have a bug: “all servers”, “S2 and S3” or “all servers except S1”."""
-    network, servers = moment.network, frozenset(moment.history.start.hosts)
+    network, servers = moment.network, frozenset(moment.servers)
     having = frozenset(server for server in servers if variant in network.variants_of(server))
     if having == servers:
         return ALL_SERVERS

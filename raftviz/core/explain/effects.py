@@ -97,7 +97,7 @@ def merged(effects: Iterable[Effect]) -> list[Effect]:
 def holders(entry: Entry, moment: Moment, count: int) -> set[int]:
     """Return the servers that have an entry in their logs or snapshots after ``count`` events."""
     history = moment.history
-    hosts = (history.host_at(moment.branch, server, count) for server in history.start.hosts)
+    hosts = history.hosts_at(moment.branch, count).values()
     is_committed = moment.branch.committed(count).event_of(entry.index, entry.term) is not None
     return {
         host.id

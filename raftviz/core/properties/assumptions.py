@@ -128,7 +128,7 @@ class Blame:
             later = (number for number in numbers if number > first and number not in harmful)
             found.append(self._loss_suspect(loss.server, loss.action, first, *later))
         # A recording can contain the result of a loss without its action.
-        rest = sorted(self._history.start.hosts.keys() - {loss.server for loss in losses})
+        rest = sorted({*self._history.servers_at(branch, count)} - {loss.server for loss in losses})
         hosts = (self._history.host_at(branch, server, count) for server in rest)
         return found + [self._loss_suspect(h.id, h.disk.lost_by) for h in hosts if h.disk.lost_by]
 

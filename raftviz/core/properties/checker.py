@@ -49,7 +49,7 @@ class Checker:
         """The numbers of the events that violate a property, by the branch and the name of the property."""
         self._sorted = 0
         root = history.root
-        hosts = {server: history.host_at(root, server, len(root)) for server in history.start.hosts}
+        hosts = history.hosts_at(root, len(root))
         self._facts = BranchFacts(history, root, None, hosts, history.network_at(root, len(root)))
         self._facts_by_branch = {root.number: self._facts}
         note_initial_facts(self._facts, list(hosts.values()), len(root) - 1)
@@ -190,8 +190,7 @@ class Checker:
         if facts is None:
             older = branch.parent
             parent = None if older is None else self._facts_of(older, branch.fork)
-            servers = self.history.start.hosts
-            hosts = {server: self.history.host_at(branch, server, number) for server in servers}
+            hosts = self.history.hosts_at(branch, number)
             network = self.history.network_at(branch, number)
             facts = BranchFacts(self.history, branch, parent, hosts, network)
             self._facts_by_branch[branch.number] = facts

@@ -121,6 +121,6 @@ def _search_us(world: World) -> int:
     latency_us = max(
         quality.latency_us[1] for quality in (network.quality, *network.links.values())
     )
-    timeouts = _TIMEOUTS_PER_SERVER * settings.servers + 2  # The first server is also asked twice.
+    timeouts = _TIMEOUTS_PER_SERVER * len(world.hosts) + 2  # The first server is also asked twice.
     delays_us = 2 * (REORDER_FACTOR + 2) * latency_us
     return timeouts * (settings.client_timeout_us + RETRY_DELAY_US) + delays_us

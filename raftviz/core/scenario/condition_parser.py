@@ -270,7 +270,7 @@ class _Compiler:
                 raise ScriptError(
                     f"unknown server {node.id}: the cluster has {counted(self.servers, 'server')}"
                 )
-            return lambda scene: scene.hosts[number]
+            return lambda scene: scene.hosts.get(number)
         if node.id == "it" and self.it is not None:
             return self.it.evaluate
         if node.id not in NAMES:

@@ -64,7 +64,7 @@ class Fingerprint:
     def mark(self) -> FingerprintMark:
         """Return the fingerprint of the events that are included so far."""
         whole, count = self._hash.copy(), self._start + self.events
-        for number in self._history.start.hosts:
+        for number in self._history.servers_at(self._branch, count):
             server = self._history.host_at(self._branch, number, count).server
             values = sorted(server.replica.values.items())
             whole.update(f"{server_text(server)} {values}\n".encode())

@@ -114,7 +114,7 @@ class ScenarioParser:
         words = tokenize(source, number)
         if words:
             settings = self._draft.settings
-            servers = settings.servers if settings else MAX_SERVERS
+            servers = settings.servers + self._draft.new_servers if settings else MAX_SERVERS
             machine = settings.options.machine if settings and not self._is_saved else ""
             if self._is_saved and "request" in source:
                 words = [*map(_as_saved, words)]
@@ -223,6 +223,7 @@ class ScenarioParser:
             if name in (*acts.ROLES, "*"):
                 raise line.error(f"“{name}” is a reserved word. Choose another name.", word)
             names.add(name)
+        self._draft.new_servers += act.creates_server
         self._draft.add(syntax_tree.ActionStatement(act, name), line)
 
 

@@ -116,7 +116,7 @@ def as_json(outcome: ScenarioResult, violations: list[Violation]) -> dict[str, A
 
 
 def _hosts(history: History, branch: Branch) -> list[Host]:
-    return [history.host_at(branch, server, len(branch)) for server in history.start.hosts]
+    return [*history.hosts_at(branch, len(branch)).values()]
 
 
 def server_as_json(host: Host, *, with_entries: bool = True) -> dict[str, Any]:

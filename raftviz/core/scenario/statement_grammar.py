@@ -45,6 +45,8 @@ class ScenarioDraft:
     """Whether raftviz has written the file. Then its ``cluster`` line has other defaults and limits."""
     title: str = ""
     look: syntax_tree.SavedCursor | None = None
+    new_servers: int = 0
+    """How many servers the previous statements create, in all branches together."""
     has_ended: bool = False
     """Whether the file of a saved session is complete, because the line ``end`` was read."""
     statements: list[syntax_tree.NumberedStatement] = attrs.field(factory=list)

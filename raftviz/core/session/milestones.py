@@ -375,7 +375,7 @@ def _of_new_entries(
     if type(new.role) is Leader:
         return Milestone(number, MilestoneKind.APPEND, weight, request, entries)
     index, term = entries[-1].index, entries[-1].term
-    hosts = [history.host_at(branch, server, number + 1) for server in history.start.hosts]
+    hosts = [*history.hosts_at(branch, number + 1).values()]
     holders = {host.id for host in hosts if host.server.log.term_at(index) == term}
     members, others = counted_members(history, hosts, new), holders - {new.id}
     kind = MilestoneKind.FIRST_COPY if len(others) == 1 else MilestoneKind.COPY

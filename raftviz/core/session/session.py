@@ -266,7 +266,7 @@ class Session(HistoryCursor):
         """
         if self.is_recording:
             raise ActionError(RECORDING)
-        act.check_names(self.history.settings.servers)
+        act.check_names(len(self.moment.servers))
         from raftviz.core.scenario.action_grammar import act_to_text, shown_statement
 
         self.before_action()

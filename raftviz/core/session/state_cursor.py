@@ -56,6 +56,8 @@ class StateCursor:
             self._count -= 1
             record = self._branch[self._count]
             self._put(record.part, record.before)
+            if record.creates_server:
+                del self.hosts[record.part]
         return self
 
     def _put(self, part: Address, value: Part | None) -> None:

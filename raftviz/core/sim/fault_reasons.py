@@ -44,6 +44,12 @@ MEND_RULE = Reason(
 
 # Crashes and restarts
 
+CREATED = Reason(
+    "server_created",
+    "§6",
+    "{me} started with an empty log. It is not a member until a leader adds it.",
+    notable=True,
+)
 CRASH = Reason(
     "server_crashed",
     "§5.5",

@@ -27,7 +27,7 @@ from raftviz.core.sim.clients.client_names import (
 )
 from raftviz.core.sim.commit_history import CommitHistory, Committed
 from raftviz.core.sim.events import Acted, Delivered, Event, Lost
-from raftviz.core.sim.host import Host
+from raftviz.core.sim.host import Host, empty_host
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.run_proof import RunProof
 from raftviz.core.sim.secrecy import NO_SECRETS, Secrecy
@@ -61,6 +61,7 @@ class Record(msgspec.Struct, frozen=True, gc=False):
 
     ``part`` is the key of the host, client or network that changed. ``before`` and ``after`` are
     the states of this part before and after the event. For a new client, ``before`` is None.
+    For a new server, it is an empty host.
     ``flights`` are the messages that were sent or changed, for example delayed.
     """
 
@@ -78,6 +79,11 @@ class Record(msgspec.Struct, frozen=True, gc=False):
         """The id of the message that was delivered or lost in this event, or None."""
         event = self.event
         return event.flight.id if type(event) is Delivered or type(event) is Lost else None
+
+    @property
+    def creates_server(self) -> bool:
+        """Whether the server ``part`` did not exist before this event."""
+        return type(self.event) is Acted and self.event.act.creates_server and self.part > 0
 
     def find(self, *reasons: Reason) -> Explanation | None:
         """Return the first explanation of this event that has one of these reasons, or None."""
@@ -152,6 +158,9 @@ class Branch:
         """The index of ``repeats.py``: for each server, its skipped entries after each event that changed them."""
         self.possible_skips: deque[int] = deque()
         """The events that this index has yet to read. Those that apply a single new command are left out."""
+        inherited = parent.creations.items() if parent else ()
+        self.creations: dict[int, int] = {server: at for server, at in inherited if at < fork}
+        """For each server that did not exist at the start, the number of the event that created it."""
         self._records: list[Record] = []
         self._times: list[int] = []
         self._by_part: dict[Address, array[int]] = defaultdict(partial(array, "q"))
@@ -201,6 +210,8 @@ class Branch:
                 self._acts.append(local)
                 if record.part < 0:
                     self.passengers = None
+                elif record.creates_server:
+                    self.creations[record.part] = self.fork + local
             before, after = record.before, record.after
             if after is not before and isinstance(after, Host) and isinstance(before, Host):
                 old, new = before.server, after.server
@@ -534,10 +545,25 @@ class History:
         shown = [branch for branch in self.branches if not branch.hidden]
         return sorted(shown, key=lambda branch: positions[id(branch.label)])
 
+    def servers_at(self, branch: Branch, count: int | None = None) -> tuple[int, ...]:
+        """Return the servers that exist after the first ``count`` events, or after all events."""
+        created = (server for server, at in branch.creations.items() if count is None or at < count)
+        return *self.start.hosts, *created
+
+    def hosts_at(self, branch: Branch, count: int) -> dict[int, Host]:
+        """Return the hosts of the servers that exist after the first ``count`` events."""
+        servers = self.servers_at(branch, count)
+        return {server: self.host_at(branch, server, count) for server in servers}
+
+    @property
+    def most_servers(self) -> int:
+        """The number of servers in the branch that has the most."""
+        return len(self.start.hosts) + max(len(branch.creations) for branch in self.branches)
+
     def part_at(self, branch: Branch, part: Address, count: int) -> Part | None:
         """Return a host, a client or the network as it was after the first ``count`` events.
 
-        Return None for a client that did not exist yet.
+        Return None for a client or a server that did not exist yet.
         """
         number = branch.last_change(part, count)
         if number is not None:
@@ -547,8 +573,13 @@ class History:
         return self.start.hosts.get(part) or self.start.clients.get(part)
 
     def host_at(self, branch: Branch, server: int, count: int) -> Host:
-        """Return the host of a server as it was after the first ``count`` events."""
+        """Return the host of a server as it was after the first ``count`` events.
+
+        Before a server is created, its host is empty.
+        """
         host = self.part_at(branch, server, count)
+        if host is None and server > 0:
+            return empty_host(server, self.settings.options.blank)
         assert isinstance(host, Host)
         return host
 
@@ -577,7 +608,7 @@ class History:
             client = self.part_at(branch, address, count) if address < 0 else None
             if isinstance(client, Client):
                 clients[address] = client
-        hosts = {server: self.host_at(branch, server, count) for server in self.start.hosts}
+        hosts = self.hosts_at(branch, count)
         return hosts, clients, self.network_at(branch, count), branch.flights(count)
 
 
@@ -591,7 +622,7 @@ def _parts_after(parts: _Parts, branch: Branch, count: int) -> _Parts:
     record = branch[count - 1]
     part, after = record.part, record.after
     if isinstance(after, Host):
-        hosts = hosts if hosts[part] is after else {**hosts, part: after}
+        hosts = hosts if hosts.get(part) is after else {**hosts, part: after}
     elif isinstance(after, Network):
         network = after
     else:
@@ -644,6 +675,11 @@ class Moment:
         return self.history.state_at(self.branch, self.count, self.time_us)
 
     @property
+    def servers(self) -> tuple[int, ...]:
+        """The servers that exist at this moment, whether they are members or not."""
+        return self.history.servers_at(self.branch, self.count)
+
+    @property
     def naming(self) -> Naming:
         """The names of the servers and clients on the screen."""
         return self.history.naming_in(self.branch)
@@ -685,8 +721,4 @@ class Moment:
 
 def hosts_at(moment: Moment) -> dict[int, Host]:
     """Return the hosts of all servers, as they were at this moment of the history."""
-    history = moment.history
-    return {
-        server: history.host_at(moment.branch, server, moment.count)
-        for server in sorted(history.start.hosts)
-    }
+    return moment.history.hosts_at(moment.branch, moment.count)

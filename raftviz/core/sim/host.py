@@ -131,6 +131,12 @@ class Host(msgspec.Struct, frozen=True, gc=False):
         return self.status is UP
 
 
+def empty_host(server: int, blank: Replica) -> Host:
+    """Return a host with an empty disk and no timer. ``blank`` is the initial state machine."""
+    disk = Persistent()
+    return Host(server_after_restart(server, disk, blank), Disk(disk))
+
+
 def host_after_crash(host: Host, blank: Replica, torn: bytes = b"") -> Host:
     """Return the host after a crash: only the data on its disk remains.
 

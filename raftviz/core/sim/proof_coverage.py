@@ -131,7 +131,7 @@ def _counts(changes: _Changes, size: int) -> tuple[int, int]:
 
 
 def _hosts(history: History, branch: Branch, count: int) -> list[Host]:
-    return [history.host_at(branch, server, count) for server in history.start.hosts]
+    return [*history.hosts_at(branch, count).values()]
 
 
 def _highest_term(hosts: list[Host]) -> int:

@@ -82,6 +82,12 @@ class Settings:
     start: Mapping[int, Persistent] = attrs.field(factory=dict)
     """The data on the disks at the start, by server id. Servers without data have an empty disk."""
 
+    def grown_to(self, servers: int) -> "Settings":
+        """Return the settings for a run that has grown to this size. The initial members stay the same."""
+        if servers <= self.servers:
+            return self
+        return attrs.evolve(self, servers=servers, members=self.members or self.servers)
+
     @property
     def configuration(self) -> Configuration:
         """The members at the start."""

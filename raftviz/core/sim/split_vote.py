@@ -21,7 +21,7 @@ def split_votes(history: History, branch: Branch, count: int) -> dict[int, int]:
     vote are too few for any of them. Without its rivals, one of them must have had a majority of voters,
     and must have asked a running server. Otherwise, the result is empty.
     """
-    hosts = [history.host_at(branch, server, count) for server in history.start.hosts]
+    hosts = [*history.hosts_at(branch, count).values()]
     term = max(host.server.current_term for host in hosts)
     current = [host.server for host in hosts if host.server.current_term == term and host.is_up]
     votes = {

@@ -26,7 +26,7 @@ from raftviz.core.sim.events import (
     Woke,
     Wrote,
 )
-from raftviz.core.sim.fault_reasons import LOST, PANIC, PART_WRITTEN, WRITE_FAILED
+from raftviz.core.sim.fault_reasons import CREATED, LOST, PANIC, PART_WRITTEN, WRITE_FAILED
 from raftviz.core.sim.history import (
     FLIGHTS_PER_EVENT,
     GROUP_SIZE,
@@ -43,6 +43,7 @@ from raftviz.core.sim.host import (
     Disk,
     Host,
     begins_with_part,
+    empty_host,
     host_after_crash,
     servers_with_lost_data,
 )
@@ -122,13 +123,12 @@ class World(ClientSimulator):
         self.network = state.network
         self._own_rules = OwnRules()
         self.current_settings = self.settings
-        """The settings of the simulation, with the options that were changed after the start."""
+        """The settings of the simulation, with the current options and number of servers."""
         self.flights = dict(state.flights)
         self._chance = KeyedRandom(self.settings.seed, self.network.reseed)
         self._routes: dict[Link, Route] = {}
         self.update_rules()
-        self._update_timing()
-        self._is_single = self.settings.servers == 1
+        self._update_size()
         self._count = len(branch)
         self._new_flights: list[Flight] = []
         self._new_records: list[Record] = []
@@ -205,11 +205,28 @@ class World(ClientSimulator):
         self.cluster = self._odd_clusters.pop(0)
         self._has_wrong_rules = bool(own) or network.breaks_rules
         if self.cluster.options is not self.current_settings.options:
-            self.current_settings = attrs.evolve(self.settings, options=self.cluster.options)
+            self.current_settings = attrs.evolve(
+                self.current_settings, options=self.cluster.options
+            )
+
+    def _update_size(self) -> None:
+        """Give each existing server its timers and its disk."""
+        self.current_settings = self.current_settings.grown_to(len(self.hosts))
+        self._is_single = self.current_settings.servers == 1
+        self._update_timing()
+
+    def create_server(self, event: Event) -> Record:
+        """Start a server with the next number and an empty disk."""
+        server, now = len(self.hosts) + 1, self.time_us
+        host = self.hosts[server] = empty_host(server, self.settings.options.blank)
+        self._update_size()
+        timer_us = now + self.timeouts.draw(server, now)
+        host = replace(host, timer_us=timer_us, timer_from_us=now, timer_cause=self._count)
+        return self.record(event, -1, server, host, explain(CREATED, server))
 
     def _update_timing(self) -> None:
         """Use the current settings of timers, clocks, disks and state machines for the next events."""
-        settings, network = self.settings, self.network
+        settings, network = self.settings.grown_to(len(self.hosts)), self.network
         self.timeouts = Timeouts(settings, self._chance, network)
         self.disks = DiskWriter(settings, self._chance, network)
         self._apply_us: dict[int, int] = {}

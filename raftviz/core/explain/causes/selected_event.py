@@ -95,7 +95,7 @@ def _keys(moment: Moment, picked: PickedField) -> list[Key]:
     if kind == "match":
         return [(kind, owner, picked.of)]
     if kind in ("granted", "refused"):
-        servers = moment.history.start.hosts
+        servers = moment.servers
         role = moment.history.host_at(moment.branch, owner, moment.count).server.role
         kind = f"pre_{kind}" if isinstance(role, PreCandidate) else kind
         return [(kind, owner, voter) for voter in servers]

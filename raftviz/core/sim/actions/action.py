@@ -116,6 +116,8 @@ class Action:
     """
     activity: ClassVar[str]
     """The name of the action in the rules of a challenge, such as “crash servers”."""
+    creates_server: ClassVar[bool] = False
+    """Whether the run has one more server after the action."""
 
     @classmethod
     def meaning(cls) -> str:

@@ -26,6 +26,9 @@ from raftviz.raft.addresses import name
 from raftviz.raft.cluster import READS
 from raftviz.raft.reasons import Explanation
 
+MAX_GROWN_SERVERS = 9
+"""The size up to which new servers can be created during a run."""
+
 _TO = {"after": "to", "said_after": "through"}
 """The metadata of the field ``server``, which names the leader that receives a change of the members."""
 
@@ -41,6 +44,32 @@ def asked_leader(scene: ActionContext, chosen: Target | None) -> Host:
     if leader is None:
         raise NoEffect(f"this action needs a leader, but {fault}")
     return leader
+
+
+@attrs.frozen
+class CreateServer(Action):
+    """Start a new server with an empty disk and the next number, such as S6 in a cluster of five.
+
+    It becomes a member when “members” names it. During a partition, it reaches no other server.
+    """
+
+    word = "new-server"
+    phrase = "start a new server"
+    activity = "start new servers"
+    creates_server = True
+
+    def check(self, scene: ActionContext) -> None:
+        """Raise NoEffect if the cluster cannot grow."""
+        if len(scene.hosts) >= MAX_GROWN_SERVERS:
+            raise NoEffect(
+                f"a cluster in raftviz grows to at most {MAX_GROWN_SERVERS} servers, and this one has "
+                f"{len(scene.hosts)}"
+            )
+
+    def perform(self, world: World) -> None:
+        """Create the server."""
+        self.check(world)
+        world.create_server(Acted(self))
 
 
 @attrs.frozen

@@ -60,6 +60,7 @@ Deliver = messages.Deliver
 Hold = messages.Hold
 Release = messages.Release
 Decide = decisions.Decide
+CreateServer = cluster.CreateServer
 ChangeMembers = cluster.ChangeMembers
 SetLearners = cluster.SetLearners
 TransferLeadership = cluster.TransferLeadership

@@ -82,7 +82,7 @@ class ClientSimulator:
 
     def draw_server(self, client: Address) -> int:
         """Return a random server for a client that knows no leader (dissertation §6.2)."""
-        size = self.settings.servers
+        size = self.current_settings.servers
         return self._chance.between(1, size, Purpose.CLIENT_CHOICE, client, 0, self.time_us)
 
     def _client_receives(self, flight: Flight) -> Record:

@@ -247,7 +247,7 @@ _VALUES: dict[tuple[object, ...], Callable[[RandomSource, World], Any]] = {
 _UNUSUAL_KINDS: Kinds = (
     *(acts.VariantAction, acts.TimingAction, acts.FinishApply, acts.Reseed, acts.RedrawTimer),
     *(acts.Backup, acts.Wipe, acts.RestoreBackup, acts.SetLearners, acts.Decide),
-    *(acts.Whiteboard, acts.Appoint, acts.ExchangeMove),
+    *(acts.Whiteboard, acts.Appoint, acts.ExchangeMove, acts.CreateServer),
 )
 
 KINDS: Kinds = (
@@ -255,7 +255,7 @@ KINDS: Kinds = (
     *(acts.Request, acts.Crash, acts.Timeout, acts.Partition, acts.Partition),
     *(acts.Drop, acts.Hold, acts.ChangeMembers, acts.TransferLeadership),
 )
-"""The kinds of random actions: all except bugs, decisions, moves and those in ``odd_servers``.
+"""The kinds of random actions: all except bugs, decisions, moves, new servers and those in ``odd_servers``.
 
 The user chooses a repeated kind more often.
 """

@@ -135,7 +135,7 @@ class SessionSelector(SessionPlayer):
     def selected_host(self) -> Host | None:
         """The state of the selected server at the displayed time, or None."""
         server, moment = self.selected_server, self.session.moment
-        if server is None or server not in moment.history.start.hosts:
+        if server is None or server not in moment.servers:
             return None
         return moment.history.host_at(moment.branch, server, moment.count)
 

@@ -52,7 +52,7 @@ def left_out_text(changes: Changes, moment: Moment) -> str:
 
 def actions_for(changes: Changes, moment: Moment, server: int | None) -> Iterator[VariantAction]:
     """Yield the actions after which one server, or each server, has exactly these changes."""
-    servers = [server] if server else moment.history.start.hosts
+    servers = [server] if server else moment.servers
     present = [moment.network.variants_of(each) for each in servers]
     for change in moment.named_variants:
         if change not in changes and any(change in own for own in present):

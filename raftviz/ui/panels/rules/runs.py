@@ -102,7 +102,7 @@ class RunButtons(FlowRow):
             return
         moment, menu = self._context.session.session.moment, QMenu(self.apply)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        for server in (None, *moment.history.start.hosts):
+        for server in (None, *moment.servers):
             text = f"Only on {moment.naming.name(server)}" if server else "On all servers"
             action = menu.addAction(literal(text), partial(self._apply, server))
             action.setEnabled(any(actions_for(self._changes, moment, server)))

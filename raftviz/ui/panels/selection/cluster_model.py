@@ -155,9 +155,7 @@ def member_rows(
 def _members(moment: Moment) -> Iterator[SelectionRow]:
     """Yield the rows for the members, unless all servers are voters. If logs disagree, say whose list it is."""
     configuration = members_at(moment).configuration
-    outside = [
-        server for server in moment.history.start.hosts if server not in configuration.members
-    ]
+    outside = [server for server in moment.servers if server not in configuration.members]
     if not (configuration.outgoing or outside or configuration.learners):
         return
     yield from member_rows(configuration, moment.naming)

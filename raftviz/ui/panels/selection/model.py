@@ -59,7 +59,7 @@ def inspect(  # noqa: PLR0911 - one return for each type
     """
     # The user may have selected this item in another session. If the item belongs to a server that
     # does not exist in this session, ignore it.
-    if not selection.has_servers_of(picked, moment.history.start.hosts):
+    if not selection.has_servers_of(picked, moment.servers):
         return inspect_cluster(moment, marked)
     match picked:
         case selection.PickedServer(id=server):
