@@ -7,6 +7,7 @@ along the events that already exist. One history can have several cursors.
 import itertools
 import time
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import Any
 
 import attrs
@@ -16,7 +17,13 @@ from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.moves import end_of_move
 from raftviz.core.session.spoiler_guard import SpoilerGuard
-from raftviz.core.session.steps import MOST_SKIPPED, before_write, is_step, is_write_next
+from raftviz.core.session.steps import (
+    MOST_SKIPPED,
+    before_write,
+    is_step,
+    is_write_next,
+    step_over_move,
+)
 from raftviz.core.session.stop_context import StopContext
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Branch, History, Moment, Record
@@ -224,6 +231,12 @@ class HistoryCursor:
             if self.count == count or self.is_at_step:
                 break
         self.has_passed_events = True
+
+    def step_whole(self, *, back: bool = False) -> None:
+        """Move by one whole move on the whiteboard, and by one visible change with the clock."""
+        step_over_move(partial(self.step_message, back=back), lambda: [self.moment])
+        if not self.count and back:
+            self.go_to_start()
 
     def show_event(self, number: int) -> None:
         """Move to the position after an event, and past its disk write if nothing else happens before it."""

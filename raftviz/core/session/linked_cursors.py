@@ -8,6 +8,7 @@ with the focus. So the other panels and an open lesson show this branch.
 """
 
 from collections.abc import Callable
+from functools import partial
 
 import attrs
 
@@ -17,7 +18,7 @@ from raftviz.core.session.auto_speed import SpeedLimits
 from raftviz.core.session.history_cursor import MAX_EVENTS_A_TICK, HistoryCursor
 from raftviz.core.session.moves import actions_until
 from raftviz.core.session.session import Session
-from raftviz.core.session.steps import MOST_SKIPPED
+from raftviz.core.session.steps import MOST_SKIPPED, step_over_move
 from raftviz.core.session.undo import Cursor, Edit
 from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.history import Branch, Moment
@@ -286,6 +287,11 @@ class LinkedCursors:
                 break
         for cursor in self.cursors:
             cursor.has_passed_events = True
+
+    def step_whole(self, *, back: bool = False) -> None:
+        """Move by one visible change, and on until neither side is in the middle of a move."""
+        step = partial(self.step_message, back=back)
+        step_over_move(step, lambda: [cursor.moment for cursor in self.cursors])
 
     def _step_move(self, times: list[int], *, back: bool) -> None:
         now_us, last_us = self.session.time_us, max(at.end_of(at.branch) for at in self.cursors)

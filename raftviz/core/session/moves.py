@@ -67,3 +67,13 @@ def end_of_move(branch: Branch, count: int) -> int:
 def rests(moment: Moment) -> bool:
     """Return whether a moment is on the whiteboard, between two moves."""
     return moment.network.is_whiteboard and is_at_rest(moment.state)
+
+
+def is_within_move(moment: Moment) -> bool:
+    """Return whether a moment is on the whiteboard, and more events follow before the next move."""
+    if not moment.network.is_whiteboard:
+        return False
+    if moment.count == len(moment.branch):
+        return not is_at_rest(moment.state)
+    event = moment.branch[moment.count].event
+    return not isinstance(event, Acted) or bool(event.note)

@@ -1,7 +1,9 @@
 """Decide at which events the step buttons stop: at those that change what the stage shows."""
 
+from collections.abc import Callable
+
 from raftviz.core.session.milestone_index import moment_after
-from raftviz.core.session.moves import end_of_move
+from raftviz.core.session.moves import end_of_move, is_within_move
 from raftviz.core.session.notability import is_notable
 from raftviz.core.sim.actions.types import Whiteboard
 from raftviz.core.sim.events import Acted, Delivered, Lost, TimedOut, Wrote
@@ -32,8 +34,10 @@ def _changes_stage(moment: Moment, last: Record) -> bool:
     if isinstance(event, Wrote):
         shows_write = event.failed or "disks" in details or is_notable(last)
         earlier = before_write(moment)
-        ends_step = earlier is not moment and _changes_stage(earlier, earlier.branch[last.cause])
-        return shows_write or ends_step or any(_is_drawn(moment, sent) for sent in last.flights)
+        if shows_write or earlier is moment:
+            return shows_write
+        sends = any(_is_drawn(moment, sent) for sent in last.flights)
+        return sends or _changes_stage(earlier, earlier.branch[last.cause])
     if isinstance(event, Delivered | Lost | TimedOut):
         flights = last.flights if isinstance(event, TimedOut) else (event.flight, *last.flights)
         resets_timer = "timers" in details and _resets_timer(last)
@@ -131,3 +135,13 @@ def is_heartbeat(moment: Moment, flight: Flight) -> bool:
         cause = moment.branch[flight.cause].event
         message = cause.flight.message if isinstance(cause, Delivered) else message
     return isinstance(message, AppendEntriesRequest) and not message.entries
+
+
+def step_over_move(step: Callable[[], None], moments: Callable[[], list[Moment]]) -> None:
+    """Take a step, and repeat it until none of the displayed ``moments`` is in the middle of a move."""
+    while True:
+        counts = [moment.count for moment in moments()]
+        step()
+        reached = moments()
+        if counts == [moment.count for moment in reached] or not any(map(is_within_move, reached)):
+            return

@@ -17,7 +17,7 @@ ENTRIES = {
     "Edit": (("undo", "redo"), ("bookmark",), ("settings",)),
     "Cluster": (
         ("cluster-size", "load", "whiteboard"),
-        ("play", "step", "step-back"),
+        ("play", "step-by", "step-back-by", "step", "step-back"),
         ("type-request", "crash", "restart", "timeout"),
         ("partition", "heal"),
         ("variants",),

@@ -1,12 +1,14 @@
 """A step goes to the next event that changes what the stage shows."""
 
 from raftviz.core.session.event_search import ImportantEventSearch
+from raftviz.core.session.moves import moves_until
 from raftviz.core.session.session import Session
 from raftviz.core.session.steps import age_us
 from raftviz.core.sim.details import LEVELS, USUAL_DETAILS
 from raftviz.core.sim.events import Delivered, TimedOut, Wrote
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
+from tests.core.sim.whiteboards import COMMITTED, board
 
 
 def kinds_of_steps(session: Session, steps: int) -> list[type]:
@@ -61,7 +63,7 @@ def test_writes_are_steps_if_disks_are_shown() -> None:
     assert kinds_of_steps(session, 2) == [TimedOut, Wrote]
 
 
-def test_a_slow_write_is_a_step_because_its_messages_appear() -> None:
+def test_a_step_also_goes_past_a_slow_write() -> None:
     assert Wrote in kinds_of_steps(Session.of_settings(Settings(disk_us=(ms(9), ms(9)))), 3)
 
 
@@ -112,3 +114,27 @@ def test_a_presentation_goes_past_a_write() -> None:
     session = Session.of_settings(Settings())
     session.step_to_milestone()
     assert (session.count, session.told_moment.count) == (2, 1)
+
+
+def test_a_write_after_another_event_is_no_step_of_its_own() -> None:
+    session = Session.of_settings(Settings(latency_us=(ms(10), ms(10))))
+    for _ in range(12):
+        session.step_whole()
+        assert not isinstance(session.told_moment.last.event, Wrote)
+
+
+def test_whole_steps_visit_the_ends_of_the_moves_in_both_directions() -> None:
+    session = board(f"{COMMITTED}; crash S1; elect S2 with S3 but hold response")
+    ends = [move.end.count for move in moves_until(session.moment)]
+    for back, counts in ((True, ends), (False, ends[::-1])):
+        for count in [*counts[1:], counts[-1]]:
+            session.step_whole(back=back)
+            assert session.count == count
+
+
+def test_a_whole_step_finishes_the_running_move() -> None:
+    session = board(COMMITTED)
+    for _ in range(3):
+        session.step_message(back=True)
+    session.step_whole()
+    assert session.at_end

@@ -305,7 +305,7 @@ class SessionController(SessionSelector):
         """
         cursor = self.comparing.beside or self.session
         if self.session.is_on_whiteboard:
-            self.step_message(back=back)
+            self.travel(partial(cursor.step_message, back=back))
         else:
             self.travel(cursor.step_back if back else cursor.step)
 
@@ -313,10 +313,10 @@ class SessionController(SessionSelector):
         """Go back by one event."""
         self.step(back=True)
 
-    def step_message(self, *, back: bool = False) -> None:
-        """Go to the next or the previous event that changes what the stage shows."""
+    def step_whole(self, *, back: bool = False) -> None:
+        """Go to the next or the previous move, or with the clock to a change of what the stage shows."""
         cursor = self.comparing.beside or self.session
-        self.travel(partial(cursor.step_message, back=back))
+        self.travel(partial(cursor.step_whole, back=back))
 
     def finish_move(self) -> None:
         """On the whiteboard, go to the end of the running move."""

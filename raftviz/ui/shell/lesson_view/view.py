@@ -59,7 +59,7 @@ class LessonView(QObject):
             part.setVisible(not shown)
         self.bar.setVisible(shown)
         window.stage.set_in_lesson(in_lesson=shown)
-        window.timeline.shows_bookmarks = not shown
+        window.timeline.shows_bookmarks = window.play_bar.slider.shows_bookmarks = not shown
         window.timeline.show_moment(window.context.session.session.moment)
         window.caption.set_quiet(quiet=shown)
         self._lessons.active.view.set_focused(focused=shown)

@@ -43,11 +43,13 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: c.session.toggle(),
     ),
     WindowCommand(
-        "step", "Next event", "Time", ("Right",), "Go to the next event.",
+        "step", "Next event", "Time", ("Ctrl+Right",),
+        "Go to the next event. On the whiteboard, go to the next message.",
         lambda c: c.session.step(),
     ),
     WindowCommand(
-        "step-back", "Previous event", "Time", ("Left",), "Go back by one event.",
+        "step-back", "Previous event", "Time", ("Ctrl+Left",),
+        "Go back by one event. On the whiteboard, go back by one message.",
         lambda c: c.session.step_back(),
     ),
     WindowCommand(
@@ -64,14 +66,16 @@ COMMANDS: tuple[WindowCommand, ...] = (
         formerly=("Previous event worth looking at",),
     ),
     WindowCommand(
-        "step-by", "Next visible change", "Time", ("Ctrl+Right",),
-        "Go to the next event that changes the picture, such as the arrival of a message.",
-        lambda c: c.session.step_message(), formerly=("Next event of the chosen kind",),
+        "step-by", "Step forward", "Time", ("Right",),
+        "Go to the next change of the picture. On the whiteboard, go to the end of the next move.",
+        lambda c: c.session.step_whole(),
+        formerly=("Next visible change", "Next event of the chosen kind"),
     ),
     WindowCommand(
-        "step-back-by", "Previous visible change", "Time", ("Ctrl+Left",),
-        "Go back to the previous event that changed the picture.",
-        lambda c: c.session.step_message(back=True), formerly=("Previous event of the chosen kind",),
+        "step-back-by", "Step back", "Time", ("Left",),
+        "Go back to the previous change of the picture. On the whiteboard, go back by one move.",
+        lambda c: c.session.step_whole(back=True),
+        formerly=("Previous visible change", "Previous event of the chosen kind"),
     ),
     *_of_each_kind("Next", "Go to the next", "Alt", back=False),
     *_of_each_kind("Previous", "Go back to the previous", "Alt+Shift", back=True),

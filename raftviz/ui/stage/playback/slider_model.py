@@ -1,16 +1,19 @@
-"""What the slider of the play bar shows: the terms with their leaders, and the moves of the whiteboard."""
+"""What the slider of the play bar shows: the terms with their leaders, the moves and the bookmarks."""
 
 from bisect import bisect_left, bisect_right
-from operator import attrgetter
+from collections.abc import Iterable
+from operator import attrgetter, itemgetter
 
 import attrs
 
+from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_index import BranchIndex
 from raftviz.core.session.moves import moves_until
 from raftviz.core.sim.actions.types import Whiteboard
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.lineage import divergence, lineage_of
 from raftviz.raft.server import Leader
 
 
@@ -101,3 +104,20 @@ def moves_after(ends: list[int], count: int) -> float:
     if not 0 < move < len(ends):
         return min(move, len(ends) - 1)
     return move - (ends[move] - count) / (ends[move] - ends[move - 1])
+
+
+def named_places(
+    bookmarks: Iterable[Bookmark], branch: Branch
+) -> list[tuple[int, int, str, Bookmark]]:
+    """Return the number of events, the time and the name of each bookmark on a slider, in order.
+
+    A bookmark of another branch stands where the branches diverge, after those of this branch.
+    """
+    own, others = [], []
+    for bookmark in sorted(bookmarks, key=attrgetter("count")):
+        fork = divergence(lineage_of(bookmark.branch), lineage_of(branch))
+        if bookmark.is_on(branch):
+            own.append((bookmark.count, bookmark.time_us, bookmark.name, bookmark))
+        elif fork and not bookmark.branch.hidden:
+            others.append((fork.count, fork.time_us, f"or {bookmark.name}", bookmark))
+    return sorted(own + others, key=itemgetter(0, 1))

@@ -1,4 +1,4 @@
-"""A slider for the displayed time. It is colored by term, and has a mark for each important event."""
+"""A slider for the displayed time. It is colored by term, and shows important events and bookmarks."""
 
 from bisect import bisect_right
 from functools import partial
@@ -6,12 +6,22 @@ from itertools import groupby
 from operator import itemgetter
 
 from PySide6.QtCore import QEvent, QPointF, QRectF, Qt, QTimer
-from PySide6.QtGui import QColor, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPen
+from PySide6.QtGui import (
+    QColor,
+    QFont,
+    QFontMetricsF,
+    QKeyEvent,
+    QMouseEvent,
+    QPainter,
+    QPaintEvent,
+    QPen,
+)
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from raftviz.core.explain.facts import is_told
 from raftviz.core.explain.hidden_ideas import shown_headline
 from raftviz.core.explain.outcomes import moment_headline
+from raftviz.core.session.bookmarks import Bookmark, bookmarks_text
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.milestone_index import READ_AT_ONCE, moment_after
 from raftviz.core.session.milestones import Milestone, Weight
@@ -23,10 +33,19 @@ from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.fonts import changed_font, word_scale
 from raftviz.ui.base.theme.icons import shape_path
 from raftviz.ui.base.theme.theme import LIGHT, Theme
-from raftviz.ui.stage.playback.slider_model import TermIndex, TermSpan, move_ends, moves_after
+from raftviz.ui.stage.playback.slider_model import (
+    TermIndex,
+    TermSpan,
+    move_ends,
+    moves_after,
+    named_places,
+)
 
 _MARGIN, _MARK, _TRACK = 6.0, 4.5, 18.0
 """In pixels at the normal text size: the room at both ends, the radius of a mark, and the track's height."""
+
+_WIDEST_NAME = 110.0
+"""The width in pixels at the normal text size above which the name of a bookmark is shortened."""
 
 _SHORTEST_US = 100_000
 """The least time that the slider spans."""
@@ -62,6 +81,7 @@ class TimeSlider(QWidget):
         self._reader = QTimer(self, singleShot=True, interval=0)
         self._reader.timeout.connect(self._follow_session)
         self._is_dragging = False
+        self.shows_bookmarks = True
         self.setAccessibleName("Time")
         self.setAccessibleDescription("Press Left or Right to go to an important event.")
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
@@ -171,12 +191,41 @@ class TimeSlider(QWidget):
         self._marks, self._marks_of = marks, shown
         return marks
 
+    def labels(self) -> list[tuple[QRectF, str, Bookmark]]:
+        """Return the names of the bookmarks that have room. A name ends at its position, or else covers it."""
+        moment, ends, scale = self._moment, self._move_ends, word_scale()
+        bookmarks = self._controller.session.known_bookmarks
+        if not (bookmarks and self.shows_bookmarks) or moment.secrecy.shows_only_facts:
+            return []
+        metrics, height, padding = QFontMetricsF(self._font), _TRACK * scale, 8 * scale
+        labels, free = [], 0.0
+        for count, time_us, name, bookmark in named_places(bookmarks, moment.branch):
+            x = self._x_after(count) if ends else self.x_of(time_us)
+            is_on_track = ends[0] <= count <= ends[-1] if ends else time_us <= self._end
+            room = min(_WIDEST_NAME * scale, self.width() - free - padding)
+            text = metrics.elidedText(name, Qt.TextElideMode.ElideRight, room)
+            if is_on_track and text and free <= x + padding:
+                width = metrics.horizontalAdvance(text) + padding
+                box = QRectF(max(free, x - width - 2), (self.height() - height) / 2, width, height)
+                labels.append((box, text, bookmark))
+                free = box.right() + 4
+        return labels
+
+    @property
+    def _font(self) -> QFont:
+        return changed_font(self.font(), 0.9, bold=True)
+
+    def _bookmark_at(self, at: QPointF) -> Bookmark | None:
+        return next((bookmark for box, _, bookmark in self.labels() if box.contains(at)), None)
+
     def _mark_at(self, at: QPointF) -> Milestone | None:
         near = [mark for mark in self.marks() if abs(mark[0] - at.x()) <= _MARGIN * word_scale()]
         return min(near, key=lambda mark: abs(mark[0] - at.x()))[1] if near else None
 
     def sentence_at(self, at: QPointF) -> str:
-        """Return the sentence about the event of the mark at this position, or an empty text."""
+        """Return the sentence about the bookmark or the mark at this position, or an empty text."""
+        if bookmark := self._bookmark_at(at):
+            return bookmarks_text([bookmark], self._moment.history.times)
         mark = self._mark_at(at)
         return "" if mark is None else self._sentence(mark)
 
@@ -196,7 +245,15 @@ class TimeSlider(QWidget):
             p.setRenderHint(QPainter.RenderHint.Antialiasing)
             p.setPen(QPen(QColor(theme.edge), 2))
             p.drawLine(QPointF(self.x_of(self._head), y), QPointF(self.x_of(self._end), y))
-            self._paint_terms(p, top)
+            labels = self.labels()
+            p.setFont(self._font)
+            self._paint_terms(p, top, [box for box, _, _ in labels])
+            p.setBrush(QColor(theme.surface))
+            for box, name, _ in labels:
+                p.setPen(QColor(theme.edge))
+                p.drawRoundedRect(box, 5, 5)
+                p.setPen(QColor(theme.text))
+                p.drawText(box, Qt.AlignmentFlag.AlignCenter, name)
             p.setPen(Qt.PenStyle.NoPen)
             for x, mark in self.marks():
                 is_harm = mark.weight is Weight.VIOLATION
@@ -210,9 +267,8 @@ class TimeSlider(QWidget):
                 p.setBrush(Qt.BrushStyle.NoBrush)
                 p.drawRoundedRect(QRectF(self.rect()).adjusted(1, 1, -1, -1), 8, 8)
 
-    def _paint_terms(self, painter: QPainter, top: float) -> None:
+    def _paint_terms(self, painter: QPainter, top: float, taken: list[QRectF]) -> None:
         height = _TRACK * word_scale()
-        painter.setFont(changed_font(self.font(), 0.9, bold=True))
         for term, group in groupby(self.parts(), key=itemgetter(2)):
             parts, color = [*group], self._theme.term(term)
             left, width = parts[0][0], parts[-1][1] - parts[0][0]
@@ -222,6 +278,11 @@ class TimeSlider(QWidget):
             painter.setPen(QColor(color.on_fill))
             for start, end, _, texts in parts:
                 room = QRectF(start + 7, top, end - start - 12, height)
+                for box in taken:
+                    if box.intersects(room) and box.center().x() < room.center().x():
+                        room.setLeft(box.right() + 4)
+                    elif box.intersects(room):
+                        room.setRight(box.left() - 4)
                 measure = painter.fontMetrics().horizontalAdvance
                 fitting = next((text for text in texts if measure(text) <= room.width()), "")
                 painter.drawText(room, Qt.AlignmentFlag.AlignVCenter, fitting)
@@ -230,9 +291,14 @@ class TimeSlider(QWidget):
 
     @guarded
     def mousePressEvent(self, event: QMouseEvent) -> None:
-        """Go to the clicked mark, or else to the clicked time."""
+        """Go to the clicked bookmark or mark, or else to the clicked time."""
         self._is_dragging = event.button() is Qt.MouseButton.LeftButton
-        if self._is_dragging and (mark := self._mark_at(event.position())):
+        if self._is_dragging and (bookmark := self._bookmark_at(event.position())):
+            shown = self._moment.branch
+            branch = shown if bookmark.is_on(shown) else bookmark.branch
+            self._is_dragging = branch is shown  # Another branch has another scale.
+            self._controller.go(branch, bookmark.count, bookmark.time_us)
+        elif self._is_dragging and (mark := self._mark_at(event.position())):
             self._controller.show_event(mark.number)
         else:
             self.mouseMoveEvent(event)

@@ -6,12 +6,14 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
+from raftviz.core.session.edits import add_bookmark
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.secrecy import NO_SECRETS, OPEN_QUESTION, Secrecy, Viewpoint
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.stage.playback.time_slider import TimeSlider
+from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, play
 from tests.ui.user import Person, SharedWindow
 
 
@@ -136,3 +138,35 @@ def test_the_buttons_of_a_step_leave_room_for_the_slider(
         QApplication.processEvents()
     assert slider.width() >= 120
     assert all(tool.width() == tool.sizeHint().width() for tool in bar.tools.values())
+
+
+def test_the_button_and_the_arrow_key_go_by_moves(shared_window: SharedWindow) -> None:
+    person = shared_window.open(board(COMMITTED))
+    person.click_button("step-back")
+    person.press("Left")
+    assert person.window.play_bar.time.text() == "move 1 of 3"
+
+
+def test_the_name_of_a_bookmark_leads_to_it_even_in_another_branch(
+    shared_window: SharedWindow,
+) -> None:
+    session = board(WRITTEN)
+    add_bookmark(session, "(a)")
+    add_bookmark(play(session, "crash S1"), "(b)")
+    session.step_whole(back=True)
+    person = shared_window.open(play(session, "crash S2"))
+    slider = person.window.play_bar.slider
+    assert [name for _, name, _ in slider.labels()] == ["(a)", "or (b)"]
+    QTest.mouseClick(
+        slider, Qt.MouseButton.LeftButton, pos=slider.labels()[1][0].center().toPoint()
+    )
+    assert not person.state.hosts[1].is_up
+
+
+def test_an_open_question_hides_the_names_of_bookmarks(
+    person: Person, slider: TimeSlider, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    add_bookmark(person.session, "S2 has won")
+    assert slider.labels()
+    hide(slider, OPEN_QUESTION, monkeypatch)
+    assert not slider.labels()

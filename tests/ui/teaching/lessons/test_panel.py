@@ -202,9 +202,9 @@ class TestGoingAstray:
         self, person: Person, place: LessonPanel
     ) -> None:
         person.wait(4, frames=8)
-        person.press("Right")
-        person.press("Left")
-        person.press("Left")
+        person.press("Ctrl+Right")
+        person.press("Ctrl+Left")
+        person.press("Ctrl+Left")
         crash_the_leader(person)
         assert place.buttons.on.isEnabled()
 
