@@ -222,6 +222,8 @@ _MISHAP_WORDS = {
     Mishap.HOLD_REQUEST: "hold the request",
     Mishap.HOLD_RESPONSE: "hold the response",
     Mishap.HOLD_WRITE: "hold the disk write",
+    Mishap.LOSE_RESULT: "lose the result",
+    Mishap.HOLD_RESULT: "hold the result",
 }
 
 

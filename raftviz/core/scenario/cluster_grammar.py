@@ -123,6 +123,7 @@ SETTINGS = (
     Setting("retry_in_turn", "retries_in_turn", _switch, _on_or_off),
     Setting("recheck", "rechecks", _switch, _on_or_off),
     Setting("remember_leader", "remembers_leader", _switch, _on_or_off),
+    Setting("answer_only_asked", "answers_only_asked", _switch, _on_or_off),
     Setting("batch_wait", "batch_us", _positive, duration_text),
     Setting("drift", "drift", TokenStream.probability, percent_text),
     Setting("no_op", "no_op", _switch, _on_or_off, of_options=True),

@@ -84,6 +84,8 @@ class Host(msgspec.Struct, frozen=True, gc=False):
     - ``batch_us``: the time at which a leader sends its new log entries to the followers.
     - ``refuses``: why a crashed server did not start again, or "". Logs can say ``SHUT_DOWN``.
     - ``applies``: the committed entries that wait for a slow state machine, oldest first.
+    - ``open_requests``: the client and the serial number of each request without a response. The simulator
+      notes them only with the setting ``answers_only_asked``.
     """
 
     server: Server
@@ -97,6 +99,7 @@ class Host(msgspec.Struct, frozen=True, gc=False):
     refuses: str = ""
     heard_us: int | None = None
     applies: tuple[PendingApply, ...] = ()
+    open_requests: tuple[tuple[Address, int], ...] = ()
 
     def with_disk(self, **changes: Any) -> "Host":
         """Return a copy of this host in which these fields of the disk have other values."""

@@ -55,6 +55,9 @@ class Settings:
     - ``remembers_leader``: Whether a follower that grants a late vote still knows when it last heard from
       its leader. With “off”, it can then help to elect another leader during a lease. In a saved run
       without this setting, the value is “off”.
+    - ``answers_only_asked``: Whether a server answers only the requests that it has received since its last
+      start. With “off”, a leader sends a result for each command that it applies, even if the client has
+      asked another server.
     - ``batch_us``: The longest time for which a leader collects commands before it sends them together.
     - ``drift``: The maximum clock error. With 5%, a clock can be up to 5 % too fast or too slow.
     """
@@ -74,6 +77,7 @@ class Settings:
     retries_in_turn: bool = True
     rechecks: bool = True
     remembers_leader: bool = True
+    answers_only_asked: bool = False
     batch_us: int = ms(5)
     drift: float = 0.0
     options: Options = attrs.field(factory=Options)

@@ -13,6 +13,7 @@ from raftviz.core.sim.apply_delay import with_pending_applies
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.clients.client_index import ClientIndex
 from raftviz.core.sim.clients.client_simulator import ClientSimulator
+from raftviz.core.sim.clients.open_requests import Responder, with_request
 from raftviz.core.sim.disks.disk_writer import DiskWriter, note_durable
 from raftviz.core.sim.event_queue import EventQueue, QueuedEvent
 from raftviz.core.sim.events import (
@@ -63,7 +64,7 @@ from raftviz.raft.algorithm import receive, step
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.follower import forgets_leader
 from raftviz.raft.inputs import ApplyDue, BatchDue, Input, TimerFired
-from raftviz.raft.messages import VOTE_REQUESTS, Message, Outgoing
+from raftviz.raft.messages import VOTE_REQUESTS, ClientRequest, Message, Outgoing
 from raftviz.raft.reasons import Because, Explanation, explain
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Persistent, server_after_restart
@@ -366,6 +367,8 @@ class World(ClientSimulator):
         host, message = self.hosts[flight.target], flight.message
         if host.status is not UP:
             return self._keep_or_lose(flight, host)
+        if type(message) is ClientRequest and self.settings.answers_only_asked:
+            host = with_request(host, message.command)
         event = Delivered(flight)
         heard = type(message) in VOTE_REQUESTS and self.heard_recently(host)
         cluster = self.cluster_of(flight.target) if self._odd_clusters else self.cluster
@@ -419,7 +422,12 @@ class World(ClientSimulator):
             transition = note_durable(self.cluster_of(server), host.server, write.persistent)
         except VARIANT_ERRORS as error:
             return self.panic(Wrote(server), write.cause, host, error)
-        self.send_all(server, write.messages)
+        if self.settings.answers_only_asked:
+            responder = Responder(host, self.send_all)
+            responder.send_all(server, write.messages)
+            host = responder.without_answered(host)
+        else:
+            self.send_all(server, write.messages)
         return self.apply_transition(Wrote(server), write.cause, host, transition)
 
     def _finish_part(self, host: Host) -> Record:
@@ -472,12 +480,14 @@ class World(ClientSimulator):
         Some messages wait until the disk writes have finished (see ``must_wait``).
         """
         server = host.server.id
+        responder = Responder(host, self.send_all) if self.settings.answers_only_asked else None
+        sender = responder or self
         if transition.persist is not None or (host.disk.writes and transition.messages):
             was_idle = not host.disk.writes
             cluster = self.cluster_of(server) if self._odd_clusters else self.cluster
             try:
                 disk, transition = self.disks.write(
-                    host, transition, cluster, self.send_all, self.time_us, self._count
+                    host, transition, cluster, sender.send_all, self.time_us, self._count
                 )
             # An enabled bug caused this error after the server had written its data. So keep the
             # data on the disk.
@@ -488,7 +498,8 @@ class World(ClientSimulator):
             if was_idle and disk.writes:
                 self.queue.add_write(host)
         elif transition.messages:
-            self.send_all(server, transition.messages)
+            sender.send_all(server, transition.messages)
+        host = responder.without_answered(host) if responder else host
         # Many events change nothing, such as most responses to heartbeats. Their records share the host.
         if transition.timer is not KEEP:
             host = self._with_new_timer(host, transition)

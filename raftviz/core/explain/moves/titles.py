@@ -29,6 +29,8 @@ MISHAP_CLAUSES = {
     Mishap.HOLD_REQUEST: "the request arrives later",
     Mishap.HOLD_RESPONSE: "the response arrives later",
     Mishap.HOLD_WRITE: "the disk write ends later",
+    Mishap.LOSE_RESULT: "the result is lost",
+    Mishap.HOLD_RESULT: "the result is held",
 }
 
 _OF_SERVER: dict[type, str] = {

@@ -9,6 +9,7 @@ from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.messages import (
     AppendEntriesRequest,
+    ClientResponse,
     InstallSnapshotRequest,
     Message,
     RequestVoteRequest,
@@ -26,6 +27,12 @@ class Mishap(StrEnum):
     HOLD_REQUEST = "hold request"
     HOLD_RESPONSE = "hold response"
     HOLD_WRITE = "hold write"
+    LOSE_RESULT = "lose result"
+    HOLD_RESULT = "hold result"
+
+
+OF_RESULT = (Mishap.LOSE_RESULT, Mishap.HOLD_RESULT)
+"""The mishaps of the results that servers send to clients, such as tickets."""
 
 
 @attrs.frozen
@@ -60,10 +67,14 @@ class Reach:
             return self._is_request(flight)
         if self.mishap == Mishap.HOLD_RESPONSE:
             return self._is_response(flight)
+        if self.mishap == Mishap.HOLD_RESULT:
+            return isinstance(flight.message, ClientResponse)
         return self.holds_all
 
     def loses(self, flight: Flight) -> bool:
         """Return whether a message is lost on its way."""
+        if self.mishap == Mishap.LOSE_RESULT:
+            return isinstance(flight.message, ClientResponse)
         return self.mishap == Mishap.LOSE_RESPONSE and self._is_response(flight)
 
     def shortened(self, message: Message) -> Message:
