@@ -6,6 +6,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.scenario_files import UnreadableError, read_text
+from raftviz.raft.cluster import Options
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.progress_bar import run_with_progress
 
@@ -15,8 +16,8 @@ if TYPE_CHECKING:
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
 
-FIRST_CLUSTER = Settings(seed=4)
-"""The cluster that a new window shows: five servers, and no client until the user sends a request."""
+FIRST_CLUSTER = Settings(seed=4, options=Options(machine="seats"))
+"""The window's new clusters: five servers that sell seats, and no client until the user sends a request."""
 
 
 def open_session(scenario: str | None) -> Session:

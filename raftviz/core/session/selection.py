@@ -61,6 +61,15 @@ class PickedEntry:
 
 
 @attrs.frozen
+class PickedMachine:
+    """The selected state machine of a server."""
+
+    server: int
+
+    __hash__ = _stable_hash
+
+
+@attrs.frozen
 class PickedVote:
     """A selected vote of a server for or against a candidate.
 
@@ -102,7 +111,15 @@ class PickedField:
     of: Address = 0
 
 
-Picked = PickedServer | PickedMessage | PickedClient | PickedLink | PickedEntry | PickedVote
+Picked = (
+    PickedServer
+    | PickedMessage
+    | PickedClient
+    | PickedLink
+    | PickedEntry
+    | PickedMachine
+    | PickedVote
+)
 """Any object that users can select in a panel."""
 
 
@@ -116,7 +133,12 @@ def server_of(picked: Picked | None) -> int | None:
     A vote belongs to the candidate, not to the voter.
     """
     match picked:
-        case PickedServer(id=server) | PickedEntry(server=server) | PickedVote(candidate=server):
+        case (
+            PickedServer(id=server)
+            | PickedEntry(server=server)
+            | PickedMachine(server=server)
+            | PickedVote(candidate=server)
+        ):
             return server
     return None
 

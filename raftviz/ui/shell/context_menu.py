@@ -62,6 +62,9 @@ _MENUS: dict[type, ContextMenu] = {
     ),
     selection.PickedClient: ContextMenu(("why", "inspector", "type-request", "wake")),
     selection.PickedEntry: _OF_ENTRY,
+    selection.PickedMachine: ContextMenu(
+        ("why", "inspector", "read-from", "compact", "fail-apply"), ()
+    ),
     selection.PickedVote: _OF_ENTRY,
 }
 _OF_CLUSTER = ContextMenu(

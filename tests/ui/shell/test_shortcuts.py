@@ -68,7 +68,7 @@ def test_only_these_commands_have_no_shortcut() -> None:
     assert {command.id for command in COMMANDS if not command.keys} == {
         *("home-page", "cluster-size", "export-dialog", "read-from", "take-over", "exam"),
         *("lesson-start-again", "lesson-tools", "my-lessons", "new-whiteboard", "moves"),
-        *("analyze", "answers", "cut-link", "restore-link"),
+        *("analyze", "answers", "select-machine", "cut-link", "restore-link"),
         *("add-server", "finish-apply"),
     }
 

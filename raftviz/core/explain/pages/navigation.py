@@ -9,6 +9,8 @@ from raftviz.core.session.selection import (
     PickedClient,
     PickedEntry,
     PickedEvent,
+    PickedField,
+    PickedMachine,
     PickedMessage,
     PickedServer,
     PickedVote,
@@ -29,6 +31,8 @@ def subject_at(moment: Moment, selected: Picked | PickedEvent | None) -> Subject
     match selected:
         case PickedMessage() | PickedEntry() | PickedVote() | PickedEvent():
             return selected
+        case PickedMachine(server=server) if server in moment.state.hosts:
+            return PickedField(server, "last_applied")
         case PickedServer(id=part) | PickedClient(id=part):
             last = moment.branch.last_change(part, moment.count)
             if last is not None:

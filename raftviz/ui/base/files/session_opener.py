@@ -102,7 +102,7 @@ class SessionOpener(QObject):
         create = self.new_whiteboard if on_whiteboard else self._create_cluster
         self.settings_wanted.emit(settings, create)
 
-    def new_whiteboard(self, settings: "Settings | None" = None) -> None:
+    def new_whiteboard(self, settings: "Settings" = FIRST_CLUSTER) -> None:
         """Open an empty whiteboard."""
         try:
             session = Session.of_whiteboard(settings)

@@ -4,9 +4,10 @@ from typing import TYPE_CHECKING
 
 from raftviz.core.analysis.position import Position
 from raftviz.core.reference.panel_titles import PanelId
+from raftviz.core.session.selection import PickedMachine
 from raftviz.core.sim.actions.types import Deliver, Whiteboard
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import WindowCommand, requires
+from raftviz.ui.base.session.command_type import WindowCommand, has_server, requires
 from raftviz.ui.panels.selection.inspection import may_answer
 from raftviz.ui.panels.selection.panel import SelectionView
 from raftviz.ui.panels.selection.pending import action_to_run, first_events
@@ -66,6 +67,12 @@ def open_position(context: AppContext, text: str) -> None:
     context.show_panel(PanelId.SELECTION)
 
 
+def _select_machine(context: AppContext) -> None:
+    assert context.session.selected_server is not None
+    context.session.select(PickedMachine(context.session.selected_server))
+    context.arrangement.open(PanelId.SELECTION)
+
+
 def _select_next(context: AppContext) -> None:
     """Select the object whose event is due first, or else the one whose event follows that of the selected one."""
     controller = context.session
@@ -108,6 +115,11 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "answers", "Who can win? What is safe?", "View", (),
         "Show what is proven about the logs of the displayed cluster.",
         _ask, formerly=("Answers",),
+    ),
+    WindowCommand(
+        "select-machine", "Select the state machine", "Cluster", (),
+        "Show the state machine of the selected server, read from it, and choose how servers answer reads.",
+        _select_machine, has_server,
     ),
     WindowCommand(
         "next", "Choose the next event", "Time", ("A",),

@@ -50,7 +50,7 @@ from raftviz.ui.stage.logs.notes import note_of
 from raftviz.ui.stage.model.state import stage_state
 
 
-def inspect(  # noqa: PLR0911 - one return for each type
+def inspect(  # noqa: C901, PLR0911 - one return for each type
     moment: Moment, picked: selection.Picked | None, marked: Sequence[Bookmark] = ()
 ) -> Inspection:
     """Return the texts about the selected item. If nothing is selected, describe the cluster.
@@ -76,6 +76,8 @@ def inspect(  # noqa: PLR0911 - one return for each type
             return _inspect_link(moment, source, target)
         case selection.PickedEntry():
             return _inspect_entry(moment, picked) or inspect_server(moment, picked.server)
+        case selection.PickedMachine(server=server):
+            return _inspect_machine(moment, server)
         case selection.PickedVote():
             return _inspect_vote(moment, picked)
     return inspect_cluster(moment, marked)
@@ -336,6 +338,22 @@ def inspect_server(moment: Moment, server_id: int) -> Inspection:
     )
 
 
+def _inspect_machine(moment: Moment, server: int) -> Inspection:
+    host = moment.history.host_at(moment.branch, server, moment.count)
+    title = moment.naming.name(server)
+    if host.status is Status.CRASHED:
+        return Inspection(title, "state machine, lost in the crash", ())
+    applied = paper_row(_row(host, "last_applied", str(host.server.last_applied)))
+    # The values can be many, so they stand below the actions.
+    rows = applied, _values_row(host, "values"), *_card_rows(host, moment)
+    return Inspection(title, "state machine", rows)
+
+
+def _values_row(host: Host, title: str = "") -> SelectionRow:
+    values = ", ".join(f"{k}={v}" for k, v in sorted(host.server.replica.values.items()))
+    return _row(host, "machine", values or "empty", title)
+
+
 def _server_subtitle(host: Host, role: str) -> Text:
     if host.refuses:
         return host.refuses
@@ -403,8 +421,7 @@ def _server_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
         if field.shown and (value := field.value_in(host)):
             yield field_row(host, field, value_words(StateField(field.name), value, moment.naming))
     if not is_crashed:
-        values = ", ".join(f"{k}={v}" for k, v in sorted(server.replica.values.items()))
-        yield _row(host, "machine", values or "empty")
+        yield _values_row(host)
 
 
 def _row(host: Host, field: str, text: Text, title: str = "") -> SelectionRow:

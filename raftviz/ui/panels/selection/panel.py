@@ -26,6 +26,7 @@ from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.selection.action_row import ActionRow
 from raftviz.ui.panels.selection.inspection import Inspection, may_answer, shown_inspection
 from raftviz.ui.panels.selection.model import inspect
+from raftviz.ui.panels.selection.read_methods import ReadMethods
 from raftviz.ui.panels.selection.tables import FollowerTable, ValueTable
 
 if TYPE_CHECKING:
@@ -102,6 +103,7 @@ class SelectionView(View):
         if shown is self.page:
             inspection = shown_inspection(inspect(moment, picked, session.bookmarks), moment)
             has_position = self.answers is not None and not self.answers.editor.isHidden()
+            self.page.read_methods.show_selected()
             self.page.show_inspection(inspection, moment, has_position=has_position)
 
     def show_seen(self, *, seen: bool) -> None:
@@ -144,6 +146,7 @@ class SelectionPage(PageArea):
             table.field_asked.connect(self.field_asked)
             table.word_wanted.connect(self.word_wanted)
         self.actions_row = ActionRow(context)
+        self.read_methods = ReadMethods(context.session)
         self.how_likely = action_button(context.actions["how-likely"])
         self.ask = action_button(context.actions["answers"])
         for button in (self.how_likely, self.ask):
@@ -160,6 +163,7 @@ class SelectionPage(PageArea):
             row_layout(None, (names, 1), (self.why, 0, Qt.AlignmentFlag.AlignTop), margins=0),
             self._facts,
             self.actions_row,
+            self.read_methods,
             self.followers,
             self.other_values,
             (self.how_likely, 0, left),

@@ -123,7 +123,6 @@ def _capsule(look: pieces.CapsuleLook, box: Box, theme: Theme, typeface: Typefac
         yield typeface.in_box(look.lines[0], box, look.size, theme.accent, bold=True, align=-1)
         return
     line, fill, ink = {
-        "frame": (theme.accent, None, theme.accent),
         "receipt": (theme.edge, theme.window, theme.text),
         "harm": (theme.broken, theme.broken, theme.surface),
         "conflict": (theme.broken, theme.surface, theme.broken),
@@ -133,7 +132,7 @@ def _capsule(look: pieces.CapsuleLook, box: Box, theme: Theme, typeface: Typefac
         "pointed": (theme.accent, theme.accent_soft, theme.accent),
     }[look.kind]
     corner = min(box.h / 2 - 1, look.size if look.kind in ("receipt", "harm") else 6)
-    outline = Stroke(line, theme.stroke, (4.0, 3.0) * (look.kind in ("slot", "frame")))
+    outline = Stroke(line, theme.stroke, (4.0, 3.0) * (look.kind == "slot"))
     yield Figure(rounded(box.grown(-0.5, -0.5), corner), outline, fill)
     yield from _lines(look.lines, box, look.size, ink, typeface, bold=look.kind == "harm")
 

@@ -3,7 +3,13 @@
 from collections.abc import Collection, Iterator, Mapping
 
 from raftviz.core.compare.state_differences import differing_entries
-from raftviz.core.session.selection import Picked, PickedEntry, PickedServer, server_of
+from raftviz.core.session.selection import (
+    Picked,
+    PickedEntry,
+    PickedMachine,
+    PickedServer,
+    server_of,
+)
 from raftviz.raft.log import Log
 from raftviz.ui.base.theme.answer_mark import BADGE, AnswerMark
 from raftviz.ui.base.theme.geometry import Box
@@ -56,6 +62,8 @@ def user_marks(
             if isinstance(picked, PickedServer):
                 box = grid.card(table.place_of(picked.id))
             yield Piece(SELECTION if picked == selected else SUBJECT, box)
+        elif isinstance(picked, PickedMachine):  # The card has no room for it.
+            yield from user_marks(table, grid, (), PickedServer(picked.server))
 
 
 def answer_marks(
@@ -92,11 +100,13 @@ def fold_of(picked: Picked, table: LogsTable, grid: LogGrid) -> Box | None:
 
 
 def box_of(picked: Picked | None, table: LogsTable, grid: LogGrid) -> Box | None:
-    """Return the head of a server or the tile of an entry, which can be a deleted one. Otherwise return None."""
+    """Return the place of a server's head, a state machine or an entry, even a deleted one, or None."""
     for at in grid.places.visible:
         row = table.rows[at]
         if picked == PickedServer(row.server):
             return grid.head(at).grown(2, 0)
+        if picked == PickedMachine(row.server) and grid.machine:
+            return grid.machine.moved(0, grid.places.tops[at])
         if not isinstance(picked, PickedEntry) or picked.server != row.server:
             continue
         log, index = row.body.log, picked.index

@@ -138,9 +138,7 @@ class CapsuleLook:
     """A few lines of text, with the outline of their ``kind``. Moves are dashed: a ``slot``, or an empty ``frame``."""
 
     lines: tuple[str, ...]
-    kind: Literal[
-        "frame", "receipt", "harm", "conflict", "button", "link", "slot", "offer", "pointed"
-    ]
+    kind: Literal["receipt", "harm", "conflict", "button", "link", "slot", "offer", "pointed"]
     size: int = 12
 
 

@@ -17,7 +17,13 @@ from PySide6.QtGui import (
 from raftviz.core.analysis.answers import PositionAnswers
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.reference.panel_titles import panel_title
-from raftviz.core.session.selection import Picked, PickedEntry, PickedServer, server_of
+from raftviz.core.session.selection import (
+    Picked,
+    PickedEntry,
+    PickedMachine,
+    PickedServer,
+    server_of,
+)
 from raftviz.core.sim.history import Moment
 from raftviz.raft.log import Log
 from raftviz.raft.sentences import joined
@@ -30,7 +36,7 @@ from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.painted_area import PaintedArea, set_scroll_range
 from raftviz.ui.stage.logs import layout
-from raftviz.ui.stage.logs.marks import answer_marks, differing, user_marks
+from raftviz.ui.stage.logs.marks import answer_marks, box_of, differing, user_marks
 from raftviz.ui.stage.logs.model import LogRow, LogsTable, RowBuilder, logs_table
 from raftviz.ui.stage.logs.moves.edit_offers import EditOffers
 from raftviz.ui.stage.logs.moves.input import RowsInput
@@ -382,7 +388,7 @@ class LogsView(PaintedArea):
 
     @guarded
     def mousePressEvent(self, event: QMouseEvent) -> None:
-        """Select the entry or the server at the mouse position, or open a fold that hides answers."""
+        """Select the object at the mouse position, or open a fold that hides answers."""
         if event.button() != Qt.MouseButton.LeftButton:
             return
         if index := self._folded_at(event.position().x()):
@@ -406,19 +412,24 @@ class LogsView(PaintedArea):
 
     @guarded
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
-        """Point at an answer."""
-        is_answer = self.answers.point_at(self._found(event.position()))
-        show_clickable(self.viewport(), is_answer or bool(self._folded_at(event.position().x())))
+        """Point at an answer, a state machine or a fold."""
+        found = self._found(event.position())
+        is_target = self.answers.point_at(found) or isinstance(found, PickedMachine)
+        show_clickable(self.viewport(), is_target or bool(self._folded_at(event.position().x())))
 
     @guarded
     def leaveEvent(self, event: QEvent) -> None:  # noqa: ARG002
         """Stop pointing at an answer."""
         self.answers.point_at(None)
 
-    def _found(self, position: QPointF) -> PickedEntry | PickedServer | None:
-        """Return the entry or server at a position in the widget."""
+    def _found(self, position: QPointF) -> Picked | None:
+        """Return the entry, state machine or server at a position in the widget."""
         if self.table is None or (at := self.grid.row_at(position.y())) is None:
             return None
+        machine = PickedMachine(self.table.rows[at].server)
+        box = None if self._only_answers else box_of(machine, self.table, self.grid)
+        if box and box.contains(position.x(), position.y()):
+            return machine
         return self._item(self.table.rows[at], self.grid.index_at(position.x()))
 
     def _item(self, row: LogRow, index: int) -> PickedEntry | PickedServer:

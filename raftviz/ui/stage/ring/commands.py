@@ -193,7 +193,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "read-from", "Read from a server", "Cluster", (),
-        "Let a client read the value that was written last. If no server is selected, choose one.",
+        "Let a client read the state machine, for example the number of sold seats. If no server is selected, choose one.",
         lambda c: c.get(RequestController).choose_read(),
         says=naming_server("Read from {}", "Read from a server"), formerly=("Read from the selected server",),
         short="Read", acts=(acts.Request,),
@@ -275,7 +275,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "requests", "Regular writes", "Cluster", ("Ctrl+R",),
         "Start or stop the regular writes of a client. The client writes every 100 ms. "
-        "If reads bypass the log, every third command is a read.",
+        "If reads of a map bypass the log, every third command is a read.",
         _toggle_requests, checked=_has_regular_requests,
         acts=(acts.SetRequests,), formerly=("Steady requests", "Regular requests"),
     ),

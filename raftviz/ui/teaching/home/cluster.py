@@ -34,9 +34,8 @@ from raftviz.ui.stage.ring.touch.controller import connect_pointer
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.home.sheet import text_button
 
-_SETTINGS = attrs.evolve(
-    FIRST_CLUSTER, options=attrs.evolve(FIRST_CLUSTER.options, machine="seats")
-)
+_SETTINGS = attrs.evolve(FIRST_CLUSTER, client_timeout_us=ms(100))
+"""A client tries the next server before an election begins. Otherwise its booking would seem to be lost."""
 
 _FIRST_WRITES_MS = (240, 330, 420)
 """The times of the writes with which the run begins. The cluster has a leader before the first one."""
@@ -60,6 +59,8 @@ class HomeCluster(QWidget):
         controller.setParent(self)
         self.plays = True
         """Whether the cluster plays while it is visible."""
+        self._is_on_screen = False
+        """Unlike ``isVisible``, this is False in a minimized window."""
         self._has_reduced_motion = False
         self._writes = len(_FIRST_WRITES_MS)
         self._acted_at = 0
@@ -148,7 +149,7 @@ class HomeCluster(QWidget):
 
     def _set_playing(self, *, plays: bool) -> None:
         self.plays = plays
-        (self.controller.play if plays and self.isVisible() else self.controller.rest)()
+        (self.controller.play if plays and self._is_on_screen else self.controller.rest)()
 
     def _show_state(self) -> None:
         session = self.controller.session
@@ -182,12 +183,14 @@ class HomeCluster(QWidget):
     @guarded
     def showEvent(self, event: QShowEvent) -> None:
         super().showEvent(event)
+        self._is_on_screen = event.spontaneous() or not self.window().isMinimized()
         self._set_playing(plays=self.plays)
 
     @guarded
     def hideEvent(self, event: QHideEvent) -> None:
         """Stop all timers, also if the window is minimized."""
         super().hideEvent(event)
+        self._is_on_screen = False
         self.controller.rest()
 
 

@@ -224,12 +224,6 @@ def test_only_followers_that_lack_compacted_entries_are_offered_the_snapshot():
     ]
 
 
-@pytest.mark.parametrize(("reads", "servers"), [("log", []), ("index", [1, 2, 3, 4])])
-def test_the_values_of_running_servers_offer_a_read_that_needs_no_entry(reads, servers):
-    offers = offers_of(board(f"{COMMITTED}; crash S5", f"5 reads={reads}")).all
-    assert [offer.server for offer in offers if offer.place == "read"] == servers
-
-
 @pytest.mark.usefixtures("qapp")
 @pytest.mark.parametrize("move", [acts.Damage(2), acts.Copy(1, (2,), 1)])
 def test_the_menu_of_a_row_can_damage_its_disk_and_leave_out_its_missing_entries(move):

@@ -109,6 +109,28 @@ def test_no_timer_runs_while_the_cluster_is_hidden(
     assert home.is_playing
 
 
+def test_the_cluster_rests_until_a_minimized_window_is_restored(
+    person: Person, cluster: HomeCluster
+) -> None:
+    person.window.showMinimized()
+    QApplication.processEvents()
+    for reduced in (True, False):
+        person.window.looks.set_reduced_motion(reduced=reduced)
+    assert not any(timer.isActive() for timer in cluster.findChildren(QTimer))
+    person.window.showNormal()
+    QApplication.processEvents()
+    assert person.window.home.is_playing
+
+
+def test_a_booking_after_a_crash_soon_tries_the_next_server(
+    person: Person, cluster: HomeCluster
+) -> None:
+    cluster.crash.click()
+    cluster.write.click()
+    (waiting,) = (client for client in watch(person, 3).clients.values() if client.operation)
+    assert waiting.operation.asked == 2
+
+
 def test_without_actions_the_run_begins_again(
     person: Person, cluster: HomeCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:

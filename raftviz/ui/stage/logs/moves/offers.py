@@ -15,7 +15,6 @@ from raftviz.core.sim.actions.possible_moves import (
     missing_indexes,
     next_command,
     reachable,
-    read_command,
     whole_copy,
 )
 from raftviz.core.sim.actions.targets import held_flights, selector_of
@@ -123,15 +122,6 @@ class MoveOffers:
         yield from self._write(server, at)
         if self.state.is_whiteboard:
             yield from self._slots(server, at)
-            yield from self._read(server, at)
-
-    def _read(self, server: int, at: int) -> Iterator[MoveOffer]:
-        """If reads do not go through the log, a click on the values of a server reads from it."""
-        options, grid = self.state.setting.around.options[server], self.grid
-        if options.reads != "log" and grid.machine and self._cluster.hosts[server].is_up:
-            move = acts.Request(read_command(self._cluster, options.machine), server)
-            box = grid.machine.moved(0, grid.places.tops[at])
-            yield MoveOffer(server, "read", move, box, CapsuleLook((), "frame"))
 
     def _buttons(self, server: int, at: int) -> Iterator[MoveOffer]:
         """Yield the buttons below the name. A row without room for them has only the menu of its moves."""
@@ -328,11 +318,7 @@ class MoveOffers:
             return  # A class sees only the picture.
         for offer in self.all:
             look = offer.look
-            if (
-                offer == pointed
-                and isinstance(look, CapsuleLook)
-                and look.kind not in ("link", "frame")
-            ):
+            if offer == pointed and isinstance(look, CapsuleLook) and look.kind != "link":
                 look = attrs.evolve(look, kind="pointed")
             if look and (not offer.is_quiet or offer.server == row):
                 yield Piece(look, offer.box)

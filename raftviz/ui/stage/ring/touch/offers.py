@@ -9,11 +9,13 @@ from raftviz.core.session.selection import (
     Picked,
     PickedClient,
     PickedLink,
+    PickedMachine,
     PickedMessage,
     PickedServer,
     has_servers_of,
 )
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.possible_moves import read_command
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.members import members_at, wanted_voters_at
@@ -123,6 +125,22 @@ def _can_leave(moment: Moment, server: int) -> bool:
     return _is_free(moment) and server in members_at(moment).configuration.members
 
 
+def _shows_machine(moment: Moment, _server: int) -> bool:
+    return _is_free(moment) and "values" not in moment.secrecy.withheld
+
+
+def _can_read(moment: Moment, machine: PickedMachine) -> bool:
+    if moment.secrecy.precedes_raft and not _takes_requests(moment, machine.server):
+        return False
+    return moment.state.hosts[machine.server].is_up and has_reads(moment)
+
+
+def has_reads(moment: Moment) -> bool:
+    """Return whether the state machine has a command that only reads. A lock has none."""
+    options = moment.history.settings.options
+    return options.blank.is_read(read_command(moment.state, options.machine))
+
+
 _OFFERS: dict[type, tuple[Offer, ...]] = {
     PickedServer: (
         Offer("Restart", "restart", _has_effect(acts.Restart)),
@@ -136,6 +154,7 @@ _OFFERS: dict[type, tuple[Offer, ...]] = {
         Offer("Resume", "resume-server", _has_effect(acts.Resume)),
         Offer("Pause", "pause-server", _can_pause),
         Offer("Take over", "take-over", _can_take_over),
+        Offer("State machine", "select-machine", _shows_machine),
         Offer("Snapshot", "compact", _can_compact),
         Offer("Add to the cluster", "add-member", _can_join),
         Offer("Remove from the cluster", "remove-member", _can_leave),
@@ -144,6 +163,7 @@ _OFFERS: dict[type, tuple[Offer, ...]] = {
         Offer("Send the batch", "send-batch", _is_pending(acts.SendBatch)),
         Offer("Apply now", "finish-apply", _is_pending(acts.FinishApply)),
     ),
+    PickedMachine: (Offer("Read", "read-from", _can_read),),
     PickedClient: (Offer("Send now", "wake"),),
     PickedMessage: (
         Offer("Drop", "drop"),
