@@ -174,7 +174,7 @@ def _transfer(context: AppContext) -> acts.Action | None:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "type-request", "Write…", "Cluster", ("Shift+N",),
-        "Type a command, such as x=5, and choose the server that receives it.",
+        "Type a command, such as “book Ann” or x=5, and choose the server that receives it.",
         lambda c: c.get(RequestController).toggle_field(), acts=(acts.Request,),
         formerly=("Type a request", "Request"),
     ),

@@ -9,7 +9,6 @@ from raftviz.core.sim.actions.types import Request
 from raftviz.core.sim.secrecy import OPEN_QUESTION
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
-from raftviz.files.startup_document import FIRST_CLUSTER
 from raftviz.raft.cluster import Options
 from raftviz.ui.stage.ring.request_text import BOTH_SIDES
 from tests.ui.user import Person, SharedWindow
@@ -23,7 +22,7 @@ def with_leader(shared_window: SharedWindow, settings: Settings) -> Person:
 
 @pytest.fixture
 def person(shared_window: SharedWindow) -> Person:
-    return with_leader(shared_window, FIRST_CLUSTER)
+    return with_leader(shared_window, Settings(seed=4))
 
 
 def open_field(person: Person):

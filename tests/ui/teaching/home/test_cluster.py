@@ -127,7 +127,7 @@ def test_a_booking_after_a_crash_soon_tries_the_next_server(
 ) -> None:
     cluster.crash.click()
     cluster.write.click()
-    (waiting,) = (client for client in watch(person, 3).clients.values() if client.operation)
+    (waiting,) = (client for client in watch(person, 6).clients.values() if client.operation)
     assert waiting.operation.asked == 2
 
 

@@ -31,7 +31,7 @@ def press(*keys: Qt.Key) -> None:
 def test_the_buttons_follow_the_state_of_a_server(person: Person) -> None:
     person.click_server(followers(person)[0])
     assert person.offered() == [
-        "crash", "timeout", "isolate", "pause-server", "take-over", "compact", "remove-member",
+        "crash", "timeout", "isolate", "pause-server", "take-over", "select-machine", "compact", "remove-member",
     ]  # fmt: skip
     person.click_offer("isolate")
     person.click_offer("crash")
@@ -124,12 +124,12 @@ def test_a_click_selects_a_message_that_has_moved_on_from_the_pointer(person: Pe
     assert person.selected_message() == flight.id
 
 
-def test_a_run_that_cannot_be_changed_has_no_buttons(
+def test_a_run_that_cannot_be_changed_offers_no_action(
     person: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(person.session, "obstacle", lambda *_: "a recording")
     person.click_server(2)
-    assert not person.offered()
+    assert person.offered() == ["select-machine"]
 
 
 def test_enter_and_tab_reach_the_buttons(person: Person) -> None:
