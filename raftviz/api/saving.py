@@ -137,7 +137,7 @@ def _drawn(session: Session, ending: str, options: list[str]) -> bytes:
     with _copy_of(session) as copy, tempfile.TemporaryFile() as errors:
         # The name of a page is its title if the run has no title.
         out = copy.with_name(
-            f"{counted(settings.servers, 'server')}, seed {settings.seed}.{ending}"
+            f"{counted(len(session.moment.servers), 'server')}, seed {settings.seed}.{ending}"
         )
         command = ["screenshot", "--session"] if ending == "png" else ["export"]
         with _start([*command, str(copy), str(out), *options], errors) as process:

@@ -94,6 +94,7 @@ class Simulation:
         session = self._changeable_session()
         draft = ScenarioDraft(
             session.history.settings,
+            new_servers=len(session.branch.creations),
             names=set(session.server_aliases),
             bookmarks={mark.name for mark in session.bookmarks},
             cache=self._cache,
@@ -163,7 +164,7 @@ class Simulation:
     def _condition(self, condition: "str | Callable[[Simulation], object]") -> Condition:
         if not callable(condition):
             text = arguments.text_of(condition, "a condition, such as “leader”, or a function")
-            servers = self._session.history.settings.servers
+            servers = self._session.history.most_servers
             return parse_condition(text.strip(), servers, cache=self._cache)
 
         def holds(_: object) -> bool:
@@ -316,7 +317,7 @@ class Simulation:
         session = self._session
         facts = [
             *([repr(textwrap.shorten(session.title, 60))] if session.title else []),
-            counted(len(session.history.start.hosts), "server"),
+            counted(len(session.moment.servers), "server"),
             "recording" if session.is_recording else f"seed {session.history.settings.seed}",
             f"at {self.time_ms:.1f} ms",
             f"leader {self.leader}" if self.leader else "no leader",

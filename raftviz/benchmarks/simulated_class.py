@@ -74,7 +74,7 @@ def _answer_questions(run: LessonRun, random: Random, skill: float) -> None:
             continue
         value = run.questions.correct_answer(question).value or 0
         if random.random() >= skill:
-            choices = question.choices(run.lesson.settings.servers) or (value, value + 1)
+            choices = question.choices(run.lesson.servers) or (value, value + 1)
             value = random.choice([choice for choice in choices if choice != value])
         run.questions.answer(value)
         if waiting := run.current.hidden_answer:

@@ -27,8 +27,8 @@ class WorkingLeaders:
         """Note the next event."""
         after = record.after
         if isinstance(after, Host):
-            before, self._hosts[after.id] = self._hosts[after.id], after
-            if after is not before and _standing(after) != _standing(before):
+            before, self._hosts[after.id] = self._hosts.get(after.id), after
+            if before is None or (after is not before and _standing(after) != _standing(before)):
                 self.servers = self._find()
         elif isinstance(after, Network) and after is not self._network:
             self._network = after

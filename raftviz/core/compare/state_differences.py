@@ -122,7 +122,7 @@ def parts_at(left: Moment, right: Moment) -> Iterator[tuple[Address, Part | None
     ``left`` and ``right`` are the two moments to compare. If a server or client does not exist at a
     moment, its state is None.
     """
-    servers = {*left.history.start.hosts, *right.history.start.hosts}
+    servers = {*left.servers, *right.servers}
     clients = {
         part
         for moment in (left, right)

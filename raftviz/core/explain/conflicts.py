@@ -106,7 +106,7 @@ class _Conflict:
         self.actor = self._server_after(violation.event)
         self.witness = self._server_after(violation.earlier)
         if violation.earlier < 0 and (others := violation.servers - {self.record.part}):
-            self.witness = moment.history.start.hosts[min(others)].server
+            self.witness = moment.history.host_at(moment.branch, min(others), 0).server
 
     def broken_rule(self) -> Harm:
         """Mark the server that has broken a rule, although no promise may be broken yet."""

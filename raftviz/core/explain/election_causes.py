@@ -50,7 +50,7 @@ def start_election(lookup: CauseLookup, values: ExplanationValues) -> Iterator[C
             )
     term = before.server.current_term
     facts = lookup.past.facts
-    for voter in lookup.past.history.start.hosts:
+    for voter in lookup.past.history.servers_at(lookup.past.branch, lookup.number):
         fact = facts.last(("refused", me, voter), lookup.number)
         if fact is not None and fact[1] == term:
             yield Cause(

@@ -63,7 +63,7 @@ def badges_at(moment: Moment) -> dict[int, tuple[str, ...]]:
         server: tuple(
             difference.badge for difference in shown_differences(history, network, server)
         )
-        for server in history.start.hosts
+        for server in moment.servers
     }
 
 

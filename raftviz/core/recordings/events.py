@@ -21,7 +21,7 @@ from raftviz.core.recordings.flights import FlightReader, encode_ended_message, 
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, inside, need
 from raftviz.core.recordings.reasons import Reasons, reason_out
 from raftviz.core.recordings.schema import NETWORK_NAME
-from raftviz.core.recordings.server_builder import DecodeContext
+from raftviz.core.recordings.server_builder import DecodeContext, unknown_host
 from raftviz.core.recordings.server_changes import decode_host, encode_host_delta, with_known_status
 from raftviz.core.scenario.action_grammar import act_from_text, act_to_text
 from raftviz.core.sim.actions.types import MessageAction
@@ -90,16 +90,33 @@ class EventReader:
             )
         track.advance_to(time_us)
         event, part = self._event(track, told)
+        if isinstance(event, Acted) and event.act.creates_server and part > 0:
+            self._create_server(track, part)
+        self._check_exists(track, part, "part")
         after = self._after(track, event, part, told)
         # If the recording does not say what caused the arrival of a message, it was the event that sent it.
         usual_cause = event.flight.cause if isinstance(event, Delivered | Lost) else -1
         cause = get(told, "cause", lambda it: self._cause(track, it), usual_cause)
         sends = told.get("sends", [])
         flights = self._flights.sent(track, sends, part) if sends != [] else ()
+        for flight in flights:
+            self._check_exists(track, max(flight.source, flight.target), "sends")
         because: tuple[Explanation, ...] = get(
             told, "reasons", lambda it: valid.each(it, self._reasons.reason), ()
         )
         track.append(number, event, cause, part, after, because, flights)
+
+    def _create_server(self, track: BranchBeingRead, server: int) -> None:
+        if server != max(track.parts) + 1:
+            raise InvalidValue(
+                "this action must create the first server that does not exist yet", "part"
+            )
+        track.parts[server] = unknown_host(server, self._context.blank)
+
+    def _check_exists(self, track: BranchBeingRead, part: Address, field: str) -> None:
+        if part > 0 and part not in track.parts:
+            name = self._context.names.of(part)
+            raise InvalidValue(f"no previous action “new-server” has created {name}", field)
 
     def _cause(self, track: BranchBeingRead, value: Json) -> int:
         return -1 if value is None else track.event(valid.integer(value))
@@ -196,7 +213,8 @@ def encode_event(record: Record, number: int, branch: int, context: DecodeContex
         # by the event that sent the message. So write explicitly that there is no cause.
         told["cause"] = None
     told |= _own_fields(event, context)
-    state = encode_part(record.before, record.after, context)
+    before = unknown_host(part, context.blank) if record.creates_server else record.before
+    state = encode_part(before, record.after, context)
     if state:
         told["state"] = state
     if record.flights:
@@ -235,7 +253,7 @@ def _own_fields(event: Event, context: DecodeContext) -> Told:
 def encode_part(before: Part | None, after: Part, context: DecodeContext) -> Told:
     """Convert the new state of a server, a client or the network to JSON data."""
     if isinstance(after, Host):
-        assert isinstance(before, Host)  # all servers exist before the first event
+        assert isinstance(before, Host)  # a new server has an empty host
         return encode_host_delta(before, after, context)
     if before is after or before == after:
         return {}

@@ -44,6 +44,7 @@ _COUNTED = 10_000
 
 _HEADER = frozenset({
     "schema", "version", "title", "servers", "events", "settings", "origin_us", "complete", "logs",
+    "new_servers",
 })  # fmt: skip
 _read_kind = valid.one_of("start", "branch", *EVENTS, any_case=False)
 _START = frozenset({"kind", "part", "state"})
@@ -171,7 +172,8 @@ class RecordingReader:
         self.title = without_control_characters(get(told, "title", valid.text, ""))
         self._expected = get(told, "events", valid.integer, None)
         self._clock = Clock(get(told, "origin_us", valid.integer, 0), keeps_times=self._keeps_times)
-        size = len(names.servers)
+        most = len(names.servers)
+        size = most - get(told, "new_servers", lambda it: valid.integer(it, 0, most - 1), 0)
         read = get(told, "settings", lambda it: decode_settings(it, size), None)
         settings, untold = read or (Settings(servers=size), SETTINGS)
         times = get(told, "logs", decode_log_times, None)
@@ -182,7 +184,7 @@ class RecordingReader:
         blank = settings.options.blank
         context = self._context = DecodeContext(names, entries, blank, self._clock)
         self._flights = FlightReader(context, self._prescan)
-        self._reader = EventReader(context, self._flights, size)
+        self._reader = EventReader(context, self._flights, most)
         never = frozenset({"language"}) if "options" in untold else NOTHING
         self._states: dict[Address, Part] = {
             **{server: unknown_host(server, blank, never) for server in range(1, size + 1)},
@@ -195,6 +197,10 @@ class RecordingReader:
             raise InvalidValue("a “start” line must come before the first event", "kind")
         valid.known_keys(told, _START)
         address = need(told, "part", self._context.names.part)
+        if address > self._settings.servers:
+            raise InvalidValue(
+                "a new server has no “start” line, because an action creates it", "part"
+            )
         before = self._states.get(address) or unknown_client(address)
         self._states[address] = need(
             told, "state", lambda it: decode_part(before, it, self._context)

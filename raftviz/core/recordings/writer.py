@@ -102,7 +102,9 @@ class _Writer:
         self.recording = history.recording
         self.recorded_branches = recorded_branches(history)
         called = self.recording.names if self.recording else {}
-        size = len(history.start.hosts)
+        size = max(
+            len(history.servers_at(branch, end)) for _, branch, end in self.recorded_branches
+        )
         plain = Names.of_size(size).servers
         self.names = Names(called.get(at, name) for at, name in enumerate(plain, 1))
         entries = Entries(self.names, {})
@@ -118,6 +120,8 @@ class _Writer:
         if title:
             told["title"] = title
         told["servers"] = list(self.names.servers)
+        if created := len(self.names.servers) - len(self.history.start.hosts):
+            told["new_servers"] = created
         told["events"] = sum(end - branch.fork for _, branch, end in self.recorded_branches)
         if self.recording is None or self.recording.complete:
             told["complete"] = True

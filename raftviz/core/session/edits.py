@@ -5,8 +5,9 @@ import attrs
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_tree import branch_tree_of
 from raftviz.core.session.session import Session
-from raftviz.core.session.undo import EditError, checked_name, checked_note, free_name
-from raftviz.core.sim.history import Branch, BranchLabel
+from raftviz.core.session.undo import Edit, EditError, checked_name, checked_note, free_name
+from raftviz.core.sim.actions.action import Action, ActionError
+from raftviz.core.sim.history import Branch, BranchLabel, Record
 
 
 def _change(session: Session, title: str, target: object, **new: object) -> None:
@@ -18,6 +19,31 @@ def _change(session: Session, title: str, target: object, **new: object) -> None
             setattr(target, name, value)
 
     session.perform_edit(title, lambda: become(new), lambda: become(old))
+
+
+def dispatch_together(session: Session, actions: tuple[Action, ...]) -> Record | None:
+    """Perform actions that one undo reverts, and return the last event. Raises ActionError."""
+    if len(actions) == 1:
+        return session.dispatch(actions[0])
+    if obstacle := actions[0].why_not(session.moment.state):
+        raise ActionError(obstacle)
+    edits: list[Edit] = []
+
+    def undo() -> None:
+        for edit in reversed(edits):
+            edit.undo()
+
+    def redo() -> None:
+        for edit in edits:
+            edit.redo()
+
+    on_edit, session.on_edit = session.on_edit, edits.append
+    try:
+        return [*map(session.dispatch, actions)][-1]
+    finally:
+        session.on_edit = on_edit
+        if edits:
+            on_edit(Edit(edits[-1].title, undo, redo))
 
 
 # Branches

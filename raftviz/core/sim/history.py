@@ -454,6 +454,8 @@ class History:
         """Whether students search for an enabled bug. Then new events say what happened, but not why."""
         self._own_rules: Mapping[str, Callable[..., Any]] = {}
         self.client_plan = ClientPlan()
+        self.planned_servers = 0
+        """The number of servers to which a lesson lets the cluster grow, or 0."""
         self.needs_own_rules = False
         """Whether some events can depend on rules that the user wrote."""
         self.continues_recording = False

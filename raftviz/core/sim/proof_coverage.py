@@ -74,7 +74,8 @@ def _prove(history: History, branch: Branch, count: int) -> RunProof | None:
 
 
 def _rules_in(history: History, network: Network) -> set[_Changes]:
-    return {tuple(sorted(network.variants_of(server))) for server in history.start.hosts}
+    servers = {*history.start.hosts, *network.server_variants}
+    return {tuple(sorted(network.variants_of(server))) for server in servers}
 
 
 def _periods(

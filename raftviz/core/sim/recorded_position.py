@@ -55,7 +55,7 @@ def _missing_part(host: Host) -> str:
 
 def continuing_history(moment: Moment) -> History:
     """Return a history without timers that begins at a moment. Check ``why_not_continued`` first."""
-    recorded, network = moment.history.settings, moment.network
+    recorded, network = moment.history.settings.grown_to(len(moment.servers)), moment.network
     settings = Settings(
         recorded.servers,
         recorded.members,

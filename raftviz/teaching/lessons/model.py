@@ -143,6 +143,13 @@ class Lesson:
     """See ``GeneratedLesson.embedded_name``."""
     has_cluster: bool = True
     """False for a teacher's question without a run. Its cluster is unrelated, so nothing shows it."""
+    new_servers: int = 0
+    """How many servers the statements of the lesson create."""
+
+    @property
+    def servers(self) -> int:
+        """The number of servers at the end of the lesson."""
+        return self.settings.servers + self.new_servers
 
     @property
     def draw(self) -> int:

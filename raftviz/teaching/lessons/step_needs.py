@@ -27,6 +27,7 @@ _TOOLS: dict[str, tuple[str, tuple[type, ...]]] = {
     "wake": ("Send the client's command now", (acts.Wake,)),
     "compact": ("Take a snapshot", (acts.Compact,)),
     "wipe": ("Wipe the disk", (acts.Wipe,)),
+    "add-server": ("Add a server", (acts.CreateServer,)),
     "add-member": ("Add to the cluster", (acts.ChangeMembers,)),
     "act": ("Type an action", ()),
     "load": ("Network(?: and timers| and settings)?", _SETTINGS),

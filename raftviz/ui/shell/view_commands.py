@@ -28,7 +28,7 @@ from raftviz.version import version
 
 def _exists(server: int) -> Can:
     return requires(f"The cluster has no server S{server}.")(
-        lambda context: server in context.session.session.history.start.hosts
+        lambda context: server in context.session.session.moment.servers
     )
 
 

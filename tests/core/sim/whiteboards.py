@@ -23,7 +23,7 @@ def board(moves="", cluster="5"):
 
 def play(session, moves):
     for move in filter(str.strip, moves.split(";")):
-        session.dispatch(act_from_text(move.strip(), session.history.settings.servers))
+        session.dispatch(act_from_text(move.strip(), session.history.most_servers))
     return session
 
 

@@ -57,6 +57,7 @@ RUNS = {
             "request get x to S1; copy S1 -> S3; members S1 S2 S3 S4; copy S1 -> S2 S4"
         ),
     ),
+    "growth": ("3", "timeout S1; request x=1; new-server; members S1 S2 S3 S4; new-server"),
 }
 """The cluster and the actions of each run."""
 

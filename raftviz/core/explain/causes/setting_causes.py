@@ -109,7 +109,7 @@ def _delays(record: Record) -> Iterator[_Suspect]:
 def _silent_leader(past: EventFacts, number: int, follower: Host) -> Iterator[_Suspect]:
     """If a running leader sent no heartbeat in time, yield the settings that can be the reason."""
     leader = follower.server.leader_id
-    if leader in past.history.start.hosts:
+    if leader in past.history.servers_at(past.branch, number):
         host = past.history.host_at(past.branch, leader, number)
         if host.is_up and isinstance(host.server.role, Leader):
             if host.timer_from_us <= follower.timer_from_us:

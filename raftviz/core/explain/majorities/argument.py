@@ -65,7 +65,7 @@ def may_argue(moment: Moment) -> bool:
         and "majorities" not in secrecy.withheld
         and not (secrecy.hides_conclusions or secrecy.unmarked_servers)
         and not (history.is_bug_hunt or history.is_recording)
-        and len(history.start.hosts) <= _MOST_SERVERS
+        and len(moment.servers) <= _MOST_SERVERS
     )
 
 

@@ -198,7 +198,8 @@ def _lost_entries(
     if why.IGNORE_REJECTION.id in reasons and isinstance(event, Delivered):
         pairs = [(after.id, event.flight.source)]
     elif reasons & _OF_FOLLOWER:
-        pairs = [(leader, after.id) for leader in causality.history.start.hosts]
+        servers = causality.history.servers_at(causality.branch, number)
+        pairs = [(leader, after.id) for leader in servers]
     else:
         return
     for leader, follower in pairs:

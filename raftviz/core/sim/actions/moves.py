@@ -42,7 +42,7 @@ def timed_option_obstacle(option: str, chosen: object) -> str:
 
 def whiteboard_obstacle(settings: Settings, network: Network) -> str:
     """Return why a cluster with these options cannot go to the whiteboard, or an empty text."""
-    for server in range(1, settings.servers + 1):
+    for server in (*range(1, settings.servers + 1), *network.overrides):
         options = network.current_options(settings.options, server)
         for option, _ in _TIMED_OPTIONS:
             if obstacle := timed_option_obstacle(option, getattr(options, option)):

@@ -93,7 +93,7 @@ def _check_runs(
     links = {target: line for (kind, target), line in lesson.links.items() if kind == "link"}
     faults = [
         *_check_words(lesson),
-        *check_links(links, lessons, lesson.settings.servers),
+        *check_links(links, lessons, lesson.servers),
         *check_pictures(lesson),
     ]
     runs = runs or (1 if lesson.seeded else SEEDS)

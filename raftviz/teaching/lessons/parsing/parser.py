@@ -151,6 +151,7 @@ def read_lesson(
         hidden_variant=hidden,
         rules=read_rules(head, steps),
         links=reader.links,
+        new_servers=reader.draft.new_servers,
     )
 
 
@@ -203,8 +204,13 @@ class _Reader:
         assert read.settings is not None  # the line “cluster” sets them
         # A step can open a branch with the name of a branch that ``start`` has opened.
         self.draft = ScenarioDraft(
-            read.settings, bookmarks=read.bookmarks, names=read.names, warnings=read.warnings
+            read.settings,
+            bookmarks=read.bookmarks,
+            names=read.names,
+            warnings=read.warnings,
+            new_servers=read.new_servers,
         )
+        self.servers += read.new_servers
         return read.settings, tuple(map(without_name, read.statements))
 
     def add_mistake(self, sentence: str, line: int) -> None:
@@ -319,7 +325,9 @@ class _Reader:
 
     def _statements(self, directive: Directive) -> tuple[NumberedStatement, ...]:
         """Parse the contents of a directive as statements of the scenario language."""
+        created = self.draft.new_servers
         read = read_statements(directive.text, self.draft, directive.line + 1)
+        self.servers += self.draft.new_servers - created
         return tuple(map(without_name, read))
 
     def until(self, directive: Directive) -> Block:

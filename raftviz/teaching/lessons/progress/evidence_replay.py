@@ -221,7 +221,7 @@ class MovePlayer:
             )
             for action in move.actions:
                 self._simulate(world, action.events, action.time_us)
-                perform(world, act_from_text(action.text, session.history.settings.servers))
+                perform(world, act_from_text(action.text, session.history.most_servers))
             self._simulate(world, move.events, move.time_us)
             branch = session.use_world(world).branch if is_same else world.branch
         session.restore_cursor(Cursor(branch, move.events, move.time_us))

@@ -92,7 +92,7 @@ class BlockRunner:
         # A slide has already found the decision in its own run.
         arrival = None if question.decision else find_arrival(session.history, start, question)
         if arrival and (decision := arrival.decision_for(question)):
-            question = question.posed(decision, session.history.settings.servers)
+            question = question.posed(decision, len(session.moment.servers))
             self.run_to(*arrival.on_its_way(start))
         step.posed[step.block_index] = question
         return True

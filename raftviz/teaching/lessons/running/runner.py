@@ -73,6 +73,7 @@ class LessonRun:
         if lesson.hidden_variant:
             session.history.hidden_variants = frozenset({lesson.hidden_variant})
         session.history.client_plan = client_plan(lesson)
+        session.history.planned_servers = lesson.servers
         self.start_failures = session.run_statements(lesson.start)
         self.begin(0)
         session.spoilers.of_lesson = lambda: self.secrecy
@@ -97,7 +98,7 @@ class LessonRun:
     def secrecy(self) -> Secrecy:
         """What must not be shown, because it would answer an open question."""
         session = self.session
-        servers = len(session.history.start.hosts)
+        servers = len(session.moment.servers)
         secrecy = secrecy_of(
             self.current, servers, session.spoilers.details, session.spoilers.given
         )

@@ -134,7 +134,7 @@ def _solved_part(
         result = deciding or Cursor(answer.branch, answer.count, answer.correct.time_us)
         secrecy = secrecy_of(
             progress,
-            session.history.settings.servers,
+            len(session.moment.servers),
             session.spoilers.details,
             session.spoilers.given,
         )

@@ -105,7 +105,7 @@ def _check_faults(run: SharedRun, position: Cursor) -> None:
         raise ShareError("the page of a comparison cannot offer choices; share one branch")
     if stretch.history.is_recording:
         raise ShareError("raftviz cannot add choices to a recording; share a simulation")
-    if 2 * len(stretch.history.start.hosts) > MAX_CHOICES:
+    if 2 * len(stretch.moment(stretch.end.count).servers) > MAX_CHOICES:
         raise ShareError(
             f"raftviz can add choices for at most {MAX_CHOICES // 2} servers; use a smaller cluster"
         )

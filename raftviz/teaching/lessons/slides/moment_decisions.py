@@ -37,7 +37,7 @@ def predicted_decision(run: Session, start: Cursor, question: DecisionQuestion) 
     if acts := [*branch.act_numbers(start.count, arrival.count - 1)]:
         start = Cursor(branch, max(acts) + 1, branch.time_at(max(acts) + 1))
     return Prediction(
-        question.posed(decision, run.history.settings.servers),
+        question.posed(decision, len(run.history.servers_at(branch, arrival.count))),
         Cursor(branch, *arrival.on_its_way(start)),
         Cursor(branch, arrival.count, branch.time_at(arrival.count)),
         float(decision.right),

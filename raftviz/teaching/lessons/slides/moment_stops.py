@@ -64,6 +64,7 @@ def prepare_moment(slide: Slide, moment: ShownMoment) -> PreparedSlide:
         session.restore_cursor(prediction.asked)
         prepared.run = LessonRun(lesson, session)
         session.history.client_plan = ClientPlan()  # No statement follows the moment.
+        session.history.planned_servers = 0
         stops = _with_question(stops, prediction, prepared.run, choices)
     prepared.add(stops)
     return prepared

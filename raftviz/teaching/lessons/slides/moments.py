@@ -134,7 +134,7 @@ def reading_moment(
     end_us = max(start.time_us, session.simulate_until(to_us))
     is_still = end_us == start.time_us and "to" in settings
     end = start if is_still else Cursor(branch, branch.count_at(end_us), end_us)
-    servers, prediction, asking = len(session.history.start.hosts), None, moment
+    servers, prediction, asking = session.history.most_servers, None, moment
     try:
         if "until" in settings:
             text, at = settings["until"]
@@ -161,7 +161,7 @@ def reading_moment(
     if keyword(play) not in SPEEDS:
         raise moment.unknown("way to play", play, SPEEDS, at)
     selected = _picked(moment, *settings.get("select", ("", 0)))
-    selected = selected if has_servers_of(selected, session.history.start.hosts) else None
+    selected = selected if has_servers_of(selected, session.moment.servers) else None
     panels = _panels(moment, *settings.get("panels", ("", 0)))
     comparison = session.compared, session.is_right
     labels = tuple(map(str.strip, settings.get("labels", ("", 0))[0].split(",")))

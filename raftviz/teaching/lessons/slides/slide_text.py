@@ -67,7 +67,7 @@ def slide_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
     is_wide = has_code or _is_wide(slide, text, question)
     text = attrs.evolve(text, is_wide=is_wide, hides_picture=has_code)
     # Many rows are high and narrow. They keep their place while the texts beside them change.
-    has_many_rows = slide.session.is_on_whiteboard and slide.session.history.settings.servers > 3
+    has_many_rows = slide.session.is_on_whiteboard and slide.session.history.most_servers > 3
     is_narrow = slide.picture == "figure" or has_many_rows
     if slide.has_list or (is_narrow and any(other.sentence for other in slide.stops)):
         text = attrs.evolve(text, keeps_column=True)
@@ -116,7 +116,7 @@ def _is_wide(slide: PreparedSlide, text: SlideText, question: Question | None) -
     prose = [text.sentence, *(block.text for block in text.blocks if isinstance(block, Prose))]
     if slide.run is None or question is None:
         return sum(map(len, prose)) > 2 * _LONGEST_IN_COLUMN
-    choices = question.choices(slide.run.lesson.settings.servers).values()
+    choices = question.choices(slide.run.lesson.servers).values()
     return sum(map(len, (*prose, question.question, *choices))) > _LONGEST_IN_COLUMN
 
 

@@ -87,7 +87,7 @@ def longest_log(slide: PreparedSlide) -> int:
     return max(
         history.host_at(stop.cursor.branch, server, stop.cursor.count).server.log.last_index
         for stop in slide.stops
-        for server in history.start.hosts
+        for server in history.servers_at(stop.cursor.branch, stop.cursor.count)
     )
 
 
@@ -130,7 +130,7 @@ def pages_by_stop(
         # If the first stop with an answer is removed, the next stop of a moment shows this answer.
         is_kept = stop.name not in slide.choices.removed or slide.text is not None
         if run is not None and stop.is_main and is_kept:
-            step, servers = run.current, len(session.history.start.hosts)
+            step, servers = run.current, len(session.moment.servers)
             if step.step.title not in ("", title):
                 page = attrs.evolve(page, title=f"{title}  ·  {step.step.title}")
             own = [*_of_step(page, step, told.get(run.number, 0), servers)]

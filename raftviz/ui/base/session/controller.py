@@ -18,6 +18,7 @@ from raftviz.core.explain.majorities.entries import safety_argument
 from raftviz.core.explain.point import StagePoint
 from raftviz.core.properties.properties import harmful
 from raftviz.core.session.detour import Detour
+from raftviz.core.session.edits import dispatch_together
 from raftviz.core.session.moves import last_move, rests
 from raftviz.core.session.selection import (
     Picked,
@@ -391,16 +392,17 @@ class SessionController(SessionSelector):
 
     # Actions
 
-    def dispatch(self, act: Action) -> None:
+    def dispatch(self, act: Action, *, after: tuple[Action, ...] = ()) -> None:
         """Perform an action of the user at the displayed time.
 
         If the action fails, has no effect or creates a branch, show a message in the status
-        bar. The clock keeps running, or stays paused.
+        bar. The clock keeps running, or stays paused. The action happens ``after`` other actions that
+        prepare it, and one undo reverts them all.
         """
         self.acting.emit()
         branch, act = self.session.branch, with_own_client(act, self.session.moment)
         try:
-            record = self.session.dispatch(act)
+            record = dispatch_together(self.session, (*after, act))
         except ActionError as error:
             refusal = refusal_words(str(error), act, self.naming)
             self.show_status(f"This action is not possible: {refusal}.")

@@ -65,9 +65,11 @@ class SessionSelector(SessionPlayer):
             self.selection_changed.emit()
 
     def _drop_hidden_selection(self) -> None:
-        """Clear the selection if the object is secret, or if it is not on the current branch."""
+        """Clear the selection if the object is secret, does not exist yet, or is not on the current branch."""
         branch = self.session.branch
         if self.selected is not None and self.session.spoilers.secrecy.viewpoint:
+            self.select(None)
+        if not has_servers_of(self.selected, self.session.moment.servers):
             self.select(None)
         if branch is not self._selected_on:
             if self.selected is not None and not self._is_part_of(branch, self.selected):
@@ -85,7 +87,7 @@ class SessionSelector(SessionPlayer):
             return sent < branch.shared_with(self._selected_on)
         if isinstance(picked, PickedClient):
             return self.session.history.part_at(branch, picked.id, len(branch)) is not None
-        return has_servers_of(picked, self.session.history.start.hosts)
+        return True
 
     @property
     def selected_or_important(self) -> Picked | PickedEvent | None:

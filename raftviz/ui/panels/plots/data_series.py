@@ -86,7 +86,11 @@ class Measures(BranchIndex):
             _until(columns, fork)
             for columns in (parent.all, parent.flying, parent.appends, parent.commits)
         )
-        self.servers = {server: _until(own, fork) for server, own in parent.servers.items()}
+        self.servers = {
+            server: _until(own, fork)
+            for server, own in parent.servers.items()
+            if own.value(0, "event") < fork
+        }
         self.told = set(parent.told)
         self._now = {server: _last_values(own) for server, own in self.servers.items()}
         self._flights = set(self.branch.flights(fork))
@@ -99,7 +103,6 @@ class Measures(BranchIndex):
 
     def _begin_fresh(self) -> None:
         for server, host in self._start.items():
-            self.servers[server] = Columns("event", "time", "up", *MEASURES)
             self._note_server(server, host, -1, self.branch.begins_us)
         self.flying.append(-1, self.branch.begins_us, 0)
         self._committed = self.branch.committed(0).last_index
@@ -119,6 +122,8 @@ class Measures(BranchIndex):
         if len(self.told) < len(MEASURES):
             self.told |= {name for name, field in MEASURES.items() if field.is_known(host)}
         values = None if host.status is Status.CRASHED else _measured(host)
+        if server not in self.servers:
+            self.servers[server] = Columns("event", "time", "up", *MEASURES)
         own = self.servers[server]
         values = values and _keeping_unknown(values, host, own)
         if server in self._now and values == self._now[server]:
@@ -369,7 +374,8 @@ def words_at(plot: Plot, measures: Measures, time_us: int, server: int) -> str:
         )
         if server in measures.servers:
             mine = value_at(measures.of_server(server, plot.measure), time_us)
-            lines.append(f"{measures.naming.name(server)}: {mine}")
+            if mine is not None:
+                lines.append(f"{measures.naming.name(server)}: {mine}")
     elif plot.id == "flying":
         lines.append(str(value_at(measures.in_flight(), time_us)))
     elif plot.id == "latency":

@@ -202,7 +202,7 @@ class WindowStudent:
         yield outcome
 
     def _wrong_answers(self, question: Question, right: float) -> list[float]:
-        choices = sorted(question.choices(self._run.lesson.settings.servers)) or [right + 1]
+        choices = sorted(question.choices(self._run.lesson.servers)) or [right + 1]
         return [answer for answer in choices if not question.accepts(answer, right)]
 
     def _watching(self, review: AnswerReview) -> Iterator[str]:

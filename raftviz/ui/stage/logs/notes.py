@@ -100,7 +100,7 @@ def uses_facts(state: StageState) -> bool:
     if state.details >= _DISK_DETAILS or around.cluster.options.reads in ("index", "lease"):
         return True
     history, end = moment.history, moment.known_count
-    if len(around.cluster.configuration.voters) < len(history.start.hosts):
+    if len(around.cluster.configuration.voters) < len(history.servers_at(moment.branch, end)):
         return True
     return moment.branch.has_act(_brings_facts, end) or have_members_changed(
         history.host_at(moment.branch, server, end) for server in state.cluster.hosts

@@ -74,7 +74,7 @@ class Navigation(QObject):
         """Ask the user for a condition, and go to the time at which the condition becomes true."""
         from raftviz.ui.stage.playback.goto_dialogs import RunUntilDialog  # noqa: PLC0415 - rarely needed
 
-        servers = len(self._controller.session.history.start.hosts)
+        servers = self._controller.session.history.most_servers
         self._context.open_dialog(
             RunUntilDialog(self.to_condition, servers, self.last_condition, self._context.window)
         )

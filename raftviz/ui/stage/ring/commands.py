@@ -93,7 +93,7 @@ def naming_server(text: str, otherwise: str) -> Says:
 
 @requires("The cluster has only one server.")
 def _has_links(context: AppContext) -> bool:
-    return len(context.session.session.history.start.hosts) > 1
+    return len(context.session.session.moment.servers) > 1
 
 
 def _moving(move: Callable[[State, int], acts.Action | None]) -> Make:
@@ -304,8 +304,8 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "add-server", "Add a server", "Cluster", (),
-        "Let the leader add a spare server to the cluster. If there is none, start a new cluster that has "
-        "spare servers.",
+        "Let the leader add one more server to this cluster. The server first receives the log. After "
+        "that, it can vote.",
         add_server, can_add_server, acts=(acts.ChangeMembers,),
     ),
     action_command(

@@ -109,6 +109,8 @@ class ClusterController:
         session = self._context.session
         history = session.session.history
         machine = history.settings.options.machine
-        prompt = ActPrompt(len(history.start.hosts), machine, self._context.window, session.naming)
+        prompt = ActPrompt(
+            len(session.session.moment.servers), machine, self._context.window, session.naming
+        )
         prompt.act_wanted.connect(session.dispatch)
         self._context.open_dialog(prompt)

@@ -163,7 +163,10 @@ class RequestField(QFrame):
         settings = self._moment.history.settings
         try:
             typed = act_from_text(
-                f"request {text}", settings.servers, settings.options.machine, self._moment.naming
+                f"request {text}",
+                len(self._moment.servers),
+                settings.options.machine,
+                self._moment.naming,
             )
         except ScriptError as error:
             self._show_error(with_full_stop(error.cause[0].upper() + error.cause[1:]))

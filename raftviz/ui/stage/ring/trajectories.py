@@ -170,8 +170,8 @@ class _Burst:
         time_us, record = branch.time_at(count), branch[count - 1] if self._planned else None
         if record:
             record.update_flights(self._flights)
-        if record is None or record.part <= 0:
-            # Clients and the network change the layout.
+        if record is None or record.part <= 0 or record.creates_server:
+            # Clients, the network and new servers change the layout.
             moment = attrs.evolve(self._state.moment, count=count, time_us=time_us)
             self._state, size = stage_state(moment), (self._plan.width, self._plan.height)
             self._plan = layout_of(self._state, size, self._plan.text_scale)

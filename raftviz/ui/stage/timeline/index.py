@@ -108,7 +108,7 @@ class TimelineIndex(BranchIndex):
     @property
     def servers(self) -> int:
         """The number of servers. Each server has a horizontal line in the timeline."""
-        return len(self.history.start.hosts)
+        return len(self.history.servers_at(self.branch))
 
     def __len__(self) -> int:
         """Return the number of events read so far."""
@@ -132,10 +132,7 @@ class TimelineIndex(BranchIndex):
             "ended", "fate", "planned", "held", room=len(self.branch),
         )  # fmt: skip
         self.marks = Columns("time", "lane", "event")
-        self.spans = {
-            server: Columns("start", "term", "role", "status", "event")
-            for server in self.history.start.hosts
-        }
+        self.spans: dict[int, Columns] = {}
         for server, host in self.history.start.hosts.items():
             self._open_span(server, self.branch.begins_us, host, -1)
         islands = groups_of(tuple(self.spans), self.history.network_at(self.branch, 0))
@@ -155,6 +152,7 @@ class TimelineIndex(BranchIndex):
         self.spans = {
             server: spans.first(int(np.searchsorted(spans.column("event"), fork)))
             for server, spans in parent.spans.items()
+            if spans.value(0, "event") < fork
         }
         self.marks = parent.marks.first(int(np.searchsorted(parent.marks.column("event"), fork)))
         self.splits = [split for split in parent.splits if split[1] < fork]
@@ -169,8 +167,8 @@ class TimelineIndex(BranchIndex):
             self._launch(flight, number, record)
         if record.part > 0:
             self._note_span(number, record)
-        elif type(record.after) is Network:
-            islands = groups_of(tuple(self.spans), record.after)
+        if type(record.after) is Network or record.creates_server:
+            islands = groups_of(tuple(self.spans), self.history.network_at(self.branch, number + 1))
             if islands != self.splits[-1][2]:
                 self.splits.append((record.time_us, number, islands))
         if type(record.event) is Acted:
@@ -189,6 +187,7 @@ class TimelineIndex(BranchIndex):
                 was.log.configurations is not now.log.configurations
                 and role_in_cluster(was, self._initial) != role_in_cluster(now, self._initial)
             )
+            or record.creates_server
             or before.status is not after.status
             or (before.unknown ^ after.unknown) & _SEEN_IN_SPANS
         ):
@@ -200,6 +199,8 @@ class TimelineIndex(BranchIndex):
             role = RoleCode.UNKNOWN if "role" in host.unknown else role
             status = StatusCode.UNKNOWN if "status" in host.unknown else status
             status = StatusCode.STOPPED if host.refuses == SHUT_DOWN else status
+        if server not in self.spans:
+            self.spans[server] = Columns("start", "term", "role", "status", "event")
         self.spans[server].append(start_us, host.server.current_term, role, status, number)
 
     def _launch(self, flight: Flight, number: int, record: Record) -> None:

@@ -246,7 +246,7 @@ def _bands(index: TimelineIndex, lane: int, scale: TimeScale, head_us: int) -> I
     rows = np.arange(low, high)
     if len(rows) > _MAX_BANDS:  # Most bands are narrower than a pixel, so paint only some of them
         step = scale.us_per_px * _MIN_BAND_PX
-        seen = np.arange(max(scale.start_us, 0.0), min(scale.end_us, head_us), step)
+        seen = np.arange(max(scale.start_us, float(starts[0])), min(scale.end_us, head_us), step)
         rows = np.unique(np.searchsorted(starts, seen, side="right") - 1)
     begins = starts[rows].tolist()
     ends = [*begins[1:], head_us if high == len(starts) else int(starts[high])]

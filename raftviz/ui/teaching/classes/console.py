@@ -237,9 +237,7 @@ class Console(QWidget):
         takes_votes = self._show.is_visible and not self._show.vote.is_active
         question = run.current.question if run and takes_votes else None
         asked = (question, run.progress.poll.first) if run and question else None
-        answers = (
-            lettered_choices(question, run.lesson.settings.servers) if run and question else {}
-        )
+        answers = lettered_choices(question, run.lesson.servers) if run and question else {}
         self._poll_card.setVisible(bool(answers))
         if asked == self._asked:
             return

@@ -171,7 +171,7 @@ def _question_html(lesson: Lesson, step: LessonStep, part: StepPart, ratio: floa
     picture = picture_html(attrs.evolve(moment, secrecy=moment.secrecy.with_open_question), ratio)
     yield f"<h3>{escape(step.title)}</h3><p>{picture}</p>"
     yield f"<p>{escape(' '.join(facts))} <b>{escape(question.question)}</b></p><ul>"
-    for value, text in question.choices(lesson.settings.servers).items():
+    for value, text in question.choices(lesson.servers).items():
         yield (
             f"<li><b>{escape(text)} (correct)</b></li>"
             if value == part.answer.correct.value

@@ -285,7 +285,7 @@ def _ends(session: Session) -> dict[str, str]:
 
 def _is_reached(session: Session, setting: str) -> bool:
     """Return whether a setting such as ``until: any_leader`` ends a slide that begins at the cursor."""
-    until = parse_condition(setting.removeprefix("until: "), len(session.history.start.hosts))
+    until = parse_condition(setting.removeprefix("until: "), session.history.most_servers)
     try:
         return moments.first_position(session, until) is not None
     except ShareError:

@@ -41,7 +41,7 @@ class StepPreview(PageBrowser):
                 yield f"<p><b>Task:</b> {escape(block.sentence)}</p>"
             elif isinstance(block, Question):
                 yield f"<p><b>Question: {escape(block.question)}</b></p>"
-                answers = block.choices(lesson.settings.servers).values()
+                answers = block.choices(lesson.servers).values()
                 yield f"<ul>{''.join(f'<li>{escape(answer)}</li>' for answer in answers)}</ul>"
 
 

@@ -34,7 +34,7 @@ def playable_vote(slide: PreparedSlide) -> WrongVote | None:
     ):
         return None
     correct = slide.correct_answer(question)
-    vote = wrong_vote(question, run.lesson.settings.servers, run.progress.poll, correct)
+    vote = wrong_vote(question, run.lesson.servers, run.progress.poll, correct)
     if vote is None or vote.belief in slide.session.history.hidden_variants:
         return None
     return vote if vote.is_playable else None

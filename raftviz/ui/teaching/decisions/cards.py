@@ -46,7 +46,7 @@ class DecisionCard(QWidget):
         self.decision, self._on_answer = decision, on_answer
         title = f"You are {name(decision.server.id)}"
         question = question or str(words.question_text(decision))
-        servers = len(controller.session.history.start.hosts)
+        servers = len(controller.session.moment.servers)
         sentences = *words.known_facts(decision, servers), words.arrival_text(decision)
         description = " ".join(map(str, sentences))
         self.setAccessibleName(title)

@@ -28,7 +28,7 @@ _NOUNS = {ServerTarget: "server", EntryTarget: "entry", MessageTarget: "message"
 def point_answers(question: Question, run: LessonRun, asked: Cursor) -> PictureAnswers:
     """Return the answers to a question that is asked at this position."""
     scene = StateCursor(run.session.history, asked.branch, asked.count)
-    servers, several = run.lesson.settings.servers, question.kind == "several"
+    servers, several = run.lesson.servers, question.kind == "several"
     targets = targets_of(question, servers)
     return PictureAnswers(
         {picked: value for value, target in targets.items() if (picked := target.picked(scene))},

@@ -121,7 +121,7 @@ class PredictCard(QuestionCard):
             self.poll = PollForm(answers, lessons, is_code=is_slide_code)
             self.poll.setEnabled(self._is_open)
             self.add(self.poll)
-        elif targets_of(question, run.lesson.settings.servers):
+        elif targets_of(question, run.lesson.servers):
             self._use_stage(at, run, stage)
         else:
             self._add_answers(is_code=is_code)
@@ -214,7 +214,7 @@ class PredictCard(QuestionCard):
             names = {value: self._answers[value] for value in answers.values.values()}
             words = answers.words if answers.several else None
             return ListForm(names, steps.mark, steps.answer, sum_words=words)
-        instruction = point_instruction(question, run.lesson.settings.servers)
+        instruction = point_instruction(question, run.lesson.servers)
         form = PictureForm(stage, answers, instruction, steps.mark, steps.answer)
         form.instruction.setHidden(self._lessons.audience.votes_elsewhere)
         return form
@@ -323,7 +323,7 @@ class PredictCard(QuestionCard):
         question, run = self._question, self._lessons.run
         if answer.poll is None or run is None:
             return "" if answer.is_right or answer.by_lesson else question.why_wrong(answer.value)
-        vote = wrong_vote(question, run.lesson.settings.servers, answer.poll, answer.correct.value)
+        vote = wrong_vote(question, run.lesson.servers, answer.poll, answer.correct.value)
         if vote and vote.is_playable and self._slide_text and not self._slide_text.explains:
             return ""  # The class has watched the effects.
         is_hidden = self._slide_text is not None and self._slide_text.hides_picture
@@ -340,7 +340,7 @@ def _choices(
     question: Question, run: LessonRun, lessons: LessonController, *, of_class: bool
 ) -> dict[float, str]:
     """Return the answers by their values. On a slide, they have the same letters as on its exported page."""
-    servers = run.lesson.settings.servers
+    servers = run.lesson.servers
     if lessons.audience.sees_slide or (run.is_slide and question.about_bug != "code"):
         return lettered_choices(question, servers)
     return question.choices(servers, "" if of_class else _name_for_order(run, lessons))

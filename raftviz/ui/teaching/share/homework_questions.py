@@ -67,7 +67,7 @@ class HomeworkQuestions:
 
     def _prediction(self, run: LessonRun, answer: Answer) -> dict[str, object]:
         question, correct = answer.question, answer.correct.value
-        servers, choices = run.lesson.settings.servers, []
+        servers, choices = run.lesson.servers, []
         targets = targets_of(question, servers)
         offered = point_answers(question, run, answer.asked_at).values.values()
         for value, text in question.choices(servers).items():

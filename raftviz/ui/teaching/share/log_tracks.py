@@ -62,7 +62,7 @@ class LogTracks:
         self, drawings: Drawings, family: str, stretch: Stretch, areas: StageLayout
     ) -> None:
         self._drawings, self._typeface, self._stretch = drawings, QtTypeface(family), stretch
-        servers = stretch.history.start.hosts
+        servers = stretch.moment(stretch.end.count).servers
         self._room = LogsRoom(areas.logs.w, max(areas.logs.h, 22 * len(servers) + 100))
         self._table: LogsTable | None = None
         self._grid: LogGrid | None = None

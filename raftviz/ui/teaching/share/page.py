@@ -370,7 +370,9 @@ def _passage(passage: RunPassage, run: SharedRun, stretch: Stretch) -> dict[str,
 
 def _question(prediction: Prediction, stretch: Stretch) -> dict[str, object]:
     question = prediction.question
-    choices = question.choices(len(stretch.history.start.hosts), naming=stretch.history.naming)
+    choices = question.choices(
+        len(stretch.moment(stretch.end.count).servers), naming=stretch.history.naming
+    )
     return {
         "question": question.question,
         "facts": " ".join(question.facts),

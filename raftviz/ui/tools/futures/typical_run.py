@@ -34,7 +34,7 @@ def _decisive_event(session: Session, run: TypicalRun, first: int) -> int | None
         numbers = (violation.event for violation in found if violation.property.name == run.sought)
         return next((number for number in numbers if number >= first), None)
     if run.sought:
-        condition = parse_condition(run.sought, session.history.settings.servers)
+        condition = parse_condition(run.sought, session.history.most_servers)
         states = StateCursor(session.history, branch, first, watcher=session.checker)
         return next(
             (n for n in range(first, len(branch)) if condition.holds(states.at(n + 1))), None

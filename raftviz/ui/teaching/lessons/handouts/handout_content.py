@@ -219,7 +219,7 @@ class _Composer:
                 sheet += self._new_picture([asked] if asked else [])
                 sheet += messages_html(asked) if asked and needs_selection(step) else ""
                 question = answer.question if answer else block
-                self._add_question(sheet, question, lesson.settings.servers, correct_words(answer))
+                self._add_question(sheet, question, lesson.servers, correct_words(answer))
                 self._asked.add(lesson.name)
                 sheet, self._omits = "", self._is_brief
             elif block not in public:
@@ -243,7 +243,7 @@ class _Composer:
             self.solutions.add(head + answer_html(question, correct_words(answer)))
             if self._later_heading:
                 self.sheets.add("<p><i>More questions of this lesson are at the end.</i></p>")
-            form = answer_form(question, lesson.settings.servers, is_brief=True)
+            form = answer_form(question, lesson.servers, is_brief=True)
             self._later_questions.append(self._later_heading + head + form)
             self._later_heading = ""
         else:
