@@ -217,16 +217,6 @@ def _read_mishap(line: TokenStream) -> Mishap:
         raise line.error(f"expected {known}, but found “{verb.text} {noun.text}”", verb) from None
 
 
-_MISHAP_WORDS = {
-    Mishap.LOSE_RESPONSE: "lose the response",
-    Mishap.HOLD_REQUEST: "hold the request",
-    Mishap.HOLD_RESPONSE: "hold the response",
-    Mishap.HOLD_WRITE: "hold the disk write",
-    Mishap.LOSE_RESULT: "lose the result",
-    Mishap.HOLD_RESULT: "hold the result",
-}
-
-
 def _read_variant(line: TokenStream) -> tuple[str, bool]:
     word = line.peek()
     variant = line.variant()
@@ -305,7 +295,9 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
     (fields.LastIndex,): FieldSyntax(
         "to INDEX", "to 2", _read_last_index, "to {}".format, "to entry {}".format
     ),
-    (Mishap,): FieldSyntax("MISHAP", "lose response", _read_mishap, str, _MISHAP_WORDS.__getitem__),
+    (Mishap,): FieldSyntax(
+        "MISHAP", "lose response", _read_mishap, str, lambda mishap: mishap.words
+    ),
     (fields.Learners,): FieldSyntax(
         "SERVERS   (or none)",
         "S4 S5",

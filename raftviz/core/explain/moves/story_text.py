@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from raftviz.core.explain.action_text import event_words
 from raftviz.core.explain.effects import Effect, effects_since, holders, merged
-from raftviz.core.explain.moves.titles import MISHAP_CLAUSES, move_title
+from raftviz.core.explain.moves.titles import move_title
 from raftviz.core.explain.receipts import receipt_in
 from raftviz.core.explain.visible_harm import entry_name, ticket_words
 from raftviz.core.session.milestones import MilestoneKind, deleted_entries
@@ -137,7 +137,7 @@ class _StoryTeller:
         step_downs = self._of_kind(MilestoneKind.STEP_DOWN)
         yield from ((names(down.servers), "steps down") for down in step_downs if down.by_leader)
         if isinstance(self._act, acts.ExchangeMove) and (mishap := self._act.reach.mishap):
-            yield MISHAP_CLAUSES[mishap], ""
+            yield mishap.clause, ""
 
     def _of_kind(self, kind: MilestoneKind) -> list[Effect]:
         return [effect for effect in self._effects if effect.kind is kind]

@@ -24,15 +24,6 @@ from raftviz.raft.sentences import Text, capitalized, joined, say
 from raftviz.raft.state_machine import command_words, passenger_of
 from raftviz.system.text_rules import for_display
 
-MISHAP_CLAUSES = {
-    Mishap.LOSE_RESPONSE: "the response is lost",
-    Mishap.HOLD_REQUEST: "the request arrives later",
-    Mishap.HOLD_RESPONSE: "the response arrives later",
-    Mishap.HOLD_WRITE: "the disk write ends later",
-    Mishap.LOSE_RESULT: "the result is lost",
-    Mishap.HOLD_RESULT: "the result is held",
-}
-
 _OF_SERVER: dict[type, str] = {
     acts.Crash: "{server} crashes",
     acts.Restart: "{server} restarts",
@@ -55,7 +46,7 @@ def played_title(history: History, branch: Branch, number: int, known: int) -> T
         later = range(number + 1, known)
         count = next((count for count in later if isinstance(branch[count].event, Acted)), known)
         end = Moment(history, branch, count, branch.time_at(count))
-        if rests(end) and move.reach.mishap != Mishap.HOLD_REQUEST:
+        if rests(end) and move.reach.mishap not in (Mishap.HOLD_REQUEST, Mishap.LOSE_REQUEST):
             played = PlayedMove(number, move, end)
     before, naming = history.state_at(branch, number), history.naming_in(branch)
     if isinstance(move, acts.Request) and (client := branch[number].part) < 0:
@@ -77,11 +68,7 @@ def move_title(
     """
     if isinstance(move, acts.ExchangeMove):
         title, mishap = _exchange(move, before, played, naming), move.reach.mishap
-        return (
-            say("{title}, but {clause}", title=title, clause=MISHAP_CLAUSES[mishap])
-            if mishap
-            else title
-        )
+        return say("{title}, but {clause}", title=title, clause=mishap.clause) if mishap else title
     if isinstance(move, acts.Request):
         server = naming.mention(resolve(before, move.target or "leader"))
         if passenger := passenger_of(move.command):
@@ -110,7 +97,10 @@ def _exchange(
         template = "{sender} times out, and starts no <election>"
     elif isinstance(move, acts.Elect):
         template = "{sender} times out[ for <term> {term}]"
-        template += ", and reaches {receivers}" if receivers else ""
+        verb = "asks" if reach.mishap is Mishap.LOSE_REQUEST else "reaches"
+        template += f", and {verb} {{receivers}}" if receivers else ""
+    elif isinstance(move, acts.ReachVoters) and reach.mishap is Mishap.LOSE_REQUEST:
+        template = "{sender} asks {receivers} to <vote>"
     elif isinstance(move, acts.ReachVoters):
         template = "The <vote> request of {sender} reaches "
         template += "{receivers}" if receivers else "no voter"
@@ -142,7 +132,7 @@ def _copy_clauses(
     for receiver in reach.receivers:
         log = before.hosts[receiver].server.log
         firsts[receiver] = missing_indexes(before, reach.sender, receiver).start
-        last, verb = planned, "copies"
+        last, verb = planned, "sends" if reach.mishap is Mishap.LOSE_REQUEST else "copies"
         if after is not None:
             reached = missing_indexes(after, reach.sender, receiver).start - 1
             has_failed = _needs_snapshot(after.hosts[receiver].server.log, old) or reached < planned

@@ -23,12 +23,27 @@ OF_LEADER = (AppendEntriesRequest, InstallSnapshotRequest)
 class Mishap(StrEnum):
     """What can go wrong in a move, in the words of a scenario."""
 
+    LOSE_REQUEST = "lose request"
     LOSE_RESPONSE = "lose response"
     HOLD_REQUEST = "hold request"
     HOLD_RESPONSE = "hold response"
     HOLD_WRITE = "hold write"
     LOSE_RESULT = "lose result"
     HOLD_RESULT = "hold result"
+
+    @property
+    def words(self) -> str:
+        """The mishap as a command, such as “lose the response”."""
+        return f"{self.split()[0]} {self._subject}"
+
+    @property
+    def clause(self) -> str:
+        """The mishap as a statement, such as “the response is lost”."""
+        return f"{self._subject} is {'lost' if self.startswith('lose') else 'held'}"
+
+    @property
+    def _subject(self) -> str:
+        return "the disk write" if self is Mishap.HOLD_WRITE else f"the {self.split()[1]}"
 
 
 OF_RESULT = (Mishap.LOSE_RESULT, Mishap.HOLD_RESULT)
@@ -73,6 +88,8 @@ class Reach:
 
     def loses(self, flight: Flight) -> bool:
         """Return whether a message is lost on its way."""
+        if self.mishap == Mishap.LOSE_REQUEST:
+            return self._is_request(flight)
         if self.mishap == Mishap.LOSE_RESULT:
             return isinstance(flight.message, ClientResponse)
         return self.mishap == Mishap.LOSE_RESPONSE and self._is_response(flight)

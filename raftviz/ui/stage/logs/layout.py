@@ -77,12 +77,20 @@ class LogsRoom(NamedTuple):
     least_head: float = 0
     """The least width of a row's name, role, term and vote, as a multiple of the text size."""
     is_lesson: bool = False
+    offers_mishaps: bool = False
     is_what_if: bool = False
 
     @property
     def prefers_entries(self) -> bool:
         """Whether the state machine gives way, and tiles become a little narrower, before an entry is folded."""
         return self.is_slide or self.is_lesson
+
+    @property
+    def mishaps_link(self) -> str:
+        """The text of the link below the cards, if any. In a narrow room, it leaves space for the key."""
+        if not self.offers_mishaps:
+            return ""
+        return "Lose or hold a message…" if self.width >= 42 * self.size else "Lose or hold…"
 
     @property
     def has_menus(self) -> bool:

@@ -118,6 +118,8 @@ def _key(grid: LogGrid, groups: tuple[tuple[Look, ...], ...], faults: str) -> It
     """Yield the line below the cards. It explains as many groups of symbols as fit."""
     size, line = grid.shape.small, grid.footer
     left = line.x + _LINK * size * grid.room.has_menus
+    if link := grid.room.mishaps_link:
+        left += text_width(link, size, bold=True)
     if faults and not grid.room.has_ring:
         wide = min(text_width(faults, size, bold=True), line.w)
         yield Piece(TextLook(faults, size, "text", -1, bold=True), line._replace(w=wide))

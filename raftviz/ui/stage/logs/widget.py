@@ -293,6 +293,8 @@ class LogsView(PaintedArea):
         bar = min(across.sizeHint().height(), across.maximumHeight())
         room = logs_room(size.width(), self.contentsRect().height() - bar, self._style)
         room = room._replace(has_buttons=has_buttons, is_lesson=self.is_in_lesson)
+        if state and state.is_whiteboard and has_buttons and self._offers is MoveOffers:
+            room = room._replace(offers_mishaps=not self.is_in_lesson and self._slide_zoom is None)
         if self._slide_zoom is not None:
             zoomed = round(room.size * self._slide_zoom)
             room = room._replace(size=zoomed, is_slide=True, is_what_if=self._is_what_if)
@@ -523,7 +525,7 @@ class LogsView(PaintedArea):
         if table is None or grid is None or self._frame is None:
             return ""
         if offer := self.moves.offer_at(position):
-            return self.moves.words(offer)
+            return self.moves.tooltip(offer)
         state, at = self._frame.state, grid.row_at(position.y())
         column = next(
             (column for column in grid.shape.columns if column.x <= x < column.x + column.w), None

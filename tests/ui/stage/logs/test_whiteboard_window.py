@@ -77,7 +77,7 @@ def test_the_menu_of_a_row_keeps_a_request_back(shared_window):
     click(person, "All moves of S2…")
     menu = person.window.logs.findChild(QMenu)
     next(
-        entry for entry in entries_of(menu.actions()) if entry.text() == "the request arrives later"
+        entry for entry in entries_of(menu.actions()) if entry.text() == "Hold the request"
     ).trigger()
     menu.close()
     assert ("Deliver from S1",) in [

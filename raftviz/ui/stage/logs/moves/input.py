@@ -5,8 +5,14 @@ from functools import partial
 
 import attrs
 from PySide6.QtCore import QEvent, QObject, QPoint, QPointF, Qt, Signal
-from PySide6.QtGui import QAccessible, QKeyEvent, QMouseEvent, QRegularExpressionValidator
-from PySide6.QtWidgets import QApplication
+from PySide6.QtGui import (
+    QAccessible,
+    QContextMenuEvent,
+    QKeyEvent,
+    QMouseEvent,
+    QRegularExpressionValidator,
+)
+from PySide6.QtWidgets import QApplication, QMenu
 
 from raftviz.core.analysis.position import HIGHEST_TERM
 from raftviz.core.analysis.position_edits import PositionEdit
@@ -17,7 +23,7 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.widgets.key_field import KeyField
 from raftviz.ui.base.widgets.painted_area import PaintedArea
-from raftviz.ui.stage.logs.moves.menu import move_words, moves_menu
+from raftviz.ui.stage.logs.moves.menu import can_go_wrong, mishaps_menu, move_words, moves_menu
 from raftviz.ui.stage.logs.moves.offers import BoardCommand, MoveOffer, MoveOffers
 from raftviz.ui.stage.logs.pieces import Piece
 
@@ -97,6 +103,11 @@ class RowsInput(QObject):
             return offer.move.title
         return move_words(offer.move, moment)
 
+    def tooltip(self, offer: MoveOffer) -> str:
+        """Return what an offer does, and how to let it go wrong."""
+        hint = "\nRight-click to let this move go wrong." if can_go_wrong(offer.move) else ""
+        return self.words(offer) + hint
+
     def things(self) -> list[Thing]:
         """Return the offers as buttons for screen readers."""
         role, focused = QAccessible.Role.Button, self._focused_offer
@@ -124,14 +135,23 @@ class RowsInput(QObject):
             menu = moves_menu(
                 self.offers.state.moment, offer.server, self.move_wanted.emit, self._view
             )
-            corner = QPoint(*map(round, offer.box.at(0, 1)))
-            menu.popup(self._view.viewport().mapToGlobal(corner))
+            self._open_below(offer, menu)
+        elif offer.move is BoardCommand.MISHAPS and self.offers:
+            self._offer_mishaps(offer, [other.move for other in self.offers.all])
         elif not isinstance(offer.move, PositionEdit):
             self.move_wanted.emit(offer.move)
         elif offer.move.term is None:
             self.edit_wanted.emit(offer.move)
         else:
             self._ask_term(offer.move, offer.box)
+
+    def _offer_mishaps(self, offer: MoveOffer, moves: list[object]) -> None:
+        assert self.offers is not None
+        moment = self.offers.state.moment
+        self._open_below(offer, mishaps_menu(moment, moves, self.move_wanted.emit, self._view))
+
+    def _open_below(self, offer: MoveOffer, menu: QMenu) -> None:
+        menu.popup(self._view.viewport().mapToGlobal(QPoint(*map(round, offer.box.at(0, 1)))))
 
     def _ask_term(self, edit: PositionEdit, box: Box) -> None:
         """Cover a tile or a server with a field for its term. Enter or a click elsewhere accepts it."""
@@ -162,6 +182,8 @@ class RowsInput(QObject):
 
     @guarded(default=False)
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if isinstance(event, QContextMenuEvent):
+            return self._handle_context_menu(event)
         if not isinstance(event, QKeyEvent | QMouseEvent) and event.type() != QEvent.Type.Leave:
             return False
         if self.offers is None:
@@ -173,6 +195,14 @@ class RowsInput(QObject):
         self._mouse = None
         self._repaint()
         return False
+
+    def _handle_context_menu(self, event: QContextMenuEvent) -> bool:
+        by_key = event.reason() is QContextMenuEvent.Reason.Keyboard
+        offer = self._focused_offer if by_key else self.offer_at(QPointF(event.pos()))
+        if offer is None or not can_go_wrong(offer.move):
+            return False
+        self._offer_mishaps(offer, [offer.move])
+        return True
 
     def _handle_mouse(self, event: QMouseEvent) -> bool:
         at, before = event.position(), self._mouse

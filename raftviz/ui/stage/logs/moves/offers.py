@@ -45,6 +45,7 @@ class BoardCommand(Enum):
     """What a button does that has no fixed action."""
 
     MENU = "All moves of {server}…"
+    MISHAPS = "Lose or hold a message…"
     SKIP = "Skip to the end of this move"
     WRITE = "Let a client write to {server}"
     ADD_SERVER = "Add a server"
@@ -99,6 +100,11 @@ class MoveOffers:
         self.all = [offer for at in rows for offer in self._of_row(at)]
         if rows and adds_servers and not grid.room.is_slide:
             self.all += self._below_rows()
+        if rows and (link := grid.room.mishaps_link):
+            wide = text_width(link, self._size, bold=True) + self._size / 2
+            box = grid.footer.moved(9 * self._size, 0)._replace(w=wide)
+            look = CapsuleLook((link,), "link", self._size)
+            self.all.append(MoveOffer(0, "mishaps", BoardCommand.MISHAPS, box, look))
         if not self._rests:
             wide = _BUTTONS[0] * self._size
             box = receipts_line(grid)._replace(x=grid.room.width - wide - MARGIN, w=wide)

@@ -69,7 +69,7 @@ def _exchanges(moment: Moment, server: int) -> Iterator[WhatIf]:
             yield WhatIf(name(receiver), kind(server, (receiver,)), group)
         for receiver in receivers:
             move = kind(server, (receiver,), mishap=Mishap.LOSE_RESPONSE)
-            yield WhatIf(f"{name(receiver)}, but the response is lost", move, group)
+            yield WhatIf(f"{name(receiver)}, but {Mishap.LOSE_RESPONSE.clause}", move, group)
 
 
 def _of_messages(moment: Moment, server: int) -> Iterator[WhatIf]:
