@@ -9,7 +9,6 @@ import attrs
 from raftviz.core.explain.bug_text import bug_words
 from raftviz.core.scenario.action_grammar import act_phrase
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.actions.clients import refusal_words
 from raftviz.core.sim.events import Acted
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.sentences import Mention, Phrase, Text, as_phrase, needing, say
@@ -34,7 +33,7 @@ def event_words(event: Acted, part: Address, message: Text = "", *, naming: Nami
     if isinstance(act, acts.VariantAction) and act.is_named:
         said["variant"] = bug_words((act.variant,))
     words = naming_targets(act_phrase(act, naming, **said), act)
-    note = refusal_words(event.note, act, naming)
+    note = event.note_words(naming)
     return Phrase((words, f" (no effect: {note})")) if note else words
 
 

@@ -20,7 +20,7 @@ from raftviz.core.session.undo import Cursor, Edit, EditError, checked_name, fre
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.moves import whiteboard_obstacle
-from raftviz.core.sim.actions.types import Action, Crash, ExchangeMove, Request, Whiteboard
+from raftviz.core.sim.actions.types import Action, Crash, ExchangeMove, Request, Wake, Whiteboard
 from raftviz.core.sim.history import Branch, BranchLabel, History, Moment, Record
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
@@ -314,9 +314,19 @@ class Session(HistoryCursor):
         needs_rest = isinstance(act, Whiteboard | ExchangeMove)
         if not (needs_rest or self.is_on_whiteboard):
             return
-        if needs_rest or isinstance(act, Request) or self.playback.playing or rests(self.moment):
+        if (
+            needs_rest
+            or isinstance(act, Request | Wake)
+            or self.playback.playing
+            or rests(self.moment)
+        ):
             self.finish_move()
-        if obstacle := self.obstacle(type(act)) or act.why_not(self.moment.state):
+        moment = self.moment
+        if obstacle := self.obstacle(type(act)) or act.why_not(moment.state, moment.naming):
+            raise ActionError(obstacle)
+        if isinstance(act, ExchangeMove) and (
+            obstacle := act.resolved(moment.state).result_obstacle(moment)
+        ):
             raise ActionError(obstacle)
 
     def open_branch(self, name: str = "") -> Branch:

@@ -3,9 +3,9 @@
 import attrs
 import msgspec
 
-from raftviz.core.sim.actions.action import Action
+from raftviz.core.sim.actions.action import Action, ClientRefusal
 from raftviz.core.sim.links.network import Flight
-from raftviz.raft.addresses import Address
+from raftviz.raft.addresses import Address, Naming
 
 
 class Delivered(msgspec.Struct, frozen=True, gc=False):
@@ -68,6 +68,11 @@ class Acted:
 
     act: Action
     note: str = ""
+    refusal: ClientRefusal | None = attrs.field(default=None, eq=False, repr=False)
+
+    def note_words(self, naming: Naming) -> str:
+        """Return the note with the name that its client has on the screen."""
+        return self.refusal.words(naming) if self.refusal else self.note
 
 
 @attrs.frozen

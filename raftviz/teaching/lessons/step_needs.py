@@ -63,6 +63,8 @@ def tools_of(lesson: model.Lesson, step: model.LessonStep) -> tuple[str, ...]:
 def _tools_for(act: object) -> list[str]:
     if isinstance(act, acts.Request) and act.command.partition(" ")[0] == "get":
         return ["read-from"]
+    if isinstance(act, acts.Wake) and act.target:
+        return []  # The client itself has the button *Ask again*.
     return [id_ for id_, (_, kinds) in _TOOLS.items() if isinstance(act, kinds)]
 
 

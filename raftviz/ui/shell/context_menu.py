@@ -60,7 +60,7 @@ _MENUS: dict[type, ContextMenu] = {
         ("why", "inspector", "drop", "cut-link", "delay", "hold", "deliver"),
         (("More", ("duplicate",)),),
     ),
-    selection.PickedClient: ContextMenu(("why", "inspector", "type-request", "wake")),
+    selection.PickedClient: ContextMenu(("why", "inspector", "type-request", "ask-again", "wake")),
     selection.PickedEntry: _OF_ENTRY,
     selection.PickedMachine: ContextMenu(
         ("why", "inspector", "read-from", "compact", "fail-apply"), ()

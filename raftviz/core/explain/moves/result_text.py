@@ -8,7 +8,7 @@ from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.explain.copy_tally import why_uncommitted
 from raftviz.core.explain.effect_text import EffectText, is_unusual
 from raftviz.core.explain.effects import Effect, effects_since, holders, merged
-from raftviz.core.explain.entry_words import entries_words
+from raftviz.core.explain.entry_words import entries_words, quoted_command
 from raftviz.core.explain.guarantees import has_condition
 from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.elections import defeat_argument, shown_majorities
@@ -26,6 +26,8 @@ from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import HeldFlight
+from raftviz.core.sim.links.reach import OF_RESULT, Mishap
+from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft import reasons as why
 from raftviz.raft.quorum import is_quorum
@@ -101,7 +103,10 @@ class _MoveTeller:
             argument = shown_majorities(moment)
             remark = (argument and argument.phrase) or next(self._rivals(win), "")
             yield attrs.evolve(self._told(win, remark), argument=argument)
-        yield from map(self._told, reversed(self._of_leaders(MilestoneKind.COMMIT)))
+        for commit in reversed(self._of_leaders(MilestoneKind.COMMIT)):
+            yield from self._missing_results(commit)
+            yield from self._skipped_repeat(commit)
+            yield self._told(commit)
         yield from self._mishap()
         voting = why.START_ELECTION, why.RESEND_VOTE_REQUESTS, why.COUNT_VOTE, why.NOTE_REFUSAL
         is_voting = any(record.has(*voting) for _, record in move.records)
@@ -252,6 +257,37 @@ class _MoveTeller:
             if isinstance(record.before, Host) and isinstance(record.after, Host)
             if record.before.server.log != record.after.server.log
         ]
+
+    # Clients
+
+    def _missing_results(self, commit: Effect) -> Iterator[MoveResult]:
+        """Say which clients learn nothing of a commit, because the move has lost or held their results."""
+        reach, records = self._move.act.reach, self._move.records
+        if reach is None or reach.mishap not in OF_RESULT:
+            return
+        flights = (flight for _, record in records for flight in record.flights)
+        clients = {flight.target for flight in flights if flight.target < 0}
+        losses = [at for at, record in records if isinstance(record.event, Lost)]
+        if clients:
+            template = "But the result for {clients} "
+            template += "was lost." if reach.mishap is Mishap.LOSE_RESULT else "is held."
+            template += " A <client> without a result can only wait, or ask again."
+            remark = say(template, clients=self._naming.mentions(clients))
+            sentence = paragraph(EffectText(commit, self._moment).sentence, remark)
+            yield MoveResult(losses[-1] if losses else commit.number, sentence, "§8")
+
+    def _skipped_repeat(self, commit: Effect) -> Iterator[MoveResult]:
+        """Say that a leader has committed a repeated request, but has not executed it again."""
+        leader, last = self._hosts[self._moment.branch[commit.number].part], commit.entries[-1]
+        if last.command and last.index in skipped_indexes(self._moment, leader):
+            sentence = say(
+                "{me} <committed> the repeated request of {client}, but skipped it: the serial number "
+                "shows that {command} was already executed. So the result stays the same.",
+                me=self._name(leader.id),
+                client=self._name(last.command.client),
+                command=quoted_command(last.command.text),
+            )
+            yield MoveResult(commit.number, sentence, "§8")
 
     # The network, and moves that change no log
 

@@ -77,6 +77,9 @@ def move_title(
         return say(
             "A <client> sends {text} to {server}", text=command_words(move.command), server=server
         )
+    if isinstance(move, acts.Wake) and move.target and not move.why_not(before):
+        server = naming.mention(resolve(before, move.target))
+        return say("{who} asks again at {server}", who=naming.mention(-move.client), server=server)
     if isinstance(move, acts.ServerAction) and type(move) in _OF_SERVER:
         return say(_OF_SERVER[type(move)], server=naming.mention(resolve(before, move.target)))
     if isinstance(move, acts.MessageAction) and type(move) in _OF_MESSAGE:

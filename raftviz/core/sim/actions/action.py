@@ -15,7 +15,7 @@ from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.links.reach import Reach
-from raftviz.raft.addresses import Address, name
+from raftviz.raft.addresses import Address, Naming, name
 from raftviz.system.plurals import counted
 
 Target = Annotated[int | str, "server"]
@@ -96,8 +96,28 @@ class ActionError(ValueError):
     """
 
 
+@attrs.frozen
+class ClientRefusal:
+    """Why a client cannot act. The window puts the name of the passenger into the ``template``."""
+
+    template: str
+    client: Address
+
+    def words(self, naming: Naming) -> str:
+        """Return the reason with the name that the client has in a run."""
+        return self.template.format(naming.name(self.client))
+
+    def __str__(self) -> str:
+        """Return the reason with the standard name of the client, as in files."""
+        return self.template.format(name(self.client))
+
+
 class NoEffect(Exception):  # noqa: N818 - not an error
     """An action has no effect. The error message says why."""
+
+    def __init__(self, reason: str | ClientRefusal) -> None:
+        super().__init__(reason)
+        self.refusal = reason if isinstance(reason, ClientRefusal) else None
 
 
 @attrs.frozen
@@ -132,11 +152,13 @@ class Action:
     def check(self, scene: ActionContext) -> None:
         """Raise NoEffect if the action would have no effect now."""
 
-    def why_not(self, scene: ActionContext) -> str:
+    def why_not(self, scene: ActionContext, naming: Naming | None = None) -> str:
         """Return why the action would have no effect now, or an empty text if it is possible."""
         try:
             self.check(scene)
-        except (NoEffect, ActionError) as reason:
+        except NoEffect as reason:
+            return reason.refusal.words(naming) if naming and reason.refusal else str(reason)
+        except ActionError as reason:
             # The selected server can belong to another session, whose cluster is larger.
             return str(reason)
         return ""

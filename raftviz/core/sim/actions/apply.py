@@ -23,7 +23,7 @@ def perform(world: World, act: Action) -> Record:
         act = act.resolved(world)
         act.perform(world)
     except NoEffect as reason:
-        world.record(Acted(act, note=str(reason)), -1, NETWORK, world.network, ())
+        world.record(Acted(act, str(reason), reason.refusal), -1, NETWORK, world.network, ())
     return world.branch[number]
 
 

@@ -6,21 +6,23 @@ import attrs
 from msgspec.structs import replace
 
 from raftviz.core.sim.actions import action
-from raftviz.core.sim.actions.action import Action, ActionContext, NoEffect, Target
+from raftviz.core.sim.actions.action import Action, ActionContext, ClientRefusal, NoEffect, Target
 from raftviz.core.sim.actions.moves import check_running
 from raftviz.core.sim.actions.targets import resolve
 from raftviz.core.sim.clients import client
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.events import Acted
+from raftviz.core.sim.events import Acted, Woke
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World
-from raftviz.raft.addresses import Naming, name
+from raftviz.raft.addresses import name
 from raftviz.raft.state_machine import passenger_of
 
 NO_REQUEST = "{} has no command to send"
 
 STILL_WAITING = "{} is still waiting for a response"
+
+NOT_WAITING = "{} is not waiting for a response, so there is no request to repeat"
 
 NO_REGULAR_REQUESTS = "no client writes regularly"
 
@@ -99,45 +101,51 @@ def _idle_client(scene: ActionContext, number: int) -> Client:
     """Return the client with this number. Raises NoEffect if it is waiting for a response."""
     asker = scene.clients.get(-number, Client(-number))
     if asker.operation is not None:
-        raise NoEffect(STILL_WAITING.format(name(asker.id)))
+        raise NoEffect(ClientRefusal(STILL_WAITING, asker.id))
     return asker
 
 
 @attrs.frozen
 class Wake(Action):
-    """Make a client send its next request now, or repeat a request without a response."""
+    """Make a client send its next request now, or repeat a request without a response.
+
+    With “to”, a waiting client repeats its request to this server.
+    """
 
     client: action.AnyClient
+    target: Target | None = attrs.field(default=None, metadata={"after": "to"})
 
     word = "wake"
-    phrase = "make {client} send its command now"
+    phrase = "make {client} send its command{target} now"
     activity = "make clients send commands"
 
     def check(self, scene: ActionContext) -> None:
         """Raise NoEffect if the client has no request to send or to repeat."""
         sleeper = scene.clients.get(-self.client)
-        if sleeper is None or (sleeper.alarm_us >= NEVER and sleeper.operation is None):
-            raise NoEffect(NO_REQUEST.format(name(-self.client)))
+        if self.target is not None:
+            if sleeper is None or sleeper.operation is None:
+                raise NoEffect(ClientRefusal(NOT_WAITING, -self.client))
+            host = scene.hosts[resolve(scene, self.target)]
+            if scene.network.is_whiteboard:
+                check_running(host)
+        elif sleeper is None or (sleeper.alarm_us >= NEVER and sleeper.operation is None):
+            raise NoEffect(ClientRefusal(NO_REQUEST, -self.client))
 
     def perform(self, world: World) -> None:
         """Make the client send the request."""
         self.check(world)
         sleeper, now = world.clients[-self.client], world.time_us
-        if sleeper.wake_us <= sleeper.next_us:
+        if self.target is not None or sleeper.wake_us <= sleeper.next_us:
             awake = replace(sleeper, wake_us=now)
         else:
             awake = replace(sleeper, next_us=now)
         world.record(Acted(self), -1, sleeper.id, awake, ())
-        world.wake_client(sleeper.id)
-
-
-def refusal_words(refusal: str, act: Action, naming: Naming) -> str:
-    """Return why an action has no effect, with the name that its client has on the screen."""
-    if isinstance(act, Request | Wake) and act.client:
-        for template in (STILL_WAITING, NO_REQUEST):
-            if refusal == template.format(name(-act.client)):
-                return template.format(naming.name(-act.client))
-    return refusal
+        if self.target is None:
+            world.wake_client(sleeper.id)
+        else:
+            server = resolve(world, self.target)
+            after, because = client.ask_again(awake, server, now, world.current_settings)
+            world.apply_client_change(Woke(sleeper.id), -1, awake, after, because)
 
 
 @attrs.frozen

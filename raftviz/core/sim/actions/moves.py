@@ -11,10 +11,10 @@ from raftviz.core.sim.actions.servers import ServerAction
 from raftviz.core.sim.actions.targets import resolve
 from raftviz.core.sim.events import Acted, Noted
 from raftviz.core.sim.fault_reasons import APPOINTED, CLOCK_RUNS
-from raftviz.core.sim.history import NETWORK
+from raftviz.core.sim.history import NETWORK, Branch, Moment
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import Network
-from raftviz.core.sim.links.reach import OF_CANDIDATE, OF_LEADER, Mishap, Reach
+from raftviz.core.sim.links.reach import OF_CANDIDATE, OF_LEADER, OF_RESULT, Mishap, Reach
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import NEVER
@@ -23,6 +23,7 @@ from raftviz.core.sim.world import World
 from raftviz.raft.addresses import name
 from raftviz.raft.inputs import Input, ResendDue, TimerFired
 from raftviz.raft.leader import become_leader
+from raftviz.raft.messages import ClientResponse
 from raftviz.raft.reasons import Explanation, explain
 from raftviz.raft.server import Candidate, Follower, Leader
 
@@ -193,6 +194,27 @@ class ExchangeMove(Action):
         for server in self.reach.receivers if self.reach.mishap == Mishap.HOLD_WRITE else ():
             if not settings_of(world.settings, world.network, server).disk_us[1]:
                 raise NoEffect(f"the disk of {name(server)} needs no time, so no write can be held")
+        if obstacle := self.result_obstacle(Moment(world.history, *world.place, world.time_us)):
+            raise NoEffect(obstacle)
+        self._begin(world)
+
+    def result_obstacle(self, moment: Moment) -> str:
+        """If a resolved move is to lose or hold a result, but has none, say so. Only a trial shows this."""
+        if self.reach.mishap not in OF_RESULT:
+            return ""
+        trial = Branch(-1, "trial", moment.branch, moment.count, moment.time_us)
+        world = World.on_detached_branch(moment.history, trial, moment.state)
+        self._begin(world)
+        world.finish_move()
+        flights = (flight for record in trial.records(moment.count) for flight in record.flights)
+        if any(isinstance(flight.message, ClientResponse) for flight in flights):
+            return ""
+        return (
+            "no client gets a result in this move, because a leader responds only when it commits "
+            "a command that the client has sent to it"
+        )
+
+    def _begin(self, world: World) -> None:
         world.begin_move(self.reach)
         world.deliver_input(Acted(self), -1, world.hosts[self.reach.sender], self.server_input)
 

@@ -35,6 +35,9 @@ def _all_moves(scene: ActionContext, machine: str) -> Iterator[acts.Action]:
                 yield acts.Copy(server, (receiver,), index)
     for flight in held_flights(scene):
         yield from (acts.Release(selector_of(flight)), acts.Drop(selector_of(flight)))
+    for server, host in scene.hosts.items():
+        if host.server.leader_id == server:
+            yield from (acts.Wake(-client, server) for client in scene.clients)
 
 
 def whole_copy(scene: ActionContext, leader: int, receivers: tuple[int, ...]) -> acts.Copy:

@@ -223,6 +223,15 @@ def time_out(
     return _send_again(client, asked, RETRY, now_us, settings.client_timeout_us)
 
 
+def ask_again(
+    client: Client, server: int, now_us: int, settings: Settings
+) -> tuple[Client, tuple[Explanation, ...]]:
+    """Send the request again to a server that the user has chosen. This begins a new round."""
+    assert client.operation is not None
+    client = replace(client, operation=replace(client.operation, turn=0, followed=()), leader=0)
+    return _send_again(client, server, RETRY, now_us, settings.client_timeout_us)
+
+
 def receive_response(
     client: Client, message: Message, now_us: int, settings: Settings
 ) -> tuple[Client, tuple[Explanation, ...]]:

@@ -102,7 +102,10 @@ class MoveSearch:
         """Continue a path with a plan, and add the restarts and elections that its moves need."""
         for placed in plan:
             move = action_of(placed)
-            if isinstance(move, acts.ExchangeMove | acts.Request) and path.trial.world.is_resting:
+            if (
+                isinstance(move, acts.ExchangeMove | acts.Request | acts.Wake)
+                and path.trial.world.is_resting
+            ):
                 servers = [target for target in move.targets if isinstance(target, int)]
                 path = yield from self._moving(path, *map(acts.Restart, servers))
                 if servers and len(servers) == len(move.targets):

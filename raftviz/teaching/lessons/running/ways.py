@@ -21,6 +21,7 @@ from raftviz.teaching.lessons.running.trials import Plan, StepTrial, action_of, 
 _IDEAS: dict[type, str] = {
     acts.Elect: "The next step is an election. Which server should time out, and which would vote for it?",
     acts.ReachVoters: "An election is still open. Which servers should receive the vote request?",
+    acts.Wake: "A client is still waiting for its result. Which server should it ask again?",
     acts.Request: "The next step is a command of a client. Which server should receive it?",
     acts.Crash: "A crash ends a server's role, and only its disk remains. Where would that help?",
     acts.ChangeMembers: "The next step is a change of the members. Which servers should vote afterwards?",

@@ -27,7 +27,7 @@ from raftviz.core.session.selection import (
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor, Edit, EditError
 from raftviz.core.sim.actions.action import ActionError
-from raftviz.core.sim.actions.clients import refusal_words, with_own_client
+from raftviz.core.sim.actions.clients import with_own_client
 from raftviz.core.sim.actions.types import Action
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.events import Acted
@@ -404,15 +404,14 @@ class SessionController(SessionSelector):
         try:
             record = dispatch_together(self.session, (*after, act))
         except ActionError as error:
-            refusal = refusal_words(str(error), act, self.naming)
-            self.show_status(f"This action is not possible: {refusal}.")
+            self.show_status(f"This action is not possible: {error}.")
             self.refresh()  # On the whiteboard, the previous move has ended first.
             return
         if record is None:  # The servers of a real cluster perform the action soon.
             self.show_status("")
             return
         assert isinstance(record.event, Acted)
-        if refusal := refusal_words(record.event.note, act, self.naming):
+        if refusal := record.event.note_words(self.naming):
             self.show_status(f"The action had no effect: {refusal}.")
         elif self.session.branch is not branch:
             new, old = (

@@ -80,6 +80,8 @@ QLabel#focus-tag { color: $on_accent; background: $accent; border-radius: 6px; p
 QLabel[tone="strong"] { font-weight: 600; }
 QToolButton[small="true"], QPushButton[small="true"] { padding: 3px 10px; }
 QToolButton[small="true"]:focus, QPushButton[small="true"]:focus { padding: 2px 9px; }
+QPushButton#move { color: $accent; border: 1px solid $accent; padding: 1px 8px; min-height: 0; }
+QPushButton#move:focus { border-width: 2px; padding: 0 7px; }
 QFrame#caption { background: transparent; border: none; border-top: 1px solid $edge; }
 QFrame#caption[plain="true"] { border-color: transparent; }
 QFrame#caption QLabel[harm="true"] { color: $broken; }

@@ -134,6 +134,12 @@ def _wake(context: AppContext) -> acts.Action | None:
     return acts.Wake(-address) if address < 0 else None
 
 
+@requires("First select a client that waits for a response.")
+def _client_waits(context: AppContext) -> bool:
+    client = _moment(context).state.clients.get(context.session.selected_address)
+    return client is not None and client.operation is not None
+
+
 def _has_regular_requests(context: AppContext) -> bool:
     return any(client.every_us for client in _moment(context).state.clients.values())
 
@@ -278,6 +284,11 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "If reads of a map bypass the log, every third command is a read.",
         _toggle_requests, checked=_has_regular_requests,
         acts=(acts.SetRequests,), formerly=("Steady requests", "Regular requests"),
+    ),
+    WindowCommand(
+        "ask-again", "Ask again…", "Message", (),
+        "Let the selected client repeat its request to a server that you choose.",
+        lambda c: c.get(RequestController).ask_again(), _client_waits, acts=(acts.Wake,),
     ),
     action_command(
         acts.Wake, ("wake", "Send the client's command now", "Message"), "J",

@@ -30,6 +30,8 @@ class RingDisplay(QWidget):
 
     acted = Signal(object)
     """Emitted with the ``Action`` that the user chose in the diagram."""
+    renewed = Signal()
+    """Emitted when the diagram has changed."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -125,6 +127,7 @@ class RingDisplay(QWidget):
     def _renew(self) -> None:
         self._picture = None
         self.update()
+        self.renewed.emit()
 
     @property
     def moment(self) -> Moment | None:

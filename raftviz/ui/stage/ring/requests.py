@@ -13,6 +13,7 @@ from raftviz.core.sim.clients.client import generate_command
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.plain_text import literal
+from raftviz.ui.stage.ring.ask_again import servers_menu
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 
 if TYPE_CHECKING:
@@ -71,6 +72,12 @@ class RequestController(QObject):
         session = self._session.session
         text = read_command(session.moment.state, session.history.settings.options.machine)
         self._session.dispatch(Request(text, server))
+
+    def ask_again(self) -> None:
+        """Open a menu of the servers to which the selected client can repeat its request."""
+        session = self._session
+        moment, client = session.session.moment, session.selected_address
+        servers_menu(moment, client, session.dispatch, self._context.window).popup(QCursor.pos())
 
     # The field
 

@@ -2,7 +2,9 @@
 
 from math import inf
 
+from raftviz.core.sim.actions.types import Wake
 from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.stage.ring.ask_again import AskButtons
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 
 
@@ -12,3 +14,10 @@ def connect_pointer(session: SessionController, canvas: ClusterCanvas) -> None:
     canvas.picked.connect(session.select)
     canvas.pointer.can_perform = lambda kind: not session.session.obstacle(kind)
     canvas.pointer.held.connect(lambda is_held: session.hold(inf if is_held else 0))
+
+    def can_ask() -> bool:
+        shown = session.session
+        is_current = canvas.branch is shown.branch
+        return is_current and not (shown.spoilers.is_slide or shown.obstacle(Wake))
+
+    AskButtons(canvas, can_ask)

@@ -141,6 +141,10 @@ def has_reads(moment: Moment) -> bool:
     return options.blank.is_read(read_command(moment.state, options.machine))
 
 
+def _has_clock(moment: Moment, _: Picked) -> bool:
+    return not moment.network.is_whiteboard
+
+
 _OFFERS: dict[type, tuple[Offer, ...]] = {
     PickedServer: (
         Offer("Restart", "restart", _has_effect(acts.Restart)),
@@ -164,7 +168,7 @@ _OFFERS: dict[type, tuple[Offer, ...]] = {
         Offer("Apply now", "finish-apply", _is_pending(acts.FinishApply)),
     ),
     PickedMachine: (Offer("Read", "read-from", _can_read),),
-    PickedClient: (Offer("Send now", "wake"),),
+    PickedClient: (Offer("Ask again", "ask-again"), Offer("Send now", "wake", _has_clock)),
     PickedMessage: (
         Offer("Drop", "drop"),
         Offer("Release", "hold", _is_held),

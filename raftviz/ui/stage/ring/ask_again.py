@@ -1,0 +1,87 @@
+"""The button *Ask again* below a waiting client, and the menu of the servers that the client can ask."""
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QObject, QRect, Qt
+from PySide6.QtWidgets import QMenu, QWidget
+
+from raftviz.core.session.moves import rests
+from raftviz.core.sim.actions.types import Wake
+from raftviz.core.sim.history import Moment
+from raftviz.raft.addresses import Address
+from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.base.widgets.buttons import OptionButton
+from raftviz.ui.base.widgets.plain_text import literal
+from raftviz.ui.stage.ring.display import RingDisplay
+
+_GAP = 3
+
+
+def servers_menu(
+    moment: Moment, client: Address, play: Callable[[Wake], Any], parent: QWidget
+) -> QMenu:
+    """Return a menu of the servers to which a client can repeat its request."""
+    menu, secrecy = QMenu(parent), moment.secrecy
+    menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+    for server, host in moment.state.hosts.items():
+        move, title = Wake(-client, server), f"Ask {moment.naming.name(server)}"
+        shows_role = "roles" in secrecy.details and server not in secrecy.unmarked_servers
+        if not host.is_up:
+            title += f" ({host.status_word})"
+        elif shows_role and host.server.leader_id == server:
+            title += " (leader)"
+        if server == 1 or "other_servers" in secrecy.details:
+            entry = menu.addAction(literal(title), partial(play, move))
+            entry.setEnabled(not move.why_not(moment.state))
+    return menu
+
+
+class AskButtons(QObject):
+    """Shows the buttons between two moves of the whiteboard. With the clock, clients ask again by themselves."""
+
+    def __init__(self, canvas: RingDisplay, can_ask: Callable[[], bool]) -> None:
+        super().__init__(canvas)
+        self._canvas, self._can_ask = canvas, can_ask
+        self._buttons: dict[Address, OptionButton] = {}
+        canvas.renewed.connect(self.follow)
+
+    def follow(self) -> None:
+        """Show the buttons that belong to the current diagram."""
+        places = dict(self._places())
+        for client, button in self._buttons.items():
+            if client in places:
+                button.setGeometry(places[client])
+            button.setVisible(client in places)
+
+    def _places(self) -> Iterator[tuple[Address, QRect]]:
+        """Yield the places that cover nothing. *Selection* also has the buttons without room."""
+        canvas, moment = self._canvas, self._canvas.moment
+        if moment is None or not rests(moment) or moment.secrecy.staging.hides_moves:
+            return
+        if canvas.only_answers or not self._can_ask() or (picture := canvas.picture) is None:
+            return
+        taken = [token.box for token in picture.tokens]
+        for sign in (sign for sign in picture.clients if sign.client.asked):
+            button = self._button(sign.client.id)
+            button.setAccessibleName(f"Let {sign.client.name} ask again")
+            size, (x, y) = button.sizeHint(), sign.box.at(0, 1)
+            box = Box(x, y + _GAP, size.width(), size.height())
+            if picture.plan.is_free(box) and not any(map(box.touches, taken)):
+                taken.append(box)
+                yield sign.client.id, QRect(*map(round, box))
+
+    def _button(self, client: Address) -> OptionButton:
+        if client not in self._buttons:
+            button = self._buttons[client] = OptionButton("Ask again", self._canvas)
+            button.setObjectName("move")
+            button.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+            button.clicked.connect(lambda: self._open_menu(client))
+        return self._buttons[client]
+
+    def _open_menu(self, client: Address) -> None:
+        canvas, button = self._canvas, self._buttons[client]
+        if canvas.moment is not None and self._can_ask():
+            menu = servers_menu(canvas.moment, client, canvas.acted.emit, canvas)
+            menu.popup(button.mapToGlobal(button.rect().bottomLeft()))

@@ -1,0 +1,65 @@
+"""A waiting client has the button *Ask again*, on the ring and in *Selection*."""
+
+import pytest
+from PySide6.QtWidgets import QApplication, QLabel, QPushButton
+
+from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.session.selection import PickedClient
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.raft.cluster import Options
+
+pytestmark = pytest.mark.slow
+
+
+def play(person, *moves):
+    for move in moves:
+        person.window.controller.dispatch(act_from_text(move, 3))
+    person.window.controller.travel(person.session.finish_move)
+    person.wait(1, frames=2)
+
+
+@pytest.fixture
+def person(shared_window):
+    settings = Settings(3, answers_only_asked=True, options=Options(machine="seats"))
+    person = shared_window.open(Session.of_whiteboard(settings))
+    play(person, "elect S1 with S2", "request book Bob to S1", "copy S1 -> S2 but lose result")
+    return person
+
+
+def ring_buttons(person):
+    buttons = person.window.canvas.findChildren(QPushButton, "move")
+    return [button for button in buttons if button.isVisible()]
+
+
+def shows(person, text):
+    return any(text in label.text() for label in person.window.findChildren(QLabel))
+
+
+def test_the_caption_tells_of_the_lost_result(person):
+    assert shows(person, "without a result can only wait")
+
+
+@pytest.mark.parametrize("place", ["ring", "selection"])
+def test_a_passenger_who_asks_a_new_leader_keeps_one_seat(person, place):
+    play(person, "crash S1", "elect S2 with S3")
+    if place == "ring":
+        ring_buttons(person)[0].click()
+    else:
+        person.window.controller.select(PickedClient(-1))
+        person.click_tab("inspector")
+        person.click_offer("ask-again")
+    menu = QApplication.activePopupWidget()
+    entries = {entry.text(): entry for entry in menu.actions() if entry.isEnabled()}
+    assert [*entries] == ["Ask S2 (leader)", "Ask S3"]
+    entries["Ask S2 (leader)"].trigger()
+    menu.close()
+    play(person, "copy S2 -> S3")
+    assert person.state.clients[-1].last_result == "seat 1"
+    assert shows(person, "but skipped it")
+    assert not ring_buttons(person)
+
+
+def test_with_the_clock_the_ring_has_no_button(person):
+    person.window.controller.dispatch(act_from_text("whiteboard off", 3))
+    assert not ring_buttons(person)
