@@ -59,7 +59,7 @@ def played_title(history: History, branch: Branch, number: int, known: int) -> T
     return move_title(move, before, naming, played)
 
 
-def move_title(
+def move_title(  # noqa: PLR0911 - one return for each kind of move
     move: acts.Action, before: State, naming: Naming, played: PlayedMove | None = None
 ) -> Text:
     """Return a move that is possible in the position ``before``, such as “S1 copies x=A to S2”.

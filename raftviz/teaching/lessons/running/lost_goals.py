@@ -22,7 +22,7 @@ from raftviz.teaching.lessons.running.trials import Plan, action_of
 
 _ORDINARY_ACTIONS = (
     acts.ExchangeMove, acts.MessageAction, acts.Request, acts.Crash, acts.Restart, acts.Timeout,
-    acts.Partition, acts.Heal, acts.Compact,
+    acts.Partition, acts.Heal, acts.Compact, acts.Wake,
 )  # fmt: skip
 
 _COUNTING_RULES = frozenset({

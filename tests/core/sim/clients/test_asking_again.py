@@ -39,7 +39,7 @@ def test_a_client_without_its_result_waits_although_its_command_is_committed(ver
 
 
 def test_a_held_result_can_arrive_later():
-    session = played("copy S1 -> S2 S3 but hold result; release ClientResponse")
+    session = played("copy S1 -> S2 S3 but hold result; release ClientResponse S1 -> *")
     assert bob(session).last_result == "seat 1"
 
 
