@@ -445,7 +445,8 @@ class History:
         recording: Recording | None = None,
         commits: CommitHistory | None = None,
     ) -> None:
-        self.settings = settings
+        # A history can begin in the middle of a run that has grown.
+        self.settings = settings.grown_to(len(start.hosts))
         self.start = start
         self.recording = recording
         self.hidden_variants: frozenset[str] = frozenset()

@@ -5,6 +5,7 @@ import pytest
 import raftviz
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.state_cursor import StateCursor
+from raftviz.core.sim.history import History
 from raftviz.system.input_errors import ScriptError
 from tests.core.sim.whiteboards import board
 
@@ -49,3 +50,9 @@ def test_a_recording_must_create_a_server_before_its_events(tmp_path) -> None:
     path.write_bytes(path.read_bytes().replace(b'"new-server"', b'"heal"'))
     with pytest.raises(raftviz.Error, match="created S4"):
         raftviz.open(path)
+
+
+def test_a_history_that_begins_after_the_growth_keeps_the_initial_members() -> None:
+    session = board("new-server")
+    settings = History(session.history.settings, session.moment.state).settings
+    assert (settings.servers, settings.members) == (6, 5)

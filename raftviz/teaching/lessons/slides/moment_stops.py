@@ -60,6 +60,7 @@ def prepare_moment(slide: Slide, moment: ShownMoment) -> PreparedSlide:
             start=(),
             steps=(step,),
             has_cluster=has_cluster,
+            new_servers=len(prediction.asked.branch.creations),
         )
         session.restore_cursor(prediction.asked)
         prepared.run = LessonRun(lesson, session)
