@@ -98,7 +98,7 @@ class LessonRun:
     def secrecy(self) -> Secrecy:
         """What must not be shown, because it would answer an open question."""
         session = self.session
-        servers = len(session.moment.servers)
+        servers = len(session.history.servers_at(session.branch, session.count))
         secrecy = secrecy_of(
             self.current, servers, session.spoilers.details, session.spoilers.given
         )
