@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
 
-FIRST_CLUSTER = Settings(seed=4, options=Options(machine="seats"))
+FIRST_CLUSTER = Settings(seed=4, options=Options(machine="seats"), answers_only_asked=True)
 """The window's new clusters: five servers that sell seats, and no client until the user sends a request."""
 
 

@@ -113,7 +113,8 @@ def test_a_lock_has_no_reads(shared_window: SharedWindow) -> None:
     assert (person.offered(), person.inspector.read_methods.isHidden()) == ([], True)
 
 
-def test_a_new_whiteboard_sells_seats(shared_window: SharedWindow) -> None:
+def test_a_new_whiteboard_sells_seats_to_clients_that_ask(shared_window: SharedWindow) -> None:
     person = shared_window.open(Session.of_settings(Settings()))
     person.window.context.actions["new-whiteboard"].trigger()
-    assert person.session.history.settings.options.machine == "seats"
+    settings = person.session.history.settings
+    assert (settings.options.machine, settings.answers_only_asked) == ("seats", True)

@@ -128,7 +128,7 @@ def test_a_booking_after_a_crash_soon_tries_the_next_server(
     cluster.crash.click()
     cluster.write.click()
     (waiting,) = (client for client in watch(person, 6).clients.values() if client.operation)
-    assert waiting.operation.asked == 2
+    assert waiting.operation.turn == 2
 
 
 def test_without_actions_the_run_begins_again(

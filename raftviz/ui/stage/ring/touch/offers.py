@@ -17,6 +17,7 @@ from raftviz.core.session.selection import (
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import read_command
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.host import CRASHED
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.members import members_at, wanted_voters_at
 from raftviz.raft.server import Leader
@@ -125,8 +126,9 @@ def _can_leave(moment: Moment, server: int) -> bool:
     return _is_free(moment) and server in members_at(moment).configuration.members
 
 
-def _shows_machine(moment: Moment, _server: int) -> bool:
-    return _is_free(moment) and "values" not in moment.secrecy.withheld
+def _shows_machine(moment: Moment, server: int) -> bool:
+    is_told = _is_free(moment) and "values" not in moment.secrecy.withheld
+    return is_told and moment.state.hosts[server].status is not CRASHED
 
 
 def _can_read(moment: Moment, machine: PickedMachine) -> bool:
