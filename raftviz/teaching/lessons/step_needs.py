@@ -29,6 +29,7 @@ _TOOLS: dict[str, tuple[str, tuple[type, ...]]] = {
     "wipe": ("Wipe the disk", (acts.Wipe,)),
     "add-server": ("Add a server", (acts.CreateServer,)),
     "add-member": ("Add to the cluster", (acts.ChangeMembers,)),
+    "change-members": ("Change members", ()),
     "act": ("Type an action", ()),
     "load": ("Network(?: and timers| and settings)?", _SETTINGS),
 }

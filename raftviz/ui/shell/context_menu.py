@@ -37,7 +37,7 @@ _OF_SERVER = ContextMenu(
     ),
     (
         ("Settings", ("load", "server-variants")),
-        ("Members", ("add-member", "learner", "remove-member", "transfer")),
+        ("Members", ("add-member", "learner", "remove-member", "change-members", "transfer")),
         (
             "Disk",
             (

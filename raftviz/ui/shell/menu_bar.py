@@ -16,7 +16,7 @@ ENTRIES = {
     ),
     "Edit": (("undo", "redo"), ("bookmark",), ("settings",)),
     "Cluster": (
-        ("cluster-size", "load", "whiteboard"),
+        ("cluster-size", "change-members", "load", "whiteboard"),
         ("play", "step-by", "step-back-by", "step", "step-back"),
         ("type-request", "crash", "restart", "timeout"),
         ("partition", "heal"),

@@ -69,7 +69,7 @@ def test_only_these_commands_have_no_shortcut() -> None:
         *("home-page", "cluster-size", "export-dialog", "read-from", "take-over", "exam"),
         *("lesson-start-again", "lesson-tools", "my-lessons", "new-whiteboard", "moves"),
         *("analyze", "answers", "select-machine", "cut-link", "restore-link"),
-        *("add-server", "finish-apply"),
+        *("add-server", "change-members", "finish-apply"),
     }
 
 

@@ -33,6 +33,9 @@ _LARGEST_PX, _LARGEST_SLIDE_PX = 16, 60
 _LOWEST, _ONE_LINE_BELOW, _TWO_LINES_BELOW, _WITH_BUTTONS = 1.8, 4.1, 5.5, 4.8
 """The least heights of cards. These and the following lengths are multiples of the text size."""
 
+_TWO_LINKS = 48
+"""The width from which the line below the cards has a second link, as a multiple of the text size."""
+
 _ROOMY, _HIGHEST = 6.9, 10.0
 _LOW_TILE, _HIGH_TILE, _INDENT = 2.4, 4.2, 0.6
 _HEAD, _PLAIN_HEAD, _NARROW_ROOM = 12.4, 11.0, 34
@@ -210,6 +213,15 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
     def footer(self) -> Box:
         """The line below the rows."""
         return Box(MARGIN, self.places.bottom + 2, self.room.width - 2 * MARGIN, self.places.line)
+
+    @property
+    def links(self) -> tuple[Box, ...]:
+        """The places of *Add a server* and, if the key leaves room for it, of *Change members…*."""
+        size, line = self.shape.small, self.footer
+        first = line._replace(w=9 * size)
+        if self.room.is_slide or self.room.is_lesson or line.w < _TWO_LINKS * size:
+            return (first,)
+        return first, line._replace(x=first.x + first.w, w=11 * size)
 
     def index_at(self, x: float) -> int:
         """Return the index of the column at ``x``, or 0 for the names, folds and empty room."""

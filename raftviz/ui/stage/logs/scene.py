@@ -42,8 +42,6 @@ _KEY_WORDS: dict[Look, tuple[str, ...]] = {
 }
 
 _KEY_HALF_WIDTHS: dict[type, float] = {TileLook: 0.5, HeartbeatLook: 0.7}
-_LINK = 9.5
-"""The width that the key leaves for “Add a server”, as a multiple of the text size."""
 
 
 class SceneRow(msgspec.Struct, frozen=True, gc=False):
@@ -117,7 +115,7 @@ def _key_symbols(table: LogsTable, grid: LogGrid) -> tuple[tuple[Look, ...], ...
 def _key(grid: LogGrid, groups: tuple[tuple[Look, ...], ...], faults: str) -> Iterator[Piece]:
     """Yield the line below the cards. It explains as many groups of symbols as fit."""
     size, line = grid.shape.small, grid.footer
-    left = line.x + _LINK * size * grid.room.has_menus
+    left = line.x + (sum(box.w for box in grid.links) + size / 2) * grid.room.has_menus
     if link := grid.room.mishaps_link:
         left += text_width(link, size, bold=True)
     if faults and not grid.room.has_ring:

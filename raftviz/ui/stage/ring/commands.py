@@ -19,6 +19,7 @@ from raftviz.ui.base.session.command_type import (
     requires,
 )
 from raftviz.ui.stage.ring.controller import ClusterController
+from raftviz.ui.stage.ring.members_dialog import ask_members
 from raftviz.ui.stage.ring.requests import RequestController
 from raftviz.ui.stage.ring.spare_servers import add_server, can_add_server
 from raftviz.ui.stage.ring.touch.island_moves import isolate, other_islands, rejoin
@@ -318,6 +319,11 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Let the leader add one more server to this cluster. The server first receives the log. After "
         "that, it can vote.",
         add_server, can_add_server, acts=(acts.ChangeMembers,),
+    ),
+    WindowCommand(
+        "change-members", "Change members…", "Cluster", (),
+        "Add or remove several servers in one change. The cluster then goes through joint consensus.",
+        ask_members, acts=(acts.ChangeMembers,),
     ),
     action_command(
         acts.ChangeMembers, ("add-member", "Add to the cluster", "Cluster"), "Shift+J",

@@ -129,6 +129,8 @@ class RowsInput(QObject):
             self.skip_wanted.emit()
         elif offer.move is BoardCommand.ADD_SERVER:
             self.command_wanted.emit("add-server")
+        elif offer.move is BoardCommand.CHANGE_MEMBERS:
+            self.command_wanted.emit("change-members")
         elif offer.move is BoardCommand.WRITE and self.offers:
             self.move_wanted.emit(self.offers.request(offer.server))
         elif offer.move is BoardCommand.MENU and self.offers:

@@ -49,6 +49,7 @@ class BoardCommand(Enum):
     SKIP = "Skip to the end of this move"
     WRITE = "Let a client write to {server}"
     ADD_SERVER = "Add a server"
+    CHANGE_MEMBERS = "Change members…"
 
 
 Offered = acts.Action | BoardCommand | PositionEdit
@@ -113,7 +114,11 @@ class MoveOffers:
 
     def _below_rows(self, move: Offered = BoardCommand.ADD_SERVER) -> Iterator[MoveOffer]:
         look = CapsuleLook((f"+ {BoardCommand.ADD_SERVER.value}",), "link", self._size)
-        yield MoveOffer(0, "add", move, self.grid.footer._replace(w=9 * self._size), look)
+        first, *others = self.grid.links
+        yield MoveOffer(0, "add", move, first, look)
+        if others and move is BoardCommand.ADD_SERVER:
+            look = CapsuleLook((BoardCommand.CHANGE_MEMBERS.value,), "link", self._size)
+            yield MoveOffer(0, "members", BoardCommand.CHANGE_MEMBERS, others[0], look)
 
     def _of_row(self, at: int) -> Iterator[MoveOffer]:
         server = self.table.rows[at].server
@@ -240,6 +245,8 @@ class MoveOffers:
             title, is_hidden = self._copy_title(leader, server)
             move = whole_copy(self._cluster, leader, (server,))
             yield title, move, not (is_hidden and self._rests)
+        if not self.grid.places.has_buttons and (to_all := self._copy_to_all(server)):
+            yield *to_all, self.grid.room.is_slide
 
     def _copy_title(self, leader: int, server: int) -> tuple[str, bool]:
         """Return the title of a copy, and whether it brings something for which the row has no free slot."""

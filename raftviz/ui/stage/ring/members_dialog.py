@@ -1,0 +1,88 @@
+"""The command *Change members…*, which adds and removes several servers in one change (§6)."""
+
+from PySide6.QtWidgets import QDialogButtonBox, QGridLayout, QWidget
+
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.cluster import MAX_GROWN_SERVERS
+from raftviz.core.sim.members import members_at, wanted_voters_at
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.controller import SessionController
+from raftviz.ui.base.widgets.buttons import CheckBox
+from raftviz.ui.base.widgets.dialog import ScrollingDialog
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.plain_text import literal
+
+_COLUMNS = 5
+
+
+class MembersDialog(ScrollingDialog):
+    """Lets the user choose the voters among the existing servers and those that can still be created."""
+
+    def __init__(self, controller: SessionController, parent: QWidget) -> None:
+        super().__init__("Change members", parent, width=480)
+        session, self._naming = controller.session, controller.naming
+        moment = session.moment
+        self._existing = len(moment.state.hosts)
+        self._current = {*members_at(moment).configuration.voters}
+        self._wanted = wanted_voters_at(moment)
+        most = 0 if session.obstacle(acts.CreateServer) else MAX_GROWN_SERVERS
+        grid = QGridLayout()
+        self.boxes: dict[int, CheckBox] = {}
+        for server in range(1, max(self._existing, most) + 1):
+            title = self._naming.name(server) + " (new)" * (server > self._existing)
+            box = self.boxes[server] = CheckBox(literal(title))
+            box.setChecked(server in self._wanted)
+            box.toggled.connect(self._describe)
+            grid.addWidget(box, *divmod(server - 1, _COLUMNS))
+        self.outlook = text_label()
+        self.outlook.setMinimumHeight(3 * self.fontMetrics().lineSpacing())
+        buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Cancel)
+        self.confirm = buttons.addButton("Change members", QDialogButtonBox.ButtonRole.AcceptRole)
+        self.confirm.setDefault(True)
+        buttons.accepted.connect(self.accept)
+        buttons.rejected.connect(self.reject)
+        question = text_label("Which servers should vote after the change?", bold=True)
+        self.fill(question, grid, self.outlook, foot=(buttons,))
+        self._describe()
+
+    @property
+    def voters(self) -> tuple[int, ...]:
+        """The chosen servers."""
+        return tuple(server for server, box in self.boxes.items() if box.isChecked())
+
+    def _describe(self) -> None:
+        obstacle = self._obstacle()
+        self.confirm.setEnabled(not obstacle)
+        self.outlook.setText(obstacle or self._plan())
+
+    def _obstacle(self) -> str:
+        voters = self.voters
+        if not voters:
+            return "A cluster needs at least one voter."
+        if voters == self._wanted:
+            return "If you add or remove two or more servers, the cluster goes through joint consensus."
+        if skipped := {*range(self._existing + 1, max(voters))} - {*voters}:
+            return f"New servers are numbered in order, so choose {self._naming.name(min(skipped))} first."
+        return ""
+
+    def _plan(self) -> str:
+        voters = {*self.voters}
+        if voters == self._current:
+            return "The leader cancels the change that it has begun."
+        plan = "Only one voter changes, so the cluster needs no joint consensus."
+        if len(voters ^ self._current) > 1:
+            plan = (
+                "During joint consensus, elections and commits need a majority of the old voters and "
+                "a majority of the new voters."
+            )
+        if joining := sorted(voters - self._current):
+            return f"First, the leader copies its log to {self._naming.names(joining)}. {plan}"
+        return plan
+
+
+def ask_members(context: AppContext) -> None:
+    """Let the user choose the voters, or say why the leader cannot begin a change now."""
+    controller = context.session
+    dialog = MembersDialog(controller, context.window)
+    dialog.accepted.connect(lambda: controller.dispatch(acts.ChangeMembers(dialog.voters)))
+    context.open_dialog(dialog)
