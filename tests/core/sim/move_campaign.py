@@ -12,8 +12,9 @@ from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.actions.possible_moves import possible_moves, reachable
-from raftviz.core.sim.links.reach import Mishap
+from raftviz.core.sim.actions.possible_moves import possible_moves, reachable, whole_copy
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.links.reach import OF_RESULT, Mishap
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World
 from raftviz.files.session_writer import SessionWriter, outline_of
@@ -43,7 +44,32 @@ def random_move(rng, state):
     return attrs.evolve(move, receivers=receivers, mishap=mishap)
 
 
-def random_session(seed, moves=40, durations=None, variants=()):
+def further_moves(rng, state):
+    """Yield a random move of each kind that concerns clients, reads, snapshots or members."""
+    servers = [*state.hosts]
+    yield acts.Request("get x", rng.choice(servers))
+    yield acts.Compact(rng.choice(servers))
+    if rng.random() < 0.3:
+        yield acts.CreateServer()
+    if waiting := [-address for address, client in state.clients.items() if client.operation]:
+        yield acts.Wake(rng.choice(waiting), rng.choice(servers))
+    for leader in servers:
+        if followers := reachable(state, acts.Copy, leader):
+            changed = rng.sample(servers, rng.randint(1, 3))
+            voters = {leader, *followers} ^ {*changed} or {leader}
+            yield acts.ChangeMembers(tuple(sorted(voters)), leader)
+            # Changes and results need commits, which copies to random servers rarely achieve.
+            yield (copy := whole_copy(state, leader, followers))
+            yield attrs.evolve(copy, mishap=rng.choice(OF_RESULT))
+
+
+def any_move(rng, state):
+    further = [move for move in further_moves(rng, state) if not move.why_not(state)]
+    share = 0.6 if leader_of(state.hosts) else 0.1
+    return rng.choice(further) if further and rng.random() < share else random_move(rng, state)
+
+
+def random_session(seed, moves=40, durations=None, variants=(), choose=random_move):
     """Return a session after random moves. In every second one, the cluster has unusual options."""
     rng = random.Random(seed)
     options = Options(no_op=False)
@@ -59,7 +85,7 @@ def random_session(seed, moves=40, durations=None, variants=()):
             parallel_write=rng.random() < 0.3,
         )
     session = Session.of_settings(
-        Settings(3 + seed % 7, seed=seed, options=options, variants=variants)
+        Settings(3 + seed % 7, seed=seed, options=options, variants=variants, answers_only_asked=choose is any_move and seed % 3 > 0)
     )
     session.dispatch(acts.Whiteboard(is_on=True))
     for _ in range(moves):
@@ -67,7 +93,7 @@ def random_session(seed, moves=40, durations=None, variants=()):
             session.dispatch(acts.Whiteboard(is_on=False))
             session.advance_to(session.time_us + rng.randrange(400_000))
             session.dispatch(acts.Whiteboard(is_on=True))
-        move, began = random_move(rng, session.moment.state), time.process_time()
+        move, began = choose(rng, session.moment.state), time.process_time()
         session.dispatch(move)
         if durations is not None:
             durations.append(time.process_time() - began)
@@ -96,7 +122,7 @@ def faults_of(session):
 def main(sequences=2000):
     durations, failed = [], 0
     for seed in range(sequences):
-        if faults := [*faults_of(random_session(seed, durations=durations))]:
+        if faults := [*faults_of(random_session(seed, 60, durations, choose=any_move))]:
             failed += 1
             print(f"seed {seed}: {faults[0]}")
     ms = [1000 * part for part in statistics.quantiles(durations, n=100)]

@@ -14,7 +14,7 @@ from raftviz.core.sim.units import NEVER, ms
 from raftviz.core.sim.world import World
 from raftviz.system.generators import result_of
 from raftviz.tools.consequences.consequence import find_consequence
-from tests.core.sim.move_campaign import faults_of, random_session, reopened
+from tests.core.sim.move_campaign import any_move, faults_of, random_session, reopened
 from tests.core.sim.whiteboards import COMMITTED, FIGURE_8_D, WRITTEN, board, logs, play, server
 
 IN_FLIGHT = "5\ntimeout S1\nrun 5ms"
@@ -203,3 +203,9 @@ def test_the_futures_of_a_whiteboard_let_the_clock_run():
 @pytest.mark.parametrize("seed", range(14))
 def test_random_moves_violate_nothing_open_again_and_leave_a_working_cluster(seed):
     assert not [*faults_of(random_session(seed))]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(4))
+def test_random_moves_of_clients_and_members_violate_nothing(seed):
+    assert not [*faults_of(random_session(seed, 60, choose=any_move))]
