@@ -85,7 +85,13 @@ def random_session(seed, moves=40, durations=None, variants=(), choose=random_mo
             parallel_write=rng.random() < 0.3,
         )
     session = Session.of_settings(
-        Settings(3 + seed % 7, seed=seed, options=options, variants=variants, answers_only_asked=choose is any_move and seed % 3 > 0)
+        Settings(
+            3 + seed % 7,
+            seed=seed,
+            options=options,
+            variants=variants,
+            answers_only_asked=choose is any_move and seed % 3 > 0,
+        )
     )
     session.dispatch(acts.Whiteboard(is_on=True))
     for _ in range(moves):

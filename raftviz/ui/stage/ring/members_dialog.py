@@ -3,7 +3,6 @@
 from PySide6.QtWidgets import QDialogButtonBox, QGridLayout, QWidget
 
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.actions.cluster import MAX_GROWN_SERVERS
 from raftviz.core.sim.members import members_at, wanted_voters_at
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.controller import SessionController
@@ -11,6 +10,7 @@ from raftviz.ui.base.widgets.buttons import CheckBox
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.plain_text import literal
+from raftviz.ui.stage.ring.spare_servers import change_refusal, most_servers, request_voters
 
 _COLUMNS = 5
 
@@ -25,7 +25,7 @@ class MembersDialog(ScrollingDialog):
         self._existing = len(moment.state.hosts)
         self._current = {*members_at(moment).configuration.voters}
         self._wanted = wanted_voters_at(moment)
-        most = 0 if session.obstacle(acts.CreateServer) else MAX_GROWN_SERVERS
+        most = 0 if session.obstacle(acts.CreateServer) else most_servers(controller)
         grid = QGridLayout()
         self.boxes: dict[int, CheckBox] = {}
         for server in range(1, max(self._existing, most) + 1):
@@ -83,6 +83,13 @@ class MembersDialog(ScrollingDialog):
 def ask_members(context: AppContext) -> None:
     """Let the user choose the voters, or say why the leader cannot begin a change now."""
     controller = context.session
+    if controller.session.is_on_whiteboard:
+        controller.finish_move()
+    moment = controller.session.moment
+    # A leader that is not ready refuses every change, so any change serves as a probe.
+    if refusal := change_refusal(moment, (len(moment.servers) + 1,)):
+        controller.show_status(refusal)
+        return
     dialog = MembersDialog(controller, context.window)
-    dialog.accepted.connect(lambda: controller.dispatch(acts.ChangeMembers(dialog.voters)))
+    dialog.accepted.connect(lambda: request_voters(controller, dialog.voters))
     context.open_dialog(dialog)

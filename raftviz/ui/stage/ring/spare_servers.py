@@ -1,16 +1,17 @@
 """The command *Add a server*, which lets a spare server or a new one join the open cluster."""
 
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.cluster import MAX_GROWN_SERVERS, asked_leader
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.members import cluster_at, members_at, wanted_voters_at
 from raftviz.core.sim.server_cluster import with_rules
 from raftviz.raft.extensions.membership import change_members
-from raftviz.raft.server import Server
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import requires
+from raftviz.ui.base.session.controller import SessionController
 
-NO_LEADER = "Only a leader can add a server, so let the cluster elect one first."
+NO_LEADER = "Only a leader can add a server or remove one, so let the cluster elect a leader first."
 STILL_JOINING = "Servers join one at a time, and the leader must first copy its log to {}."
 
 
@@ -20,13 +21,26 @@ def spare_server(moment: Moment) -> int | None:
     return next((server for server in hosts if server not in members and hosts[server].is_up), None)
 
 
+def most_servers(controller: SessionController) -> int:
+    """Return the size to which the run may grow. The questions of a lesson know only the servers that it plans."""
+    return (
+        controller.session.history.planned_servers
+        if _is_prepared(controller)
+        else MAX_GROWN_SERVERS
+    )
+
+
+def _is_prepared(controller: SessionController) -> bool:
+    spoilers = controller.own_session.spoilers
+    return spoilers.of_lesson is not None or spoilers.is_slide
+
+
 @requires("The cluster of this lesson or slide has no spare server.")
 def can_add_server(context: AppContext) -> bool:
-    """Return whether a server may join. The questions of a lesson know only the servers that it plans."""
-    spoilers, moment = context.session.own_session.spoilers, context.session.session.moment
-    is_prepared = spoilers.of_lesson is not None or spoilers.is_slide
-    is_planned = len(moment.servers) < moment.history.planned_servers
-    return not is_prepared or is_planned or spare_server(moment) is not None
+    """Return whether a server may join."""
+    moment = context.session.session.moment
+    has_room = len(moment.servers) < most_servers(context.session)
+    return not _is_prepared(context.session) or has_room or spare_server(moment) is not None
 
 
 def add_server(context: AppContext) -> None:
@@ -35,28 +49,37 @@ def add_server(context: AppContext) -> None:
     if controller.session.is_on_whiteboard:
         controller.finish_move()
     moment = controller.session.moment
-    leader, spare = leader_of(moment.state.hosts), spare_server(moment)
-    voters = (*wanted_voters_at(moment), spare or len(moment.servers) + 1)
-    if leader is None:
-        controller.show_status(NO_LEADER)
-    elif refusal := _refusal(moment, leader.server, voters):
+    joining = members_at(moment).configuration.joining
+    if joining and leader_of(moment.state.hosts):
+        controller.show_status(STILL_JOINING.format(moment.naming.name(joining[0])))
+    else:
+        server = spare_server(moment) or len(moment.servers) + 1
+        request_voters(controller, (*wanted_voters_at(moment), server))
+
+
+def request_voters(controller: SessionController, voters: tuple[int, ...]) -> None:
+    """Ask the leader to make these servers the voters. Create those that do not exist yet."""
+    moment = controller.session.moment
+    if refusal := change_refusal(moment, voters):
         controller.show_status(refusal)
     else:
-        creation = () if spare else _creation(moment, leader.id, voters[-1])
-        controller.dispatch(acts.ChangeMembers(voters), after=creation)
+        controller.dispatch(acts.ChangeMembers(voters), after=_creation(moment, max(voters)))
 
 
-def _refusal(moment: Moment, leader: Server, voters: tuple[int, ...]) -> str:
-    """Return why the leader cannot add a server now, so that none is created in vain."""
+def change_refusal(moment: Moment, voters: tuple[int, ...]) -> str:
+    """Return why the change to these voters cannot begin now, so that no server is created in vain."""
+    leader = leader_of(moment.state.hosts)
+    if leader is None:
+        return NO_LEADER
     cluster = with_rules(cluster_at(moment, leader.id), moment.network.variants_of(leader.id), {})
-    if joining := cluster.configuration_of(leader).joining:
-        return STILL_JOINING.format(moment.naming.name(joining[0]))
-    transition = change_members(cluster, leader, voters)
-    return transition.because[-1].sentence if transition.server is leader else ""
+    transition = change_members(cluster, leader.server, voters)
+    return transition.because[-1].sentence if transition.server is leader.server else ""
 
 
-def _creation(moment: Moment, leader: int, server: int) -> tuple[acts.Action, ...]:
-    """Return the actions that start a server. During a partition, it joins the leader's side."""
-    groups = (group | {server} if leader in group else group for group in moment.network.groups)
+def _creation(moment: Moment, last: int) -> tuple[acts.Action, ...]:
+    """Return the actions that start the servers up to ``last``. During a partition, they join the leader's side."""
+    new, leader = {*range(len(moment.servers) + 1, last + 1)}, asked_leader(moment.state, None).id
+    groups = (group | new if leader in group else group for group in moment.network.groups)
     sides = tuple(tuple(sorted(group)) for group in groups)
-    return (acts.CreateServer(), acts.Partition(sides)) if sides else (acts.CreateServer(),)
+    starts = (acts.CreateServer(),) * len(new)
+    return (*starts, acts.Partition(sides)) if sides and new else starts
