@@ -33,7 +33,7 @@ _LARGEST_PX, _LARGEST_SLIDE_PX = 16, 60
 _LOWEST, _ONE_LINE_BELOW, _TWO_LINES_BELOW, _WITH_BUTTONS = 1.8, 4.1, 5.5, 4.8
 """The least heights of cards. These and the following lengths are multiples of the text size."""
 
-_TWO_LINKS = 48
+_TWO_LINKS = 50
 """The width from which the line below the cards has a second link, as a multiple of the text size."""
 
 _ROOMY, _HIGHEST = 6.9, 10.0
@@ -93,7 +93,8 @@ class LogsRoom(NamedTuple):
         """The text of the link below the cards, if any. In a narrow room, it leaves space for the key."""
         if not self.offers_mishaps:
             return ""
-        return "Lose or hold a message…" if self.width >= 42 * self.size else "Lose or hold…"
+        needed = 42 if self.is_lesson else 54  # A lesson has no link that changes the members.
+        return "Lose or hold a message…" if self.width >= needed * self.size else "Lose or hold…"
 
     @property
     def has_menus(self) -> bool:

@@ -103,7 +103,7 @@ class MoveOffers:
             self.all += self._below_rows()
         if rows and (link := grid.room.mishaps_link):
             wide = text_width(link, self._size, bold=True) + self._size / 2
-            box = grid.footer.moved(9 * self._size, 0)._replace(w=wide)
+            box = grid.footer.moved(sum(place.w for place in grid.links), 0)._replace(w=wide)
             look = CapsuleLook((link,), "link", self._size)
             self.all.append(MoveOffer(0, "mishaps", BoardCommand.MISHAPS, box, look))
         if not self._rests:
