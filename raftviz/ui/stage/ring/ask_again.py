@@ -16,7 +16,7 @@ from raftviz.ui.base.widgets.buttons import OptionButton
 from raftviz.ui.base.widgets.plain_text import literal
 from raftviz.ui.stage.ring.display import RingDisplay
 
-_GAP = 3
+_GAP = 7
 
 
 def servers_menu(
@@ -66,8 +66,8 @@ class AskButtons(QObject):
         for sign in (sign for sign in picture.clients if sign.client.asked):
             button = self._button(sign.client.id)
             button.setAccessibleName(f"Let {sign.client.name} ask again")
-            size, (x, y) = button.sizeHint(), sign.box.at(0, 1)
-            box = Box(x, y + _GAP, size.width(), size.height())
+            size, (x, y) = button.sizeHint(), sign.box.at(0.5, 1)
+            box = Box(x - size.width() / 2, y + _GAP, size.width(), size.height())
             if picture.plan.is_free(box) and not any(map(box.touches, taken)):
                 taken.append(box)
                 yield sign.client.id, QRect(*map(round, box))
