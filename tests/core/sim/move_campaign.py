@@ -100,6 +100,8 @@ def random_session(seed, moves=40, durations=None, variants=(), choose=random_mo
             session.advance_to(session.time_us + rng.randrange(400_000))
             session.dispatch(acts.Whiteboard(is_on=True))
         move, began = choose(rng, session.moment.state), time.process_time()
+        if isinstance(move, acts.ExchangeMove) and move.result_obstacle(session.moment):
+            move = attrs.evolve(move, mishap=None)
         session.dispatch(move)
         if durations is not None:
             durations.append(time.process_time() - began)
