@@ -94,6 +94,8 @@ class LogsRoom(NamedTuple):
         if not self.offers_mishaps:
             return ""
         needed = 42 if self.is_lesson else 54  # A lesson has no link that changes the members.
+        if self.width < 42 * self.size:
+            return "Lose…"
         return "Lose or hold a message…" if self.width >= needed * self.size else "Lose or hold…"
 
     @property
