@@ -17,7 +17,7 @@ from raftviz.core.explain.majorities.argument import Argument
 from raftviz.core.explain.majorities.elections import shown_majorities
 from raftviz.core.explain.message_words import decision_of
 from raftviz.core.explain.milestone_text import milestone_words
-from raftviz.core.explain.outcomes import Headline, is_minor, moment_headline
+from raftviz.core.explain.outcomes import Headline, explained_count, is_minor, moment_headline
 from raftviz.core.explain.still_true import is_still_true
 from raftviz.core.explain.subject import (
     NO_SUBJECT,
@@ -34,7 +34,7 @@ from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.session.moves import rests
 from raftviz.core.session.stop_context import NO_STOP_CONTEXT, StopContext
 from raftviz.core.sim.actions.targets import leader_of
-from raftviz.core.sim.events import Wrote
+from raftviz.core.sim.events import Lost, Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.links.network import Flight
@@ -119,7 +119,11 @@ def point_at(
     elif moment.network.is_whiteboard and not secrecy.shows_only_facts:
         # The sentence tells a whole move, and not its last event.
         point = event_point(moment, violations)
-        point = attrs.evolve(point, subject=argument_subject(point.headline.argument, moment))
+        subject = argument_subject(point.headline.argument, moment)
+        number = explained_count(moment) - 1
+        if isinstance(moment.branch[number].event, Lost):  # The stage marks it with a cross.
+            subject = replace(subject, number=number)
+        point = attrs.evolve(point, subject=subject)
     else:
         points = _true_points(moment, milestones, violations, context)
         point = next(points, None) or _state_point(moment)

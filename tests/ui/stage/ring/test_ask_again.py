@@ -40,6 +40,10 @@ def test_the_caption_tells_of_the_lost_result(person):
     assert shows(person, "without a result can only wait")
 
 
+def test_the_lost_result_has_a_cross(person):
+    assert person.window.canvas.picture.loss
+
+
 @pytest.mark.parametrize("place", ["ring", "selection"])
 def test_a_passenger_who_asks_a_new_leader_keeps_one_seat(person, place):
     play(person, "crash S1", "elect S2 with S3")
