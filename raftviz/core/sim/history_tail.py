@@ -75,7 +75,7 @@ class HistoryTail:
             after = self.host(after)
         elif isinstance(after, Client):
             after = self.client(after)
-        before, self._parts[record.part] = self._parts.get(record.part), after
+        before, self._parts[record.part] = self._parts.get(record.part, record.before), after
         # An event can also change messages that were sent before the start. Leave them out.
         flights = tuple(
             self.flight(flight) for flight in record.flights if self.event(flight.cause) >= 0

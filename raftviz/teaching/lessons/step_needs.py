@@ -56,6 +56,8 @@ def tools_of(lesson: model.Lesson, step: model.LessonStep) -> tuple[str, ...]:
     ]
     done = [statement.act for statement in solution if isinstance(statement, ActionStatement)]
     used = {id_ for act in done for id_ in _tools_for(act)}
+    if "add-server" in used:
+        used.discard("add-member")  # *Add a server* also makes the server a member.
     if "roles" in step.details.hidden:
         used.discard("type-request")  # Its field names the roles. Each server offers *Write*.
     return tuple(id_ for id_ in _TOOLS if id_ in named | used)
