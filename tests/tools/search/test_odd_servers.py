@@ -14,7 +14,7 @@ from raftviz.tools.search.random.odd_servers import _lose_data, _read_with_slow_
 from raftviz.tools.search.random.random_user import KINDS, RandomSource
 from raftviz.tools.search.random.run_generator import PLAIN_RUNS, generate_run
 from raftviz.tools.search.run_plan import NO_VARIANT, PlanRunner, SearchGoal
-from tests.core.sim.move_campaign import random_session
+from tests.core.sim.move_campaign import any_move, random_session
 from tests.core.sim.worlds import do, led_by
 
 
@@ -34,6 +34,7 @@ def test_a_campaign_accepts_the_violations_that_name_a_broken_assumption(
     assert run.violations == ()
 
 
+@pytest.mark.slow
 def test_campaigns_use_all_actions_except_bugs():
     used = set(KINDS)
     for number in range(8):
@@ -41,7 +42,8 @@ def test_campaigns_use_all_actions_except_bugs():
         do(world, "backup S1", "backup S2")
         for make in (*odd_servers._MOVES, _lose_data, odd_servers._back_up):
             used |= {type(act) for act in make(RandomSource(KeyedRandom(1), number), world)}
-    records = random_session(1).branch.records()
+    sessions = (random_session(seed, choose=any_move) for seed in range(8))
+    records = [record for session in sessions for record in session.branch.records()]
     used |= {type(record.event.act) for record in records if isinstance(record.event, Acted)}
     assert {*acts.ACTIONS} - used == {
         acts.EnableVariant,
