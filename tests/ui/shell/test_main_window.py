@@ -81,22 +81,22 @@ class TestKeyboard:
 
     @pytest.mark.slow
     def test_stepping_back_restores_each_previous_state(self, person: Person) -> None:
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
         first = person.session.moment.last
         assert first is not None
         seen = []
         for _ in range(30):
             seen.append((person.session.count, person.session.time_us, person.state.hosts))
-            person.press("Ctrl+Right")
+            person.press("Alt+Shift+Right")
         for count, time_us, hosts in reversed(seen):
-            person.press("Ctrl+Left")
+            person.press("Alt+Shift+Left")
             assert (person.session.count, person.session.time_us) == (count, time_us)
             assert person.state.hosts == hosts
 
     @pytest.mark.slow
     def test_each_step_shows_a_reason_with_a_section_of_the_paper(self, person: Person) -> None:
         for _ in range(60):
-            person.press("Ctrl+Right")
+            person.press("Alt+Shift+Right")
             labels = person.window.caption.findChildren(QLabel)
             labels.remove(person.window.caption.age)
             words = [label.text() for label in labels if label.isVisible()]
@@ -109,7 +109,7 @@ class TestKeyboard:
         play_until_led(person)
         person.press("C")
         while not acknowledgements(person):
-            person.press("Ctrl+Right")
+            person.press("Alt+Shift+Right")
         doomed = acknowledgements(person)[0]
         for _ in range(len(person.state.flights)):
             person.press("M")
@@ -129,7 +129,7 @@ class TestKeyboard:
         person.press("G")
         assert isinstance(person.state.flights[held], HeldFlight)
         for _ in range(60):
-            person.press("Ctrl+Right")
+            person.press("Alt+Shift+Right")
         assert isinstance(person.state.flights[held], HeldFlight)
         person.press("G")
         assert not isinstance(person.state.flights[held], HeldFlight)
@@ -169,7 +169,7 @@ class TestKeyboard:
         play_until_led(person)
         future = len(person.session.branch)
         person.press("Home")
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
         person.press("1")
         person.press("K")
         assert person.session.branch.number == 1
@@ -395,12 +395,12 @@ class TestDisks:
         assert person.state.hosts[follower].disk.full
         person.press("C")
         for _ in range(40):
-            person.press("Ctrl+Right")
+            person.press("Alt+Shift+Right")
         host = person.state.hosts[follower]
         assert host.disk.durable.log.last_index < host.server.log.last_index
         person.press("Y")
         for _ in range(40):
-            person.press("Ctrl+Right")
+            person.press("Alt+Shift+Right")
         assert person.state.hosts[follower].disk.durable.log.last_index >= 2
 
     @pytest.mark.slow

@@ -9,7 +9,7 @@ pytestmark = pytest.mark.slow
 
 def compare(person: Person) -> None:
     """Open a second branch and compare it with the first."""
-    person.press("Ctrl+Right")
+    person.press("Alt+Shift+Right")
     person.press("N")
     person.window.compare.compare_with(person.session.history.root)
 

@@ -48,7 +48,7 @@ def test_the_keys_of_a_presentation_remote_step_only_in_presenter_mode(person: P
     person.press("PgDown")
     person.press("PgUp")
     assert (person.session.told_moment.count, person.session.count) == (1, 2)
-    person.press("Ctrl+Right")
+    person.press("Alt+Shift+Right")
     assert person.session.count == 3
 
 
@@ -89,10 +89,10 @@ def test_the_presenter_note_belongs_to_the_last_bookmark_before_the_cursor(perso
     person.press("F11")
     person.press("F9")
     assert person.window.presenter.note.text()
-    person.press("Ctrl+Right")
-    person.press("Ctrl+Right")
+    person.press("Alt+Shift+Right")
+    person.press("Alt+Shift+Right")
     add_bookmark(person.session, "here", "Ask who will win.")
-    person.press("Ctrl+Right")
+    person.press("Alt+Shift+Right")
     assert person.window.presenter.note.text() == "here\nAsk who will win."
     person.press("Home")
     assert "Ask who" not in person.window.presenter.note.text()

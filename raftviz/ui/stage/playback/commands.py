@@ -43,12 +43,12 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: c.session.toggle(),
     ),
     WindowCommand(
-        "step", "Next event", "Time", ("Ctrl+Right",),
+        "step", "Next event", "Time", ("Alt+Shift+Right",),
         "Go to the next event. On the whiteboard, go to the next message.",
         lambda c: c.session.step(),
     ),
     WindowCommand(
-        "step-back", "Previous event", "Time", ("Ctrl+Left",),
+        "step-back", "Previous event", "Time", ("Alt+Shift+Left",),
         "Go back by one event. On the whiteboard, go back by one message.",
         lambda c: c.session.step_back(),
     ),
@@ -66,13 +66,13 @@ COMMANDS: tuple[WindowCommand, ...] = (
         formerly=("Previous event worth looking at",),
     ),
     WindowCommand(
-        "step-by", "Step forward", "Time", ("Right",),
+        "step-by", "Step forward", "Time", ("Right", "Ctrl+Right"),
         "Go to the next change of the picture. On the whiteboard, go to the end of the next move.",
         lambda c: c.session.step_whole(),
         formerly=("Next visible change", "Next event of the chosen kind"),
     ),
     WindowCommand(
-        "step-back-by", "Step back", "Time", ("Left",),
+        "step-back-by", "Step back", "Time", ("Left", "Ctrl+Left"),
         "Go back to the previous change of the picture. On the whiteboard, go back by one move.",
         lambda c: c.session.step_whole(back=True),
         formerly=("Previous visible change", "Previous event of the chosen kind"),

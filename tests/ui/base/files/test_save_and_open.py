@@ -907,7 +907,7 @@ class TestTraces:
     def test_every_event_is_written_for_other_programs(
         self, person: Person, tmp_path: Path, name: str, begins: str
     ) -> None:
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
         person.window.filing.write_recording(tmp_path / name)
         assert (tmp_path / name).read_text(encoding="utf-8").startswith(begins)
         assert name in person.status

@@ -68,7 +68,7 @@ def test_panels_can_be_painted_in_every_theme(person: Person) -> None:
     person.session.advance_to(ms(500))
     for panel in LATER:
         person.window.context.show_panel(panel)
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
     for theme in THEMES.values():
         person.window.set_theme(theme)
         for panel in LATER:
@@ -139,7 +139,7 @@ def test_panels_show_every_event_of_a_recording(qtbot: QtBot) -> None:
         for panel in LATER:
             person.window.panels[panel].open()
         for _ in range(len(session.branch)):
-            person.press("Ctrl+Right")
+            person.press("Alt+Shift+Right")
         assert session.at_end
         for panel in LATER:
             person.window.context.show_panel(panel)

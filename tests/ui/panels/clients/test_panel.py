@@ -151,7 +151,7 @@ def test_the_selected_operation_stays_selected_in_a_branch_that_shares_it(person
     person.press("F5")
     answered(person)
     QTest.keyClick(view(person).chart, Qt.Key.Key_Up)
-    person.press("Ctrl+Left")
+    person.press("Alt+Shift+Left")
     person.press("N")
 
     chosen = view(person).chart.chosen
@@ -170,7 +170,7 @@ def test_the_chart_is_computed_again_only_after_a_change(person: Person) -> None
     chart.viewport().grab()
     before = chart._seen()
     for _ in range(3):
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
         chart.viewport().grab()
 
     assert chart._seen() is before

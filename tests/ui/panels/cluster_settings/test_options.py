@@ -46,7 +46,7 @@ def test_a_click_switches_an_option_on_and_off(person: Person, option: str) -> N
 @pytest.mark.slow
 def test_the_controls_show_the_options_at_the_selected_time(person: Person) -> None:
     box = controls(person)["pre_vote"]
-    person.press("Ctrl+Right")
+    person.press("Alt+Shift+Right")
     click(person, "pre_vote")
     assert box.isChecked()
     person.press("Home")

@@ -30,7 +30,7 @@ def request_with_one_follower(person: Person) -> Flight:
     for _ in range(200):
         if flight := acknowledgement(person, index):
             return flight
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
     raise AssertionError("no follower acknowledged the entry")
 
 
@@ -41,4 +41,4 @@ def go_on_and_rewind(person: Person) -> None:
     person.wait(4.0, frames=40)
     person.press("Space")
     while person.session.count > count:
-        person.press("Ctrl+Left")
+        person.press("Alt+Shift+Left")

@@ -199,7 +199,7 @@ class TestKeyboard:
         person.window.compare.compare_with(new)
         person.press("Home")
         assert time_us(person) == 0
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
         assert {beside(person).cursor(kind).count for kind in BOTH_SIDES} == {1}
         person.press("Space")
         person.wait(30, frames=150)
@@ -417,7 +417,7 @@ class TestDisplay:
         controller.seek(ms(400))
         controller.dispatch(acts.Pause(2))
         person.window.compare.compare_with(crashed)
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
         text = view_of(person).divergence.text()
         assert "crash" in text
         assert act_to_text(acts.Pause(2)) in text

@@ -381,7 +381,7 @@ class TestUndoInTheWindow:
     @pytest.mark.slow
     def test_a_message_on_both_branches_stays_selected(self, person: Person) -> None:
         while not person.state.flights:
-            person.press("Ctrl+Right")
+            person.press("Alt+Shift+Right")
         person.press("M")
         sent = person.selected_message()
         person.press("2")

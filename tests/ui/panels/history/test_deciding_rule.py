@@ -35,7 +35,7 @@ def fires(person: Person, rule: str) -> bool:
 
 def step_to(person: Person, rule: str) -> None:
     while not fires(person, rule):
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
 
 
 def explanation(person: Person) -> Explanation:
@@ -78,7 +78,7 @@ def test_the_rule_follows_each_step_until_it_is_closed(person: Person) -> None:
     step_to(person, "win")
     assert_shows_decision(person, "win")
     person.press("Esc")
-    person.press("Ctrl+Right")
+    person.press("Alt+Shift+Right")
     assert explanation(person).page is None
 
 
@@ -140,7 +140,7 @@ def test_keys_go_to_the_next_and_the_previous_use_of_a_rule(person: Person) -> N
 
 def test_a_search_for_an_unused_rule_ends_with_a_message(person: Person) -> None:
     for _ in range(40):
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
     person.press("Home")
     go_to_use(person, "replace-entries", "Ctrl+.")
     assert person.session.count == 0
@@ -148,7 +148,7 @@ def test_a_search_for_an_unused_rule_ends_with_a_message(person: Person) -> None
 
 
 def test_the_first_use_of_a_rule_has_no_previous_one(person: Person) -> None:
-    person.press("Ctrl+Right")
+    person.press("Alt+Shift+Right")
     go_to_use(person, "install", "Alt+.")
     assert person.status == FIRST_TIME
 
@@ -161,7 +161,7 @@ def test_without_a_rule_the_window_says_what_to_do(person: Person) -> None:
 def test_nothing_is_searched_after_the_end_of_a_recording(shared_window: SharedWindow) -> None:
     session = open_recording(str(asset_path("traces") / "two-leaders.jsonl"))
     person = shared_window.open(session)
-    person.press("Ctrl+Right")
+    person.press("Alt+Shift+Right")
     go_to_use(person, "install", "Ctrl+.")
     assert session.count == 1
     assert "recording" in person.status

@@ -214,7 +214,7 @@ class TestHistory:
         person.press("Alt+Up")
         before = title(person)
         for _ in range(5):
-            person.press("Ctrl+Right")
+            person.press("Alt+Shift+Right")
         assert title(person) == before
 
     @pytest.mark.slow
@@ -253,7 +253,7 @@ class TestHistory:
         assert last < session.count - 1
         assert subject(person) == PickedEvent(last)
         assert view(person).isVisible()
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
         person.press("Q")
         assert subject(person) == PickedEvent(session.count - 1)
 
@@ -296,7 +296,7 @@ class TestHistory:
         person.press("N")
         assert person.session.branch.number
         assert view(person).walk.subject == led
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
         person.press("Q")
         later = view(person).walk.subject
         assert later == PickedEvent(number + 1)
@@ -340,7 +340,7 @@ class TestWaysToOpen:
         told = person.session.told_moment
         assert told.count < person.session.count
         assert band.accessibleDescription().startswith(moment_headline(told, []).sentence)
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
         stepped = moment_headline(person.session.moment, [])
         assert band.accessibleDescription().startswith(stepped.sentence)
 
@@ -352,13 +352,13 @@ class TestWaysToOpen:
         leader = person.leader().id
         person.window.controller.dispatch(Crash(leader))
         while person.state.flights:
-            person.press("Ctrl+Right")
+            person.press("Alt+Shift+Right")
         announced = person.window.caption.accessibleDescription()
         assert announced.endswith(silence(person.session.moment))
         assert f"No heartbeats from S{leader}" in announced
 
     def test_enter_on_the_band_opens_the_explanation(self, person: Person) -> None:
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
         person.window.caption.setFocus()
         QTest.keyClick(person.window.caption, Qt.Key.Key_Return)
         assert view(person).walk.subject == PickedEvent(0)
@@ -407,7 +407,7 @@ class TestWaysToOpen:
     @pytest.mark.slow
     def test_a_selected_vote_can_be_explained(self, person: Person) -> None:
         while not any(isinstance(h.server.role, Candidate) for h in person.state.hosts.values()):
-            person.press("Ctrl+Right")
+            person.press("Alt+Shift+Right")
         picture = person.window.canvas.picture
         assert picture is not None
         asking = next(sign for sign in picture.servers if sign.face.role == "candidate")

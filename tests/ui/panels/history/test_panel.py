@@ -167,7 +167,7 @@ def test_only_a_milestone_writes_lines_and_their_number_is_limited(shared_window
     person = shared_window.open(played(ELECTED + "pause S5\nresume S5\n" * 400 + "run 100ms"))
     written, write = [], Story._line
     monkeypatch.setattr(Story, "_line", lambda *given: written.append(1) or write(*given))
-    person.press("Ctrl+Right")
+    person.press("Alt+Shift+Right")
     assert not written
     person.window.controller.dispatch(Crash(5))
     assert len(written) == MOST_LINES + 1

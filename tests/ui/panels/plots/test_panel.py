@@ -170,7 +170,7 @@ def test_lines_grow_during_playback(person: Person) -> None:
     person.press("Space")
     person.wait(4.0, frames=40)
     person.press("Space")
-    person.press("Ctrl+Right")
+    person.press("Alt+Shift+Right")
 
     assert points(canvas(person).panels[3]) > before
 

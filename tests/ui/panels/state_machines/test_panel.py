@@ -77,7 +77,7 @@ def test_enter_goes_to_the_event_in_which_a_server_last_applied_an_entry(person:
     at = person.session.count
     leader = person.leader().id
     for _ in range(20):
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
     table = view(person).table
     table.setCurrentIndex(view(person).model.index(leader - 1, 0))
     QTest.keyClick(table, Qt.Key.Key_Return)
@@ -123,7 +123,7 @@ def test_the_table_is_not_updated_while_no_entry_is_applied(
     person.press("F3")
     executed(person)
     for _ in range(60):
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
     shown: list[int] = []
     monkeypatch.setattr(view(person).model, "show_table", lambda *_, **__: shown.append(1))
     before = person.session.count

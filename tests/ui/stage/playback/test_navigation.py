@@ -197,7 +197,7 @@ class TestRunUntilDialog:
         for module in ("raftviz.core.session.event_search", "raftviz.ui.stage.playback.navigation"):
             monkeypatch.setattr(f"{module}.MAX_NEW_EVENTS", 400)
         monkeypatch.setattr("raftviz.ui.base.widgets.chunked_task.DIALOG_DELAY_S", 0)
-        fresh.press("Ctrl+Right")
+        fresh.press("Alt+Shift+Right")
         dialog = open_dialog(fresh, "Ctrl+F", RunUntilDialog)
         QTest.keyClicks(dialog.line, "term >= 99")
         QTest.keyClick(dialog.line, Qt.Key.Key_Return)
@@ -235,12 +235,12 @@ class TestSimultaneousEvents:
         with open_window(qtbot, Session.of_settings(settings)) as person:
             person.press("1")
             person.press("T")
-            person.press("Ctrl+Right")
+            person.press("Alt+Shift+Right")
             time = person.window.play_bar.time
             assert "1 of 1" in time.accessibleDescription()
             assert time.accessibleDescription().endswith("…")
-            person.press("Ctrl+Right")
-            person.press("Ctrl+Left")
+            person.press("Alt+Shift+Right")
+            person.press("Alt+Shift+Left")
             assert "1 of 2" in time.accessibleDescription()
             assert ORDER in time.toolTip()
             person.press("Home")

@@ -120,7 +120,7 @@ def test_escape_cancels_a_line_that_is_being_drawn(person: Person) -> None:
 
 @pytest.mark.slow
 def test_in_a_comparison_the_partition_is_planned_in_the_focused_diagram(person: Person) -> None:
-    person.press("Ctrl+Right")
+    person.press("Alt+Shift+Right")
     person.press("N")
     person.window.compare.compare_with(person.session.history.root)
     person.press("X")

@@ -151,7 +151,7 @@ class TestContextMenu:
 class TestOtherPanels:
     def test_a_branch_can_begin_where_a_message_was_sent(self, person: Person) -> None:
         while not person.state.flights:
-            person.press("Ctrl+Right")
+            person.press("Alt+Shift+Right")
         person.press("M")
         sent = person.selected_message()
         assert sent is not None
@@ -189,7 +189,7 @@ class TestOtherPanels:
         branch = person.value_of("branch")
         assert branch is not None
         assert branch.text() == "2 · new branch"
-        person.press("Ctrl+Left")
+        person.press("Alt+Shift+Left")
         assert person.value_of("bookmark") is None
 
     def test_the_diagram_offers_a_branch_and_a_bookmark(self, person: Person) -> None:

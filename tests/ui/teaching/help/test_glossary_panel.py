@@ -136,7 +136,7 @@ class TestLinks:
 
     @pytest.mark.slow
     def test_an_explanation_links_to_the_glossary(self, person: Person) -> None:
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
         person.press("Q")
         view = person.window.panels["story"].view
         assert view is not None

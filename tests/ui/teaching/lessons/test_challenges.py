@@ -115,7 +115,7 @@ def test_the_message_about_a_forbidden_action_disappears_before_the_action(
     person.press("K")
     assert "crash" in account(person).hindrance.text()
     assert account(person).hindrance.isVisible()
-    person.press("Ctrl+Left")
+    person.press("Alt+Shift+Left")
     assert not account(person).hindrance.isVisible()
 
 
@@ -123,7 +123,7 @@ def test_a_shown_solution_does_not_count_as_the_users_solution(person: Person) -
     start_challenge(person, "repair")
     click(place(person).buttons.show_me)
     assert person.session.moment.state.hosts[1].status.value == "crashed"
-    person.press("Ctrl+Right")
+    person.press("Alt+Shift+Right")
     assert person.session.moment.state.hosts[1].is_up
     assert place(person).findChild(MetCard) is None
     person.press("Space")

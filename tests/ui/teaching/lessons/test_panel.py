@@ -202,9 +202,9 @@ class TestGoingAstray:
         self, person: Person, place: LessonPanel
     ) -> None:
         person.wait(4, frames=8)
-        person.press("Ctrl+Right")
-        person.press("Ctrl+Left")
-        person.press("Ctrl+Left")
+        person.press("Alt+Shift+Right")
+        person.press("Alt+Shift+Left")
+        person.press("Alt+Shift+Left")
         crash_the_leader(person)
         assert place.buttons.on.isEnabled()
 

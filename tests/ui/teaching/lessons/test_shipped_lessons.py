@@ -124,7 +124,7 @@ def test_the_stage_of_the_first_lesson_shows_no_terms_and_no_indexes(person: Per
     Student(person, "why-agree").go_to("three-copies")
     person.press("C")
     while person.state.hosts[2].server.log.last_index < 2:
-        person.press("Ctrl+Right")
+        person.press("Alt+Shift+Right")
     moment = person.session.moment
     ring = cluster_picture(still_frame(moment), (500.0, 400.0))
     table = table_at(moment, selected=2)
