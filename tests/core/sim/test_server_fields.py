@@ -14,7 +14,16 @@ from raftviz.raft.server import Persistent, Role, Server
 from raftviz.system.class_fields import fields_of
 
 PATHS = {field.path for field in SERVER_FIELDS.values()}
-WITHOUT_FIELD = {"id", "server", "disk", "timer_from_us", "timer_cause", "heard_us", "round"}
+WITHOUT_FIELD = {
+    "id",
+    "server",
+    "disk",
+    "timer_from_us",
+    "timer_cause",
+    "heard_us",
+    "round",
+    "open_requests",
+}
 """The attributes that belong to another field, or that no user sees."""
 
 
