@@ -68,7 +68,7 @@ _RESULTS = {
         ("keeps the members", extensions.CHANGE_TOO_EARLY),
         ("hands over to {other}", extensions.ASK_SUCCESSOR),
         ("answers the read", extensions.ANSWER_READS, extensions.READ_WITH_LEASE),
-        ("asks its followers first", extensions.CONFIRM_LEADER, extensions.QUEUE_READ),
+        ("asks its followers", extensions.CONFIRM_LEADER, extensions.QUEUE_READ),
         ("starts as follower", faults.RESTART),
         ("starts with an empty state", faults.START_EMPTY),
         ("does not start", faults.REFUSE_START),
