@@ -19,7 +19,7 @@ from raftviz.raft.sentences import (
     needing,
     say,
 )
-from raftviz.raft.state_machine import command_words, session_limit
+from raftviz.raft.state_machine import command_words, named_command, session_limit
 from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed
 
@@ -239,6 +239,22 @@ def _received_part(values: Values) -> str:
 @_phrase
 def _request(values: Values) -> str:
     return command_words(values["command"])
+
+
+@_phrase
+def _the_request(values: Values) -> str:
+    return named_command(values["command"])
+
+
+@_phrase
+def _its_request(values: Values) -> str:
+    return named_command(values["command"], "its")
+
+
+@_phrase
+def _set_members(values: Values) -> str:
+    old, *_ = read_members(values["members"])
+    return "began joint consensus of" if old else "set the members to"
 
 
 @_phrase

@@ -13,6 +13,7 @@ from raftviz.core.sim.fault_reasons import DECIDED, PANIC
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host, Status
 from raftviz.core.sim.proven_rules import quorums_at
+from raftviz.core.sim.repeats import skipped_indexes
 from raftviz.core.sim.split_vote import split_votes
 from raftviz.core.sim.units import duration_words
 from raftviz.raft import reasons as why
@@ -125,7 +126,7 @@ class EffectText:
             case MilestoneKind.OVERWRITE:
                 return self._say("{me} lost {entries}.")
             case MilestoneKind.COMMIT if effect.by_leader:
-                return self._say("{me} <committed> {entries}.")
+                return self._committed()
             case MilestoneKind.COMMIT:
                 return self._say("{me} learned of the <commit> of {entries}.")
         return NOTHING_SAID
@@ -355,6 +356,21 @@ class EffectText:
         if is_quorum(had, self._members_of(self._server)):
             template += ", although {count} servers had " + ("the first one" if later else "it")
         return say(template + ".", count=len(had))
+
+    def _committed(self) -> Phrase:
+        """Say what a leader has committed, and which of these entries it has skipped as repeats."""
+        leader, entries = self._record.after, self._effect.entries
+        assert isinstance(leader, Host)
+        skipped = skipped_indexes(self._event_moment, leader) if self._concludes else ()
+        repeats = [entry.index for entry in entries if entry.index in skipped]
+        if not repeats:
+            return self._say("{me} <committed> {entries}.")
+        template = "{me} <committed> {entries}, but recognized "
+        if repeats[1:]:
+            template += "{count} repeats and skipped them."
+        else:
+            template += ("#{index} as a" if entries[1:] else "the") + " repeat and skipped it."
+        return self._say(template, count=len(repeats), index=repeats[0])
 
     def _commit(self) -> Phrase:
         servers, leader = self._servers_in(why.LEADER_COMMITS, "holders"), self._server

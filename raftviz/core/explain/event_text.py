@@ -17,7 +17,7 @@ from raftviz.raft.phrases import entries_text, members_words
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.sentences import Phrase, Text, about_message, capitalized, needing, say
 from raftviz.raft.server import Leader
-from raftviz.raft.state_machine import command_words
+from raftviz.raft.state_machine import command_words, named_command
 from raftviz.system.class_fields import fields_of
 from raftviz.system.text_rules import for_display
 
@@ -104,7 +104,7 @@ def _kind(message: messages.Message) -> Text:  # noqa: C901, PLR0911 - one retur
         case messages.AppendEntriesResponse(success=False):
             return "an AppendEntries rejection"
         case messages.ClientRequest(command=command):
-            return f"the command “{command_words(command.text)}”"
+            return named_command(command.text)
         case messages.ClientResponse(result=result) if result:
             return f"the response “{for_display(result)}”"
         case messages.InstallSnapshotResponse(installed=installed):

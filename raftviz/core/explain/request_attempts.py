@@ -7,7 +7,7 @@ from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Record
 from raftviz.raft.messages import ClientRequest, ClientResponse
 from raftviz.raft.sentences import say
-from raftviz.raft.state_machine import command_words
+from raftviz.raft.state_machine import named_command
 
 MOST_ATTEMPTS = 7
 """If a client needed more attempts, one line stands for the attempts between the first and the last ones."""
@@ -62,8 +62,8 @@ def _attempt(past: EventFacts, number: int, *, is_first: bool) -> Cause:
     assert after.operation is not None
     client, server = name(after.id), name(after.operation.asked)
     if is_first or not isinstance(before, Client) or before.operation is None:
-        command = command_words(after.operation.command.text)
-        return Cause(number, f"{client} sent the command “{command}” to {server}")
+        command = named_command(after.operation.command.text)
+        return Cause(number, f"{client} sent {command} to {server}")
     if isinstance(record.event, Delivered):
         hint = f"{name(record.event.flight.source)} named {server} as the leader"
         return Cause(number, f"{hint}, so {client} sent the command to {server}")

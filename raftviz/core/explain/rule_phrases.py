@@ -378,7 +378,7 @@ class RulePhrases:
         elif log.term_at(commit) != term:
             text = f"has committed no entry of term {term}"
         else:
-            text = "all changes of members are committed"
+            text = "no earlier change of members is pending"
         # A leader asks this after each event. It matters if a user has asked for a change.
         is_asked = (
             isinstance(self.happened, ChangeMembers | ChangeLearners) and log is self.server.log

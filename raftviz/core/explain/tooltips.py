@@ -30,7 +30,7 @@ from raftviz.raft.addresses import Naming
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.sentences import Phrase, Text, joined, say
 from raftviz.raft.server import Leader, role_name
-from raftviz.raft.state_machine import command_words
+from raftviz.raft.state_machine import command_words, named_command
 from raftviz.system.plurals import counted
 
 HIDDEN_BUG = "A bug is enabled. The lesson explains it later."
@@ -177,9 +177,9 @@ def _client_lines(client: Client, naming: Naming) -> Iterator[Text]:
     elif operation is None:
         yield say("{client}, a client without a current command", client=naming.mention(client.id))
     else:
-        request = command_words(operation.command.text)
+        request = named_command(operation.command.text)
         yield say(
-            "{client} sent the command “{request}” to {asked}",
+            "{client} sent {request} to {asked}",
             client=naming.mention(client.id),
             request=request,
             asked=naming.mention(operation.asked),

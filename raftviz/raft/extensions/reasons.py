@@ -25,7 +25,7 @@ LEARNER_TOO_SLOW = Reason(
 APPEND_CONFIGURATION = Reason(
     "configuration_appended",
     "§6, dissertation §4.1",
-    "{me} set the members to {members}. This list is in {index:entry}. Each server uses it as "
+    "{me} {set_members} {members}. This list is in {index:entry}. Each server uses it as "
     "soon as this entry is in its log.",
     rule="append-configuration",
     notable=True,
@@ -266,8 +266,7 @@ ASK_SUCCESSOR = Reason(
 HOLD_COMMAND = Reason(
     "command_held",
     "dissertation §3.10",
-    "{me} does not process the command “{request}” yet, <because> it is handing the <leadership> to "
-    "{other}.",
+    "{me} does not process {the_request} yet, <because> it is handing the <leadership> to {other}.",
     rule="transfer-leadership",
 )
 TRANSFER_PENDING = Reason(

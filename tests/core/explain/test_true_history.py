@@ -6,9 +6,14 @@ from raftviz.core.explain.decision_steps import decision_line
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.outcomes import headline, moment_headline
 from raftviz.core.explain.story import Story
+from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import last_move
+from raftviz.core.session.session import Session
 from raftviz.core.sim.clients.client import RETRY, WAIT_FOR_LEADER
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.raft.cluster import Options
 from raftviz.raft.extensions.reasons import APPEND_CONFIGURATION
 from raftviz.raft.reasons import (
     INSTALL,
@@ -84,6 +89,36 @@ def test_only_equal_retries_share_a_line():
     unfolded = lines(session, {line.fold for line in folded if line.folded})
     assert len(unfolded) > len(folded)
     assert {line.text for line in unfolded} == {line.text for line in folded}
+
+
+def test_only_the_joint_configuration_begins_joint_consensus():
+    session = played(ELECTED + "members S1 S2 S3\nrun 200ms\n")
+    changes = [text for text in texts(session) if text.startswith(("S1 set", "S1 began"))]
+    assert ["joint consensus" in text for text in changes] == [True, False]
+
+
+@pytest.fixture
+def repeated_booking():
+    session = Session.of_whiteboard(Settings(3, options=Options(machine="seats")))
+    for move in (
+        "elect S1 with S2",
+        "request book Kim to S1",
+        "copy S1 -> S2 but lose result",
+        "whiteboard off",
+    ):
+        session.dispatch(act_from_text(move, 3, "seats"))
+        session.finish_move()
+    session.advance_to(session.time_us + ms(1500))
+    return session
+
+
+def test_the_line_of_a_commit_tells_a_skipped_repeat(repeated_booking):
+    commits = [text for text in texts(repeated_booking) if "committed" in text and "Kim" in text]
+    assert ["recognized the repeat" in text for text in commits] == [False, True]
+
+
+def test_a_booking_is_not_quoted_as_a_command(repeated_booking):
+    assert "sent Kim's booking again" in captions(repeated_booking, RETRY)[0]
 
 
 def test_a_return_to_earlier_members_has_its_own_line():
@@ -226,4 +261,5 @@ def test_a_late_duplicate_is_no_background_command():
         ELECTED
         + "request x=1 to S1\nhold ClientRequest C1 -> S1\nrun 700ms\nrelease ClientRequest C1 -> S1\nrun 60ms"
     )
-    assert texts(session).count("S1 committed x=1.") == 2
+    assert texts(session).count("S1 committed x=1.") == 1
+    assert "S1 committed x=1, but recognized the repeat and skipped it." in texts(session)

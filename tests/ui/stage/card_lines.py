@@ -86,6 +86,8 @@ def _true_lines(row, hosts, moment):
     counts = [*_votes(host, members)]
     if not (row.note and row.note.harm_lines):
         counts += _leader_counts(host, members, moment)
+    if not changes and host.id not in members.members:
+        return [], counts
     return [voters] * any(_log(other).configurations for other in hosts.values()), counts
 
 

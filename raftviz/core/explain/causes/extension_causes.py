@@ -11,7 +11,7 @@ from raftviz.raft.extensions import reasons as why
 from raftviz.raft.reasons import GRANT_VOTE
 from raftviz.raft.sentences import say
 from raftviz.raft.server import Follower, Leader, Server
-from raftviz.raft.state_machine import command_words
+from raftviz.raft.state_machine import named_command
 
 
 def count_pre_votes(lookup: CauseLookup, values: ExplanationValues) -> Iterator[Cause]:
@@ -149,9 +149,9 @@ def answer_reads(lookup: CauseLookup, _: ExplanationValues) -> Iterator[Cause]:
                 yield Cause(
                     asked,
                     say(
-                        "{client} sent the command “{command}”",
+                        "{client} sent {command}",
                         client=lookup.naming.mention(client),
-                        command=command_words(text),
+                        command=named_command(text),
                     ),
                 )
 

@@ -80,24 +80,22 @@ SESSION_LOST = Reason(
 REGISTERED_CLIENT = Reason(
     "client_registered",
     "dissertation §6.3",
-    "{me} has a session now, so it sent the command “{request}”. The <servers> create a session for "
+    "{me} has a session now, so it sent {the_request}. The <servers> create a session for "
     "each client before it can send commands.",
     rule="expire-sessions",
 )
 DONE = Reason(
     "request_completed",
     "§8",
-    "{me} learned <that> the command “{request}” is <committed> and executed.",
+    "{me} learned <that> {the_request} is <committed> and executed.",
     rule="be-answered",
-    fact="{me} received a response to its command “{request}”.",
+    fact="{me} received a response to {its_request}.",
 )
-ASK = Reason(
-    "request_sent", "§8", "{me} sent the command “{request}” to {other}.", rule="ask-leader"
-)
+ASK = Reason("request_sent", "§8", "{me} sent {the_request} to {other}.", rule="ask-leader")
 FOLLOW_HINT = Reason(
     "request_redirected",
     "§8",
-    "{me} was told <that> {other} is the <leader>, so it sent the command “{request}” to {other}.",
+    "{me} was told <that> {other} is the <leader>, so it sent {the_request} to {other}.",
     rule="follow-hint",
 )
 WAIT_FOR_LEADER = Reason(
@@ -120,15 +118,14 @@ LEADER_LEARNED = Reason(
 COPY_ARRIVED = Reason(
     "request_copy_arrived",
     "§8",
-    "{other} received another copy of the command “{request}” from {me}. All copies have the same "
+    "{other} received another copy of {the_request} from {me}. All copies have the same "
     "serial number, so the <servers> execute the command only once.",
     rule="ask-again",
 )
 RETRY = Reason(
     "request_retried",
     "§8",
-    "{me} still had no result, so it sent the command “{request}” again, to {other}. "
-    "{effect_of_repetition}.",
+    "{me} still had no result, so it sent {the_request} again, to {other}. {effect_of_repetition}.",
     rule="ask-again",
 )
 OLD_ANSWER = Reason(

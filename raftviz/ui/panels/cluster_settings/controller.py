@@ -27,10 +27,16 @@ class ClusterSettingsController:
         """Create the object. ``rules`` returns the rules of the open challenge, and ``task`` the lesson's task."""
         self._context, self._rules, self._task = context, rules, task
         self.popover: SettingsPopover | None = None
+        context.action_checks.append(self._allows)
 
     def is_open(self) -> bool:
         """Return whether the popover is shown."""
         return self.popover is not None and not self.popover.isHidden()
+
+    def _allows(self, word: str) -> bool:
+        """Return whether no open challenge forbids the actions that begin with ``word``."""
+        rules = self._rules()
+        return rules is None or rules.allows(word)
 
     def toggle(self) -> None:
         """Open the popover. If it is open, close it."""

@@ -133,9 +133,9 @@ def _inspect_flight(moment: Moment, flight_id: int) -> Inspection | None:
     if isinstance(event, Lost):
         untold = event.why == "untold"
         fate = SelectionRow(
-            "result", UNKNOWN if untold else lost_words(event.flight, event.why, moment.naming)
+            "delivery", UNKNOWN if untold else lost_words(event.flight, event.why, moment.naming)
         )
-        return _flight_page(moment, event.flight, "result unknown" if untold else "lost", fate)
+        return _flight_page(moment, event.flight, "delivery unknown" if untold else "lost", fate)
     ended = getattr(event, "flight", None)
     if not isinstance(ended, Flight):
         return None

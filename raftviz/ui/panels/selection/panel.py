@@ -149,7 +149,7 @@ class SelectionPage(PageArea):
             table.word_wanted.connect(self.word_wanted)
         self.mishaps = MishapRow(context.session)
         self.actions_row = ActionRow(context)
-        self.read_methods = ReadMethods(context.session)
+        self.read_methods = ReadMethods(context)
         self.how_likely = action_button(context.actions["how-likely"])
         self.ask = action_button(context.actions["answers"])
         for button in (self.how_likely, self.ask):

@@ -10,8 +10,8 @@ from raftviz.core.reference.option_texts import READS
 from raftviz.core.session.selection import PickedMachine
 from raftviz.core.sim.actions.types import SetOption
 from raftviz.core.sim.members import cluster_at
+from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_text
-from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.widgets.buttons import WrappingButton
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
@@ -28,9 +28,9 @@ _TITLES = {
 class ReadMethods(QWidget):
     """A button for each method. That of the selected server is marked, and a click changes all servers."""
 
-    def __init__(self, controller: SessionController) -> None:
+    def __init__(self, context: AppContext) -> None:
         super().__init__()
-        self._controller = controller
+        self._context, self._controller = context, context.session
         self.buttons = {method.value: WrappingButton(_TITLES[method.value]) for method in READS}
         for method, button in self.buttons.items():
             button.setCheckable(True)
@@ -57,6 +57,7 @@ class ReadMethods(QWidget):
             or picked.server not in moment.state.hosts
             or moment.secrecy.hides_terms
             or session.obstacle(SetOption)
+            or not all(allows(SetOption.word) for allows in self._context.action_checks)
             or not has_reads(moment)
         ):
             self.hide()

@@ -147,6 +147,8 @@ def _voters(state: StageState, host: Host) -> str:
     if "log" in host.unknown or (stored is None and "entries" in host.unknown):
         return "its voters: unknown"
     members = stored or state.setting.around.cluster.configuration
+    if stored is None and host.id not in members.members:
+        return NotePart("its log names no voters", "not joined")
     old, new = (" ".join(map(name, group)) for group in (members.outgoing, members.voters))
     if not old:
         return NotePart(f"its voters: {new or 'none'}", counted(len(members.voters), "voter"))

@@ -12,6 +12,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import FIRST_CLUSTER
 from raftviz.raft.cluster import Options
+from raftviz.teaching.lessons.model import ChallengeRules
 from raftviz.ui.stage.logs.marks import box_of
 from raftviz.ui.stage.widget import Stage
 from tests.ui.user import Person, SharedWindow
@@ -105,6 +106,13 @@ def test_a_crashed_server_offers_no_read(person: Person) -> None:
     click_machine(person, 1)
     person.press("K")
     assert person.offered() == []
+
+
+def test_a_challenge_can_forbid_the_choice(person: Person, monkeypatch: pytest.MonkeyPatch) -> None:
+    rules = ChallengeRules(forbidden=("option",))
+    monkeypatch.setattr(type(person.window.lessons), "challenge_rules", lambda _: rules)
+    click_machine(person, 1)
+    assert person.inspector.read_methods.isHidden()
 
 
 def test_a_lock_has_no_reads(shared_window: SharedWindow) -> None:

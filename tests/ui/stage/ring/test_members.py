@@ -166,7 +166,11 @@ def test_adding_a_single_server_shows_no_joint_consensus(person: Person) -> None
     """Dissertation §4.1: each server needs only a majority of the members in its own log."""
     add(person, 4)
     step_until_voters_change(person)
-    assert voters_on_cards(person) == ["its voters: S1 S2 S3 S4", *["its voters: S1 S2 S3"] * 4]
+    assert voters_on_cards(person) == [
+        "its voters: S1 S2 S3 S4",
+        *["its voters: S1 S2 S3"] * 3,
+        "its log names no voters",
+    ]
 
 
 def is_asking(record: Record) -> bool:
