@@ -1,0 +1,73 @@
+"""The timeline of a fixed time range, without a cursor or a session."""
+
+import attrs
+from PySide6.QtCore import QRectF
+from PySide6.QtGui import QPainter
+
+from raftviz.core.sim.history import Branch, History
+from raftviz.core.sim.time_display import SINCE_START
+from raftviz.core.sim.units import NEVER
+from raftviz.ui.base.theme.chart_style import Style, clipped
+from raftviz.ui.base.theme.time_axis import TimeScale, ticks
+from raftviz.ui.base.widgets.pixmap_cache import NoCache
+from raftviz.ui.stage.timeline import marker_painter
+from raftviz.ui.stage.timeline.index import TimelineIndex
+from raftviz.ui.stage.timeline.lane_painter import paint_chart
+from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
+
+
+class FixedTimeline:
+    """The timeline of a branch from ``start_us`` to ``end_us``. Its axis counts from ``start_us``.
+
+    If ``timers`` is True, it shows all election timers. If the simulation stopped before ``end_us``,
+    ``head_us`` is the time at which it stopped.
+    """
+
+    def __init__(
+        self,
+        history: History,
+        branch: Branch,
+        start_us: int,
+        end_us: int,
+        *,
+        timers: bool = False,
+        head_us: int = NEVER,
+    ) -> None:
+        self._index = TimelineIndex(history, branch)
+        self._index.extend()
+        self._start_us, self._end_us, self._head_us = start_us, end_us, min(head_us, end_us)
+        self._timers = timers
+
+    def height(self, style: Style) -> int:
+        """Return a comfortable height in pixels. The timeline also fits other heights."""
+        return round(style.margin + style.axis + (22 + 36 * self._index.servers) * style.unit)
+
+    def time_at(self, x: float, style: Style, width: float) -> int:
+        """Return the simulated time at ``x`` pixels from the left edge of a timeline of this width."""
+        time_us = round(self._scale(style, width).time_us(x - style.gutter))
+        return min(max(time_us, self._start_us), self._head_us)
+
+    def paint(self, painter: QPainter, style: Style, width: float, height: float) -> None:
+        """Paint the timeline at the painter's origin, on a background of ``theme.surface``.
+
+        For a page, ``chart_recorder.recorded`` can supply the painter.
+        """
+        index, scale = self._index, self._scale(style, width)
+        picture = picture_of(
+            index, scale, style.lanes(index.servers, height), self._head_us, style, ()
+        )
+        axis = attrs.evolve(SINCE_START, start_us=-self._start_us)
+        picture = attrs.evolve(picture, ticks=ticks(scale, 84 * style.unit, axis))
+        pills, words = placed_labels(index, picture, style, ())
+        with clipped(painter, QRectF(style.gutter, 0, width - style.gutter, height)):
+            painter.translate(style.gutter, 0)
+            paint_chart(painter, picture, style)
+            marker_painter.paint_signs(painter, picture, style, ())
+            marker_painter.paint_axis(painter, picture, style, -NEVER)
+            marker_painter.paint_terms(painter, pills, style, NoCache())
+            marker_painter.paint_words(painter, words, style)
+        marker_painter.paint_names(painter, picture, style, index.naming, clients=index.has_clients)
+
+    def _scale(self, style: Style, width: float) -> TimeScale:
+        wide = max(width - style.gutter - 8 * style.unit, 1.0)
+        return TimeScale(self._start_us, max(self._end_us - self._start_us, 1) / wide, wide)
