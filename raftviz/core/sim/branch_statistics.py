@@ -71,7 +71,7 @@ class BranchStatistics:
         for server, host in _before(scene.hosts, self.branch, self.since, count).items():
             self.highest_term = max(self.highest_term, host.server.current_term)
             self._set_disk_log(server, host.disk.durable.log)
-            if _leads(host):
+            if is_leading(host):
                 self._add_term(host.server.current_term)
                 self.terms_with_leader.add(host.server.current_term)
 
@@ -110,7 +110,7 @@ class BranchStatistics:
             self._read_host(record, before, after)
 
     def _read_host(self, record: Record, before: Host, after: Host) -> None:
-        if _leads(before) and not _leads(after):
+        if is_leading(before) and not _leads(after):
             self.last_led_us = record.time_us
         server = after.server
         self.highest_term = max(self.highest_term, server.current_term)
@@ -202,7 +202,7 @@ class BranchStatistics:
 
         If it has a leader, return 0.
         """
-        if any(_leads(host) for host in scene.hosts.values()):
+        if any(is_leading(host) for host in scene.hosts.values()):
             return 0.0
         return in_ms(scene.time_us - self.last_led_us)
 
@@ -319,5 +319,5 @@ def _before(hosts: Mapping[int, Host], branch: Branch, since: int, count: int) -
     return {server: found.get(server, host) for server, host in hosts.items()}
 
 
-def _leads(host: Host) -> bool:
+def is_leading(host: Host) -> bool:
     return host.is_up and isinstance(host.server.role, Leader)

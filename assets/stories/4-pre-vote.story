@@ -1,0 +1,19 @@
+raft 1
+title "A server returns, with and without PreVote"
+about "S3 is cut off while Ann books a seat, and returns just before Bob books."
+about "Each election raises the term of S3, and a higher term makes the leader step down."
+about "With PreVote, S3 starts an election only if a majority would vote for it."
+omits "The leader never crashes here. After a crash, PreVote delays the election by one round trip."
+cluster 3 seed=1 machine=seats latency=15ms disk=0ms
+
+slider pre_vote off on "PreVote"
+show 100..1800ms
+measure leaderless elections wait
+timers
+seeds 30
+
+timeout S1
+at 150ms partition S1 S2 | S3
+at 250ms request book Ann to S1 from C1
+at 800ms heal
+at 870ms request book Bob to S1 from C2

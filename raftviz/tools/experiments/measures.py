@@ -1,0 +1,159 @@
+"""Count what happens in a part of a run, and say each number in a sentence."""
+
+from collections import Counter
+from collections.abc import Mapping
+
+import attrs
+
+from raftviz.core.sim.branch_statistics import is_leading
+from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.events import Delivered, TimedOut
+from raftviz.core.sim.history import Branch, History, Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.units import US_PER_S, duration_words
+from raftviz.raft.addresses import name
+from raftviz.raft.messages import AppendEntriesRequest, RequestVoteResponse
+from raftviz.raft.server import Candidate, Leader
+from raftviz.system.plurals import counted
+
+
+@attrs.frozen
+class Measure:
+    """A number that a story can show. It counts a ``noun``, or else it is a duration in µs.
+
+    ``label`` names the axis of a curve. ``if_zero`` and ``if_missing`` replace the ``sentence``.
+    """
+
+    label: str
+    sentence: str
+    noun: str = ""
+    if_zero: str = ""
+    if_missing: str = ""
+
+
+MEASURES: Mapping[str, Measure] = {
+    "tickets": Measure(
+        "time until the last response", "All {ticket}s after {value}", if_missing="{missing} after {span}"
+    ),
+    "wait": Measure(
+        "longest wait", "The longest wait for a {ticket} was {value}", if_missing="{missing} after {span}"
+    ),
+    "leader": Measure(
+        "time until a leader", "A leader after {value}", if_zero="The leader stays",
+        if_missing="No leader after {span}",
+    ),
+    "leaderless": Measure(
+        "time without a leader", "{value} without a leader", if_zero="Never without a leader"
+    ),
+    "round_trip": Measure(
+        "round trip of a vote", "Asking for a vote and receiving it takes {value}",
+        if_missing="No server voted for another server",
+    ),
+    "requests": Measure("requests with entries", "{senders} sent {value}", "request"),
+    "messages": Measure("messages", "Servers and clients sent {value}", "message"),
+    "elections": Measure("elections", "Servers started {value}", "election", "No server started an election"),
+    "timeouts": Measure(
+        "timeouts of candidates", "In {value}, the candidate timed out before it had enough votes",
+        "election", "No candidate timed out",
+    ),
+    "split_votes": Measure("split votes", "The vote was split in {value}", "term", "No vote was split"),
+}  # fmt: skip
+
+
+class RunNumbers:
+    """The numbers of a branch from ``start_us`` to ``end_us``, including both times.
+
+    ``values`` has a number for each key of ``MEASURES``, or None if the awaited event did not happen.
+    ``waiting`` is the number of clients that have no response at the end.
+    """
+
+    def __init__(self, history: History, branch: Branch, start_us: int, end_us: int) -> None:
+        first, last = branch.count_at(start_us - 1), branch.count_at(end_us)
+        self.last_response_us: int | None = None
+        self._start_us, self._span_us = start_us, end_us - start_us
+        self._ticket = "ticket" if history.settings.options.machine == "seats" else "response"
+        self._waits_us: list[int] = []
+        self._round_trips_us: list[int] = []
+        self._messages: set[int] = set()
+        self._requests = Counter[int]()
+        self._elections: list[int] = []  # the term of each election
+        self._asked_us: dict[tuple[int, int], int] = {}  # by candidate and term
+        self._won_us: dict[int, int] = {}  # by term
+        self._timeouts = 0
+        hosts = history.hosts_at(branch, first).values()
+        self._leaders = {host.id for host in hosts if is_leading(host)}
+        leaderless_us, previous_us = 0, start_us
+        for record in branch.records(first, last):
+            leaderless_us += 0 if self._leaders else record.time_us - previous_us
+            previous_us = record.time_us
+            self._read_change(record)
+            self._read_messages(record)
+        clients = history.state_at(branch, last).clients.values()
+        self.waiting = sum(client.operation is not None for client in clients)
+        done_us = None if self.waiting else self.last_response_us
+        last_term = max(self._elections, default=0)
+        self.values: dict[str, int | None] = {
+            "tickets": None if done_us is None else done_us - start_us,
+            "wait": None if done_us is None else max(self._waits_us),
+            "leader": min(self._won_us.values(), default=0 if self._leaders else None),
+            "leaderless": leaderless_us + (0 if self._leaders else end_us - previous_us),
+            "round_trip": min(self._round_trips_us, default=None),
+            "requests": self._requests.total(),
+            "messages": len(self._messages),
+            "elections": len(self._elections),
+            "timeouts": self._timeouts,
+            "split_votes": sum(
+                candidates > 1 and term < last_term and term not in self._won_us
+                for term, candidates in Counter(self._elections).items()
+            ),
+        }
+
+    def _read_change(self, record: Record) -> None:
+        before, after = record.before, record.after
+        if isinstance(before, Host) and isinstance(after, Host):
+            term, role = after.server.current_term, after.server.role
+            if term > before.server.current_term and isinstance(role, Candidate | Leader):
+                self._elections.append(term)
+                self._asked_us[after.id, term] = record.time_us
+            if isinstance(record.event, TimedOut) and isinstance(before.server.role, Candidate):
+                self._timeouts += 1
+            if isinstance(role, Leader) and not isinstance(before.server.role, Leader):
+                self._won_us.setdefault(term, record.time_us - self._start_us)
+            if is_leading(after):
+                self._leaders.add(after.id)
+            else:
+                self._leaders.discard(after.id)
+        elif isinstance(before, Client) and isinstance(after, Client):
+            if before.operation is not None and after.answered > before.answered:
+                self.last_response_us = record.time_us
+                self._waits_us.append(record.time_us - before.operation.invoked_us)
+
+    def _read_messages(self, record: Record) -> None:
+        for flight in record.flights:
+            # A record also lists the messages that it has only delayed or dropped.
+            if flight.id in self._messages or flight.sent_us < self._start_us:
+                continue
+            self._messages.add(flight.id)
+            if isinstance(flight.message, AppendEntriesRequest) and flight.message.entries:
+                self._requests[flight.source] += 1
+        if isinstance(record.event, Delivered):
+            flight = record.event.flight
+            if isinstance(flight.message, RequestVoteResponse) and flight.message.vote_granted:
+                asked_us = self._asked_us.get((flight.target, flight.message.term))
+                if asked_us is not None:
+                    self._round_trips_us.append(record.time_us - asked_us)
+
+    def sentence(self, key: str) -> str:
+        """Return a sentence about a measure, without a full stop."""
+        measure, value = MEASURES[key], self.values[key]
+        special = {None: measure.if_missing, 0: measure.if_zero}
+        answered, ticket = len(self._waits_us), self._ticket
+        some = f"Only {answered} of {counted(answered + self.waiting, ticket)}"
+        seconds, rest = divmod(self._span_us, US_PER_S)
+        return (special.get(value) or measure.sentence).format(
+            value=counted(value or 0, measure.noun) if measure.noun else duration_words(value or 0),
+            ticket=ticket,
+            missing=some if answered else f"No {ticket}",
+            span=duration_words(self._span_us) if rest else f"{seconds} s",
+            senders=name(min(self._requests)) if len(self._requests) == 1 else "Leaders",
+        )

@@ -1,0 +1,212 @@
+"""Read a story: a scenario with lines that add sliders and say what to measure."""
+
+import operator
+import re
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Any
+
+import attrs
+
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.scenario.syntax_tree import Scenario
+from raftviz.core.scenario.tokens import Token, TokenStream, tokenize
+from raftviz.core.scenario.typed_text import keyword
+from raftviz.resources import asset_path
+from raftviz.tools.experiments.measures import MEASURES
+from raftviz.tools.experiments.sliders import Slider, read_slider, split_values
+
+Positions = tuple[int, ...]
+"""For each slider, the index of one of its values."""
+
+STORY_WORDS = ("slider", "show", "measure", "timers", "seeds", "prepare", "goal", "about", "omits")
+"""The first words of the lines that a story adds to a scenario."""
+
+_COMPARISONS = {
+    "<=": operator.le,
+    "<": operator.lt,
+    ">=": operator.ge,
+    ">": operator.gt,
+    "==": operator.eq,
+}
+
+
+@attrs.frozen
+class GoalLimit:
+    """A part of a goal, such as ``tickets <= 150ms``."""
+
+    measure: str
+    comparison: str
+    limit: int
+
+    def holds(self, values: Mapping[str, int | None]) -> bool:
+        """Return whether a run with these numbers meets the limit."""
+        value = values[self.measure]
+        return value is not None and bool(_COMPARISONS[self.comparison](value, self.limit))
+
+
+@attrs.frozen
+class SliderStory:
+    """A scenario that runs again for each position of its sliders.
+
+    The timeline and all numbers cover ``start_us`` to ``end_us``. If ``end_us`` is 0, they end with the
+    scenario. The first of the ``measures`` gives the headline and the curve. ``seeds`` is the number of
+    runs for each point of the curve, or 0 for no curve. ``omits`` says what the model leaves out.
+    """
+
+    scenario: Scenario = attrs.field(hash=False)
+    sliders: tuple[Slider, ...] = ()
+    start_us: int = 0
+    end_us: int = 0
+    measures: tuple[str, ...] = ("tickets", "requests")
+    shows_timers: bool = False
+    seeds: int = 0
+    chosen_positions: tuple[Positions, ...] = ()
+    goal: tuple[GoalLimit, ...] = ()
+    about: str = ""
+    omits: str = ""
+
+    @property
+    def title(self) -> str:
+        """The title of the scenario."""
+        return self.scenario.title
+
+    @property
+    def prepared(self) -> tuple[Positions, ...]:
+        """The positions for pages and handouts. By default, each slider moves to its end in turn."""
+        return self.chosen_positions or tuple(
+            tuple(len(slider.values) - 1 if slider is moved else 0 for slider in self.sliders)
+            for moved in (None, *self.sliders)
+        )
+
+    @property
+    def start(self) -> Positions:
+        """The positions at which the sliders begin."""
+        return self.prepared[0]
+
+    def positions_text(self, positions: Positions) -> str:
+        """Return a text such as “requests on the way: 8, entries in a request: 1”."""
+        pairs = zip(self.sliders, positions, strict=True)
+        return ", ".join(f"{slider.label}: {slider.texts[position]}" for slider, position in pairs)
+
+    def read_positions(self, line: TokenStream) -> Positions:
+        """Read one value for each slider."""
+        split_values(line)
+        return tuple(slider.read_position(line) for slider in self.sliders)
+
+
+def shipped_stories() -> dict[str, Path]:
+    """Return the names and paths of the ready stories. The number before each name gives their order."""
+    paths = sorted(asset_path("stories").glob("*.story"))
+    return {path.stem.partition("-")[2]: path for path in paths}
+
+
+def shipped_story(name: str) -> SliderStory:
+    """Return the ready story with a name from ``shipped_stories``."""
+    return read_story(shipped_stories()[name].read_text(encoding="utf-8"))
+
+
+def is_story_line(source: str) -> bool:
+    """Return whether a line begins with one of the ``STORY_WORDS``."""
+    return any(word in STORY_WORDS for word in keyword(source).split()[:1])
+
+
+def read_story(text: str) -> SliderStory:
+    """Read a story. A plain scenario is a story without sliders. Raises ScriptError."""
+    lines = text.splitlines()
+    own = {number: source for number, source in enumerate(lines, 1) if is_story_line(source)}
+    rest = ("" if number in own else source for number, source in enumerate(lines, 1))
+    return with_lines(SliderStory(parse_scenario("\n".join(rest))), own.items())
+
+
+def with_lines(story: SliderStory, lines: Iterable[tuple[int, str]]) -> SliderStory:
+    """Return a story with these numbered lines. They replace its lines of the same kinds.
+
+    Raises ScriptError.
+    """
+    by_word: dict[str, list[TokenStream]] = {word: [] for word in STORY_WORDS}
+    for number, source in lines:
+        servers = story.scenario.settings.servers
+        line = TokenStream(tokenize(source, number), number, len(source) + 1, servers)
+        if line.words:
+            first = line.take("a word")
+            if first.keyword not in by_word:
+                raise line.unknown(f"a story has no line {first}", first, STORY_WORDS)
+            by_word[first.keyword].append(line)
+    for word, group in by_word.items():
+        if group:
+            story = _with_group(story, word, group)
+        for line in group:
+            line.end()
+    return story
+
+
+def _with_group(story: SliderStory, word: str, lines: list[TokenStream]) -> SliderStory:
+    """Return the story with all lines that begin with the same word."""
+    line = lines[-1]
+    if len(lines) > 1 and word in ("show", "measure", "seeds"):
+        raise line.error(f"a story can have only one line “{word}”", line.words[0])
+    changes: dict[str, Any]
+    match word:
+        case "slider":
+            changes = {"sliders": _read_sliders(story, lines), "chosen_positions": ()}
+        case "show":
+            start_us, end_us = line.span()
+            if start_us == end_us:
+                raise line.error("expected a start and an end, such as 0..500ms", line.words[1])
+            changes = {"start_us": start_us, "end_us": end_us}
+        case "measure":
+            split_values(line)
+            changes = {
+                "measures": (_read_measure(line), *(_read_measure(line) for _ in line.words[2:]))
+            }
+        case "timers":
+            changes = {"shows_timers": True}
+        case "seeds":
+            changes = {"seeds": line.count(0, 1_000)}
+        case "prepare":
+            changes = {"chosen_positions": tuple(map(story.read_positions, lines))}
+        case "goal":
+            changes = {"goal": tuple(limit for line in lines for limit in read_goal(line))}
+        case _:
+            changes = {word: " ".join(line.quoted("a text") for line in lines)}
+    return attrs.evolve(story, **changes)
+
+
+def _read_sliders(story: SliderStory, lines: list[TokenStream]) -> tuple[Slider, ...]:
+    sliders: dict[tuple[str, int], Slider] = {}
+    for line in lines:
+        slider = read_slider(line, story.scenario.settings)
+        if len(set(slider.texts)) < max(2, len(slider.texts)):
+            raise line.error("a slider needs two or more values, which all differ", line.words[2])
+        if (slider.setting, slider.server) in sliders:
+            raise line.error(f"“{slider.setting}” already has a slider", line.words[1])
+        if len(sliders) == 2:
+            raise line.error("a story can have at most two sliders", line.words[0])
+        sliders[slider.setting, slider.server] = slider
+    return tuple(sliders.values())
+
+
+def _read_measure(line: TokenStream) -> str:
+    word = line.take("a measure, such as tickets")
+    if word.keyword not in MEASURES:
+        raise line.error(f"unknown measure {word}. Choose one of: {', '.join(MEASURES)}.", word)
+    return word.keyword
+
+
+def read_goal(line: TokenStream) -> tuple[GoalLimit, ...]:
+    """Read a goal such as ``tickets <= 150ms and requests <= 6``. Raises ScriptError."""
+    line.words[line.at :] = [
+        Token(part[0], word.column + part.start())
+        for word in line.words[line.at :]
+        for part in re.finditer(r"[<>=]+|[^<>=]+", keyword(word.text))
+    ]
+    limits: list[GoalLimit] = []
+    while not limits or line.accept("and"):
+        measure = _read_measure(line)
+        sign = line.take("a comparison, such as <=")
+        if sign.text not in _COMPARISONS:
+            raise line.error(f"expected one of {', '.join(_COMPARISONS)}, but found {sign}", sign)
+        limit = line.count(0) if MEASURES[measure].noun else line.duration()
+        limits.append(GoalLimit(measure, sign.text, limit))
+    return tuple(limits)

@@ -1,0 +1,181 @@
+"""Run a story at one position of its sliders, or at all positions of a slider with many seeds.
+
+The generators pause after a few milliseconds of work, so that the window stays responsive.
+"""
+
+from collections.abc import Generator, Iterator
+from statistics import median
+
+import attrs
+
+from raftviz.core.scenario import syntax_tree
+from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.scenario.runner import ScenarioRunner
+from raftviz.core.sim.actions.action import ActionError
+from raftviz.core.sim.history import Branch, History
+from raftviz.core.sim.units import duration_words, in_ms
+from raftviz.system.generators import result_of
+from raftviz.system.input_errors import ScriptError
+from raftviz.tools.experiments.measures import MEASURES, RunNumbers
+from raftviz.tools.experiments.stories import Positions, SliderStory
+
+MOST_EVENTS = 20_000
+"""The number of events after which a run stops."""
+
+
+@attrs.frozen(eq=False)
+class StoryResult:
+    """One run of a story, until ``end_us``. ``notes`` name the lines that no longer apply.
+
+    If the run has stopped early, the last note says why.
+    """
+
+    story: SliderStory
+    positions: Positions
+    runner: ScenarioRunner
+    branch: Branch
+    end_us: int
+    numbers: RunNumbers
+    notes: tuple[str, ...]
+    has_stopped: bool
+
+    @property
+    def history(self) -> History:
+        """The history that contains the branch."""
+        return self.runner.history
+
+    @property
+    def headline(self) -> str:
+        """The main result, such as “All tickets after 360 ms”."""
+        if self.has_stopped:
+            return f"The run stopped at {duration_words(self.end_us)}"
+        return self.numbers.sentence(self.story.measures[0])
+
+    @property
+    def second_line(self) -> str:
+        """The other results, such as “S1 sent 16 requests”."""
+        sentences = [*map(self.numbers.sentence, self.story.measures[1:])]
+        return ". ".join(sentences) + ("." if len(sentences) > 1 else "")
+
+    @property
+    def meets_goal(self) -> bool:
+        """Whether the story has a goal, and this run meets all its limits."""
+        limits = [limit.holds(self.numbers.values) for limit in self.story.goal]
+        return bool(limits) and all(limits) and not self.has_stopped
+
+
+class _StoryRunner(ScenarioRunner):
+    """Continues after a statement that cannot run, because another setting can cause this."""
+
+    def _play(self, placed: syntax_tree.NumberedStatement) -> Iterator[None]:
+        # With another setting, a saved run is expected to have other events.
+        if isinstance(placed.statement, syntax_tree.Trace):
+            return
+        try:
+            yield from super()._play(placed)
+        except (ScriptError, ActionError) as error:
+            self._limit()
+            if isinstance(placed.statement, syntax_tree.OpenBranch):
+                raise
+            self._fail(placed, error.message if isinstance(error, ScriptError) else str(error))
+
+    def describe_lines(self) -> Iterator[str]:
+        """Yield a sentence for each line of the file that has failed or had no effect."""
+        actions = {
+            placed.line: placed.statement.act
+            for placed in self.scenario.statements
+            if isinstance(placed.statement, syntax_tree.ActionStatement)
+        }
+        found = [(failure.line, failure.sentence) for failure in self.failures]
+        found += [(note.line, note.sentence) for note in self.notes]
+        for line, sentence in sorted(found):
+            if line:
+                action = f", “{act_to_text(actions[line])}”," if line in actions else ""
+                yield f"Line {line}{action} does not apply as written: {sentence.rstrip('.')}."
+
+
+def scenario_at(
+    story: SliderStory, positions: Positions, seed: int | None = None
+) -> syntax_tree.Scenario:
+    """Return the scenario of a story with the values of its sliders."""
+    scenario = attrs.evolve(story.scenario, look=None)
+    if seed is not None:
+        scenario = attrs.evolve(scenario, settings=attrs.evolve(scenario.settings, seed=seed))
+    for slider, position in zip(story.sliders, positions, strict=True):
+        scenario = slider.applied(scenario, position)
+    return scenario
+
+
+def running_story(
+    story: SliderStory, positions: Positions, seed: int | None = None, most: int = MOST_EVENTS
+) -> Generator[None, None, StoryResult]:
+    """Run a story in small steps, for about ``most`` events at most. Measure its last branch."""
+    scenario = scenario_at(story, positions, seed)
+    end = syntax_tree.NumberedStatement(syntax_tree.RunUntilTime(story.end_us), 0)
+    if story.end_us:
+        scenario = attrs.evolve(scenario, statements=(*scenario.statements, end))
+    runner, stop = _StoryRunner(scenario, most=most), []
+    try:
+        yield from runner.playing()
+    except ScriptError as error:
+        place = f" in line {error.line}" if error.line else ""
+        stop.append(f"The run stopped{place}, because {error.message}.")
+    now_us = runner.world.time_us
+    end_us = min(now_us, story.end_us or now_us)
+    numbers = RunNumbers(runner.history, runner.branch, min(story.start_us, end_us), end_us)
+    notes = (*runner.describe_lines(), *stop)
+    has_stopped = bool(stop) and end_us == now_us
+    return StoryResult(story, positions, runner, runner.branch, end_us, numbers, notes, has_stopped)
+
+
+def run_story(story: SliderStory, positions: Positions, seed: int | None = None) -> StoryResult:
+    """Run a story at once. Without a ``seed``, use the seed of its scenario."""
+    return result_of(running_story(story, positions, seed))
+
+
+@attrs.frozen
+class CurvePoint:
+    """The main result of several ``runs`` at one position of a slider. Durations are in ms.
+
+    The ``unfinished`` runs count with the whole time that the story shows.
+    """
+
+    position: int
+    low: float
+    median: float
+    high: float
+    runs: int
+    unfinished: int
+
+
+def curve_label(story: SliderStory) -> str:
+    """Return what the curve shows, with its unit."""
+    measure = MEASURES[story.measures[0]]
+    return measure.label if measure.noun else f"{measure.label} (ms)"
+
+
+def curve_steps(
+    story: SliderStory, positions: Positions, slider: int = 0
+) -> Iterator[tuple[CurvePoint, ...] | None]:
+    """Move one slider through its values, with the seeds from 1 to ``story.seeds``.
+
+    Yield None after each small step, and the whole curve so far after each seed.
+    """
+    key = story.measures[0]
+    results: list[list[float]] = [[] for _ in story.sliders[slider].values]
+    unfinished = [0] * len(results)
+    for seed in range(1, story.seeds + 1):
+        for position, values in enumerate(results):
+            moved = (*positions[:slider], position, *positions[slider + 1 :])
+            result = yield from running_story(story, moved, seed)
+            value = result.numbers.values[key]
+            unfinished[position] += value is None or result.has_stopped
+            if value is None:
+                value = (story.end_us or result.end_us) - story.start_us
+            values.append(value if MEASURES[key].noun else in_ms(value))
+        yield tuple(
+            CurvePoint(
+                position, min(values), median(values), max(values), seed, unfinished[position]
+            )
+            for position, values in enumerate(results)
+        )
