@@ -110,7 +110,7 @@ class BranchStatistics:
             self._read_host(record, before, after)
 
     def _read_host(self, record: Record, before: Host, after: Host) -> None:
-        if is_leading(before) and not _leads(after):
+        if is_leading(before) and not is_leading(after):
             self.last_led_us = record.time_us
         server = after.server
         self.highest_term = max(self.highest_term, server.current_term)
@@ -320,4 +320,5 @@ def _before(hosts: Mapping[int, Host], branch: Branch, since: int, count: int) -
 
 
 def is_leading(host: Host) -> bool:
+    """Return whether a server is running and is a leader."""
     return host.is_up and isinstance(host.server.role, Leader)
