@@ -19,6 +19,7 @@ class PanelId(StrEnum):
     WHAT_HAPPENED = "what-happened"
     RULES = "rules"
     ELECTION_TIMEOUTS = "election-timeouts"
+    TRY_A_SETTING = "try-a-setting"
     FUTURES = "futures"
     WRITE_RAFT = "write-raft"
     GUIDES = "guides"
@@ -46,6 +47,7 @@ PANEL_TITLES: dict[str, tuple[str, ...]] = {
     "variants": ("Bugs", "Variants"),
     "counterexample-search": ("Counterexamples", "Find"),
     PanelId.ELECTION_TIMEOUTS: ("Election timeouts",),
+    PanelId.TRY_A_SETTING: ("Try a setting",),
     PanelId.FUTURES: ("Futures",),
     PanelId.WRITE_RAFT: ("Write Raft",),
     "decisions": ("Decisions",),

@@ -24,7 +24,7 @@ ENTRIES = {
     ),
     "View": (
         ("timeline", "clients", "machines", "plots"),
-        ("futures", "rules", "compare"),
+        ("try-a-setting", "futures", "rules", "compare"),
         ("present", "larger", "smaller"),
     ),
     "Help": (

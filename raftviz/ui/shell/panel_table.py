@@ -134,6 +134,12 @@ def _election_timeouts(context: AppContext) -> View:
     return view
 
 
+def _try_a_setting(context: AppContext) -> View:
+    from raftviz.ui.tools.experiments.story_page import StoryPage
+
+    return StoryPage(context)
+
+
 def _futures(context: AppContext) -> View:
     from raftviz.ui.tools.futures.panel import FuturesView
 
@@ -173,6 +179,7 @@ PANELS = (
     PanelRow(PanelId.WHAT_HAPPENED, Place.LOG_REPORT, _log_report),
     PanelRow(PanelId.WRITE_RAFT, Place.WRITE_RAFT, _write_raft),
     PanelRow(PanelId.RULES, Place.RULES, _rules),
+    PanelRow(PanelId.TRY_A_SETTING, Place.WHAT_IF, _try_a_setting),
     PanelRow(PanelId.FUTURES, Place.WHAT_IF, _futures, shows_run=True),
     PanelRow(PanelId.ELECTION_TIMEOUTS, Place.WHAT_IF, _election_timeouts),
     PanelRow(PanelId.GUIDES, Place.HELP, _guides),

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QSpacerItem, QSplitter, QStackedWidget, QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.arrangement import (
-    COVERING_PAGES,
+    FULL_PAGES,
     PAGES,
     Arrangement,
     Place,
@@ -110,7 +110,7 @@ class Places(QWidget):
                 card.hide()
         if drawer in shown:
             (self.column if shown[drawer] in column else self.beside_column).addWidget(drawer)
-        is_covered = wide is not None and arrangement.places[wide] in COVERING_PAGES
+        is_covered = wide is not None and arrangement.covers_stage(wide)
         self.stage_card.setVisible(has_stage and not (has_comparison or is_covered))
         self.comparison.setVisible(has_comparison and not is_covered)
         for card, panel in shown.items():
@@ -123,7 +123,7 @@ class Places(QWidget):
         if layout.indexOf(self._play_bar) < 0:
             layout.addWidget(self._play_bar)
         is_presenting = arrangement.situation.mode is WindowMode.PRESENTER
-        has_run = (has_stage or has_comparison) and wide != "rules"
+        has_run = (has_stage or has_comparison) and wide not in FULL_PAGES
         self._has_play_bar = has_run and not is_presenting
         self._show_play_bar()
 

@@ -301,6 +301,11 @@ COMMANDS: tuple[WindowCommand, ...] = (
         PanelId.PLOTS, "View", ("F6",), "Show terms, commits, log indexes and messages over time.",
     ),
     WindowCommand.for_panel(
+        PanelId.TRY_A_SETTING, "View", ("F7",),
+        "Drag a slider, and see what changes with pipelining, batching, latency, timeouts, PreVote or a slow disk.",
+        formerly=("What if?",),
+    ),
+    WindowCommand.for_panel(
         PanelId.ELECTION_TIMEOUTS, "View", ("Shift+F5",),
         "Measure how long a cluster has no leader after its leader crashes. Compare different "
         "election timeouts.",

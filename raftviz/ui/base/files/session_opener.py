@@ -215,9 +215,12 @@ class SessionOpener(QObject):
                 return
             self._filing.keep_before(lambda: self.logs_wanted.emit([log]))
 
-    def open_text(self, text: str, name: str, then: Then = nothing) -> None:
-        """Open a session from its text, and then call ``then``. Error messages contain ``name``."""
-        self._filing.keep_before(lambda: self._open_text(text, name, None, then))
+    def open_text(self, text: str, name: str, then: Then = nothing, *, tells: bool = False) -> None:
+        """Open a session from its text, and then call ``then``. Error messages contain ``name``.
+
+        With ``tells``, say where the unsaved changes of the previous session are kept.
+        """
+        self._filing.keep_before(lambda: self._open_text(text, name, None, then), tells=tells)
 
     def open_found(self, finding: "SearchFinding", then: Then = nothing) -> None:
         """Open a counterexample: a simulation in which a search found a violated property.

@@ -11,6 +11,8 @@ from enum import Enum, auto
 import attrs
 from PySide6.QtCore import QObject, Signal
 
+from raftviz.core.reference.panel_titles import PanelId
+
 
 class Place(Enum):
     """A part of the window that shows one panel at a time. The value is its title."""
@@ -26,9 +28,9 @@ class Place(Enum):
     DRAWER = ""
 
 
-COVERING_PAGES = (Place.HELP, Place.RULES)
-"""The wide pages that replace the stage. *What if?* leaves the stage visible above it."""
-PAGES = (*COVERING_PAGES, Place.WHAT_IF)
+PAGES = (Place.HELP, Place.RULES, Place.WHAT_IF)
+FULL_PAGES = (PanelId.RULES, PanelId.TRY_A_SETTING)
+"""The panels that show runs of their own, and therefore replace the stage, the play bar and the side column."""
 _TOOLS = (Place.WRITE_RAFT, Place.LOG_REPORT)
 """The places that take the side column, unless a lesson has it."""
 
@@ -86,10 +88,10 @@ class Arrangement(QObject):
 
     @property
     def column(self) -> list[str]:
-        """The ids of the panels in the side column, from top to bottom. Only a text stays beside *Rules*."""
+        """The ids of the panels in the side column, from top to bottom. Only a text stays beside a full page."""
         wanted = [panel for panel in self._wanted() if not self._is_wide(panel)]
         others = [panel for panel in wanted if panel != "lessons"]
-        if self.wide == "rules" and not self.situation.has_text:
+        if self.wide in FULL_PAGES and not self.situation.has_text:
             return []
         if self.situation.has_text or others != wanted:
             return ["lessons", *others[-1:]]
@@ -124,6 +126,10 @@ class Arrangement(QObject):
             self.roomy = place
             self.room_changed.emit()
 
+    def covers_stage(self, panel: str) -> bool:
+        """Return whether a panel replaces the stage. Other wide panels appear below the stage."""
+        return panel in FULL_PAGES or self.places[panel] is Place.HELP
+
     def is_closable(self, panel: str) -> bool:
         """Return whether the user can close a visible panel."""
         situation, place = self.situation, self.places[panel]
@@ -132,7 +138,7 @@ class Arrangement(QObject):
             return not situation.has_text
         if is_exploring and place in (Place.SELECTION, Place.HISTORY):
             return self.places[self.column[0]] is not Place.SELECTION
-        return is_exploring or place in COVERING_PAGES or panel in self._requests
+        return is_exploring or self.covers_stage(panel) or panel in self._requests
 
     @property
     def _requests(self) -> list[str]:
@@ -163,7 +169,7 @@ class Arrangement(QObject):
         if panel in self.shown and not self.is_closable(panel):
             return
         is_unasked = self.is_stray_key and panel not in self.situation.named
-        if self.situation.is_slide and (place in COVERING_PAGES or is_unasked):
+        if self.situation.is_slide and (self.covers_stage(panel) or is_unasked):
             return
         replaced = [place]
         if place is Place.DRAWER:
@@ -184,8 +190,8 @@ class Arrangement(QObject):
 
     def uncover_stage(self) -> None:
         """Close the pages that replace the stage."""
-        self._withdraw(COVERING_PAGES)
-        self._dismissed.update(self._at(COVERING_PAGES, self.situation.named))
+        self._requests[:] = [panel for panel in self._requests if not self.covers_stage(panel)]
+        self._dismissed.update(filter(self.covers_stage, self.situation.named))
         self.changed.emit()
 
     def forget(self, *modes: WindowMode) -> None:

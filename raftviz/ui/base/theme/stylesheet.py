@@ -151,6 +151,14 @@ QComboBox:hover { border-color: $muted; }
 QComboBox:focus { border: 2px solid $accent; padding: 2px 7px; }
 QComboBox:disabled { color: $muted; }
 QComboBox::drop-down { border: none; width: 18px; }
+QSlider#setting { min-height: 24px; }
+QSlider#setting::groove { height: 4px; background: $link; border-radius: 2px; }
+QSlider#setting::handle { width: 16px; margin: -8px 0; background: $accent; border: 2px solid $surface;
+    border-radius: 10px; }
+QSlider#setting[switch="true"] { min-width: 42px; max-width: 42px; }
+QSlider#setting[switch="true"]::groove { height: 20px; border-radius: 10px; }
+QSlider#setting[switch="true"]::handle { margin: 0; }
+QSlider#setting::handle:focus { border-color: $text; }
 QRadioButton { color: $text; spacing: 8px; padding: 2px; border: 1px solid transparent;
     border-radius: 6px; }
 QRadioButton:focus { border-color: $accent; }

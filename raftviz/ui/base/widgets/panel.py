@@ -4,11 +4,12 @@ from collections.abc import Callable
 from typing import Any
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QScrollArea, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QScrollArea, QWidget
 
 from raftviz.core.session.session import Session
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.widgets.layouts import column_layout
 
 
 class View(QWidget):
@@ -72,7 +73,7 @@ class _PanelPage(QWidget):
     contents would then have two scroll bars.
     """
 
-    def __init__(self, view: View) -> None:
+    def __init__(self, view: QWidget) -> None:
         super().__init__()
         self._view = view
 
@@ -80,6 +81,16 @@ class _PanelPage(QWidget):
     def heightForWidth(self, width: int) -> int:
         layout = self._view.layout()
         return layout.totalMinimumHeightForWidth(width) if layout else 0
+
+
+def shrinking_area(contents: QWidget) -> QScrollArea:
+    """Return an area that scrolls only if its contents cannot become smaller."""
+    page, area = _PanelPage(contents), QScrollArea()
+    column_layout(page, contents, margins=0)
+    area.setWidget(page)
+    area.setWidgetResizable(True)
+    area.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+    return area
 
 
 class LazyPanel(QWidget):
@@ -138,14 +149,8 @@ class LazyPanel(QWidget):
             self.view.let_go()
 
     def _add(self, view: View) -> None:
-        page, scrolled = _PanelPage(view), QScrollArea()
-        for parent, child in ((page, view), (self, scrolled)):
-            layout = QVBoxLayout(parent)
-            layout.setContentsMargins(0, 0, 0, 0)
-            layout.addWidget(child)
-        scrolled.setWidget(page)
-        scrolled.setWidgetResizable(True)
-        scrolled.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        scrolled = shrinking_area(view)
+        column_layout(self, scrolled, margins=0)
         # Without this call, Qt would show the new panel too late, after other pending events.
         scrolled.show()
 

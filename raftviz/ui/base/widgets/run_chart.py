@@ -13,7 +13,7 @@ pg.setConfigOptions(exitCleanup=False)
 
 
 class RunChart(pg.GraphicsLayoutWidget):
-    """A chart whose horizontal axis is the time without a leader. Row 0 of its layout is free."""
+    """A chart with two axes. Row 0 of its layout is free."""
 
     run_picked = Signal(object)
     """Emitted with the result of ``run_at`` when the user clicks a run."""

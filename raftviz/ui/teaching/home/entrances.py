@@ -25,7 +25,7 @@ ENTRANCES = {
     EXPLORE: Entrance(
         "Explore",
         "Scenarios, the whiteboard, and the paper's figures",
-        {"Experiments": ("election-timeouts", "find", "new-live")},
+        {"Experiments": ("try-a-setting", "election-timeouts", "find", "new-live")},
     ),
     TEACH: Entrance(
         "Teach",

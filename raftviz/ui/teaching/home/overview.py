@@ -56,7 +56,9 @@ class Overview(HomeSheet):
         change = partial(wanted.command.emit, "variants")
         about = "Is it still safe? If not, watch what goes wrong"
         tiles = [self._entrance(EXPLORE), Tile("variants", "Change a rule", about, change)]
-        tiles.append(self._entrance(TEACH))
+        drag = partial(wanted.command.emit, "try-a-setting")
+        about = "Drag a slider, and see the whole run change"
+        tiles += Tile("try-a-setting", "Try a setting", about, drag), self._entrance(TEACH)
         self.homework: Tile | None = None
         if preferences.homework:
             show = partial(wanted.command.emit, "homework")

@@ -1,0 +1,65 @@
+"""Runs a story again whenever one of its sliders moves."""
+
+import time
+from collections.abc import Generator
+
+from PySide6.QtCore import QObject, Signal
+
+from raftviz.tools.experiments.stories import Positions, SliderStory
+from raftviz.tools.experiments.sweep import StoryResult, run_story, running_story
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+
+
+class StoryController(QObject):
+    """The positions of a story's sliders, and the run that belongs to them.
+
+    The run is simulated in short steps, and another move abandons it. Until it ends, ``result`` is the previous run.
+    """
+
+    moved = Signal()
+    """Emitted as soon as ``positions`` changes."""
+    changed = Signal()
+    """Emitted when ``result`` or ``kept`` changes."""
+
+    def __init__(
+        self, story: SliderStory, positions: Positions | None = None, parent: QObject | None = None
+    ) -> None:
+        super().__init__(parent)
+        self.story = story
+        self.positions = story.start if positions is None else positions
+        self.result = run_story(story, self.positions)
+        self.kept: StoryResult | None = None
+        """The run that the user has kept for comparison."""
+        self._steps = BackgroundSteps(self, time.monotonic, lambda _: self.changed.emit())
+
+    def move(self, slider: int, position: int) -> None:
+        """Move one slider, but not beyond its ends."""
+        position = min(max(position, 0), len(self.story.sliders[slider].values) - 1)
+        self.set_positions((*self.positions[:slider], position, *self.positions[slider + 1 :]))
+
+    def set_positions(self, positions: Positions) -> None:
+        """Move all sliders, and return before the story runs."""
+        if positions != self.positions:
+            self.positions = positions
+            self._steps.begin(self._running())
+            self.moved.emit()
+
+    def _running(self) -> Generator[None, None, None]:
+        self.result = yield from running_story(self.story, self.positions)
+
+    def finish(self) -> None:
+        """If the run of the current positions has not ended yet, simulate it now."""
+        self._steps.stop()
+        if self.result.positions != self.positions:
+            self.result = run_story(self.story, self.positions)
+            self.changed.emit()
+
+    def keep(self) -> None:
+        """Keep the shown run for comparison, instead of the run that was kept before."""
+        self.kept = self.result
+        self.changed.emit()
+
+    def remove_kept(self) -> None:
+        """End the comparison."""
+        self.kept = None
+        self.changed.emit()

@@ -1,0 +1,133 @@
+"""A chart of a story's result for many seeds, so that one lucky run teaches nothing false."""
+
+import time
+from collections.abc import Generator
+from itertools import chain
+
+import pyqtgraph as pg
+from PySide6.QtCore import QPointF, QSize
+from PySide6.QtGui import QHideEvent, QShowEvent
+
+from raftviz.system.plurals import counted
+from raftviz.tools.experiments.stories import Positions
+from raftviz.tools.experiments.sweep import CurvePoint, curve_label, curve_steps
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.theme import blend
+from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.run_chart import RunChart
+from raftviz.ui.tools.experiments.story_controller import StoryController
+
+_SLICE_S = 0.005
+"""The simulation pauses after this time in seconds, so that a drag stays smooth."""
+
+
+class StoryCurve(RunChart):
+    """The median and the range of the result at each position of the first slider. A click moves this slider.
+
+    The chart simulates only while it is visible. Its owner places the ``caption``.
+    """
+
+    def __init__(self, controller: StoryController) -> None:
+        super().__init__("The result of many runs")
+        self._controller, self._slider = controller, controller.story.sliders[0]
+        self._curves: dict[Positions, tuple[CurvePoint, ...]] = {}
+        self._tasks: dict[Positions, Generator[None, None, None]] = {}
+        """The simulation of each curve, by the positions of the other sliders."""
+        self._steps = BackgroundSteps(self, time.monotonic, slice_s=_SLICE_S, pause_ms=1)
+        self.caption = text_label(tone="muted")
+        self._ranges, self._medians = pg.PlotCurveItem(), pg.PlotCurveItem()
+        self._marks = pg.ScatterPlotItem()
+        for item in (self._ranges, self._medians, self._marks):
+            self.box.addItem(item)
+        self.ci.setContentsMargins(0, 8, 0, 0)
+        self._heights.setStyle(maxTickLevel=0)
+        self.run_picked.connect(lambda position: controller.move(0, position))
+        controller.changed.connect(self._follow)
+
+    @property
+    def points(self) -> tuple[CurvePoint, ...]:
+        """The results so far."""
+        return self._curves.get(self._controller.result.positions[1:], ())
+
+    def _follow(self) -> None:
+        positions = self._controller.result.positions
+        if self.isVisible():
+            self._steps.begin(self._tasks.setdefault(positions[1:], self._simulating(positions)))
+        self._draw()
+
+    def _simulating(self, positions: Positions) -> Generator[None, None, None]:
+        for points in curve_steps(self._controller.story, positions):
+            if points:
+                self._curves[positions[1:]] = points
+                self._draw()
+            yield
+
+    def _draw(self) -> None:
+        points, theme, texts = self.points, self._theme, self._slider.texts
+        self._ranges.setData(
+            [point.position for point in points for _ in range(2)],
+            [*chain.from_iterable((point.low, point.high) for point in points)],
+            connect="pairs",
+            pen=pg.mkPen(blend(theme.surface, theme.muted, 0.4), width=5),
+        )
+        medians, current = [point.median for point in points], self._controller.result.positions[0]
+        self._medians.setData(medians, pen=pg.mkPen(theme.text, width=1.5), antialias=True)
+        crosses = [(point.position, point.high) for point in points if point.unfinished]
+        marks = [
+            {"pos": (current, median), "size": 13, "brush": theme.accent}
+            for median in medians[current : current + 1]
+        ]
+        marks += [{"pos": at, "symbol": "x", "size": 9, "brush": theme.text} for at in crosses]
+        self._marks.setData(marks, pen=None, antialias=True)
+        top, last = max([1.0, *(point.high for point in points)]), len(texts) - 1
+        # The margins leave room for the texts below the first and the last position.
+        self.box.setRange(xRange=(-0.2 * last, 1.3 * last), yRange=(-0.08 * top, 1.1 * top))
+        is_short = self.fontMetrics().horizontalAdvance(texts[-1]) < self.width() / 5
+        labelled = sorted({0, last // 2 if is_short else 0, last})
+        self._times.setTicks([[(position, texts[position]) for position in labelled]])
+        self._heights.setWidth(self.fontMetrics().horizontalAdvance("00000") + 4)
+        self.caption.setText(
+            f"The {curve_label(self._controller.story)} in {counted(points[0].runs if points else 0, 'run')} "
+            "of each setting. The line is the median, and bars show the range."
+            + (" At ×, some runs did not finish." if crosses else "")
+        )
+        self.setAccessibleDescription(self._describe(current))
+
+    def _describe(self, position: int) -> str:
+        if not self.points:
+            return ""
+        point = self.points[position]
+        text = (
+            f"{self._slider.texts[position]}: the median is {round(point.median, 1):g}, and the results "
+            f"range from {point.low:.0f} to {point.high:.0f}."
+        )
+        if point.unfinished:
+            text += f" {point.unfinished} of {counted(point.runs, 'run')} did not finish."
+        return text
+
+    def run_at(self, at: QPointF) -> int:
+        """Return the position of the slider that is nearest to this point."""
+        return min(max(round(self._point(at).x()), 0), len(self._slider.values) - 1)
+
+    def words_at(self, at: QPointF) -> str:
+        """Return the results at the nearest position of the slider."""
+        return self._describe(self.run_at(at))
+
+    @guarded(default=QSize())
+    def sizeHint(self) -> QSize:
+        return QSize(200, 11 * self.fontMetrics().height())
+
+    @guarded(default=QSize())
+    def minimumSizeHint(self) -> QSize:
+        return QSize(100, 6 * self.fontMetrics().height())
+
+    @guarded
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        self._follow()
+
+    @guarded
+    def hideEvent(self, event: QHideEvent) -> None:
+        super().hideEvent(event)
+        self._steps.stop()

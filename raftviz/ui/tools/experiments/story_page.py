@@ -1,0 +1,128 @@
+"""The page *Try a setting*, on which the user chooses a ready story and drags its sliders."""
+
+from functools import partial
+
+from PySide6.QtWidgets import QSizePolicy, QWidget
+
+from raftviz.core.properties.checker import Checker
+from raftviz.core.reference.panel_titles import PanelId
+from raftviz.core.session.session import Session
+from raftviz.files.session_file import SessionFile
+from raftviz.system.generators import result_of
+from raftviz.tools.experiments.stories import SliderStory, shipped_stories, shipped_story
+from raftviz.tools.experiments.sweep import StoryResult
+from raftviz.ui.base.files.session_opener import SessionOpener
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.theme.theme import LIGHT, Theme
+from raftviz.ui.base.widgets.buttons import small_button
+from raftviz.ui.base.widgets.flow_row import FlowRow
+from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
+from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
+from raftviz.ui.base.widgets.panel import View, shrinking_area
+from raftviz.ui.tools.experiments.story_controller import StoryController
+from raftviz.ui.tools.experiments.story_sliders import StorySliders
+from raftviz.ui.tools.experiments.story_view import StoryView
+
+_KEY = "Slanted lines are messages, and green dots are tickets."
+_TIMERS = "Thin bars are election timers."
+_CLICK = "Click the timeline to watch that moment."
+
+
+class StorySheet(QWidget):
+    """One story: its sliders and its curve on the left, and its texts and timelines on the right."""
+
+    def __init__(self, story: SliderStory) -> None:
+        super().__init__()
+        self.controller = StoryController(story, parent=self)
+        self.sliders = StorySliders(self.controller)
+        self.view = StoryView(self.controller, places_curve=False)
+        left, right = QWidget(), QWidget()
+        column = column_layout(left, self.sliders, None, margins=(0, 0, 6, 0), spacing=4)
+        if (curve := self.view.curve) is not None:
+            curve.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Maximum)
+            add_items(column, 8, curve.caption, (curve, 100))
+        key = " ".join((_KEY, _TIMERS, _CLICK) if story.shows_timers else (_KEY, _CLICK))
+        column_layout(
+            right,
+            text_label(story.about, scale=READING_SCALE),
+            (self.view, 1),
+            text_label(key, tone="muted"),
+            text_label(f"What the model leaves out: {story.omits}", tone="muted"),
+            margins=(0, 0, 6, 0),
+        )
+        row_layout(
+            self, (shrinking_area(left), 3), (shrinking_area(right), 7), margins=0, spacing=24
+        )
+        self.setFocusProxy(self.sliders)
+
+
+class StoryPage(View):
+    """Shows one of the ready stories. Each story keeps its positions and its comparison."""
+
+    def __init__(self, context: AppContext) -> None:
+        super().__init__()
+        self._context, self._theme = context, LIGHT
+        self._stories = {name: shipped_story(name) for name in shipped_stories()}
+        self._sheets: dict[str, StorySheet] = {}
+        self._watched: Session | None = None
+        """The run that this page has opened, until the user returns to the page."""
+        self.buttons = {
+            name: small_button(name, story.title, partial(self.choose, name), "")
+            for name, story in self._stories.items()
+        }
+        row = FlowRow(*self.buttons.values())
+        self._column = column_layout(self, row, margins=(16, 6, 10, 10), spacing=14)
+        self.choose(next(iter(self._stories)))
+
+    def choose(self, name: str) -> None:
+        """Show the ready story with this name."""
+        for other, button in self.buttons.items():
+            button.setCheckable(True)
+            button.setChecked(other == name)
+        for sheet in self._sheets.values():
+            sheet.hide()
+        if name not in self._sheets:
+            sheet = self._sheets[name] = StorySheet(self._stories[name])
+            sheet.view.open_wanted.connect(self._open_run)
+            self._column.addWidget(sheet, 1)
+        self.sheet = self._sheets[name]
+        self.sheet.view.set_theme(self._theme)
+        self.sheet.show()
+        self.setFocusProxy(self.sheet)
+        self.setFocus()
+
+    def show_session(self, session: Session) -> None:
+        """Do nothing, because a story does not depend on the open session."""
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply the colors of ``theme``."""
+        self._theme = theme
+        self.sheet.view.set_theme(theme)
+
+    def show_seen(self, *, seen: bool) -> None:
+        """Pause the open run, because this page hides its stage and its play bar."""
+        if seen:
+            self._watched = None
+            self._context.session.pause()
+
+    def _open_run(self, result: StoryResult, time_us: int) -> None:
+        """Open a copy of a run, so that the user's actions do not change the timelines on this page."""
+        title = f"{result.story.title} ({result.story.positions_text(result.positions)})"
+        session = Session(result.history, Checker(result.history), title)
+        session.seek(time_us)
+        file, opener = SessionFile(session), self._context.get(SessionOpener)
+        result_of(file.writing())
+        open_copy = partial(opener.open_text, file.written, "the run", self._show_stage, tells=True)
+        opener.leave_lesson_to("watch this run", "Watch run", open_copy)
+
+    def _show_stage(self) -> None:
+        context = self._context
+        context.session.pause()
+        context.show_panel(PanelId.CLUSTER)
+        self._watched = context.session.session
+        back = partial(context.show_panel, PanelId.TRY_A_SETTING)
+        context.modes.enter(
+            Mode("Back to “Try a setting”", lambda: context.session.session is self._watched, back)
+        )
+        context.update_actions()

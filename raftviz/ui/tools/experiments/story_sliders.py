@@ -1,0 +1,106 @@
+"""The sliders of a story, with the result of its run below them."""
+
+from functools import partial
+
+from PySide6.QtCore import QEvent, QSignalBlocker, Qt
+from PySide6.QtGui import QMouseEvent, QWheelEvent
+from PySide6.QtWidgets import QSlider, QStyle, QWidget
+
+from raftviz.tools.experiments.sliders import Slider
+from raftviz.ui.base.qt.accessibility import announce
+from raftviz.ui.base.qt.menu_keys import keep_keys
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, field_label, text_label
+from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
+from raftviz.ui.base.widgets.plain_text import set_plain
+from raftviz.ui.tools.experiments.story_controller import StoryController
+
+_Key = Qt.Key
+_KEYS = (_Key.Key_Left, _Key.Key_Right, _Key.Key_Up, _Key.Key_Down, _Key.Key_Home, _Key.Key_End)
+
+_HANDLE_PX = 20
+"""The width of a slider's handle in the style sheet."""
+
+
+class SettingSlider(QSlider):
+    """A slider whose handle jumps to the mouse. For “off” and “on”, it is a switch that each click toggles."""
+
+    def __init__(self, slider: Slider) -> None:
+        super().__init__(Qt.Orientation.Horizontal)
+        self._is_switch = slider.is_switch
+        self.setObjectName("setting")
+        self.setProperty("switch", slider.is_switch)
+        self.setRange(0, len(slider.values) - 1)
+        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        self.setCursor(Qt.CursorShape.PointingHandCursor)
+
+    @guarded(default=False)
+    def event(self, event: QEvent) -> bool:
+        """Keep the keys of a slider from the window's shortcuts."""
+        return keep_keys(event, _KEYS) or super().event(event)
+
+    @guarded
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        if self._is_switch and event.button() is Qt.MouseButton.LeftButton:
+            self.setValue(1 - self.value())
+        self.mouseMoveEvent(event)
+
+    @guarded
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        if event.buttons() & Qt.MouseButton.LeftButton and not self._is_switch:
+            x, span = round(event.position().x() - _HANDLE_PX / 2), self.width() - _HANDLE_PX
+            self.setValue(QStyle.sliderValueFromPosition(0, self.maximum(), x, span))
+
+    @guarded
+    def wheelEvent(self, event: QWheelEvent) -> None:
+        """Let the page scroll, and keep the value."""
+        event.ignore()
+
+
+class StorySliders(QWidget):
+    """A column with the sliders of a story, and the result in one large sentence."""
+
+    def __init__(self, controller: StoryController) -> None:
+        super().__init__()
+        self._controller = controller
+        self.sliders = [SettingSlider(slider) for slider in controller.story.sliders]
+        self.values = [text_label(bold=True, wraps=False) for _ in self.sliders]
+        self.headline = text_label(scale=TASK_SCALE, bold=True)
+        self.second_line = text_label(tone="muted", scale=READING_SCALE)
+        self.notes = text_label(tone="strong")
+        column = column_layout(self, margins=0, spacing=2)
+        for index, slider in enumerate(controller.story.sliders):
+            widget = self.sliders[index]
+            label = field_label(slider.label, widget)
+            set_plain(label, slider.label)
+            label.setWordWrap(True)
+            row = row_layout(None, (label, 1), self.values[index], spacing=8)
+            column.addLayout(row)
+            (row if slider.is_switch else column).addWidget(widget)
+            column.addSpacing(8)
+            widget.valueChanged.connect(partial(controller.move, index))
+        add_items(column, 4, self.headline, self.second_line, self.notes)
+        if self.sliders:
+            self.setFocusProxy(self.sliders[0])
+        controller.moved.connect(self._show_positions)
+        controller.changed.connect(self._show_result)
+        self._show_positions()
+        self._show_result()
+
+    def _show_positions(self) -> None:
+        for index, position in enumerate(self._controller.positions):
+            widget = self.sliders[index]
+            text = self._controller.story.sliders[index].texts[position]
+            with QSignalBlocker(widget):
+                widget.setValue(position)
+            widget.setAccessibleDescription(text)
+            set_plain(self.values[index], text)
+
+    def _show_result(self) -> None:
+        result = self._controller.result
+        set_plain(self.headline, result.headline)
+        set_plain(self.second_line, result.second_line)
+        set_plain(self.notes, "\n".join(result.notes))
+        self.notes.setVisible(bool(result.notes))
+        if self.isVisible():
+            announce(self, f"{result.story.positions_text(result.positions)}. {result.headline}")
