@@ -44,7 +44,7 @@ class ViewUpdater(QObject):
         self._show_reason()
         self.show_playback()
         self._show_selection()
-        self._window.timeline.fit_all()
+        self._window.timeline.show_last_activity()
 
     def _show_state(self) -> None:
         """Update all panels after an event, an edit, or a change of the displayed time."""

@@ -20,6 +20,7 @@ from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.base.theme.time_axis import Lanes
 
 _USUAL_FONT_PX = 12.0
+_THICKEST_PX = 9.0
 _LOW_PITCH_PX = 15.0
 """If the row of a server is lower than this, the timeline has its compact form."""
 
@@ -89,7 +90,7 @@ class Style:
 
         ``part`` is 1 for a leader and smaller for other roles.
         """
-        return max(2.0, min(13 * self.unit, lanes.pitch * 0.6) * part)
+        return max(1.5, min(7 * self.unit, lanes.pitch * 0.6) * part)
 
     def line_color(self, term: int, strength: float = 1.0) -> QColor:
         """Return the color of a term's lines. With a lower ``strength``, the color is paler."""
@@ -98,13 +99,10 @@ class Style:
             color = blend(self.theme.muted, color, strength**3)
         return QColor(blend(self.theme.surface, color, strength))
 
-    def message_pen(self, kind: Kind, term: int) -> QPen:
-        """Return the pen for the line of a message."""
-        pen = QPen(self.line_color(term, kind.strength), kind.width * max(1.0, self.unit))
-        if kind.line == "dashed":
-            pen.setDashPattern([3.0, 2.5])
-        pen.setCapStyle(Qt.PenCapStyle.FlatCap)
-        return pen
+    def message_pen(self, kind: Kind, term: int, load: int) -> QPen:
+        """Return the pen for the line of a message that carries ``load`` entries."""
+        width = min(kind.width * max(load, 1) ** 0.65, _THICKEST_PX)
+        return pen(self.line_color(term, kind.strength), width * max(1.0, self.unit))
 
 
 def pen(color: str | QColor, width: float = 1.0, *dashes: float) -> QPen:

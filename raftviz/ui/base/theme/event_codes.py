@@ -11,35 +11,34 @@ class Kind(IntEnum):
     """The kind of a message: its number, and the style of its line on the timeline.
 
     ``width`` is in pixels, and ``strength`` is the opacity from 0 to 1. ``end`` is the symbol at
-    the end of the line: ``"arrow"``, ``"bar"`` (for a rejection), or ``""`` for no symbol.
+    the end of the line: ``"arrow"``, ``"bar"`` (for a rejection), ``"dot"`` (for a client's result), or
+    ``""`` for no symbol. Heartbeats and their responses have the lowest numbers.
     """
 
-    line: str
     width: float
     strength: float
     end: str
 
-    def __new__(
-        cls, number: int, line: str = "", width: float = 0, strength: float = 0, end: str = ""
-    ) -> Self:
+    def __new__(cls, number: int, width: float = 0, strength: float = 0, end: str = "") -> Self:
         """Return the kind with this number and this line style."""
         kind = int.__new__(cls, number)
         kind._value_ = number
-        kind.line, kind.width, kind.strength, kind.end = line, width, strength, end
+        kind.width, kind.strength, kind.end = width, strength, end
         return kind
 
-    HEARTBEAT = 0, "solid", 1.0, 0.75
-    HEARTBEAT_ANSWER = 1, "dashed", 1.0, 0.68
-    ENTRIES = 2, "solid", 1.8, 1.0, "arrow"
-    ENTRIES_ANSWER = 3, "dashed", 1.3, 0.85, "arrow"
-    ENTRIES_REFUSED = 4, "dashed", 1.3, 0.85, "bar"
-    VOTE_REQUEST = 5, "solid", 1.8, 1.0, "arrow"
-    VOTE_GRANTED = 6, "dashed", 1.5, 1.0, "arrow"
-    VOTE_REFUSED = 7, "dashed", 1.5, 1.0, "bar"
-    CLIENT_REQUEST = 8, "solid", 1.2, 1.0, "arrow"
-    CLIENT_ANSWER = 9, "dashed", 1.2, 1.0, "arrow"
-    OTHER = 10, "solid", 1.6, 1.0, "arrow"
-    OTHER_ANSWER = 11, "dashed", 1.3, 0.85, "arrow"
+    HEARTBEAT = 0, 1.0, 0.28
+    HEARTBEAT_ANSWER = 1, 1.0, 0.2
+    ENTRIES = 2, 1.7, 1.0, "arrow"
+    ENTRIES_ANSWER = 3, 1.0, 0.75
+    ENTRIES_REFUSED = 4, 1.0, 0.85, "bar"
+    VOTE_REQUEST = 5, 1.0, 0.9, "arrow"
+    VOTE_GRANTED = 6, 1.0, 0.85
+    VOTE_REFUSED = 7, 1.0, 0.5, "bar"
+    CLIENT_REQUEST = 8, 1.0, 0.75, "arrow"
+    CLIENT_ANSWER = 9, 1.0, 0.75, "dot"
+    OTHER = 10, 1.6, 1.0, "arrow"
+    OTHER_ANSWER = 11, 1.0, 0.75
+    CLIENT_REFUSED = 12, 1.0, 0.75, "bar"
 
 
 class MessageFate(IntEnum):

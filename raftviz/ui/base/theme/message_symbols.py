@@ -18,13 +18,13 @@ SHAPES: dict[Shape, Kind] = {
     "pre_granted": Kind.VOTE_GRANTED,
     "pre_refused": Kind.VOTE_REFUSED,
     "box": Kind.OTHER,
-    "received": Kind.OTHER,
+    "received": Kind.OTHER_ANSWER,
     "crown": Kind.OTHER,
     "lens": Kind.OTHER,
     "lens_answer": Kind.OTHER_ANSWER,
     "ask": Kind.CLIENT_REQUEST,
     "done": Kind.CLIENT_ANSWER,
-    "hint": Kind.CLIENT_ANSWER,
+    "hint": Kind.CLIENT_REFUSED,
 }
 """For each kind of message, its line on the timeline."""
 

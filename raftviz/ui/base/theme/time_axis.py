@@ -213,6 +213,7 @@ class VisibleTimeRange:
         """Whether the user is dragging the time cursor."""
         self._follows = True
         self._untouched, self._fits = True, False
+        self._is_opened = False
 
     def show(self, now_us: int, head_us: int, grain: int = 1) -> None:
         """Move the range so that the time cursor at ``now_us`` is visible.
@@ -257,6 +258,17 @@ class VisibleTimeRange:
         self.look(self.scale.fitted(last_us, self.begins_us))
         self._fits = True
 
+    def open_on(self, first_us: int, last_us: int) -> None:
+        """Show this period with margins, unless the user has chosen a range. Include a time cursor near it."""
+        if not self._untouched:
+            return
+        span_us = max(last_us - first_us, _SHORTEST_FIT_US)
+        start_us = max(first_us - 0.1 * span_us, self.begins_us)
+        end_us = max(last_us + 0.1 * span_us, start_us + span_us)
+        if self._now_us <= end_us + span_us / 2:
+            end_us = max(end_us, self._now_us)
+        self.scale, self._is_opened = self.scale.fitted(end_us, start_us), True
+
     def look_at(self, first_us: float, last_us: float) -> None:
         """Show the time from ``first_us`` to ``last_us``."""
         per_px = (last_us - first_us) / self.scale.width
@@ -272,8 +284,11 @@ class VisibleTimeRange:
         width = max(width, 50.0)
         if width == self.scale.width:
             return
+        span_us = self.scale.end_us - self.scale.start_us
         self.scale = attrs.evolve(self.scale, width=width)
-        if self._untouched:
+        if self._untouched and self._is_opened:
+            self.scale = attrs.evolve(self.scale, us_per_px=span_us / width)
+        elif self._untouched:
             self.scale = self._home(self.scale.width).keeping(self._now_us)
         elif self._fits:
             self.fit()

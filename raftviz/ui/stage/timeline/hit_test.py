@@ -24,7 +24,7 @@ from raftviz.ui.stage.timeline.scene import (
     arrows,
     legs_in,
 )
-from raftviz.ui.stage.timeline.shown_messages import shown_rows
+from raftviz.ui.stage.timeline.shown_messages import arrows_and_streams
 
 Hit = ActionMark | Band | int
 """What is at the mouse position: an action, a change of a server's state, or a message.
@@ -88,7 +88,9 @@ def _nearest_leg(
     scale = picture.scale
     first, last = (scale.time_us(pointer.x + side * pointer.reach) for side in (-1, 1))
     rows = legs_in(index, first, last, head_us)
-    rows = shown_rows(index, rows, picture.shown, picture.known_count)
+    rows, _ = arrows_and_streams(
+        index, rows, scale, picture.known_count, heartbeats=picture.has_heartbeats
+    )
     if not len(rows):
         return None
     distance = _distance(arrows(index, rows, scale, picture.lanes, head_us), pointer)

@@ -11,8 +11,8 @@ from functools import partial
 import numpy as np
 
 from raftviz.core.session.branch_index import BranchIndex, Indexes
-from raftviz.core.session.int_columns import Columns
-from raftviz.core.sim.actions.types import Drop
+from raftviz.core.session.int_columns import Columns, Ints
+from raftviz.core.sim.actions.types import Drop, MessageAction
 from raftviz.core.sim.events import Acted, Delivered, Lost
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import SHUT_DOWN, Host, Status
@@ -24,9 +24,13 @@ from raftviz.raft.messages import AppendEntriesRequest, Message
 from raftviz.ui.base.theme.event_codes import ROLE_WORDS, Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.message_symbols import SHAPES, shape_of
 from raftviz.ui.stage.model.islands import Groups, groups_of
+from raftviz.ui.stage.timeline.election_timers import TimerBar, ended_timer
 
 WHOLE_WAY = 1_000_000
 """If the column ``part`` of ``legs`` has this value, the message has reached the receiver."""
+
+_ACTIVITY_US = 2_000_000
+"""The longest period on which the timeline opens. It has room for several failed elections."""
 
 _STATUS = {status: StatusCode[status.name] for status in Status}
 _ROLES = {words: role for role, words in ROLE_WORDS.items()}
@@ -68,6 +72,8 @@ class TimelineIndex(BranchIndex):
     - ``part``: the part of the path that the message had completed at ``since``.
     - ``event`` and ``ended``: the numbers of the events that began and ended the leg.
     - ``held``: 1 if an action holds the message back.
+    - ``changed``: 1 if an action on the message began the leg.
+    - ``load``: the number of entries that the message carries.
 
     ``held_rows`` contains the numbers of the rows for held messages. These legs can last longer
     than ``longest_us``, the duration of the longest other leg.
@@ -78,8 +84,10 @@ class TimelineIndex(BranchIndex):
 
     ``marks`` has one row per action. If the action concerns no single server, ``lane`` is 0.
 
-    ``splits`` has the time, the event and the islands of each change of the islands. ``decisive``
-    caches the results of ``shown_messages``.
+    ``splits`` has the time, the event and the islands of each change of the islands.
+
+    ``timers`` has the election timers that matter, in the order in which they ended. None of them is longer
+    than ``longest_timer_us``.
     """
 
     def __init__(
@@ -94,7 +102,8 @@ class TimelineIndex(BranchIndex):
         self.held_rows: list[int] = []
         self._initial = history.settings.configuration
         self._flying: dict[int, int] = {}
-        self.decisive: dict[int, bool] = {}
+        self.timers: list[TimerBar] = []
+        self.longest_timer_us = 0
         if parent is None:
             self._begin_fresh()
         else:
@@ -126,10 +135,30 @@ class TimelineIndex(BranchIndex):
         since = self.legs.column("since")[rows].min() if rows else self.head_us
         return min(int(since), self.head_us)
 
+    def fates(self, rows: Ints, known_count: int) -> Ints:
+        """Return what happened to these legs in the first ``known_count`` events."""
+        is_known = self.legs.column("ended")[rows] < known_count
+        return np.where(is_known, self.legs.column("fate")[rows], MessageFate.FLYING)
+
+    def last_activity(self, count: int) -> tuple[int, int] | None:
+        """Return the last period of the first ``count`` events in which more than heartbeats happened."""
+        carries = self.legs.column("kind") > Kind.HEARTBEAT_ANSWER
+        # A leader repeats its entries to a crashed server forever, so only arrivals count.
+        carries &= self.legs.column("fate") == MessageFate.ARRIVED
+        messages = self.legs.column("ended")[carries]
+        others = (table.column("event") for table in (self.marks, *self.spans.values()))
+        events = np.concatenate([messages, *others])
+        events = events[(events >= 0) & (events < count)]
+        if not len(events):
+            return None
+        last_us = self.branch[int(events.max())].time_us
+        first = events[events >= self.branch.count_at(last_us - _ACTIVITY_US)].min()
+        return self.branch[int(first)].time_us, last_us
+
     def _begin_fresh(self) -> None:
         self.legs = Columns(
             "id", "source", "target", "kind", "term", "since", "end", "arrives", "part", "event",
-            "ended", "fate", "planned", "held", room=len(self.branch),
+            "ended", "fate", "planned", "held", "changed", "load", room=len(self.branch),
         )  # fmt: skip
         self.marks = Columns("time", "lane", "event")
         self.spans: dict[int, Columns] = {}
@@ -156,7 +185,8 @@ class TimelineIndex(BranchIndex):
         }
         self.marks = parent.marks.first(int(np.searchsorted(parent.marks.column("event"), fork)))
         self.splits = [split for split in parent.splits if split[1] < fork]
-        self.longest_us = parent.longest_us
+        self.timers = [timer for timer in parent.timers if timer.event < fork]
+        self.longest_us, self.longest_timer_us = parent.longest_us, parent.longest_timer_us
         self.held_rows = [row for row in parent.held_rows if row < size]
         self.has_clients = bool((self.legs.column("kind") == Kind.CLIENT_REQUEST).any())
 
@@ -166,7 +196,7 @@ class TimelineIndex(BranchIndex):
         for flight in record.flights:
             self._launch(flight, number, record)
         if record.part > 0:
-            self._note_span(number, record)
+            self._note_host(number, record)
         if type(record.after) is Network or record.creates_server:
             islands = groups_of(tuple(self.spans), self.history.network_at(self.branch, number + 1))
             if islands != self.splits[-1][2]:
@@ -174,11 +204,16 @@ class TimelineIndex(BranchIndex):
         if type(record.event) is Acted:
             self.marks.append(record.time_us, max(0, record.part), number)
 
-    def _note_span(self, number: int, record: Record) -> None:
-        """If an event changed a server's term, role or status, add a row to ``spans``."""
+    def _note_host(self, number: int, record: Record) -> None:
+        """Note if an event ended a server's timer, or changed its term, role or status."""
         before, after = record.before, record.after
         if not isinstance(before, Host) or not isinstance(after, Host):
             return
+        if timer := ended_timer(number, record, before, after):
+            self.timers.append(timer)
+            self.longest_timer_us = max(
+                self.longest_timer_us, timer.end_us + timer.spare_us - timer.start_us
+            )
         was, now = before.server, after.server
         if (
             was.current_term != now.current_term
@@ -216,7 +251,11 @@ class TimelineIndex(BranchIndex):
         term = getattr(flight.message, "term", 0)
         part = round(_part(flight, since) * WHOLE_WAY) if flight.sent_us < since else 0
         leg = (flight.id, *ends, kind, term, since, due, flight.arrives_us, part, number)
-        row = self._flying[flight.id] = self.legs.append(*leg, NEVER, MessageFate.FLYING, due, held)
+        changed = type(record.event) is Acted and isinstance(record.event.act, MessageAction)
+        load = len(getattr(flight.message, "entries", ()))
+        row = self._flying[flight.id] = self.legs.append(
+            *leg, NEVER, MessageFate.FLYING, due, held, changed, load
+        )
         if held:
             self.held_rows.append(row)
         else:

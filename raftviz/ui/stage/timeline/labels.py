@@ -137,7 +137,7 @@ def placed_words(
     placed = [word_of(saying) for saying in near if saying.tone == "broken"]
     for symbol in symbols:
         taken.add(symbol, margin=1)
-    placed += [word_of(saying) for saying in near if saying.tone == "text"]
+    placed += [word_of(saying) for saying in near if saying.tone == "text" and saying.text]
     return tuple(word for word in placed if word and word.box.x + word.box.w >= 0)
 
 

@@ -5,22 +5,22 @@ from itertools import groupby
 
 import attrs
 from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
-from PySide6.QtGui import QBrush, QColor, QPainter
+from PySide6.QtGui import QBrush, QColor, QPainter, QPen
 
 from raftviz.ui.base.theme.chart_style import Style, colored, pen
 from raftviz.ui.base.theme.event_codes import DOWN, Kind, MessageFate, RoleCode, StatusCode
 from raftviz.ui.base.theme.theme import blend
 from raftviz.ui.stage.timeline.scene import Arrows, Band, Split, TimelinePicture
-from raftviz.ui.stage.timeline.shown_messages import Shown
+from raftviz.ui.stage.timeline.shown_messages import Stream
 
 _DASHES = {RoleCode.LEARNER: (2.6, (5.0, 1.6)), RoleCode.NOT_A_MEMBER: (1.4, (8.0, 6.0))}
 """The widths and dash patterns of the lines of servers that do not vote."""
 
 _STRONG = {Kind.HEARTBEAT: Kind.OTHER, Kind.HEARTBEAT_ANSWER: Kind.OTHER_ANSWER}
-"""A heartbeat that matters looks like any other message."""
+"""A heartbeat that is selected, or shown without the others, looks like any other message."""
 
 _THIN = 0.2
-_THICKNESS = {RoleCode.LEADER: 1.0, RoleCode.CANDIDATE: 0.72, RoleCode.PRE_CANDIDATE: 0.72}
+_THICKNESS = {RoleCode.LEADER: 0.8, RoleCode.CANDIDATE: 1.0, RoleCode.PRE_CANDIDATE: 1.0}
 """The thickness of a server's line while it has this role. For other roles, the line is thin."""
 
 
@@ -33,9 +33,11 @@ def paint_chart(painter: QPainter, picture: TimelinePicture, style: Style) -> No
     painter.setBrushOrigin(QPointF(-picture.scale.start_us / picture.scale.us_per_px % 8, 0))
     chart = _Chart(painter, picture, style)
     chart.ground()
+    for stream in picture.streams:
+        chart.stream(stream)
     for split in picture.splits:
         chart.split(split)
-    chart.arrows(picture.arrows, is_strong=picture.shown is not Shown.ALL)
+    chart.arrows(picture.arrows, is_strong=not picture.has_heartbeats)
     for band in picture.bands:
         chart.band(band)
 
@@ -100,8 +102,19 @@ class _Chart:
             servers = list(neighbors)
             top = lanes.y(servers[0]) - lanes.pitch / 2 + gap
             box = QRectF(left, top, right - left, len(servers) * lanes.pitch - 2 * gap)
-            fill = blend(theme.surface, theme.timer, 0.13 if island == largest else 0.28)
+            fill = QColor(theme.timer)
+            fill.setAlphaF(0.13 if island == largest else 0.28)
             colored(self.painter, None, fill).drawRoundedRect(box, 5, 5)
+
+    def stream(self, stream: Stream) -> None:
+        """Paint a band in the place of messages that are too dense for arrows."""
+        scale, lanes, theme = self.picture.scale, self.picture.lanes, self.style.theme
+        left = max(scale.x(stream.start_us), -20.0)
+        right = min(scale.x(stream.end_us), self.picture.head_x, scale.width + 20.0)
+        box = QRectF(QPointF(left, lanes.y(stream.top)), QPointF(right, lanes.y(stream.bottom)))
+        color = blend(theme.surface, theme.term(stream.term).line, 0.26)
+        self.smooth(on=True)
+        self.painter.fillRect(box.adjusted(-1, -4, 1, 4), QColor(color))
 
     # Arrows
 
@@ -109,24 +122,30 @@ class _Chart:
         """Paint messages. Unless ``is_strong`` is True, heartbeats are pale."""
         style = self.style
         self.smooth(on=True)
-        alike: defaultdict[tuple[Kind, int], list[tuple[QLineF, int]]] = defaultdict(list)
-        columns = (arrows.kind, arrows.term, arrows.fate, arrows.held)
+        alike: defaultdict[tuple[Kind, int, int], list[tuple[QLineF, int]]] = defaultdict(list)
+        columns = (arrows.kind, arrows.term, arrows.fate, arrows.held, arrows.load)
         table = zip(_lines(arrows), *(column.tolist() for column in columns), strict=True)
-        for line, number, term, fate, held in table:
+        for line, number, term, fate, held, load in table:
             kind = Kind(number)
             if held:
                 self.held(line)
             else:
-                alike[_STRONG.get(kind, kind) if is_strong else kind, term].append((line, fate))
-        for (kind, term), some in sorted(alike.items()):
-            self.painter.setPen(style.message_pen(kind, term))
+                alike[_STRONG.get(kind, kind) if is_strong else kind, term, load].append(
+                    (line, fate)
+                )
+        for (kind, term, load), some in sorted(alike.items()):
+            stroke = style.message_pen(kind, term, load)
+            self.painter.setPen(stroke)
             self.painter.drawLines([line for line, _ in some])
             for line, fate in some:
                 if kind.end and fate in (MessageFate.ARRIVED, MessageFate.WAITS):
-                    self.end(line, kind, style.line_color(term, kind.strength))
-        for line, fate in (stroke for some in alike.values() for stroke in some):
-            if fate == MessageFate.LOST:
-                self.cross(line.p2())
+                    self.end(line, kind, stroke)
+        for (kind, _, _), some in sorted(alike.items()):
+            for line, fate in some:
+                if fate == MessageFate.LOST:
+                    self.cross(
+                        line.p2(), style.theme.faint if kind in _STRONG else style.theme.text
+                    )
 
     def held(self, line: QLineF) -> None:
         """Paint a message that an action holds back, as a dotted line after a pause symbol."""
@@ -136,28 +155,33 @@ class _Chart:
         for side in (-1.9 * unit, 1.9 * unit):
             self.painter.drawLine(QLineF(x + side, y - 4.2 * unit, x + side, y + 4.2 * unit))
 
-    def cross(self, at: QPointF) -> None:
+    def cross(self, at: QPointF, color: str) -> None:
         """Paint the end of a lost message. The cross fits between two lanes."""
         arm = min(3.2 * self.style.unit, 0.2 * self.picture.lanes.pitch)
-        self.painter.setPen(pen(self.style.theme.text, 1.5 * self.style.unit))
+        self.painter.setPen(pen(color, 1.5 * self.style.unit))
         for corner in (QPointF(arm, arm), QPointF(arm, -arm)):
             self.painter.drawLine(QLineF(at - corner, at + corner))
 
-    def end(self, line: QLineF, kind: Kind, color: QColor) -> None:
-        """Paint an arrowhead or a bar at the end of a message's line."""
+    def end(self, line: QLineF, kind: Kind, stroke: QPen) -> None:
+        """Paint an arrowhead, a bar or a dot at the end of a message's line."""
         unit, length = self.style.unit, max(line.length(), 1e-6)
+        color, theme = stroke.color(), self.style.theme
+        if kind.end == "dot":
+            colored(self.painter, None, theme.good).drawEllipse(line.p2(), 3.6 * unit, 3.6 * unit)
+            return
         along = QPointF(line.dx() / length, line.dy() / length)
         across = QPointF(-along.y(), along.x())
         # The receiver's band covers the end of the line. Leaders and candidates have thick bands.
-        is_thick = kind.line == "dashed" or kind is Kind.CLIENT_REQUEST
+        is_thick = kind.end == "bar" or kind is Kind.CLIENT_REQUEST
         edge = self.style.band_px(self.picture.lanes, 1.0 if is_thick else _THIN) / 2
         tip = line.p2() - along * min(edge / max(abs(along.y()), 0.05), length / 2)
         if kind.end == "bar":
             self.painter.setPen(pen(color, 1.8 * unit))
             side = across * (4.0 * unit)
             self.painter.drawLine(QLineF(tip - side, tip + side))
-        else:
-            back, side = tip - along * (6.5 * unit), across * (2.8 * unit)
+        elif stroke.widthF() < 3 * unit:  # a thicker line would hide its arrowhead
+            half = 1.5 * unit + 0.6 * stroke.widthF()
+            back, side = tip - along * (2.3 * half), across * half
             colored(self.painter, None, color).drawPolygon([tip, back + side, back - side])
 
     # Bands

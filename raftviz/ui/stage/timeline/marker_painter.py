@@ -58,6 +58,25 @@ def paint_signs(
                 painter.drawPoint(at)
 
 
+def paint_timers(painter: QPainter, picture: "TimelinePicture", style: Style) -> None:
+    """Paint each election timer as a bar below its server's line. A dot ends a timer that expired."""
+    scale, lanes, color = picture.scale, picture.lanes, QColor(style.theme.muted)
+    high = min(4 * style.unit, lanes.pitch / 6)
+    for timer in picture.timers:
+        top = lanes.y(timer.lane) + min(6 * style.unit, lanes.pitch / 5)
+        start, end, due = map(
+            scale.x, (timer.start_us, timer.end_us, timer.end_us + timer.spare_us)
+        )
+        for begin, stop, alpha in ((start + 2, end, 0.55), (end, due, 0.2)):
+            left, right = max(begin, 0.0), min(stop, scale.width, picture.head_x)
+            if right > left:
+                color.setAlphaF(alpha)
+                painter.fillRect(QRectF(left, top, right - left, high), color)
+        if timer.has_expired and end <= scale.width:
+            colored(painter, None, style.theme.text)
+            painter.drawEllipse(QPointF(end, top + high / 2), 0.8 * high, 0.8 * high)
+
+
 def paint_words(painter: QPainter, words: Sequence[Word], style: Style) -> None:
     """Paint the labels of actions and violations."""
     ground = QColor(style.theme.surface)

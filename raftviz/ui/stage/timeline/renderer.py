@@ -29,11 +29,12 @@ from raftviz.ui.stage.timeline.scene import (
     Split,
     TimelinePicture,
     arrows,
+    has_result,
     legs_in,
     timeline_picture,
 )
 from raftviz.ui.stage.timeline.server_names import server_names
-from raftviz.ui.stage.timeline.shown_messages import Shown, shown_at
+from raftviz.ui.stage.timeline.shown_messages import cell_us, heartbeats_fit
 
 Found = hit_test.Hit | bookmark_flags.FlagSign
 """An item that the user can click: a message, an action, a change of a server's state, or a flag."""
@@ -90,10 +91,15 @@ def placed_labels(
     told = _crashes_in(index, picture) & {pill.event for pill in pills}
     marks = [mark for mark in picture.marks if mark.event not in told]
     said = [labels.Saying.of_violation(violation, scale) for violation in violations]
-    said += [
-        labels.Saying(mark.x, mark.lane, str(hit_test.mark_words(index, mark))) for mark in marks
-    ]
     sizes = _label_sizes(style.font, style)
+    for mark in marks:
+        text = str(hit_test.mark_words(index, mark))
+        # In a close view, the label of a client's request must not cover a result.
+        if picture.has_heartbeats and index.branch[mark.event].part < 0:
+            right = mark.x + sizes.measure(text) + 12 * style.unit
+            if has_result(index, scale.time_us(mark.x), scale.time_us(right), picture.known_count):
+                text = ""
+        said.append(labels.Saying(mark.x, mark.lane, text))
     flags = bookmark_flags.flag_boxes(picture.flags, lanes)
     return pills, labels.placed_words(said, lanes, scale.width, sizes, pills, flags)
 
@@ -140,8 +146,8 @@ class TimelineRenderer:
         """Paint what has changed in the chart, and return the positions of everything in it."""
         index, scale, style = self.index, self.scale, self.style
         lanes = style.lanes(index.servers, self.height, flags=bool(self.marked))
-        shown = shown_at(scale, len(legs_in(index, scale.start_us, scale.end_us, self.head_us)))
-        of = (index, style, lanes, scale.us_per_px, shown, self.known_count, self._violations)
+        fit = heartbeats_fit(scale, len(legs_in(index, scale.start_us, scale.end_us, self.head_us)))
+        of = (index, style, lanes, scale.us_per_px, fit, self.known_count, self._violations)
         x = self._chart.carry_on(of, scale, self.height, self.ratio)
         fresh_us = scale.time_us(x - EDGE_PX)
         picture = picture_of(
@@ -150,7 +156,8 @@ class TimelineRenderer:
         with self._chart.painter(x, QColor(style.theme.surface)) as painter:
             paint_chart(painter, picture, style)
             marker_painter.paint_signs(painter, picture, style, self._violations)
-        self._chart.settle(index.settled_us)
+        # More messages can turn the arrows of a whole cell into a stream.
+        self._chart.settle(index.settled_us - cell_us(scale))
         return picture
 
     def paint(
@@ -164,6 +171,8 @@ class TimelineRenderer:
         painter.save()
         self._enter_chart(painter)
         painter.drawPixmap(0, 0, self._chart.pixmap)
+        if "timers" in moment.secrecy.details:
+            marker_painter.paint_timers(painter, picture, style)
         marker_painter.paint_end_note(painter, picture, self.words, style)
         if rows := {*self._rows_of(message), *([hovered] if isinstance(hovered, int) else [])}:
             place = (self.scale, picture.lanes, self.head_us, self.known_count)
@@ -218,7 +227,7 @@ class TimelineRenderer:
         """Return whether the painted timeline is still valid, or ``roughly``, except for its last pixel."""
         if marked != self.marked:
             return False
-        if roughly and self.picture.shown is Shown.NONE:
+        if roughly and not self.picture.has_heartbeats:
             return int(self.scale.x(head_us)) == int(self.scale.x(self.head_us))
         return head_us == self.head_us and read == self.read
 

@@ -2,7 +2,7 @@
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
-from operator import itemgetter
+from operator import attrgetter, itemgetter
 
 import attrs
 import numpy as np
@@ -12,13 +12,14 @@ from raftviz.core.session.int_columns import Floats, Ints
 from raftviz.core.sim.history import History
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
 from raftviz.core.sim.units import NEVER
-from raftviz.ui.base.theme.event_codes import MessageFate
+from raftviz.ui.base.theme.event_codes import Kind, MessageFate
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.time_axis import Lanes, Tick, TimeScale, ticks
 from raftviz.ui.stage.model.islands import Groups
 from raftviz.ui.stage.timeline import bookmark_flags
+from raftviz.ui.stage.timeline.election_timers import TimerBar, running_timer
 from raftviz.ui.stage.timeline.index import WHOLE_WAY, TimelineIndex
-from raftviz.ui.stage.timeline.shown_messages import Shown, shown_at, shown_rows
+from raftviz.ui.stage.timeline.shown_messages import Stream, arrows_and_streams, heartbeats_fit
 
 _LOST_PX = 16.0
 _MIN_BAND_PX = 2.0
@@ -31,7 +32,7 @@ class Arrows:
     """The visible messages. Each arrow goes from (x0, y0) to (x1, y1).
 
     ``rows`` contains the numbers of their rows in the ``legs`` of the ``TimelineIndex``. ``kind``,
-    ``term``, ``fate`` and ``held`` are copied from these rows.
+    ``term``, ``fate``, ``held`` and ``load`` are copied from these rows.
     """
 
     rows: Ints
@@ -43,6 +44,7 @@ class Arrows:
     term: Ints
     fate: Ints
     held: Ints
+    load: Ints
 
     def __len__(self) -> int:
         return len(self.rows)
@@ -90,7 +92,7 @@ class ActionMark:
 class TimelinePicture:
     """The positions of everything that the timeline shows.
 
-    ``shown`` says which messages have arrows. ``begin_x`` is the position at which the history begins,
+    ``streams`` replace arrows that are too dense. ``begin_x`` is the position at which the history begins,
     and ``head_x`` is the position of the last event. ``end_note`` is the text in the empty part after
     the last event. Arrows reveal no event after the first ``known_count`` events.
     """
@@ -99,7 +101,7 @@ class TimelinePicture:
     lanes: Lanes
     begin_x: float
     head_x: float
-    shown: Shown
+    has_heartbeats: bool
     arrows: Arrows
     splits: tuple[Split, ...]
     bands: tuple[Band, ...]
@@ -111,6 +113,8 @@ class TimelinePicture:
     """Whether the history does not contain the first events, because they were deleted."""
     times: TimeDisplay = SINCE_START
     known_count: int = NEVER
+    streams: tuple[Stream, ...] = ()
+    timers: tuple[TimerBar, ...] = ()
 
 
 def _estimated(text: str) -> float:
@@ -136,16 +140,16 @@ def timeline_picture(
     bookmarks on the branch.
     """
     rows = legs_in(index, scale.start_us, scale.end_us, head_us)
-    shown = shown_at(scale, len(rows))
+    heartbeats = heartbeats_fit(scale, len(rows))
     if fresh_us > scale.start_us:
         rows = rows[index.legs.column("end")[rows] >= fresh_us]
-    rows = shown_rows(index, rows, shown, known_count)
+    rows, streams = arrows_and_streams(index, rows, scale, known_count, heartbeats=heartbeats)
     return TimelinePicture(
         scale,
         lanes,
         scale.x(index.branch.begins_us),
         scale.x(head_us),
-        shown,
+        heartbeats,
         arrows(index, rows, scale, lanes, head_us, known_count),
         tuple(_splits(index, scale, head_us)),
         tuple(band for lane in index.spans for band in _bands(index, lane, scale, head_us)),
@@ -156,6 +160,8 @@ def timeline_picture(
         begins_later=index.branch.begins_us > 0,
         times=index.history.times,
         known_count=known_count,
+        streams=streams,
+        timers=_timers(index, scale, head_us, known_count),
     )
 
 
@@ -179,6 +185,14 @@ def legs_in(index: TimelineIndex, first_us: float, last_us: float, head_us: int)
     return np.concatenate([np.array(before, dtype=np.int64), rows]) if before else rows
 
 
+def has_result(index: TimelineIndex, first_us: float, last_us: float, known_count: int) -> bool:
+    """Return whether a client receives a result in this period, and in the first ``known_count`` events."""
+    rows = legs_in(index, first_us, last_us, NEVER)
+    kind, end = (index.legs.column(field)[rows] for field in ("kind", "end"))
+    results = rows[(kind == Kind.CLIENT_ANSWER) & (end <= last_us)]
+    return MessageFate.ARRIVED in index.fates(results, known_count)
+
+
 def arrows(
     index: TimelineIndex,
     rows: Ints,
@@ -189,7 +203,7 @@ def arrows(
 ) -> Arrows:
     """Return the arrows of the messages in ``rows``. Arrows end at ``head_us`` at the latest."""
     take = {field: index.legs.column(field)[rows] for field in index.legs.fields}
-    take["fate"] = np.where(take["ended"] < known_count, take["fate"], MessageFate.FLYING)
+    take["fate"] = index.fates(rows, known_count)
     since, until = take["since"], np.minimum(take["end"], head_us)
     span = np.maximum(take["arrives"] - since, 1)
     begun: Floats = take["part"] / float(WHOLE_WAY)
@@ -202,6 +216,7 @@ def arrows(
     y0, y1 = source + (target - source) * begun, source + (target - source) * covered
     if (lost := take["fate"] == MessageFate.LOST).any():
         y1[lost] = _between_lanes(y0[lost], source[lost], target[lost], lane_y)
+        take["load"][lost] = 0  # a short, thick line would hide its cross
         # With one length, the lost messages of a broadcast share their cross.
         x1[lost] = np.minimum(x1[lost], x0[lost] + _LOST_PX * lanes.unit)
     return Arrows(
@@ -210,7 +225,7 @@ def arrows(
         y0,
         x1,
         y1,
-        *(take[key] for key in ("kind", "term", "fate", "held")),
+        *(take[key] for key in ("kind", "term", "fate", "held", "load")),
     )
 
 
@@ -224,6 +239,31 @@ def _between_lanes(y: Floats, source: Floats, target: Floats, lane_y: Floats) ->
     inside = np.clip(y, np.minimum(source, target) + 1, np.maximum(source, target) - 1)
     ends: Floats = middles[np.clip(np.searchsorted(lane_y, inside) - 1, 0, len(middles) - 1)]
     return ends
+
+
+def _timers(
+    index: TimelineIndex, scale: TimeScale, head_us: int, known_count: int
+) -> tuple[TimerBar, ...]:
+    """Return the visible election timers, or none if they are too many to tell apart."""
+    low, high = (
+        bisect_right(index.timers, time_us, key=attrgetter("end_us"))
+        for time_us in (
+            scale.start_us - index.longest_timer_us,
+            scale.end_us + index.longest_timer_us,
+        )
+    )
+    if high - low > _MAX_BANDS:
+        return ()
+    count = min(known_count, len(index))
+    ended = (timer for timer in index.timers[low:high] if timer.event < count)
+    hosts = index.history.hosts_at(index.branch, count).values()
+    return tuple(
+        timer
+        for timer in (*ended, *(running_timer(host, head_us) for host in hosts))
+        if timer
+        and timer.start_us < scale.end_us
+        and timer.end_us + timer.spare_us > scale.start_us
+    )
 
 
 def _splits(index: TimelineIndex, scale: TimeScale, head_us: int) -> Iterator[Split]:

@@ -1,85 +1,90 @@
-"""Decides which messages the timeline shows: all of them if they can be told apart, or those that matter.
+"""Decides which messages are arrows, and which are so dense that they merge into a stream.
 
-A message matters if an action changed it, or if its arrival is a milestone. Milestones are
-calculated only for the visible messages, because reading a long branch would take twice as long.
+Only heartbeats are ever omitted. Messages are counted in fixed cells of time, so that scrolling does not
+change what the chart has painted.
 """
 
-from enum import Enum, auto
+from math import ceil
 
+import attrs
 import numpy as np
+from numpy.typing import NDArray
 
 from raftviz.core.session.int_columns import Ints
-from raftviz.core.session.milestones import MilestoneKind, Weight, milestone_at
-from raftviz.core.sim.actions.types import MessageAction
-from raftviz.core.sim.events import Acted, Delivered, Lost
-from raftviz.ui.base.theme.event_codes import Kind
-from raftviz.ui.base.theme.message_symbols import SHAPES, shape_of
+from raftviz.ui.base.theme.event_codes import Kind, MessageFate
 from raftviz.ui.base.theme.time_axis import TimeScale
 from raftviz.ui.stage.timeline.index import TimelineIndex
 
-_ALL_BELOW_US_PER_PX = 280.0
-"""The zoom from which all messages are shown. A message of 10 ms is then 36 pixels long."""
-
-_PX_PER_MESSAGE = 2.0
-_MOST_SEARCHED = 1_500
-"""Among more messages than this, even those that matter are too short to read."""
-
-_DECISIVE = frozenset({
-    MilestoneKind.WIN, MilestoneKind.TIE, MilestoneKind.STEP_DOWN, MilestoneKind.COMMIT, MilestoneKind.CATCH_UP, MilestoneKind.OVERWRITE,
-    MilestoneKind.DETOUR, MilestoneKind.RESPONSE, MilestoneKind.OTHER,
-})  # fmt: skip
+_PX_PER_MESSAGE = 1.5
+_CELL_PX = 24
+_MOST_ARROWS, _MOST_ARROWS_PER_SERVER = 28, 4
+"""A cell has arrows up to the higher of these limits, so two round trips to all servers always fit."""
 
 
-class Shown(Enum):
-    """Which messages the timeline shows."""
+@attrs.frozen
+class Stream:
+    """A band that stands for ``count`` messages between the lanes ``top`` and ``bottom``."""
 
-    NONE = auto()
-    DECISIVE = auto()
-    ALL = auto()
-
-
-def shown_at(scale: TimeScale, legs: int, *, can_zoom: bool = True) -> Shown:
-    """Return which messages to show in a time range that has this number of messages."""
-    is_near = scale.us_per_px <= _ALL_BELOW_US_PER_PX or not can_zoom
-    if is_near and legs * _PX_PER_MESSAGE <= scale.width:
-        return Shown.ALL
-    return Shown.DECISIVE if legs <= _MOST_SEARCHED else Shown.NONE
+    start_us: int
+    end_us: int
+    top: int
+    bottom: int
+    term: int
+    count: int
 
 
-def shown_rows(index: TimelineIndex, rows: Ints, shown: Shown, known_count: int) -> Ints:
-    """Return those of these rows of ``legs`` that are shown. No event after ``known_count`` counts."""
-    if shown is not Shown.DECISIVE:
-        return rows if shown is Shown.ALL else rows[:0]
-    begun, ended = (index.legs.column(field)[rows] for field in ("event", "ended"))
-    is_known = ended < min(known_count, len(index))
-    kept = np.zeros(len(rows), dtype=bool)
-    kept[is_known] = [_is_decisive(index, number) for number in ended[is_known].tolist()]
-    for at in np.flatnonzero(np.isin(begun, index.marks.column("event"))).tolist():
-        kept[at] |= _changes_message(index, int(begun[at]))
-    return rows[kept]
+def heartbeats_fit(scale: TimeScale, legs: int) -> bool:
+    """Return whether a time range with this number of messages has room for its heartbeats."""
+    return legs * _PX_PER_MESSAGE <= scale.width
 
 
-def _changes_message(index: TimelineIndex, number: int) -> bool:
-    event = index.branch[number].event
-    return type(event) is Acted and isinstance(event.act, MessageAction)
+def cell_us(scale: TimeScale) -> int:
+    """Return the duration of the cells in which messages are counted."""
+    return ceil(_CELL_PX * scale.us_per_px)
 
 
-def _is_decisive(index: TimelineIndex, number: int) -> bool:
-    """Return whether the event that ended a leg matters."""
-    if number not in index.decisive:
-        index.decisive[number] = _changes_message(index, number) or _is_milestone(index, number)
-    return index.decisive[number]
+def arrows_and_streams(
+    index: TimelineIndex, rows: Ints, scale: TimeScale, known_count: int, *, heartbeats: bool
+) -> tuple[Ints, tuple[Stream, ...]]:
+    """Return those of these rows of ``legs`` that are arrows, and the streams that contain the others.
+
+    A message that an action changed is always an arrow. No event after ``known_count`` counts.
+    """
+    column, cell = index.legs.column, cell_us(scale)
+    since = column("since")[: np.searchsorted(column("event"), known_count)]
+    rows = rows[rows < len(since)]
+    is_arrow = _is_changed(index, rows, known_count)
+    most = max(_MOST_ARROWS, _MOST_ARROWS_PER_SERVER * index.servers)
+    streams, first = [], 0
+    while first < len(rows):
+        start_us = int(since[rows[first]]) // cell * cell
+        low, high = since.searchsorted([start_us, start_us + cell])
+        last = int(rows.searchsorted(high))
+        carries = column("kind")[low:high] > Kind.HEARTBEAT_ANSWER
+        merged = np.flatnonzero(carries) + low
+        if len(merged) > most:
+            merged = merged[~_is_changed(index, merged, known_count)]
+        if len(merged) > most:
+            streams.append(_stream(index, merged, known_count))
+        else:
+            is_arrow[first:last] |= heartbeats or carries[rows[first:last] - low]
+        first = last
+    return rows[is_arrow], tuple(streams)
 
 
-def _is_milestone(index: TimelineIndex, number: int) -> bool:
-    milestone = milestone_at(index.history, index.branch, number)
-    event = index.branch[number].event
-    if milestone is None or milestone.weight is Weight.BACKGROUND:
-        return False
-    if type(event) is not Delivered:
-        return type(event) is Lost and milestone.kind is MilestoneKind.ACTION
-    if milestone.kind is MilestoneKind.REPAIR:
-        return SHAPES[shape_of(event.flight.message)] is Kind.ENTRIES_REFUSED
-    return milestone.kind in _DECISIVE or (
-        milestone.kind is MilestoneKind.APPEND and milestone.is_own
+def _is_changed(index: TimelineIndex, rows: Ints, known_count: int) -> NDArray[np.bool_]:
+    """Return for each of these legs whether an action on its message began or ended it."""
+    is_sent_on = index.fates(rows, known_count) == MessageFate.SENT_ON
+    is_changed: NDArray[np.bool_] = is_sent_on | (index.legs.column("changed")[rows] == 1)
+    return is_changed
+
+
+def _stream(index: TimelineIndex, rows: Ints, known_count: int) -> Stream:
+    since, end, source, target, term = (
+        index.legs.column(field)[rows] for field in ("since", "end", "source", "target", "term")
     )
+    lanes = np.concatenate([source, target[index.fates(rows, known_count) != MessageFate.LOST]])
+    usual_term = np.sort(term)[
+        (len(term) + np.count_nonzero(term == 0) - 1) // 2
+    ]  # clients have term 0
+    return Stream(*map(int, (since[0], end.max(), lanes.min(), lanes.max(), usual_term, len(rows))))

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 import attrs
 from PySide6.QtCore import QEvent, QPointF, QRectF, Qt, QTimer, Signal
-from PySide6.QtGui import QColor, QMouseEvent, QPainter, QResizeEvent
+from PySide6.QtGui import QColor, QMouseEvent, QPainter, QResizeEvent, QShowEvent
 
 from raftviz.core.explain.hidden_ideas import shown_text
 from raftviz.core.reference.panel_titles import panel_title
@@ -83,6 +83,8 @@ class TimelineView(TimeChart):
         self._next_slice.timeout.connect(self._read_on)
         self._moment: Moment | None = None
         self._ready = self._is_playing = False
+        self._is_opening = False
+        """Whether the timeline still has to scroll to the last thing that happened."""
         self._first: Moment | None = None
         """The moment without events that the timeline shows as soon as it becomes visible."""
         self._first_painted.connect(self._show_first, Qt.ConnectionType.QueuedConnection)
@@ -128,6 +130,9 @@ class TimelineView(TimeChart):
         head = max(end_us, moment.time_us if at_end else 0, self.head_us if same else 0)
         self._window.begins_us = moment.branch.begins_us
         self._window.show(moment.time_us, head, self._grain())
+        if self._is_opening and self._index is not None:
+            self._is_opening = False
+            self._open(self._index, moment)
         # The name of a bookmark often says how the run ends.
         marked = (
             self._marked if self.shows_bookmarks and not moment.secrecy.shows_only_facts else ()
@@ -148,6 +153,17 @@ class TimelineView(TimeChart):
         ):
             self._forget()
         self.viewport().update()
+
+    def show_last_activity(self) -> None:
+        """Show the last thing that happened, and not the heartbeats after it."""
+        self._is_opening = self._moment is not None
+        self._read_on()
+
+    def _open(self, index: "TimelineIndex", moment: Moment) -> None:
+        period = index.last_activity(moment.count)
+        if period is None or moment.history.is_from_logs:  # logs contain no idle heartbeats
+            period = moment.branch.begins_us, self.head_us
+        self._window.open_on(*period)
 
     @guarded
     def _read_on(self) -> None:
@@ -240,7 +256,6 @@ class TimelineView(TimeChart):
             return None
         if self._sheet is None or self._sheet.ratio != ratio:
             from raftviz.ui.stage.timeline.renderer import TimelineRenderer
-            from raftviz.ui.stage.timeline.shown_messages import Shown
 
             index, height = self._index, self.viewport().height()
             look = (self.scale, self._style, height, ratio, self._chart, self._kept)
@@ -248,7 +263,7 @@ class TimelineView(TimeChart):
             self._sheet = TimelineRenderer(
                 index, self.head_us, *look, *marks, *_secrets(self._moment)
             )
-            is_complete = self._sheet.picture.shown is Shown.ALL
+            is_complete = self._sheet.picture.has_heartbeats and not self._sheet.picture.streams
             self.setToolTip(HINT if is_complete else f"Zoom in to see all messages.\n{HINT}")
         return self._sheet
 
@@ -267,6 +282,13 @@ class TimelineView(TimeChart):
         sheet.paint(painter, self._moment, self._hovered, message)
         if server := server_of(self._selected):
             sheet.paint_selected(painter, server)
+
+    @guarded
+    def showEvent(self, event: QShowEvent) -> None:
+        """Open on the last thing that happened, unless time passes."""
+        super().showEvent(event)
+        if not event.spontaneous() and not self._is_playing:
+            self.show_last_activity()
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:

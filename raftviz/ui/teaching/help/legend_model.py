@@ -163,14 +163,17 @@ band:not_a_member | Not a member | A thin dashed line: the server does not belon
 band:crashed | Crashed | A dotted line: the server has crashed.
 band:paused | Paused | An empty band: the server is paused.
 arrow:entries, arrow:vote_request, arrow:client_request, arrow:other | Request | An arrow from the
-    sender of a request to its receiver. The timeline shows the messages that matter, such as the
-    deciding vote. Zoom in to see all messages.
-arrow:entries_answer, arrow:vote_granted, arrow:client_answer, arrow:other_answer | Response | A
-    dashed arrow from the receiver of a request back to its sender.
-arrow:vote_refused, arrow:entries_refused | Rejection | A dashed line that ends in a bar: a server
-    rejected a request.
-arrow:heartbeat, arrow:heartbeat_answer | Heartbeat | A thin, pale line: a heartbeat or the response
-    to it.
+    sender of a request to its receiver. The more entries the request carries, the thicker is the arrow.
+arrow:entries_answer, arrow:vote_granted, arrow:other_answer | Response | A thin line from the
+    receiver of a request back to its sender.
+arrow:client_answer | Result | A green dot: a client received the result of its command.
+arrow:vote_refused, arrow:entries_refused, arrow:client_refused | Rejection | A thin line that ends in
+    a bar: a server rejected a request.
+arrow:heartbeat, arrow:heartbeat_answer | Heartbeat | A faint line: a heartbeat or the response to it.
+    If you zoom far out, the timeline omits heartbeats.
+stream | Many messages | A colored area: the messages are too dense for arrows. Zoom in to see them.
+timer_bar | Election timer | A gray bar: a server waits for a leader or for votes. At a dot, the server
+    times out. A paler end is the time that the winner had left.
 fate:lost | Lost | A line that ends in a cross between two rows: the message was lost.
 fate:held | Held | Two bars and a dotted line: the message does not arrive until you release it.
 split | Partition | Gray areas: the network is partitioned. The largest group of servers has the

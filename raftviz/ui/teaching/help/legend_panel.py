@@ -23,7 +23,7 @@ from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.shape_painter import paint_diagram
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
-from raftviz.ui.stage.timeline.marker_painter import paint_signs
+from raftviz.ui.stage.timeline.marker_painter import paint_signs, paint_timers
 from raftviz.ui.stage.timeline.scene import TimelinePicture
 from raftviz.ui.teaching.help.legend_model import LegendRow, rows_for
 from raftviz.ui.teaching.help.legend_samples import Sample
@@ -73,6 +73,7 @@ class SamplePainter:
 def paint_timeline_sample(painter: QPainter, sample: TimelinePicture, style: Style) -> None:
     """Paint a part of the timeline."""
     paint_chart(painter, sample, style)
+    paint_timers(painter, sample, style)
     paint_signs(painter, sample, style, ())
 
 

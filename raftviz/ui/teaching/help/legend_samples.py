@@ -31,6 +31,7 @@ from raftviz.ui.stage.logs.pieces import (
     TextLook,
 )
 from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.timeline.election_timers import TimerBar
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.scene import (
     ActionMark,
@@ -40,7 +41,7 @@ from raftviz.ui.stage.timeline.scene import (
     TimelinePicture,
     timeline_picture,
 )
-from raftviz.ui.stage.timeline.shown_messages import Shown
+from raftviz.ui.stage.timeline.shown_messages import Stream
 from raftviz.ui.teaching.help.ring_samples import HEIGHT, RING_SAMPLES, WIDTH
 
 LogsSample = tuple[Piece, ...]
@@ -91,7 +92,7 @@ def _quiet() -> TimelinePicture:
     index.extend()
     scale = TimeScale(0.0, 1_000.0, WIDTH)
     picture = timeline_picture(index, scale, LANES, round(scale.end_us) + 1_000)
-    return attrs.evolve(picture, bands=(), ticks=(), head_x=WIDTH + 1)
+    return attrs.evolve(picture, bands=(), timers=(), ticks=(), head_x=WIDTH + 1)
 
 
 def _band(
@@ -109,9 +110,20 @@ def _arrow(
     top, bottom = _PAIR.y(1), _PAIR.y(2)
     part = 0.5 if fate is MessageFate.LOST else 1.0
     y1 = top if held else top + part * (bottom - top)
-    columns = ([0], [28.0], [top], [28.0 + part * 60.0], [y1], [kind], [2], [fate], [int(held)])
+    columns = (
+        [0],
+        [28.0],
+        [top],
+        [28.0 + part * 60.0],
+        [y1],
+        [kind],
+        [2],
+        [fate],
+        [int(held)],
+        [1],
+    )
     arrows = Arrows(*(np.array(column) for column in columns))
-    return attrs.evolve(_quiet(), lanes=_PAIR, shown=Shown.ALL, arrows=arrows, bands=_FOLLOWERS)
+    return attrs.evolve(_quiet(), lanes=_PAIR, arrows=arrows, bands=_FOLLOWERS)
 
 
 SAMPLES: dict[str, Sample] = {
@@ -149,6 +161,10 @@ SAMPLES: dict[str, Sample] = {
     **{f"arrow:{kind.name.lower()}": _arrow(kind) for kind in Kind},
     "fate:lost": _arrow(Kind.ENTRIES, MessageFate.LOST),
     "fate:held": _arrow(Kind.ENTRIES, MessageFate.FLYING, held=True),
+    "stream": attrs.evolve(
+        _quiet(), lanes=_PAIR, bands=_FOLLOWERS, streams=(Stream(24_000, 92_000, 1, 2, 2, 50),)
+    ),
+    "timer_bar": _band(timers=(TimerBar(1, 16_000, 96_000, 0, has_expired=True),)),
     "act": _band(marks=(ActionMark(WIDTH / 2, 1, 0),)),
     "split": attrs.evolve(
         _quiet(),

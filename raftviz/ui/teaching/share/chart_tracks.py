@@ -28,8 +28,7 @@ from raftviz.ui.stage.timeline import marker_painter
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
-from raftviz.ui.stage.timeline.scene import TimelinePicture, arrows, legs_in
-from raftviz.ui.stage.timeline.shown_messages import shown_at, shown_rows
+from raftviz.ui.stage.timeline.scene import TimelinePicture, arrows
 from raftviz.ui.teaching.share.chart_recorder import recorded
 from raftviz.ui.teaching.share.drawings import THEMES, Drawings
 
@@ -90,7 +89,7 @@ def still_timeline(
 def rows_without_hints(index: TimelineIndex, rows: Ints, asked: Sequence[int]) -> Ints:
     """Leave out the messages that are in flight when a question is asked after one of these numbers of events.
 
-    The beginning of an arrow would reveal that the message is decisive, or that it is lost.
+    The beginning of an arrow would reveal that the message is lost.
     """
     for count in asked:
         begun, ended = (index.legs.column(field)[rows] for field in ("event", "ended"))
@@ -101,14 +100,11 @@ def rows_without_hints(index: TimelineIndex, rows: Ints, asked: Sequence[int]) -
 def _for_page(
     picture: TimelinePicture, index: TimelineIndex, stretch: Stretch, asked: Sequence[int]
 ) -> TimelinePicture:
-    """Return the picture with the messages and actions that a page shows. A page cannot zoom."""
+    """Return the picture with the messages and actions that a page shows."""
     scale, end_us = picture.scale, int(stretch.end.time_us)
-    rows = legs_in(index, stretch.start.time_us, end_us, end_us)
-    shown = shown_at(scale, len(rows), can_zoom=False)
-    rows = rows_without_hints(index, shown_rows(index, rows, shown, NEVER), asked)
+    rows = rows_without_hints(index, picture.arrows.rows, asked)
     return attrs.evolve(
         picture,
-        shown=shown,
         arrows=arrows(index, rows, scale, picture.lanes, end_us),
         marks=tuple(mark for mark in picture.marks if mark.event >= stretch.start.count),
     )
@@ -144,6 +140,8 @@ def _timeline(
     def paint(painter: QPainter, style: Style) -> None:
         painter.translate(left, 0)
         paint_chart(painter, picture, style)
+        if "timers" in secrecy.details and not asked:  # a bar would reveal that a timer expires
+            marker_painter.paint_timers(painter, picture, style)
         marker_painter.paint_signs(painter, picture, style, violations)
         marker_painter.paint_terms(painter, pills, style, NoCache())
 

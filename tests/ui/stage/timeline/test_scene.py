@@ -21,7 +21,6 @@ from raftviz.ui.stage.timeline.hit_test import Pointer, hit, leg_words, mark_wor
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import merged_violations
 from raftviz.ui.stage.timeline.scene import ActionMark, TimelinePicture, legs_in, timeline_picture
-from raftviz.ui.stage.timeline.shown_messages import Shown, shown_at
 from raftviz.ui.teaching.share.chart_tracks import rows_without_hints
 from tests.ui.worlds import timeline_index
 
@@ -330,11 +329,84 @@ def test_a_crash_starts_a_band_marked_as_crashed() -> None:
     assert bands[-1].status == StatusCode.CRASHED
 
 
-def test_an_election_shows_the_deciding_vote_and_the_response_that_commits() -> None:
-    world = played(ms(900))
-    kinds = picture_of(world, index_for(world)).arrows.kind.tolist()
+@pytest.mark.parametrize("us_per_px", [1_000, 4_000, 20_000, 1e6])
+def test_each_message_but_heartbeats_is_an_arrow_or_in_a_stream(us_per_px: float) -> None:
+    world = played(ms(700), requests_us=ms(20), loss=0.1)
+    index = index_for(world)
+    picture = picture_of(world, index, TimeScale(0, us_per_px, 800))
+    merged = sum(stream.count for stream in picture.streams)
 
-    assert kinds == [Kind.VOTE_GRANTED, Kind.ENTRIES_ANSWER]
+    assert sum(picture.arrows.kind > Kind.HEARTBEAT_ANSWER) + merged == sum(
+        index.legs.column("kind") > Kind.HEARTBEAT_ANSWER
+    )
+
+
+def test_dense_messages_become_a_stream_across_their_lanes() -> None:
+    world = played(ms(700), requests_us=ms(20))
+    picture = picture_of(world, index_for(world), TimeScale(0, 1e6, 800))
+
+    assert [(stream.top, stream.bottom) for stream in picture.streams] == [(0, 5)]
+    assert not len(picture.arrows)
+
+
+def test_a_replication_to_nine_servers_has_eight_arrows() -> None:
+    world = played(ms(900), servers=9)
+    lanes = Lanes(9, 20, 170, 20)
+    picture = timeline_picture(index_for(world), SCALE.fitted(ms(900)), lanes, ms(900))
+
+    assert sum(picture.arrows.kind == Kind.ENTRIES) == 8
+
+
+def test_the_timer_that_starts_an_election_has_expired() -> None:
+    world = played(ms(900))
+    index = index_for(world)
+    first = picture_of(world, index).timers[0]
+
+    assert (first.start_us, first.end_us, first.has_expired) == (
+        0,
+        world.branch[0].time_us,
+        True,
+    )
+
+
+def test_only_the_timer_of_the_winner_has_time_to_spare() -> None:
+    world = played(ms(900))
+    timers = picture_of(world, index_for(world)).timers
+
+    assert [timer.lane for timer in timers if timer.spare_us] == [world.hosts[1].server.leader_id]
+
+
+def test_timers_that_heartbeats_reset_have_no_bar() -> None:
+    world = played(ms(900))
+
+    assert max(timer.end_us for timer in picture_of(world, index_for(world)).timers) < ms(400)
+
+
+def test_timers_do_not_reveal_a_hidden_timeout() -> None:
+    index = index_for(played(ms(900)))
+    timers = timeline_picture(index, CLOSE, LANES, ms(900), known_count=0).timers
+
+    assert [(timer.end_us, timer.has_expired) for timer in timers] == [(ms(900), False)] * 5
+
+
+def test_a_branch_has_only_the_timers_before_its_fork() -> None:
+    world = played(ms(700))
+    other = World.at(world.history, world.branch, count=3)
+    perform(other, acts.Crash(2))
+
+    assert (
+        timeline_index(world.history, other.branch, index_for(world)).timers
+        == index_for(other).timers
+    )
+
+
+def test_entries_repeated_to_a_crashed_server_are_no_activity() -> None:
+    world = played(ms(400))
+    perform(world, acts.Crash("leader"))
+    world.run_until(ms(2_000))
+    _, last_us = index_for(world).last_activity(len(world.branch))
+
+    assert ms(400) < last_us < ms(1_200)
 
 
 def test_zooming_in_shows_all_messages() -> None:
@@ -353,33 +425,35 @@ def test_a_message_that_the_user_changed_is_shown(action: type[acts.MessageActio
     index = index_for(world)
     legs = np.flatnonzero(index.legs.column("id") == flight)
 
-    assert np.isin(legs, picture_of(world, index).arrows.rows).all()
+    assert np.isin(legs, picture_of(world, index, TimeScale(0, 1e6, 100)).arrows.rows).all()
 
 
 def test_the_arrows_do_not_reveal_which_vote_will_decide() -> None:
     world = played(ms(900))
     index = index_for(world)
-    win = index.legs.value(int(picture_of(world, index).arrows.rows[0]), "ended")
-    scale = SCALE.fitted(world.time_us)
+    win = index.spans[world.hosts[1].server.leader_id].value(2, "event")
+    arrows = timeline_picture(index, CLOSE, LANES, world.time_us, known_count=win).arrows
+    is_open = index.legs.column("ended")[arrows.rows] >= win
 
-    assert not len(timeline_picture(index, scale, LANES, world.time_us, known_count=win).arrows)
+    assert arrows.rows.tolist() == np.flatnonzero(index.legs.column("event") < win).tolist()
+    assert set(arrows.fate[is_open]) == {MessageFate.FLYING}
 
 
-def test_a_timeline_without_zoom_shows_all_messages_if_they_have_room() -> None:
-    scale = SCALE.fitted(ms(2000))
+@pytest.mark.parametrize(("width", "has_room"), [(800, True), (100, False)])
+def test_heartbeats_are_shown_if_they_have_room(width: int, *, has_room: bool) -> None:
+    world = played(ms(900))
+    picture = picture_of(world, index_for(world), TimeScale(0, ms(900) / width, width))
 
-    assert shown_at(scale, 50) is Shown.DECISIVE
-    assert shown_at(scale, 50, can_zoom=False) is Shown.ALL
-    assert shown_at(scale, 1000, can_zoom=False) is Shown.DECISIVE
+    assert (Kind.HEARTBEAT in picture.arrows.kind) == has_room
 
 
 def test_a_page_omits_the_messages_in_flight_at_a_question() -> None:
     world = played(ms(900))
     index = index_for(world)
     rows = picture_of(world, index).arrows.rows
-    before_win = index.legs.value(int(rows[0]), "ended")
+    after_vote_requests = index.legs.value(0, "event") + 1
 
-    assert rows_without_hints(index, rows, [before_win]).tolist() == rows[1:].tolist()
+    assert rows_without_hints(index, rows, [after_vote_requests]).tolist() == rows[4:].tolist()
 
 
 def test_a_partition_is_a_period_that_ends_when_the_network_heals() -> None:
@@ -395,7 +469,7 @@ def test_a_partition_is_a_period_that_ends_when_the_network_heals() -> None:
 
 
 def test_a_message_without_an_arrow_cannot_be_clicked() -> None:
-    world = played(ms(900))
+    world = played(ms(5_000))
     index = index_for(world)
     picture = picture_of(world, index)
     between = (LANES.y(2) + LANES.y(3)) / 2

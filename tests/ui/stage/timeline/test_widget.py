@@ -9,6 +9,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
 
+from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.selection import PickedMessage, PickedServer
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
@@ -526,7 +527,56 @@ def test_the_selected_server_has_a_ring_around_its_name(view: TimelineView) -> N
     assert names() == before
 
 
-def test_a_selected_message_is_shown_although_it_does_not_matter(view: TimelineView) -> None:
+def test_the_label_of_a_request_makes_room_for_the_result(view: TimelineView) -> None:
+    world = World.at(new_history(Settings()))
+    world.run_until(ms(400))
+    perform(world, act_from_text("request x=1", 5))
+    view.show_moment(now(world))
+    view.look_like(TimeScale(0, 1_500, view.scale.width))
+    assert view._shown().words
+    world.run_until(ms(600))
+    view.show_moment(now(world))
+    assert not view._shown().words
+
+
+def reopen_after_idle_time(view: TimelineView) -> World:
+    """Open the timeline three seconds after a crash at 3 s."""
+    world = World.at(new_history(Settings(servers=3)))
+    view.hide()
+    world.run_until(ms(3_000))
+    perform(world, acts.Crash(world.hosts[1].server.leader_id % 3 + 1))
+    world.run_until(ms(6_000))
+    view.show_moment(now(world))
+    view.show()
+    return world
+
+
+def test_the_timeline_opens_on_the_last_thing_that_happened(view: TimelineView) -> None:
+    reopen_after_idle_time(view)
+    view.resize(700, 220)
+
+    assert ms(2_500) < view.scale.start_us < ms(3_000) < view.scale.end_us < ms(4_000)
+
+
+def test_after_opening_a_step_brings_the_cursor_into_view(view: TimelineView) -> None:
+    world = reopen_after_idle_time(view)
+    world.run_until(ms(6_001))
+    view.show_moment(now(world))
+
+    assert view.scale.start_us < ms(6_001) < view.scale.end_us
+
+
+def test_opening_keeps_a_range_that_the_user_chose(view: TimelineView) -> None:
+    turn(view, 400, 3)
+    chosen = view.scale
+    view.hide()
+    view.show()
+
+    assert view.scale == chosen
+
+
+def test_a_selected_message_is_shown_although_it_is_in_a_stream(view: TimelineView) -> None:
+    view.look_like(TimeScale(-ms(2_000), 20_000, view.scale.width))
     before = grabbed(view)
     view.set_selected(PickedMessage(view._shown().index.legs.value(0, "id")))
     assert grabbed(view) != before

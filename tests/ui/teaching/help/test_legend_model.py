@@ -28,7 +28,7 @@ PLAIN = {
     TileLook: {"term", "text", "sizes", "has_term", "serial", "is_previous"},
     ClusterPicture: {"plan", "servers", "clients", "dots", "tokens", "opacity"},
     TimelinePicture: {
-        *("scale", "lanes", "head_x", "shown", "ticks", "arrows", "bands", "known_count"),
+        *("scale", "lanes", "head_x", "has_heartbeats", "ticks", "arrows", "bands", "known_count"),
         *("flags", "end_note", "begin_x", "begins_later", "times"),  # shown as text
     },
 }
@@ -76,6 +76,8 @@ SHOWN = {
     TimelinePicture: {
         "marks": {"act"},
         "splits": {"split"},
+        "streams": {"stream"},
+        "timers": {"timer_bar"},
     },
 }
 

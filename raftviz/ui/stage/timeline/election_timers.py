@@ -1,0 +1,55 @@
+"""Finds the election timers that matter: those that expire, and those of servers that know no leader.
+
+A timer that the next heartbeat resets tells nothing that the heartbeat does not show.
+"""
+
+import attrs
+
+from raftviz.core.sim.events import TimedOut
+from raftviz.core.sim.history import Record
+from raftviz.core.sim.host import Host
+from raftviz.core.sim.units import NEVER
+from raftviz.raft.server import Leader
+
+
+@attrs.frozen
+class TimerBar:
+    """An election timer that ran from ``start_us`` to ``end_us``, where the event ``event`` ended it.
+
+    If the server won its election, ``spare_us`` is the time that was left.
+    """
+
+    lane: int
+    start_us: int
+    end_us: int
+    event: int
+    has_expired: bool = False
+    spare_us: int = 0
+
+
+def _is_leader(host: Host) -> bool:
+    return type(host.server.role) is Leader
+
+
+def _has_timer(host: Host, now_us: int) -> bool:
+    is_set = host.timer_us < NEVER and "timer_us" not in host.unknown
+    return is_set and host.is_up and host.timer_from_us < now_us and not _is_leader(host)
+
+
+def ended_timer(number: int, record: Record, before: Host, after: Host) -> TimerBar | None:
+    """If the event with this number ended a timer that matters, return the timer."""
+    has_expired, now_us = type(record.event) is TimedOut, record.time_us
+    if not has_expired and before.server.leader_id and (after.server.leader_id or not after.is_up):
+        return None
+    is_same = (before.timer_from_us, before.timer_us) == (after.timer_from_us, after.timer_us)
+    if (is_same and after.is_up) or not _has_timer(before, now_us):
+        return None
+    spare_us = max(before.timer_us - now_us, 0) if _is_leader(after) else 0
+    return TimerBar(before.id, before.timer_from_us, now_us, number, has_expired, spare_us)
+
+
+def running_timer(host: Host, now_us: int) -> TimerBar | None:
+    """If a server knows no leader, return its timer up to ``now_us``."""
+    if host.server.leader_id or not _has_timer(host, now_us):
+        return None
+    return TimerBar(host.id, host.timer_from_us, now_us, NEVER)

@@ -1,0 +1,69 @@
+"""The timeline of a fixed time range, as a page records it."""
+
+import pytest
+from PySide6.QtGui import QFont
+
+import raftviz
+from raftviz.core.sim.units import ms
+from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.event_codes import Kind
+from raftviz.ui.base.theme.primitives import Figure, Primitive
+from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.stage.timeline.fixed_timeline import FixedTimeline
+from raftviz.ui.teaching.share.chart_recorder import recorded
+
+pytestmark = pytest.mark.usefixtures("qapp")
+
+
+def style() -> Style:
+    return Style.of(LIGHT, QFont())
+
+
+def four_writes(*, start_us: int = ms(100), timers: bool = False) -> FixedTimeline:
+    """Return a run in which the first write travels alone, and the three others in one batch."""
+    simulation = raftviz.Simulation(
+        servers=3,
+        latency="20ms",
+        disk="0ms",
+        pipeline=1,
+        heartbeat="600ms",
+        election_timeout="2s..3s",
+        client_timeout="2s",
+    )
+    writes = "".join(f"request x={n} to S1 from C{n}\nrun 4ms\n" for n in range(1, 5))
+    simulation.do(f"timeout S1\nrun 100ms\n{writes}run 300ms")
+    moment = simulation._session.moment
+    return FixedTimeline(moment.history, moment.branch, start_us, ms(400), timers=timers)
+
+
+def painted(timeline: FixedTimeline) -> list[Primitive]:
+    return recorded(lambda painter: timeline.paint(painter, style(), 900, 260))
+
+
+def figures(timeline: FixedTimeline) -> list[Figure]:
+    return [figure for figure in painted(timeline) if isinstance(figure, Figure)]
+
+
+def test_each_result_is_a_green_dot() -> None:
+    assert [figure.fill for figure in figures(four_writes())].count(LIGHT.good.lower()) == 4
+
+
+def test_the_arrows_of_a_batch_are_thicker() -> None:
+    single = style().message_pen(Kind.ENTRIES, 1, 1).widthF()
+    widths = [figure.stroke.width for figure in figures(four_writes()) if figure.stroke]
+
+    assert sum(width > 1.5 * single for width in widths) == 2
+
+
+def test_a_batch_has_one_label() -> None:
+    assert [getattr(label, "text", "") for label in painted(four_writes())].count("3 entries") == 1
+
+
+def test_timers_are_painted_only_on_request() -> None:
+    assert len(figures(four_writes(start_us=0, timers=True))) > len(
+        figures(four_writes(start_us=0))
+    )
+
+
+def test_positions_beyond_the_edges_are_the_ends_of_the_range() -> None:
+    assert [four_writes().time_at(x, style(), 900) for x in (0, 900)] == [ms(100), ms(400)]
