@@ -198,6 +198,14 @@ def _check_futures(app: UnpackedApp) -> None:
     _expect(result["runs"] == 200, f"the app has computed {result['runs']} of 200 futures")
 
 
+def _check_stories(app: UnpackedApp) -> None:
+    """The app contains the ready stories, and runs one with two settings."""
+    runs = json.loads(
+        app.run("experiment", "sweep", "pipelining", "--set", "pipeline=1,8", "--json")
+    )
+    _expect(len(runs) == 2, f"the app has simulated {len(runs)} of 2 runs of a story")
+
+
 def _check_cluster(app: UnpackedApp) -> None:
     """The app runs a real cluster, which stores a value."""
     with app.start("live", "--dir", "cluster") as cluster:
@@ -243,6 +251,7 @@ _CHECKS: tuple[Callable[[UnpackedApp], None], ...] = (
     _check_extras,
     _check_search,
     _check_futures,
+    _check_stories,
     _check_cluster,
     _check_export,
     _check_slides,

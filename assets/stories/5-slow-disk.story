@@ -8,7 +8,7 @@ cluster 3 seed=1 machine=seats latency=20ms disk=0ms pipeline=8 client_timeout=2
 slider disk 0..100ms by 10ms for S3 "disk of the follower S3"
 slider disk 0..100ms by 10ms for S1 "disk of the leader S1"
 show 500..950ms
-measure tickets wait
+measure wait tickets
 
 timeout S1
 at 500ms request book Ann to S1 from C1

@@ -3,18 +3,28 @@
 import sys
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import closing
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import click
 
 from raftviz.cli.exit_codes import INTERRUPTED
+from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.option_types import IntRange, jobs_option, json_option
-from raftviz.cli.output import exit_on, print_json
+from raftviz.cli.output import exit_on, exit_with_error, print_json
 from raftviz.core.scenario.typed_text import range_ends, whole_number
+from raftviz.files.scenario_files import UnreadableError, path_exists
+from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.worker_pools import WorkerPoolError, create_pool
 from raftviz.tools.experiments import failover, failover_trial
+
+if TYPE_CHECKING:
+    from raftviz.tools.experiments.stories import SliderStory
+    from raftviz.tools.experiments.sweep import StoryResult
+
+_SWEEP_EVENTS = 200_000
+"""The number of events after which a run of a sweep stops."""
 
 _LINE = 100
 """The maximum number of characters in a line of the note below the results."""
@@ -140,12 +150,17 @@ def _lines(results: Sequence[failover.Elections]) -> Iterator[str]:
                 published,
             )
         )
+    yield from _table(rows)
+    yield ""
+    yield click.wrap_text(failover.PARAMETERS, _LINE)
+
+
+def _table(rows: Sequence[Sequence[str]]) -> Iterator[str]:
+    """Yield the lines of a table whose first and last columns contain texts, and the others numbers."""
     widths = [max(len(row[column]) for row in rows) for column in range(len(rows[0]))]
     for row in rows:
         cells = [text.rjust(width) for text, width in zip(row, widths, strict=True)]
         yield "  ".join((row[0].ljust(widths[0]), *cells[1:-1], row[-1])).rstrip()
-    yield ""
-    yield click.wrap_text(failover.PARAMETERS, _LINE)
 
 
 def _as_json(results: Iterable[failover.Elections], seed: int) -> dict[str, Any]:
@@ -171,6 +186,93 @@ def _as_json(results: Iterable[failover.Elections], seed: int) -> dict[str, Any]
             for series in results
         ],
     }
+
+
+@experiment.command("sweep")
+@click.argument("run", type=FILE_OR_NAME)
+@click.option(
+    "--set",
+    "settings",
+    metavar="SETTING=VALUES",
+    multiple=True,
+    help="A setting of the “cluster” line and its values, such as pipeline=1,2,4,8 or latency=10ms,80ms. "
+    "For a story, the default is its first slider.",
+)
+@json_option
+@exit_on(UnreadableError)
+def sweep_command(run: str, settings: tuple[str, ...], *, json_wanted: bool) -> None:
+    """Run a scenario once for each value of a setting.
+
+    RUN is the file of a scenario, a saved run or a story, or the name of a scenario or story that comes
+    with raftviz. For each value, the command prints the simulated time at which a client receives the
+    last result, and the numbers of messages and elections.
+    """
+    from raftviz.core.scenario.tokens import TokenStream, tokenize  # noqa: PLC0415 - slow to import
+    from raftviz.tools.experiments import sliders, sweep  # noqa: PLC0415 - slow to import
+
+    story = _read_story(run)
+    if len(settings) > 1 or not (settings or story.sliders):
+        exit_with_error("choose one setting and its values, such as --set pipeline=1,2,4,8")
+    if settings:
+        text, cluster = settings[0], story.scenario.settings
+        try:
+            line = TokenStream(tokenize(text, 1), 1, len(text) + 1, cluster.servers)
+            slider = sliders.read_slider(line, cluster, is_list=True)
+        except ScriptError as error:
+            exit_with_error(f"--set, column {error.column}: {error.message}")
+    else:
+        slider = story.sliders[0]
+    results = [*map(_sweep_result, slider.values, sweep.sweep(story, slider, _SWEEP_EVENTS))]
+    if json_wanted:
+        print_json(results)
+    else:
+        click.echo("\n".join(_sweep_lines(slider.setting, results)))
+
+
+def _read_story(name: str) -> "SliderStory":
+    from raftviz.cli.run_source import RunSource  # noqa: PLC0415 - slow to import
+    from raftviz.tools.experiments import stories  # noqa: PLC0415 - slow to import
+
+    if not path_exists(name) and name in stories.shipped_stories():
+        return stories.shipped_story(name)
+    source = RunSource.of([name])
+    text = source.scenario_text()
+    if text is None:
+        raise UnreadableError(
+            f"{name} is {source.kind.about}, but a sweep needs a scenario or a story"
+        )
+    try:
+        return stories.read_story(text)
+    except ScriptError as error:
+        raise UnreadableError(f"{name}: {error}") from error
+
+
+def _sweep_result(value: str, result: "StoryResult") -> dict[str, Any]:
+    numbers = result.numbers
+    sentences = [result.headline, result.second_line.removesuffix(".")]
+    if numbers.values["leader"] is None and "leader" not in result.story.measures:
+        sentences.append(numbers.sentence("leader"))
+    return {
+        "value": int(value) if value.isdecimal() else value,
+        "last_response_ms": _in_ms(numbers.last_response_us),
+        "messages": numbers.values["messages"],
+        "elections": numbers.values["elections"],
+        "unanswered": numbers.waiting,
+        "result": ". ".join(filter(None, sentences)) + ".",
+        "notes": result.notes,
+    }
+
+
+def _sweep_lines(setting: str, results: Sequence[dict[str, Any]]) -> Iterator[str]:
+    rows = [[setting, "last response at", "messages", "elections", "result"]]
+    for result in results:
+        time_ms = result["last_response_ms"]
+        time = "none" if time_ms is None else f"{time_ms:,.1f} ms"
+        cells = result["value"], time, result["messages"], result["elections"], result["result"]
+        rows.append([*map(str, cells)])
+    yield from _table(rows)
+    for result in results:
+        yield from (f"{setting}={result['value']}: {note}" for note in result["notes"])
 
 
 def _in_ms(time_us: float | None) -> float | None:

@@ -88,14 +88,16 @@ class RunNumbers:
             previous_us = record.time_us
             self._read_change(record)
             self._read_messages(record)
-        clients = history.state_at(branch, last).clients.values()
+        state = history.state_at(branch, last)
+        clients = state.clients.values()
+        terms = [state.hosts[leader].server.current_term for leader in self._leaders]
         self.waiting = sum(client.operation is not None for client in clients)
         done_us = None if self.waiting else self.last_response_us
         last_term = max(self._elections, default=0)
         self.values: dict[str, int | None] = {
             "tickets": None if done_us is None else done_us - start_us,
             "wait": None if done_us is None else max(self._waits_us),
-            "leader": min(self._won_us.values(), default=0 if self._leaders else None),
+            "leader": self._won_us.get(max(terms), 0) if terms else None,
             "leaderless": leaderless_us + (0 if self._leaders else end_us - previous_us),
             "round_trip": min(self._round_trips_us, default=None),
             "requests": self._requests.total(),
@@ -124,9 +126,10 @@ class RunNumbers:
             else:
                 self._leaders.discard(after.id)
         elif isinstance(before, Client) and isinstance(after, Client):
-            if before.operation is not None and after.answered > before.answered:
+            operation = before.operation
+            if operation is not None and after.answered > before.answered:
                 self.last_response_us = record.time_us
-                self._waits_us.append(record.time_us - before.operation.invoked_us)
+                self._waits_us.append(record.time_us - operation.invoked_us)
 
     def _read_messages(self, record: Record) -> None:
         for flight in record.flights:

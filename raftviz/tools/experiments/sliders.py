@@ -58,6 +58,11 @@ class Slider:
             scenario, statements=(NumberedStatement(added, 0), *scenario.statements)
         )
 
+    def is_replaced_by(self, act: acts.Action) -> bool:
+        """Return whether an action gives all servers of this slider another value of its setting."""
+        setting = act.name if isinstance(act, acts.SetOption) else act.word.replace("-", "_")
+        return setting == self.setting and tuple(act.targets) in ((), (self.server,))
+
     def read_position(self, line: TokenStream) -> int:
         """Read one of the values, and return its position."""
         word = line.take(f"a value of “{self.setting}”")
@@ -79,6 +84,32 @@ def read_slider(line: TokenStream, settings: Settings, *, is_list: bool = False)
     setting = _SETTINGS.get(first.keyword)
     if setting is None:
         raise line.unknown(f"unknown setting {first}", first, _SETTINGS)
+    takes_ranges = isinstance(getattr(settings, setting.field, None), tuple)
+    words = _read_values(line, first, takes_ranges=takes_ranges, is_list=is_list)
+    server = line.server() if line.accept("for") else 0
+    if not isinstance(server, int):
+        raise line.error("expected the name of a server, such as S3", line.words[line.at - 1])
+    if server and setting.key == "sessions":
+        raise line.error("all servers have the same limit of sessions. Remove “for”.", first)
+    label = line.quoted("a label") if line.peek() else setting.key.replace("_", " ")
+    line.end()
+    texts, numbers = zip(*(_shown(setting, line, word) for word in words), strict=True)
+    if None in numbers or len(set(numbers)) < len(numbers):
+        numbers = tuple(range(len(words)))
+    slider = Slider(setting.key, label, tuple(word.text for word in words), texts, numbers, server)
+    for position, word in enumerate(words):
+        try:
+            slider.applied(Scenario(settings), position)
+        except ScriptError as error:
+            where = f"{first} cannot be {word} for one server: " if server else ""
+            raise line.error(where + error.message, word) from error
+    return slider
+
+
+def _read_values(
+    line: TokenStream, first: Token, *, takes_ranges: bool, is_list: bool
+) -> list[Token]:
+    """Read the values of the setting ``first``: a list, or a range with an optional step."""
     words = []
     while (word := line.peek()) and not word.quoted and word.keyword not in ("by", "for"):
         words.append(Token(line.take("a value").keyword, word.column))
@@ -87,29 +118,14 @@ def read_slider(line: TokenStream, settings: Settings, *, is_list: bool = False)
             f"the setting {first} has no values. Write, for example, “pipeline=1,2,4”."
         )
     step = line.take("a step") if line.accept("by") else None
-    takes_ranges = isinstance(getattr(settings, setting.field, None), tuple)
     if step or (len(words) == 1 and range_ends(words[0].text) and not (is_list and takes_ranges)):
         words = _expanded(line, words, step)
     if len(words) > MOST_POSITIONS:
         raise line.error(f"a setting can have at most {MOST_POSITIONS} values", words[0])
-    server = line.server() if line.accept("for") else 0
-    if not isinstance(server, int):
-        raise line.error("expected the name of a server, such as S3", line.words[line.at - 1])
-    label = line.quoted("a label") if line.peek() else setting.key.replace("_", " ")
-    line.end()
-    texts, numbers = zip(*(_shown(setting, line, word) for word in words), strict=True)
-    if None in numbers or len(set(numbers)) < len(numbers):
-        numbers = tuple(range(len(words)))
-    slider = Slider(setting.key, label, tuple(word.text for word in words), texts, numbers, server)
-    for position, word in enumerate(words):
+    for word in words:
         if range_ends(word.text) and not takes_ranges:
             raise line.error(f"a value of {first} cannot be a range, such as {word}", word)
-        try:
-            slider.applied(Scenario(settings), position)
-        except ScriptError as error:
-            where = f"{first} cannot be {word} for one server: " if server else ""
-            raise line.error(where + error.message, word) from error
-    return slider
+    return words
 
 
 def split_values(line: TokenStream) -> None:

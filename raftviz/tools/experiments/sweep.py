@@ -17,6 +17,7 @@ from raftviz.core.sim.units import duration_words, in_ms
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
 from raftviz.tools.experiments.measures import MEASURES, RunNumbers
+from raftviz.tools.experiments.sliders import Slider
 from raftviz.tools.experiments.stories import Positions, SliderStory
 
 MOST_EVENTS = 20_000
@@ -79,13 +80,16 @@ class _StoryRunner(ScenarioRunner):
                 raise
             self._fail(placed, error.message if isinstance(error, ScriptError) else str(error))
 
-    def describe_lines(self) -> Iterator[str]:
-        """Yield a sentence for each line of the file that has failed or had no effect."""
+    def describe_lines(self, story: SliderStory) -> Iterator[str]:
+        """Yield a sentence for each line that has failed, had no effect, or overrides a slider."""
         actions = {
             placed.line: placed.statement.act
             for placed in self.scenario.statements
             if isinstance(placed.statement, syntax_tree.ActionStatement)
         }
+        for line, act in actions.items():
+            if line and any(slider.is_replaced_by(act) for slider in story.sliders):
+                yield f"Line {line}, “{act_to_text(act)}”, replaces the value that you chose."
         found = [(failure.line, failure.sentence) for failure in self.failures]
         found += [(note.line, note.sentence) for note in self.notes]
         for line, sentence in sorted(found):
@@ -123,7 +127,7 @@ def running_story(
     now_us = runner.world.time_us
     end_us = min(now_us, story.end_us or now_us)
     numbers = RunNumbers(runner.history, runner.branch, min(story.start_us, end_us), end_us)
-    notes = (*runner.describe_lines(), *stop)
+    notes = (*runner.describe_lines(story), *stop)
     has_stopped = bool(stop) and end_us == now_us
     return StoryResult(story, positions, runner, runner.branch, end_us, numbers, notes, has_stopped)
 
@@ -131,6 +135,18 @@ def running_story(
 def run_story(story: SliderStory, positions: Positions, seed: int | None = None) -> StoryResult:
     """Run a story at once. Without a ``seed``, use the seed of its scenario."""
     return result_of(running_story(story, positions, seed))
+
+
+def sweep(story: SliderStory, varied: Slider, most: int) -> Iterator[StoryResult]:
+    """Yield a run for each value of a slider. The other sliders of the story stay at their start."""
+    kept = {
+        slider: position
+        for slider, position in zip(story.sliders, story.start, strict=True)
+        if slider.setting != varied.setting or varied.server not in (0, slider.server)
+    }
+    story = attrs.evolve(story, sliders=(*kept, varied), chosen_positions=())
+    for position in range(len(varied.values)):
+        yield result_of(running_story(story, (*kept.values(), position), most=most))
 
 
 @attrs.frozen
