@@ -1,6 +1,7 @@
 """Tests of ``raftviz experiment``."""
 
 import json
+from pathlib import Path
 
 import pytest
 from click.testing import CliRunner, Result
@@ -9,6 +10,7 @@ from raftviz.cli import commands as cli
 from raftviz.cli.experiment import _lines
 from raftviz.tools.experiments.failover import PARAMETERS, Elections
 from raftviz.tools.experiments.failover_trial import FailoverTrial, TimeoutRange
+from tests.tools.experiments.trace_counts import count_trace
 
 
 def failover(*arguments: str) -> Result:
@@ -47,3 +49,53 @@ def test_the_table_shows_no_mean_if_an_election_has_not_finished() -> None:
 @pytest.mark.parametrize("timeouts", ["150", "a-b", "300-150", "1-2", "150-155,", "150-99999"])
 def test_impossible_timeouts_are_rejected(timeouts: str) -> None:
     assert failover("--timeouts", timeouts).exit_code == 2
+
+
+def sweep(*arguments: str) -> Result:
+    return CliRunner().invoke(cli.main, ["experiment", "sweep", *arguments])
+
+
+def test_sweep_agrees_with_the_trace_of_each_value(tmp_path: Path) -> None:
+    text = "raft 1\ncluster 3 duplication=20% {}\ntimeout S1\nat 90ms request x=1\nrequest y=1\nrun 200ms"
+    file, trace = tmp_path / "a.raft", tmp_path / "a.jsonl"
+    file.write_text(text.format(""), encoding="utf-8")
+    results = json.loads(sweep(str(file), "--set", "pipeline=1,4", "--json").stdout)
+
+    for value, result in zip((1, 4), results, strict=True):
+        file.write_text(text.format(f"pipeline={value}"), encoding="utf-8")
+        CliRunner().invoke(cli.main, ["trace", str(file), str(trace)])
+        counted = count_trace(trace.read_text(encoding="utf-8").splitlines(), 0, 290_000)
+        assert result["value"] == value
+        assert round(result["last_response_ms"] * 1000) == counted["tickets"]
+        assert (result["messages"], result["elections"]) == (
+            counted["messages"],
+            counted["elections"],
+        )
+
+
+def test_sweep_of_a_story_moves_its_first_slider() -> None:
+    assert [line.split()[0] for line in sweep("pre-vote").stdout.splitlines()] == [
+        "pre_vote",
+        "off",
+        "on",
+    ]
+
+
+def test_setting_for_all_servers_replaces_the_sliders_of_single_servers() -> None:
+    fast, slow = json.loads(sweep("slow-disk", "--set", "disk=0ms,10ms", "--json").stdout)
+    assert slow["last_response_ms"] - fast["last_response_ms"] == 20
+
+
+@pytest.mark.parametrize(
+    ("options", "place"),
+    [
+        ("--set pipline=1", "column 1"),
+        ("--set pipeline=1,0", "column 12"),
+        ("--set pipeline=1 --set batch=2", "--set"),
+        ("", "--set"),
+    ],
+)
+def test_sweep_rejects_wrong_settings(options: str, place: str) -> None:
+    result = sweep("quiet-cluster", *options.split())
+    assert result.exit_code == 2
+    assert place in result.stderr

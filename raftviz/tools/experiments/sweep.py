@@ -127,7 +127,8 @@ def running_story(
     now_us = runner.world.time_us
     end_us = min(now_us, story.end_us or now_us)
     numbers = RunNumbers(runner.history, runner.branch, min(story.start_us, end_us), end_us)
-    notes = (*runner.describe_lines(story), *stop)
+    measured = [f"The numbers are those of the last branch, “{runner.branch.name}”."]
+    notes = (*(measured if runner.branch.parent else ()), *runner.describe_lines(story), *stop)
     has_stopped = bool(stop) and end_us == now_us
     return StoryResult(story, positions, runner, runner.branch, end_us, numbers, notes, has_stopped)
 

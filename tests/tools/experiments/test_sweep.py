@@ -1,0 +1,110 @@
+"""Tests of running stories."""
+
+import attrs
+import pytest
+
+from raftviz.core.recordings.writer import recording_lines
+from raftviz.system.generators import result_of
+from raftviz.tools.experiments.stories import read_story, shipped_stories, shipped_story, with_lines
+from raftviz.tools.experiments.sweep import curve_steps, run_story, running_story
+from tests.tools.experiments.trace_counts import count_trace
+
+START = "raft 1\ncluster 3\nslider latency 10ms 400ms\ntimeout S1\n"
+
+
+def prepared_values(name: str, measure: str) -> list[int | None]:
+    story = shipped_story(name)
+    return [run_story(story, positions).numbers.values[measure] for positions in story.prepared]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", shipped_stories())
+def test_each_number_equals_the_count_in_the_trace(name: str) -> None:
+    story = shipped_story(name)
+    for positions in story.prepared:
+        result = run_story(story, positions)
+        counted = count_trace(recording_lines(result.history), story.start_us, story.end_us)
+        assert result.numbers.values == counted
+        assert not result.notes
+
+
+def test_five_stories_say_what_they_leave_out() -> None:
+    assert sum(bool(shipped_story(name).omits) for name in shipped_stories()) == 5
+
+
+def test_pipelining_saves_time_and_batching_also_saves_requests() -> None:
+    assert prepared_values("pipelining", "tickets") == [360_000, 108_000, 120_000]
+    assert prepared_values("pipelining", "requests") == [16, 16, 4]
+
+
+def test_elections_begin_to_fail_when_the_round_trip_exceeds_the_shortest_timeout() -> None:
+    story = shipped_story("latency")
+    for position, latency_ms in enumerate(story.sliders[0].numbers):
+        timeouts = run_story(story, (position, 0)).numbers.values["timeouts"]
+        assert bool(timeouts) == (2 * latency_ms > 150)
+
+
+def test_wider_ranges_of_timeouts_split_fewer_votes() -> None:
+    assert prepared_values("split-votes", "split_votes") == [12, 2, 0]
+
+
+def test_pre_vote_keeps_the_leader() -> None:
+    assert [*map(bool, prepared_values("pre-vote", "leaderless"))] == [True, False]
+
+
+def test_only_the_slow_disk_of_the_leader_delays_tickets() -> None:
+    assert prepared_values("slow-disk", "wait") == [80_000, 80_000, 180_000]
+
+
+def test_goal_needs_all_its_limits() -> None:
+    story = with_lines(shipped_story("pipelining"), [(1, "goal tickets<=150 ms and requests <= 6")])
+    assert [run_story(story, at).meets_goal for at in story.prepared] == [False, False, True]
+
+
+def test_run_without_a_leader_says_so() -> None:
+    story = read_story(START + "show 0..2s\nmeasure leader")
+    assert run_story(story, (1,)).headline == "No leader after 2 s"
+
+
+def test_endless_run_stops_at_the_limit_of_events() -> None:
+    result = result_of(running_story(read_story(START + "run 1000s"), (0,), most=500))
+    assert result.has_stopped
+    assert len(result.branch) < 1_000
+    assert "500 events" in result.notes[-1]
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "at 100ms crash leader",
+        'at 100ms crash leader as "old"\nrestart "old"',
+        "until leader within 1s\nat 500ms crash leader",
+    ],
+)
+def test_result_names_an_action_that_no_longer_applies(lines: str) -> None:
+    story = read_story(START + lines)
+    assert not run_story(story, (0,)).notes
+    assert any("crash leader" in note for note in run_story(story, (1,)).notes)
+
+
+def test_result_names_an_action_that_overrides_the_slider() -> None:
+    [note] = run_story(read_story(START + "latency 5ms"), (0,)).notes
+    assert "latency 5ms" in note
+
+
+def test_result_names_the_measured_branch() -> None:
+    [note] = run_story(read_story(START + 'bookmark "b"\nbranch "other" from "b"'), (0,)).notes
+    assert "other" in note
+
+
+def test_curve_summarizes_the_runs_of_all_seeds() -> None:
+    story = attrs.evolve(shipped_story("pre-vote"), seeds=3)
+    *_, (point, _) = filter(None, curve_steps(story, story.start))
+    times = [run_story(story, (0,), seed).numbers.values["leaderless"] or 0 for seed in (1, 2, 3)]
+    assert [point.low, point.median, point.high] == sorted(time / 1000 for time in times)
+
+
+def test_curve_counts_unfinished_runs_with_the_whole_time() -> None:
+    story = read_story(START + "show 0..500ms\nmeasure leader\nseeds 2")
+    *_, curve = filter(None, curve_steps(story, story.start))
+    assert [(point.median, point.unfinished) for point in curve][1] == (500, 2)
