@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from raftviz.benchmarks.workload import Figures, seconds
+from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.linearizability import (
     ResponseVerdict,
     new_check,
@@ -15,6 +16,12 @@ from raftviz.core.properties.linearizability import (
     with_return,
 )
 from raftviz.core.properties.order_search import Call, Return
+from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
+from raftviz.core.sim.world import World, new_history
+from raftviz.raft.cluster import Options
 from raftviz.raft.state_machine import MACHINES
 
 OPERATIONS = 10_000
@@ -31,7 +38,8 @@ the key that the client reads or writes.
 def measure(repeats: int = _REPEATS) -> Figures:
     """Measure how long it takes to check the operations of many clients for linearizability.
 
-    The baseline is the time to execute the same commands without this check.
+    The baseline is the time to execute the same commands without this check. These operations have no
+    log, so they measure the search. The runs with four and eight clients measure the order of the log.
     """
     steps = _random_steps()
     checked: list[float] = []
@@ -40,11 +48,27 @@ def measure(repeats: int = _REPEATS) -> Figures:
         for task, times_s in ((_check, checked), (_execute, bare)):
             gc.collect()
             times_s.append(seconds(partial(task, steps), time.process_time))
+    bookings: dict[int, list[float]] = {4: [], 8: []}
+    for clients in [*bookings] * 3 * repeats:
+        bookings[clients].append(seconds(partial(run_bookings, clients)))
     return {
         "operations": OPERATIONS,
         "seconds": statistics.median(checked),
         "bare_seconds": statistics.median(bare),
+        "four_clients_seconds": statistics.median(bookings[4]),
+        "eight_clients_seconds": statistics.median(bookings[8]),
     }
+
+
+def run_bookings(clients: int) -> None:
+    """Simulate and check a run in which all clients book a seat at the same time."""
+    history = new_history(Settings(servers=3, seed=1, options=Options(machine="seats")))
+    world = World.at(history, watcher=Checker(history))
+    perform(world, act_from_text("timeout S1", 3))
+    world.run_until(ms(100))
+    for client in range(1, clients + 1):
+        perform(world, act_from_text(f"request book P{client} to S1 from C{client}", 3))
+    world.run_until(ms(500))
 
 
 def _random_steps() -> _Steps:
@@ -89,9 +113,14 @@ def _execute(steps: _Steps) -> None:
 
 
 def lines(figures: Figures) -> Iterator[str]:
-    """Return the results as a line of text."""
+    """Return the results as lines of text."""
     ratio = figures["seconds"] / figures["bare_seconds"]
     yield (
         f"linearizability: {figures['operations']:,} operations of {_CLIENTS} clients on {_KEYS} keys "
         f"checked in {figures['seconds']:.2f} seconds, {ratio:.0f} times as long as executing their commands"
+    )
+    four_s, eight_s = figures["four_clients_seconds"], figures["eight_clients_seconds"]
+    yield (
+        f"linearizability: a run with eight waiting clients takes {eight_s * 1000:.1f} ms, "
+        f"{eight_s / four_s:.1f} times as long as with four"
     )

@@ -1,5 +1,7 @@
 """Check that the results of client requests are linearizable (§8)."""
 
+from functools import partial
+
 import attrs
 
 from raftviz.core.properties.branch_facts import BranchFacts
@@ -15,6 +17,7 @@ from raftviz.core.properties.linearizability import (
     with_loss,
     with_return,
 )
+from raftviz.core.properties.log_order import DeferredSearch, LogOrder
 from raftviz.core.properties.order_search import LONGEST_ORDER, Call, Return
 from raftviz.core.properties.properties import BrokenAssumption
 from raftviz.core.sim.clients.client import Client, Operation
@@ -24,7 +27,7 @@ from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientResponse
 from raftviz.raft.sentences import Phrase, joined, paragraph, say
-from raftviz.raft.state_machine import SESSION_EXPIRED, command_words, session_limit
+from raftviz.raft.state_machine import MACHINES, SESSION_EXPIRED, command_words, session_limit
 
 # Read client operations from event records
 
@@ -64,8 +67,12 @@ class CheckedResponse:
     """
 
     verdict: ResponseVerdict
-    before: KeyCheck
+    before: DeferredSearch
     end: Return
+
+
+_Checks = tuple[LogOrder | None, DeferredSearch]
+"""The two checks of a key. After the order of the log has failed once, only the search continues."""
 
 
 def linearizability(facts: BranchFacts, number: int, record: Record) -> Breach | None:
@@ -83,9 +90,9 @@ def linearizability(facts: BranchFacts, number: int, record: Record) -> Breach |
     if checked is None or checked.verdict is not ResponseVerdict.BROKEN:
         return None
     assert isinstance(record.event, Delivered)
-    flight = record.event.flight
-    breach = _breach(checked.before, checked.end, flight.source, facts.history.naming)
-    return attrs.evolve(breach, assumption=_broken_lease(facts, flight.cause, checked.before))
+    flight, before = record.event.flight, checked.before.result()
+    breach = _breach(before, checked.end, flight.source, facts.history.naming)
+    return attrs.evolve(breach, assumption=_broken_lease(facts, flight.cause, before))
 
 
 def _broken_lease(facts: BranchFacts, answer: int, check: KeyCheck) -> BrokenAssumption | None:
@@ -108,33 +115,57 @@ def check_operations(facts: BranchFacts, number: int, record: Record) -> Checked
     if ended is not None and not session_limit(ended.command.text):
         checked = _check_end(facts, number, record, ended.command)
     if begun is not None and not session_limit(begun.command.text):
-        key = _key_of(facts, begun.command)
-        check = facts.latest(key)
-        if check is None and facts.find(CHECKS_OPERATIONS) is not None:
-            check = new_check(facts.history.settings.options.machine)
-        if check is not None and check.now:
-            call = Call(record.part, begun.command.text, number)
-            facts.note_latest(key, with_call(check, call), number)
+        _note_call(facts, Call(record.part, begun.command.text, number), begun.command)
     return checked
+
+
+def _note_call(facts: BranchFacts, call: Call, command: Command) -> None:
+    key = _key_of(facts, command)
+    checks: _Checks | None = facts.latest(key)
+    if checks is None:
+        if facts.find(CHECKS_OPERATIONS) is None:
+            return
+        machine = facts.history.settings.options.machine
+        checks = LogOrder(MACHINES[machine]), DeferredSearch(new_check(machine))
+    order, search = checks
+    if order is not None:
+        order = order.with_call(call, command)
+    elif not search.result().now:
+        return
+    facts.note_latest(key, (order, search.then(partial(with_call, call=call))), call.event)
 
 
 def _check_end(
     facts: BranchFacts, number: int, record: Record, command: Command
 ) -> CheckedResponse | None:
-    key = _key_of(facts, command)
-    check: KeyCheck | None = facts.latest(key)
-    call = check.call_of(record.part) if check is not None else None
-    if check is None or call is None:
+    key, client, event = _key_of(facts, command), record.part, record.event
+    checks: _Checks | None = facts.latest(key)
+    if checks is None:
         return None
-    event = record.event
-    if not isinstance(event, Delivered) or not isinstance(event.flight.message, ClientResponse):
-        facts.note_latest(key, with_loss(check, call), number)
-        return None
+    order, search = checks
+    is_answered = isinstance(event, Delivered) and isinstance(event.flight.message, ClientResponse)
+    operation = order.waiting.get(client) if order else None
+    call = operation.call if operation else search.result().call_of(client)
+    if call is None:
+        if order is None:
+            return None
+        call = Call(client, command.text, number)  # too many clients waited to store the request
     result = received_result(record)
     end = Return(call, None if result == SESSION_EXPIRED else result, number)
-    after = with_return(check, end)
-    facts.note_latest(key, after, number)
-    return CheckedResponse(after.verdict, check, end)
+    after = search.then(partial(_search_end, end=end, is_answered=is_answered))
+    order = order.with_return(end, facts.branch) if order and operation else None
+    facts.note_latest(key, (order, after), number)
+    if not is_answered:
+        return None
+    return CheckedResponse(ResponseVerdict.FINE if order else after.result().verdict, search, end)
+
+
+def _search_end(check: KeyCheck, end: Return, *, is_answered: bool) -> KeyCheck:
+    """Return the state of the search after an operation ended."""
+    if check.call_of(end.call.client) is None:
+        # The search has ended, or has stopped waiting for this response.
+        return attrs.evolve(check, verdict=ResponseVerdict.UNKNOWN)
+    return with_return(check, end) if is_answered else with_loss(check, end.call)
 
 
 def _key_of(facts: BranchFacts, command: Command) -> tuple[str, str]:

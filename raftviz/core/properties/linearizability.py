@@ -1,7 +1,8 @@
 """Decide whether the results that clients received are linearizable (§8).
 
 Linearizable means: each operation seems to happen at one moment between its request and its
-response. So there is an order of all operations that explains all results.
+response. So there is an order of all operations that explains all results. This module searches
+for such an order if the order of the log has failed (see ``log_order``).
 
 A ``KeyCheck`` reads the requests and responses in the order in which they happened. After each
 response, it contains the states of the state machine that are still possible. If there are none, no

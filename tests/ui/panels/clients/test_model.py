@@ -8,6 +8,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.addresses import STANDARD_NAMING
+from raftviz.raft.cluster import Options
 from raftviz.raft.log import Log
 from raftviz.raft.server import Persistent
 from raftviz.raft.variants import variant_rules
@@ -149,10 +150,13 @@ class TestVerdicts:
 
         assert "cannot be checked" in verdict_words(read(world), len(world.branch))
 
-    def test_too_many_concurrent_operations_have_no_verdict(self) -> None:
-        world = led_by(1)
+    def test_too_many_concurrent_operations_and_a_stale_read_have_no_verdict(self) -> None:
+        world = led_by(1, options=Options(reads="local"))
+        do(world, "partition S5")
         do(world, *(f'request "append x {n}" to S1 from C{n}' for n in range(1, 10)))
         wait(world, "answered == 9")
+        do(world, "request get x to S5 from C1")
+        wait(world, "answered == 10")
 
         assert TOO_MANY_ORDERS in verdict_words(read(world), len(world.branch))
 
