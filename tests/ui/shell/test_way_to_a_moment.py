@@ -162,9 +162,10 @@ def drawer_content(panel: str, view: QWidget) -> object:
         return texts_in(view), [(bar.operation.text, bar.x0, bar.x1) for bar in layout.bars]
     if panel == "plots":
         return {
-            (at, name): np.array(line.getOriginalDataset()).tolist()
+            (at, name): (np.nan_to_num(line, nan=-1).tolist(), plot._lines[name].zValue())
             for at, plot in enumerate(view.canvas.panels)
-            for name, line in plot._lines.items()
+            for name, line in plot.data.items()
+            if plot.cell.isVisible()
         }
     return texts_in(view), repr(view.model.rows)
 
@@ -186,6 +187,7 @@ def check_drawer(window: MainWindow, parent: QWidget, panel: str) -> None:
         fresh = type(shown)()
         fresh.setParent(parent)
         if panel == "plots":
+            fresh.choose(shown._chosen)
             fresh.show_selected(window.controller.selected_server or 0)
         fresh.show_session(session)
         if panel == "clients":
@@ -258,7 +260,7 @@ def test_the_plots_show_a_server_that_was_selected_before_they_opened(qtbot) -> 
     with open_window(qtbot, session_of("3", "timeout S1")) as person:
         person.window.controller.select(PickedServer(2))
         person.window.context.show_panel("plots")
-        assert "one" in person.window.panels["plots"].view.canvas.panels[0]._lines
+        assert person.window.panels["plots"].view.canvas.panels[0]._lines[2].zValue() == 1
 
 
 def test_the_plots_reach_the_displayed_time_between_two_events(shared_window) -> None:

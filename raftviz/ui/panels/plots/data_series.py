@@ -1,6 +1,7 @@
 """The data of the plots: terms, commit indexes, last log indexes, messages and commits over time."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
+from itertools import compress
 
 import attrs
 import numpy as np
@@ -20,10 +21,12 @@ MEASURES = {
 }
 """The fields that are plotted for each server, by their names in the exported data."""
 
-_ALL = tuple(f"{end}_{measure}" for measure in MEASURES for end in ("low", "high"))
+_SHORTEST_WINDOW_US = 500_000
+_WEIGHTS = np.hanning(42)[1:-1]
+"""The weights of the time intervals in the window of a moving average."""
 
 _MAX_BINS = 300
-"""The maximum number of time intervals in which commits are counted for the plot."""
+"""The maximum number of time intervals in which commits are counted for the CSV table."""
 
 _HIGH_TERM = 1_000_000
 
@@ -51,7 +54,7 @@ class Measures(BranchIndex):
 
     - ``servers[s]``: a row for each change of a value in ``MEASURES``. The column ``up`` is 0 while
       the server is crashed.
-    - ``all``: the lowest and highest values of the running servers.
+    - ``all``: the highest values of the running servers.
     - ``flying``: the number of messages in flight.
     - ``appends``: a row for each entry that a leader appended.
     - ``commits``: a row for each committed entry, at the time when the first server knew that the
@@ -67,7 +70,7 @@ class Measures(BranchIndex):
         self.times = history.times
         self._start = history.start.hosts
         self.servers: dict[int, Columns] = {}
-        self.all = Columns("event", "time", *_ALL)
+        self.all = Columns("event", "time", *MEASURES)
         self.flying = Columns("event", "time", "count")
         self.appends = Columns("event", "time", "index", "term")
         self.commits = Columns("event", "time", "index", "took")
@@ -135,8 +138,7 @@ class Measures(BranchIndex):
             own.append(number, now, 1, *values)
         running = [known for known in self._now.values() if known is not None]
         if running:
-            ends = [f(column) for column in zip(*running, strict=True) for f in (min, max)]
-            self.all.append(number, now, *ends)
+            self.all.append(number, now, *map(max, zip(*running, strict=True)))
 
     def _note_entries(self, before: Host, after: Host, number: int, now: int) -> None:
         """Record the entries that a leader appended and the entries that were newly committed."""
@@ -165,12 +167,9 @@ class Measures(BranchIndex):
 
     # Queries
 
-    def extreme(self, end: str, measure: str) -> Steps:
-        """Return how the lowest or highest value of all running servers changes over time.
-
-        ``end`` is ``"low"`` for the lowest value, or ``"high"`` for the highest value.
-        """
-        return Steps(self.all.column("time"), self.all.column(f"{end}_{measure}"))
+    def highest(self, measure: str) -> Steps:
+        """Return how the highest value of all running servers changes over time."""
+        return Steps(self.all.column("time"), self.all.column(measure))
 
     def of_server(self, server: int, measure: str) -> Steps:
         """Return how a value of one server changes over time.
@@ -204,6 +203,32 @@ class Measures(BranchIndex):
         )
         counts, _ = np.histogram(self.commits.column("time"), edges)
         return edges, counts * (US_PER_S / bin_us)
+
+    def smoothed(
+        self, plot_id: str, span_us: tuple[float, float], until_us: int
+    ) -> tuple[Floats, Floats]:
+        """Return times in ms, and the moving average of the plot ``flying`` or ``throughput``.
+
+        The longer the visible time ``span_us`` is, the more time each average includes.
+        """
+        begins_us, window_us = self.branch.begins_us, window_for(span_us)
+        first_us = max(begins_us, min(span_us[0], until_us) - window_us)
+        last_us = max(first_us + 1, min(span_us[1] + window_us, until_us))
+        edges = np.append(np.arange(first_us, last_us, window_us / len(_WEIGHTS)), last_us)
+        if plot_id == "flying":
+            flying = self.in_flight()
+            times = np.append(flying.times_us, max(last_us, flying.times_us[-1]))
+            totals = np.append(0, np.cumsum(np.diff(times) * flying.values))
+            amounts = np.diff(np.interp(edges, times, totals))
+        else:
+            amounts = np.histogram(self.commits.column("time"), edges)[0] * float(US_PER_S)
+        averages = np.convolve(amounts, _WEIGHTS) / np.convolve(np.diff(edges), _WEIGHTS)
+        return edges / 1_000, averages[len(_WEIGHTS) // 2 - 1 :][: len(edges)]
+
+
+def window_for(span_us: tuple[float, float]) -> float:
+    """Return the length in µs of the window of a moving average, for this visible time."""
+    return max(_SHORTEST_WINDOW_US, (span_us[1] - span_us[0]) / 10)
 
 
 def _measured(host: Host) -> _Values:
@@ -320,15 +345,16 @@ class Plot:
     title: str
     measure: str = ""
     whole: bool = True
+    is_smoothed: bool = False
 
 
 PLOTS = (
     Plot("term", "Term", "term"),
     Plot("commit", "commitIndex", "commit_index"),
     Plot("log", "Last log index", "last_index"),
-    Plot("flying", "Messages in flight"),
+    Plot("flying", "Messages in flight", whole=False, is_smoothed=True),
     Plot("latency", "Commit latency (ms)", whole=False),
-    Plot("throughput", "Commits per second", whole=False),
+    Plot("throughput", "Commits per second", whole=False, is_smoothed=True),
 )
 """All plots, in the order in which the panel shows them."""
 
@@ -346,42 +372,65 @@ def whole_us(head_us: int) -> int:
     return whole
 
 
-def columns_for(width: int, height: int) -> int:
-    """Return the number of columns that suits the plots best in a widget of this size."""
-    count = len(PLOTS)
-    fitting = (n for n in range(1, count + 1) if count % n == 0)
+def toggled(chosen: tuple[Plot, ...], plot: Plot) -> tuple[Plot, ...]:
+    """Add or remove a plot. The only plot stays, and a fourth plot replaces the one that was chosen first."""
+    if plot in chosen:
+        return tuple(other for other in chosen if other != plot) or chosen
+    return (*chosen[-2:], plot)
 
-    def badness(columns: int) -> float:
-        wide, high = width / columns, height / (count // columns)
-        return abs(wide / max(high, 1.0) - 2.4) + (5.0 if high < 70 else 0.0)
 
-    return min(fitting, key=badness)
+def outliers(
+    lines: Mapping[int, tuple[Floats, Floats]], span_ms: tuple[float, float], height: float
+) -> dict[tuple[float, float, bool], list[int]]:
+    """Return points at which lines are far from most other lines, each with the servers of these lines.
+
+    ``height`` is the range of the vertical axis. The points are far enough apart for labels.
+    A point has a time, a value, and whether it is above the other lines.
+    """
+    times = np.linspace(*span_ms, 100)[5:-5]
+    values = np.ma.masked_invalid(
+        [np.interp(times, x, y, left=np.nan, right=np.nan) for x, y in lines.values()]
+    )
+    usual = np.ma.median(values, axis=0)
+    distances = np.abs(values - usual).filled(0)
+    points: dict[tuple[float, float, bool], list[int]] = {}
+    for own, distance in zip(values, distances, strict=True):
+        far = np.flatnonzero(distance > max(height / 12, 0.75 * distance.max()))
+        if len(far) < 3:
+            continue
+        at = far[len(far) // 2]
+        x, y = float(times[at]), float(own[at])
+        if all(abs(x - a) > np.ptp(times) / 4 or abs(y - b) > height / 6 for a, b, _ in points):
+            is_here = (values[:, at] == y).filled(fill_value=False)
+            points[x, y, bool(y > usual[at])] = list(compress(lines, is_here))
+    return points
 
 
 # Describe the values of plots
 
 
-def words_at(plot: Plot, measures: Measures, time_us: int, server: int) -> str:
-    """Describe the values of a plot at a time. ``server`` is the selected server, or 0 for none."""
+def words_at(
+    plot: Plot, measures: Measures, time_us: int, average: float, window_us: float = 0
+) -> str:
+    """Describe the values of a plot at a time. A smoothed plot shows ``average``, over ``window_us``."""
+    smoothed = f"{average:,.1f} (weighted average of {in_ms(round(window_us)):,.0f} ms)"
     lines = [f"{plot.title}{measures.times.when('at', time_us, 1)}"]
     if plot.measure and plot.measure not in measures.told:
         lines.append(NOT_TOLD)
     elif plot.measure:
-        high = value_at(measures.extreme("high", plot.measure), time_us)
-        low = value_at(measures.extreme("low", plot.measure), time_us)
-        lines.append(
-            f"Highest: {high}. Lowest: {low}." if low != high else f"{high} on all running servers"
-        )
-        if server in measures.servers:
-            mine = value_at(measures.of_server(server, plot.measure), time_us)
-            if mine is not None:
-                lines.append(f"{measures.naming.name(server)}: {mine}")
+        groups: dict[str, list[int]] = {}
+        for server in sorted(measures.servers):
+            value = value_at(measures.of_server(server, plot.measure), time_us)
+            if value is not None:
+                is_up = value_at(measures.of_server(server, "up"), time_us)
+                groups.setdefault(str(value) if is_up else "crashed", []).append(server)
+        lines += [f"{measures.naming.names(group)}: {text}" for text, group in groups.items()]
     elif plot.id == "flying":
-        lines.append(str(value_at(measures.in_flight(), time_us)))
+        lines += [smoothed, f"{value_at(measures.in_flight(), time_us)} at this moment"]
     elif plot.id == "latency":
         lines.append(_last_commit(measures, time_us))
     else:
-        lines.append(_commits_per_second(measures, time_us))
+        lines.append(smoothed)
     return "\n".join(lines)
 
 
@@ -394,21 +443,12 @@ def _last_commit(measures: Measures, time_us: int) -> str:
     return f"Entry {index} was committed {took[at]:,.1f} ms after a leader appended it."
 
 
-def _commits_per_second(measures: Measures, time_us: int) -> str:
-    branch = measures.branch
-    until_us = branch.time_at(len(branch))
-    bin_us = bin_for(until_us - branch.begins_us)
-    rates = measures.throughput(bin_us, until_us)[1]
-    at = min(max(0, (time_us - branch.begins_us) // bin_us), len(rates) - 1)
-    return f"{rates[at]:,.1f} (average of {in_ms(bin_us):,.0f} ms)"
-
-
 def summary(measures: Measures, time_us: int, *, hides_terms: bool = False) -> str:
     """Describe the plotted values at a time in one line, for screen readers."""
     steps: list[tuple[str, Callable[[], Steps]]] = [
-        ("term", lambda: measures.extreme("high", "term")),
-        ("commitIndex", lambda: measures.extreme("high", "commit_index")),
-        ("last index", lambda: measures.extreme("high", "last_index")),
+        ("term", lambda: measures.highest("term")),
+        ("commitIndex", lambda: measures.highest("commit_index")),
+        ("last index", lambda: measures.highest("last_index")),
         ("messages in flight", measures.in_flight),
     ]
     return ", ".join(f"{words} {value_at(of(), time_us)}" for words, of in steps[hides_terms:])

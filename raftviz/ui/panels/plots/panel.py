@@ -1,12 +1,12 @@
-"""The panel with all plots, and the export of plots to a file."""
+"""The panel with one to three chosen plots, and the export of plots to a file."""
 
 from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QBuffer, QRectF, QSize, Qt, Signal
-from PySide6.QtGui import QPainter
+from PySide6.QtGui import QAction, QPainter
 from PySide6.QtSvg import QSvgGenerator
-from PySide6.QtWidgets import QFileDialog
+from PySide6.QtWidgets import QFileDialog, QGridLayout, QHBoxLayout, QMenu, QToolButton, QWidget
 
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.session import Session
@@ -17,7 +17,7 @@ from raftviz.ui.base.qt.image_file import save_png
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.indexed_panel import IndexedPage
-from raftviz.ui.panels.plots.data_series import Measures, csv, summary
+from raftviz.ui.panels.plots.data_series import PLOTS, Measures, Plot, csv, summary, toggled
 from raftviz.ui.panels.plots.plot_grid import PlotGrid
 
 _FRAMES_PER_REDRAW = 8
@@ -27,7 +27,7 @@ _FILTERS = ("PNG image (*.png)", "SVG drawing (*.svg)", "CSV table (*.csv)")
 
 
 class PlotsView(IndexedPage[Measures]):
-    """The panel with all plots, and a button that saves the plots in a file."""
+    """The panel with one to three chosen plots, and a button that saves the plots in a file."""
 
     follows_time = True
 
@@ -43,14 +43,60 @@ class PlotsView(IndexedPage[Measures]):
         super().__init__(lambda history: Indexes(partial(Measures, history)))
         self._playing, self._frame = False, 0
         self._server = 0
-        self.canvas = PlotGrid()
+        buttons = QWidget()
+        self.canvas = PlotGrid(buttons)
         self.canvas.seek_wanted.connect(self.seek_wanted)
         tip = native_keys("Save the plots as an image or a CSV table   Shift+F6")
         self.button = tool_button("Export…", tip=tip, name="Export the plots")
         self.button.setProperty("compact", "true")
         self.button.clicked.connect(self.ask_export)
-        self._lay_out(self.canvas, button=self.button)
+        self._chosen: tuple[Plot, ...] = PLOTS[:2]
+        self._hides_terms = False
+        chooser = tool_button("Choose plots ▾", tip="Show one to three plots.", name="Choose plots")
+        chooser.setProperty("compact", "true")
+        menu = QMenu(chooser)
+        chooser.setMenu(menu)
+        chooser.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
+        self.choices = {plot: menu.addAction(plot.title) for plot in PLOTS}
+        for action in self.choices.values():
+            action.setCheckable(True)
+        menu.triggered.connect(self._toggle)
+        row = QHBoxLayout(buttons)
+        row.setContentsMargins(0, 0, 8, 4)
+        row.addWidget(chooser)
+        row.addWidget(self.button)
+        page = QWidget()
+        grid = QGridLayout(page)
+        grid.setContentsMargins(0, 0, 0, 0)
+        grid.addWidget(self.canvas, 0, 0)
+        grid.addWidget(buttons, 0, 0, Qt.AlignmentFlag.AlignBottom | Qt.AlignmentFlag.AlignRight)
+        self._lay_out(page)
         self.setFocusProxy(self.canvas)
+        self._show_choice()
+
+    # Choose plots
+
+    def choose(self, plots: tuple[Plot, ...]) -> None:
+        """Show these plots."""
+        self._chosen = plots
+        self._show_choice()
+
+    def _toggle(self, clicked: QAction) -> None:
+        plot = next(plot for plot, action in self.choices.items() if action is clicked)
+        self.choose(toggled(self._visible_plots(), plot))
+
+    def _is_offered(self, plot: Plot) -> bool:
+        return not self._hides_terms or plot.measure != "term"
+
+    def _visible_plots(self) -> tuple[Plot, ...]:
+        return tuple(filter(self._is_offered, self._chosen)) or PLOTS[1:2]
+
+    def _show_choice(self) -> None:
+        plots = self._visible_plots()
+        self.canvas.show_plots(plots)
+        for plot, action in self.choices.items():
+            action.setChecked(plot in plots)
+            action.setVisible(self._is_offered(plot))
 
     # Update the displayed data
 
@@ -61,7 +107,7 @@ class PlotsView(IndexedPage[Measures]):
         super().show_session(session)
 
     def show_selected(self, server: int) -> None:
-        """Also draw the values of the selected server. If no server is selected, ``server`` is 0."""
+        """Highlight the lines of the selected server. If no server is selected, ``server`` is 0."""
         self._server = server
         self._renew()
 
@@ -73,12 +119,13 @@ class PlotsView(IndexedPage[Measures]):
         self.canvas.reset_time_range()
 
     def _show_moment(self, moment: Moment, measures: Measures) -> None:
+        self._hides_terms = hides_terms = moment.secrecy.hides_terms
+        self._show_choice()
         self._show_page(filled=bool(len(moment.branch)))
         if not len(moment.branch):
             return
         cursor_only = self._playing and self._frame % _FRAMES_PER_REDRAW != 0
         head = moment.branch.time_at(len(moment.branch))
-        self.canvas.hides_terms = hides_terms = moment.secrecy.hides_terms
         self.canvas.show_measures(
             measures, moment.time_us, head, self._server, cursor_only=cursor_only
         )

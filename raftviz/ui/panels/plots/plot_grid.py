@@ -1,18 +1,29 @@
 """The grid of plots, which have the same time axis. The library pyqtgraph draws the plots."""
 
+from html import escape
 from math import floor, log10
 
 import numpy as np
 import pyqtgraph as pg
 from PySide6.QtCore import QEvent, QPointF, Qt, Signal
-from PySide6.QtGui import QColor, QKeyEvent, QMouseEvent, QResizeEvent, QWheelEvent
+from PySide6.QtGui import (
+    QColor,
+    QFont,
+    QFontMetrics,
+    QKeyEvent,
+    QMouseEvent,
+    QResizeEvent,
+    QWheelEvent,
+)
+from PySide6.QtWidgets import QGraphicsTextItem, QWidget
 
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.int_columns import Floats
-from raftviz.core.sim.time_display import SINCE_START, TimeDisplay
+from raftviz.core.sim.time_display import TimeDisplay
+from raftviz.raft.addresses import Naming
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.qt_guard import guarded
-from raftviz.ui.base.theme.theme import LIGHT, Theme
+from raftviz.ui.base.theme.theme import LIGHT, Theme, blend
 from raftviz.ui.base.theme.time_axis import VisibleTimeRange
 from raftviz.ui.base.widgets.time_chart import turn_wheel
 from raftviz.ui.panels.plots.data_series import (
@@ -20,18 +31,17 @@ from raftviz.ui.panels.plots.data_series import (
     PLOTS,
     Measures,
     Plot,
-    bin_for,
-    columns_for,
     origin_of,
+    outliers,
     stairs,
     whole_us,
+    window_for,
     words_at,
 )
 from raftviz.ui.panels.plots.time_labels import TimeAxis
 
 HINT = (
-    "Solid line: highest value of all running servers. Dotted line: lowest value. Dashed line: value "
-    "of the selected server.\n"
+    "Select a server to highlight its line. The line has a gap while the server is crashed.\n"
     "Click to go to a time. Scroll to zoom. Double-click to show the whole branch."
 )
 
@@ -41,6 +51,11 @@ _MAX_DOTS = 500
 Otherwise, it shows a line.
 """
 
+_SERVER_COLORS = (
+    "#33608F", "#B5602A", "#3B7D4F", "#9A4A8F", "#555C66", "#1F8590", "#85751F", "#6A5ACD", "#B04A5F",
+)  # fmt: skip
+"""The colors of the servers' lines. They are muted, because bright colors mark terms."""
+
 _ZOOMS = {Qt.Key.Key_Plus: 1.6, Qt.Key.Key_Equal: 1.6, Qt.Key.Key_Minus: 1 / 1.6}
 
 # Qt deletes the plots together with the window. pyqtgraph must not delete them again at exit.
@@ -48,13 +63,15 @@ pg.setConfigOptions(exitCleanup=False)
 
 
 class PlotGrid(pg.GraphicsLayoutWidget):
-    """The widget with all plots. All plots show the same time range and mark the current time."""
+    """The chosen plots, side by side. They show the same time range and mark the current time."""
 
     seek_wanted = Signal("qlonglong")  # type: ignore[arg-type]  # times in µs can exceed 32 bits
     """Emitted when the user wants to go to another time. The argument is this time in µs."""
 
-    def __init__(self) -> None:
+    def __init__(self, buttons: QWidget) -> None:
+        """Create the plots. They leave room for ``buttons`` in the lower right corner."""
         super().__init__()
+        self._buttons = buttons
         self._theme: Theme = LIGHT
         self._measures: Measures | None = None
         self._drawn: tuple[object, ...] = ()
@@ -62,19 +79,29 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         self._begins_us = self._head_us = self._now_us = 0
         self._server = 0
         self._window: VisibleTimeRange | None = None
-        self._columns = 0
+        self.shown: dict[Plot, Panel] = {}
         self._pressed = False
-        self.hides_terms = False
-        """Whether the plot of the terms stays empty, because a lesson has not introduced them."""
-        self.panels = [Panel(plot.title, whole=plot.whole) for plot in PLOTS]
-        self.ci.setContentsMargins(4, 0, 4, 2)
-        self.ci.setSpacing(0)
+        self.key = QGraphicsTextItem()
+        self.panels = [Panel(plot) for plot in PLOTS]
+        for panel in self.panels:
+            panel.cell.setParentItem(self.ci)
+        self.key.setParentItem(self.ci)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setAccessibleName(panel_title("plots"))
         self.setToolTip(HINT)
-        self._arrange()
+        self.show_plots(PLOTS[:1])
 
     # Update the displayed data
+
+    def show_plots(self, plots: tuple[Plot, ...]) -> None:
+        """Show only these plots."""
+        if set(plots) == set(self.shown):
+            return
+        self.shown = {panel.plot: panel for panel in self.panels if panel.plot in plots}
+        for panel in self.panels:
+            panel.clear()
+            panel.cell.setVisible(panel.plot in plots)
+        self._style_plots()
 
     def show_measures(
         self, measures: Measures, now_us: int, head_us: int, server: int, *, cursor_only: bool
@@ -85,13 +112,16 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         """
         self._now_us, self._head_us, self._server = now_us, max(head_us, now_us), server
         self._begins_us = measures.branch.begins_us
-        drawn = (measures, measures.read, server, self._begins_us, self._head_us, self.hides_terms)
-        if self._measures is not measures or (drawn != self._drawn and not cursor_only):
-            self._measures, self._drawn = measures, drawn
-            self._draw()
+        drawn = (measures, measures.read, server, self._begins_us, self._head_us)
         if self._window is not None:
             self._window.show(now_us, self._head_us)
-        self._look()
+        if self._measures is not measures or not cursor_only:
+            self._measures, self._drawn = measures, drawn
+            self._look()
+        elif self._looked[:1] != (self.span_ms,):
+            self._looked = (self.span_ms,)
+            for panel in self.shown.values():
+                panel.look(*self.span_ms, measures.times)
         self._move_cursor()
 
     def set_theme(self, theme: Theme) -> None:
@@ -109,54 +139,43 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         self._window = None
         self._look()
 
-    def _is_hidden(self, plot: Plot) -> bool:
-        return self.hides_terms and plot.measure == "term"
-
-    def _draw(self) -> None:
-        measures = self._measures
-        assert measures is not None
-        until = max(self._head_us, 1)
-        for plot, panel in zip(PLOTS, self.panels, strict=True):
-            if self._is_hidden(plot) or (plot.measure and plot.measure not in measures.told):
-                panel.clear()
-            elif plot.measure:
-                high = measures.extreme("high", plot.measure)
-                origin = origin_of(high) if plot.measure == "term" else 0
-                panel.set_origin(origin)
-                panel.draw("high", *stairs(high, until, origin))
-                panel.draw("low", *stairs(measures.extreme("low", plot.measure), until, origin))
-                if self._server in measures.servers:
-                    own = measures.of_server(self._server, plot.measure)
-                    panel.draw("one", *stairs(own, until, origin))
-                else:
-                    panel.drop("one")
-            elif plot.id == "flying":
-                panel.draw("high", *stairs(measures.in_flight(), until))
-            elif plot.id == "latency":
-                when, took = measures.latencies()
-                dots = len(when) <= _MAX_DOTS
-                panel.drop("high" if dots else "dots")
-                panel.draw("dots" if dots else "high", when / 1_000, took)
-            else:
-                edges, rates = measures.throughput(bin_for(until - self._begins_us), until)
-                panel.draw("high", np.repeat(edges, 2)[1:-1] / 1_000, np.repeat(rates, 2))
+    def _draw(self, panel: "Panel", measures: Measures) -> None:
+        plot, until = panel.plot, max(self._head_us, 1)
+        lines: dict[int, tuple[Floats, Floats]] = {}
+        if plot.measure in measures.told:
+            origin = origin_of(measures.highest("term")) if plot.measure == "term" else 0
+            panel.set_origin(origin)
+            for server in sorted(measures.servers):
+                x, y = stairs(measures.of_server(server, plot.measure), until, origin)
+                is_up = np.repeat(measures.of_server(server, "up").values, 2)
+                lines[server] = x, np.where(is_up, y, np.nan)
+        elif plot.id == "latency":
+            when, took = measures.latencies()
+            lines[0] = when / 1_000, took
+        elif not plot.measure:
+            lines[0] = measures.smoothed(plot.id, self._span_us, until)
+        panel.draw(lines, self._server)
+        panel.look(*self.span_ms, measures.times)
+        panel.name_outliers(measures.naming)
 
     def _look(self) -> None:
-        """If the time range, the data or the size has changed, update the range of all plots."""
-        looked = (self.span_ms, self._drawn, self.size())
+        """If the time range, the data or the size has changed, draw the plots again."""
+        looked = (self.span_ms, self._drawn, self.size(), self._buttons.sizeHint())
         if looked == self._looked:
             return
         self._looked = looked
-        for panel in self.panels:
-            panel.look(*self.span_ms, self._measures.times if self._measures else SINCE_START)
+        self._arrange()
+        if self._measures is not None:
+            for panel in self.shown.values():
+                self._draw(panel, self._measures)
         self._move_cursor()
 
     def _move_cursor(self) -> None:
         """Move the vertical line that marks the current time. Round its position to a whole pixel."""
         first, last = self.span_ms
-        pixel = max(last - first, 0.001) / max(self.panels[0].box.width(), 1.0)
+        pixel = max(last - first, 0.001) / max(self._plot_width, 1.0)
         at = round(self._now_us / 1_000 / pixel) * pixel
-        for panel in self.panels:
+        for panel in self.shown.values():
             if panel.cursor.value() != at:
                 panel.cursor.setPos(at)
 
@@ -175,23 +194,40 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         scale = self._window.scale
         return scale.start_us / 1_000, scale.end_us / 1_000
 
+    @property
+    def _span_us(self) -> tuple[float, float]:
+        first, last = self.span_ms
+        return first * 1_000, last * 1_000
+
+    @property
+    def _plot_width(self) -> float:
+        return float(next(iter(self.shown.values())).box.width())
+
     def _style_plots(self) -> None:
-        size = f"{self.font().pointSizeF():.1f}pt"
-        rows = len(self.panels) // max(self._columns, 1)
-        for at, panel in enumerate(self.panels):
-            panel.apply_style(self._theme, size, times=at // self._columns == rows - 1)
+        for panel in self.shown.values():
+            panel.apply_style(self._theme, self.font())
+        self._looked = ()
+        self._look()
 
     def _arrange(self) -> None:
-        columns = columns_for(self.width(), self.height())
-        if columns == self._columns:
-            return
-        self._columns = columns
-        for panel in self.panels:
-            if panel.cell in self.ci.items:
-                self.ci.removeItem(panel.cell)
-        for at, panel in enumerate(self.panels):
-            self.ci.addItem(panel.cell, row=at // columns, col=at % columns)
-        self._style_plots()
+        """Give all plots the same width, and put the key of the servers' colors below them."""
+        measures, names = self._measures, []
+        has_servers = any(plot.measure for plot in self.shown)
+        if measures is not None and has_servers and len(measures.servers) <= len(_SERVER_COLORS):
+            names = [
+                f'<b style="color: {server_color(self._theme, place)}">'
+                f"—&nbsp;{escape(measures.naming.name(server))}</b>"
+                for place, server in enumerate(sorted(measures.servers))
+            ]
+        self.key.setFont(self.font())
+        self.key.setHtml(" &nbsp;".join(names))
+        corner = self._buttons.sizeHint()
+        self.key.setTextWidth(self.width() - corner.width() - 10)
+        key_px = max(self.key.boundingRect().height(), corner.height())
+        self.key.setPos(10, self.height() - key_px)
+        width = (self.width() - 10) / max(len(self.shown), 1)
+        for column, panel in enumerate(self.shown.values()):
+            panel.cell.setGeometry(4 + column * width, 0, width, self.height() - key_px)
 
     # Handle mouse and keyboard input
 
@@ -200,7 +236,7 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         scene = self.mapToScene(at.toPoint())
         for number, panel in enumerate(self.panels):
             time_ms = panel.time_at(scene)
-            if time_ms is not None:
+            if time_ms is not None and panel.plot in self.shown:
                 return number, time_ms * 1_000
         return None
 
@@ -257,7 +293,7 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         time.
         """
         if self._window is None:
-            width = self.panels[0].box.width()
+            width = self._plot_width
             self._window = VisibleTimeRange(width)
             self._window.show(self._now_us, self._head_us)
             self._window.look_at(*self._whole_us)
@@ -290,10 +326,14 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         If there is no plot at this position, return an empty text.
         """
         found = self._panel_at(at)
-        if found is None or self._measures is None or self._is_hidden(PLOTS[found[0]]):
+        if found is None or self._measures is None:
             return ""
         time_us = min(max(round(found[1]), 0), self._head_us)
-        return words_at(PLOTS[found[0]], self._measures, time_us, self._server)
+        panel = self.panels[found[0]]
+        average = np.interp(time_us / 1_000, *panel.data[0]) if panel.plot.is_smoothed else 0
+        return words_at(
+            panel.plot, self._measures, time_us, float(average), window_for(self._span_us)
+        )
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -301,11 +341,6 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         super().resizeEvent(event)
         # The constructor of pyqtgraph calls this method before the plots exist.
         if hasattr(self, "panels"):
-            self._arrange()
-            # Give all columns the same width, regardless of the width of their axis labels.
-            for column in range(len(self.panels)):
-                wide = (self.width() - 10) / self._columns if column < self._columns else 0
-                self.ci.layout.setColumnFixedWidth(column, wide)
             self._look()
 
     @guarded
@@ -319,8 +354,6 @@ class PlotGrid(pg.GraphicsLayoutWidget):
 # A single plot
 
 
-_AXIS_PX = 44
-
 _LABEL_PX = 25
 """The smallest distance in pixels between two labels of a vertical axis."""
 
@@ -331,6 +364,12 @@ _NO_TICKS: list[tuple[float, float]] = []
 _NO_WORDS: list[str] = []
 
 
+def server_color(theme: Theme, place: int) -> str:
+    """Return the color of a server's line. ``place`` counts the servers from 0."""
+    color = _SERVER_COLORS[place % len(_SERVER_COLORS)]
+    return QColor(color).lighter(165).name() if theme.dark else color
+
+
 class _Axis(pg.AxisItem):
     """The vertical axis. If all plotted values are integers, all labels are integers, too."""
 
@@ -339,7 +378,6 @@ class _Axis(pg.AxisItem):
         self._whole = whole
         self.origin = 0
         """The number that was subtracted from all plotted values."""
-        self.setWidth(_AXIS_PX)
         self.enableAutoSIPrefix(enable=False)
 
     @guarded(default=_NO_TICKS)
@@ -376,107 +414,125 @@ class _Title(pg.LabelItem):
 class Panel:
     """One plot. To show it, add its ``cell`` to a pyqtgraph layout. All times are in ms."""
 
-    def __init__(self, title: str, *, whole: bool) -> None:
-        self.title = title
+    def __init__(self, plot: Plot) -> None:
+        self.plot = plot
+        self.data: dict[int, tuple[Floats, Floats]] = {}
+        """The points of each server's line. A line for the whole cluster has the key 0."""
+        self.names: list[pg.TextItem] = []
+        self._font = QFont()
         self._theme: Theme = LIGHT
         self.cell = pg.GraphicsLayout()
-        self.cell.setContentsMargins(2, 2, 8, 2)
+        self.cell.setContentsMargins(6, 2, 12, 2)
         self.cell.setSpacing(0)
-        self._label = _Title(title, justify="left")
-        self.cell.addItem(self._label, row=0, col=1)
+        self._label = _Title(plot.title, justify="left")
+        self.cell.addItem(self._label, row=0, col=0, colspan=2)
         self.box = pg.ViewBox(enableMenu=False, enableMouse=False)
         self.box.setDefaultPadding(0)
-        self._axis, self._time = _Axis(self.box, whole=whole), TimeAxis(self.box)
+        self._axis, self._time = _Axis(self.box, whole=plot.whole), TimeAxis(self.box)
         for item, at in ((self._axis, (1, 0)), (self.box, (1, 1)), (self._time, (2, 1))):
             self.cell.addItem(item, row=at[0], col=at[1])
-        self._lines: dict[str, pg.PlotDataItem] = {}
+        self._lines: dict[int, pg.PlotDataItem] = {}
         self.cursor = pg.InfiniteLine(0.0, angle=90)
         self.cursor.setZValue(10)
         self.box.addItem(self.cursor)
 
     # Draw lines and dots
 
-    def draw(self, name: str, x: Floats, y: Floats) -> None:
-        """Set the points of the line ``name``. If the name is “dots”, do not connect the points."""
-        line = self._lines.get(name)
-        if line is None:
-            line = self._lines[name] = pg.PlotDataItem(connect="finite")
-            if name != "dots":
-                line.setDownsampling(auto=True, method="peak")
-                line.setClipToView(True)
-            self._dress_line(name, line)
-            self.box.addItem(line)
-        line.setData(x, y)
+    def draw(self, data: dict[int, tuple[Floats, Floats]], selected: int) -> None:
+        """Draw these lines. If the ``selected`` server has a line, the other lines are pale."""
+        if data.keys() != self._lines.keys():
+            self.clear()
+        self.data, theme = data, self._theme
+        title = self.plot.title if data else f"{self.plot.title}: not recorded"
+        if title != self._label.text:
+            self._label.setText(title)
+        for place, (server, (x, y)) in enumerate(data.items()):
+            if server not in self._lines:
+                self._lines[server] = pg.PlotDataItem(connect="finite")
+                self.box.addItem(self._lines[server])
+            color = server_color(theme, place) if server else theme.text
+            if selected in data and server != selected:
+                color = blend(color, theme.surface, 0.75)
+            is_long = len(x) > _MAX_DOTS
+            has_dots = self.plot.id == "latency" and not is_long
+            line = self._lines[server]
+            line.setZValue(server == selected)
+            line.setData(
+                x,
+                y,
+                pen=None if has_dots else pg.mkPen(color, width=1 if is_long else 2),
+                symbol="o" if has_dots else None,
+                symbolSize=5,
+                symbolPen=None,
+                symbolBrush=color,
+                antialias=not server and not is_long,
+                autoDownsample=is_long,
+                clipToView=is_long,
+            )
+
+    def name_outliers(self, naming: Naming) -> None:
+        """Write the names of servers beside lines that leave the other lines."""
+        while self.names:
+            self.box.removeItem(self.names.pop())
+        if len(self.data) < 2 or self.cell.height() < 8 * QFontMetrics(self._font).height():
+            return
+        (first, last), (low, high) = self.box.viewRange()
+        for (x, y, is_ahead), servers in outliers(self.data, (first, last), high - low).items():
+            # Lines rise, so there is room to the upper left of a high line, and below a low line.
+            part = (x - first) / (last - first)
+            is_above = is_ahead or y < low + (high - low) / 6
+            anchor = min(1, 2.5 * part) if is_above else part, 0.85 if is_above else 0.1
+            name = pg.TextItem(naming.names(servers), self._theme.text, anchor=anchor)
+            name.setFont(self._font)
+            name.setPos(x, y)
+            self.box.addItem(name)
+            self.names.append(name)
 
     def set_origin(self, origin: int) -> None:
         """Set the number that was subtracted from all plotted values."""
         self._axis.origin = origin
 
-    def drop(self, name: str) -> None:
-        """Remove a line from the plot."""
-        line = self._lines.pop(name, None)
-        if line is not None:
-            self.box.removeItem(line)
-
     def clear(self) -> None:
         """Remove all lines from the plot."""
-        for name in self.names():
-            self.drop(name)
-
-    def names(self) -> set[str]:
-        """Return the names of all lines in the plot."""
-        return set(self._lines)
+        while self._lines:
+            self.box.removeItem(self._lines.popitem()[1])
 
     def look(self, first_ms: float, last_ms: float, times: TimeDisplay) -> None:
         """Show a range of times. Adapt the vertical axis to the values in this range."""
         self._time.show_times(times)
         low, high = np.inf, -np.inf
-        for line in self._lines.values():
-            x, y = line.getOriginalDataset()
-            if x is None or not line.isVisible():
-                continue
+        for x, y in self.data.values():
             seen = y[
                 max(0, int(np.searchsorted(x, first_ms)) - 1) : int(np.searchsorted(x, last_ms)) + 1
             ]
-            seen = seen[seen > FAR_BELOW] if self._axis.origin else seen
+            seen = seen[seen > FAR_BELOW]  # this also leaves out gaps
             if len(seen):
                 low, high = min(low, float(seen.min())), max(high, float(seen.max()))
         if not np.isfinite(low):
             low, high = 0.0, 1.0
+        if not self.plot.measure:
+            low, high = 0.0, max(high, 1.0)
         room = max(high - low, 1.0) * 0.12
+        # Lines with equal values would hide each other, so shift them by a fraction of one step.
+        shift = min(room / 8, min(room, 0.4) / max(len(self._lines), 1))
+        for place, line in enumerate(self._lines.values()):
+            line.setY(((len(self._lines) - 1) / 2 - place) * shift)
         self.box.setRange(xRange=(first_ms, last_ms), yRange=(low - room, high + room), padding=0)
 
-    def apply_style(self, theme: Theme, size: str, *, times: bool) -> None:
-        """Set the colors and the text size of the plot.
-
-        If ``times`` is True, show the times below the time axis.
-        """
-        self._theme = theme
+    def apply_style(self, theme: Theme, font: QFont) -> None:
+        """Set the colors and the font of the plot."""
+        self._theme, self._font = theme, font
+        size, metrics = f"{font.pointSizeF():.1f}pt", QFontMetrics(font)
         for axis in (self._axis, self._time):
             axis.setPen(pg.mkPen(theme.link))
             axis.setTextPen(pg.mkPen(theme.muted))
-            axis.setStyle(tickLength=3, tickTextOffset=3)
-        self._time.setStyle(showValues=times)
-        self._time.setHeight(None if times else 5)
-        self._label.setText(self.title, color=theme.text, size=size, bold=True)
+            axis.setFont(font)
+            axis.setStyle(tickLength=3, tickTextOffset=3, tickFont=font)
+        self._axis.setWidth(metrics.horizontalAdvance("00000") + 8)
+        self._time.setStyle(hideOverlappingLabels=metrics.height())
+        self._time.setHeight(metrics.height() + 6)
+        self._label.setText(self.plot.title, color=theme.text, size=size, bold=True)
         self.cursor.setPen(pg.mkPen(theme.accent, width=1))
-        for name, line in self._lines.items():
-            self._dress_line(name, line)
-
-    def _dress_line(self, name: str, line: pg.PlotDataItem) -> None:
-        theme = self._theme
-        if name == "dots":
-            line.setPen(None)
-            line.setSymbol("o")
-            line.setSymbolSize(5)
-            line.setSymbolPen(pg.mkPen(theme.muted))
-            line.setSymbolBrush(pg.mkBrush(theme.ring))
-        elif name == "low":
-            line.setPen(pg.mkPen(theme.muted, width=1, style=Qt.PenStyle.DotLine))
-        elif name == "one":
-            line.setPen(pg.mkPen(theme.text, width=1, style=Qt.PenStyle.DashLine))
-        else:
-            line.setPen(pg.mkPen(theme.text, width=1))
 
     def time_at(self, at: QPointF) -> float | None:
         """Return the time in ms at a point of the plot.

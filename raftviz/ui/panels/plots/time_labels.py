@@ -36,12 +36,16 @@ class TimeAxis(pg.AxisItem):
         width, span_ms = max(size, 1.0), max(maxVal - minVal, 0.001)
         scale = TimeScale(minVal * 1_000, span_ms * 1_000 / width, width)
         digit_px = QFontMetricsF(self.font()).horizontalAdvance("0")
+        unit = f" {self._times.unit}".rstrip()
         found: tuple[Tick, ...] = ()
         for digits in range(4, _LONGEST):  # as many labels as fit
-            found = ticks(scale, digits * digit_px, self._times)
-            if all(len(tick.label) <= digits for tick in found):
+            denser, found = found, ticks(scale, digits * digit_px, self._times)
+            if len(found) < 2 <= len(denser):  # the label 0 alone would not show the scale
+                found = (denser[len(denser) // 2],)
                 break
-        self._labels = {tick.time_us / 1_000: tick.label for tick in found}
+            if all(len(tick.label + unit) < digits for tick in found):
+                break
+        self._labels = {tick.time_us / 1_000: tick.label + unit for tick in found}
         return [(span_ms / max(len(found), 1), list(self._labels))]
 
     @guarded(default=_NO_WORDS)

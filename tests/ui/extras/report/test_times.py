@@ -37,7 +37,7 @@ def test_a_plot_describes_the_time_of_day(session: Session) -> None:
 
 @pytest.mark.slow
 def test_the_axis_of_a_plot_has_times_of_day(session: Session) -> None:
-    panel = Panel("Term", whole=True)
+    panel = Panel(PLOTS[0])
     panel.look(0, 4_000, session.history.times)
     ((spacing, values),) = panel._time.tickValues(0, 4_000, 4_000)
     assert "07:08:03" in " ".join(panel._time.tickStrings(values, 1, spacing))

@@ -20,8 +20,8 @@ from raftviz.ui.panels.plots.data_series import (
     Measures,
     Steps,
     bin_for,
-    columns_for,
     csv,
+    outliers,
     stairs,
     summary,
     value_at,
@@ -64,7 +64,7 @@ class TestServers:
                 told = [value_at(measures.of_server(server, m), at_us) for m in MEASURES]
                 assert tuple(told) == measured(world, world.branch, count, server)
 
-    def test_the_highest_and_lowest_values_are_those_of_running_servers(self) -> None:
+    def test_the_highest_values_are_those_of_running_servers(self) -> None:
         world = world_with_requests_and_a_crash()
         measures = read(world)
         for count in range(1, len(world.branch), 41):
@@ -74,8 +74,7 @@ class TestServers:
             hosts = [world.history.host_at(world.branch, s, count) for s in range(1, 6)]
             running = [h.id for h in hosts if h.status is not Status.CRASHED]
             commits = [measured(world, world.branch, count, s)[1] for s in running]
-            assert value_at(measures.extreme("high", "commit_index"), at_us) == max(commits)
-            assert value_at(measures.extreme("low", "commit_index"), at_us) == min(commits)
+            assert value_at(measures.highest("commit_index"), at_us) == max(commits)
 
     def test_a_crashed_server_has_the_values_on_its_disk(self) -> None:
         world = world_with_requests_and_a_crash()
@@ -180,11 +179,27 @@ class TestDrawing:
         assert all(whole_us(head) >= head for head in range(0, 20_000_000, 777_777))
         assert len(seen) < 20
 
-    @pytest.mark.parametrize(("width", "height", "columns"), [
-        (1_580, 160, 6), (600, 800, 2), (300, 1_200, 1), (1_500, 600, 3),
-    ])  # fmt: skip
-    def test_the_plots_use_the_available_space(self, width: int, height: int, columns: int) -> None:
-        assert columns_for(width, height) == columns
+    def test_lines_that_leave_the_others_together_share_a_label(self) -> None:
+        x = np.array([0.0, 100.0])
+        lines = {server: (x, x * (server > 2)) for server in range(1, 6)}
+
+        assert list(outliers(lines, (0, 100), 100).values()) == [[1, 2]]
+
+    def test_a_steady_rate_is_a_level_line(self) -> None:
+        measures = read(led_by(1))
+        for index in range(100):
+            measures.commits.append(index, ms(80) * index, index, 0)
+        x, y = measures.smoothed("throughput", (0, ms(8_000)), ms(8_000))
+
+        assert y[(x > 1_000) & (x < 7_500)] == pytest.approx(12.5, rel=0.05)
+
+    def test_smoothing_keeps_the_mean_number_of_messages(self) -> None:
+        world = world_with_requests_and_a_crash()
+        measures = read(world)
+        _, y = measures.smoothed("flying", (0, world.time_us), world.time_us)
+        counts = [value_at(measures.in_flight(), at) or 0 for at in range(0, world.time_us, 997)]
+
+        assert y.mean() == pytest.approx(np.mean(counts), rel=0.05)
 
 
 class TestTexts:
@@ -196,17 +211,7 @@ class TestTexts:
         for plot in PLOTS:
             assert words[plot.id].startswith(plot.title)
             assert "3,000.0 ms" in words[plot.id]
-        assert words["term"].endswith("S2: 2")
-
-    def test_the_throughput_plot_says_how_many_entries_were_committed(self) -> None:
-        world = world_with_requests_and_a_crash()
-        measures = read(world)
-        throughput = next(plot for plot in PLOTS if plot.id == "throughput")
-        edges, rates = measures.throughput(bin_for(world.time_us), world.time_us)
-        busiest = int(rates.argmax())
-
-        words = words_at(throughput, measures, int(edges[busiest]), 0)
-        assert f"{rates[busiest]:,.1f}" in words
+        assert words["term"].endswith(f"S1: crashed\n{measures.naming.names([2, 3, 4, 5])}: 2")
 
     def test_the_summary_begins_with_the_term(self) -> None:
         world = world_with_requests_and_a_crash()

@@ -3,9 +3,11 @@
 import errno
 import os
 import sys
+from collections.abc import Iterator
 from fractions import Fraction
 from pathlib import Path
 
+import numpy as np
 import pytest
 from PySide6.QtCore import QPoint, QPointF, Qt
 from PySide6.QtGui import QImage, QWheelEvent
@@ -14,6 +16,7 @@ from PySide6.QtWidgets import QApplication, QFileDialog
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.base.theme.theme import DARK
@@ -26,8 +29,11 @@ LEFT = Qt.MouseButton.LeftButton
 
 
 @pytest.fixture
-def person(shared_window: SharedWindow, shared_plots: None) -> Person:
-    return shared_window.open(Session.of_settings(Settings(seed=4, requests_us=ms(60))))
+def person(shared_window: SharedWindow, shared_plots: None) -> Iterator[Person]:
+    person = shared_window.open(Session.of_settings(Settings(seed=4, requests_us=ms(60))))
+    yield person
+    for plots in person.window.findChildren(PlotsView):
+        plots.choose(PLOTS[:2])
 
 
 def view(person: Person) -> PlotsView:
@@ -75,17 +81,18 @@ def test_a_branch_that_begins_at_time_zero_has_lines(person: Person) -> None:
         person.press(key)
     played(person)
 
-    assert all(points(panel) > 1 for panel in canvas(person).panels)
+    assert all(points(panel) > 1 for panel in canvas(person).shown.values())
 
 
 @pytest.mark.slow
-def test_all_six_plots_have_lines_and_a_cursor(person: Person) -> None:
+def test_all_six_plots_have_a_title_lines_and_a_cursor(person: Person) -> None:
     person.press("F6")
     played(person)
-    panels = canvas(person).panels
 
-    assert [panel.title for panel in panels] == [plot.title for plot in PLOTS]
-    for panel in panels:
+    for plot in PLOTS:
+        view(person).choose((plot,))
+        (panel,) = canvas(person).shown.values()
+        assert panel._label.text == plot.title
         assert panel.cursor.value() == pytest.approx(2_000, abs=30)
         assert points(panel) > 1
 
@@ -97,7 +104,7 @@ def test_a_click_goes_to_that_time(person: Person) -> None:
     QTest.mouseClick(canvas(person).viewport(), LEFT, pos=spot(person, 1, 800))
 
     assert person.session.time_us == pytest.approx(ms(800), abs=ms(15))
-    assert canvas(person).panels[3].cursor.value() == pytest.approx(800, abs=15)
+    assert canvas(person).panels[1].cursor.value() == pytest.approx(800, abs=15)
 
 
 @pytest.mark.slow
@@ -122,7 +129,7 @@ def test_the_wheel_zooms_all_plots_and_a_double_click_shows_the_whole_branch(
     first, last = canvas(person).span_ms
     assert last - first < 0.5 * (all_of_it[1] - all_of_it[0])
     assert first < 1_000 < last
-    for panel in canvas(person).panels:
+    for panel in canvas(person).shown.values():
         assert panel.box.viewRange()[0] == pytest.approx([first, last])
     QTest.mouseDClick(canvas(person).viewport(), LEFT, pos=at.toPoint())
     assert canvas(person).span_ms == all_of_it
@@ -141,15 +148,66 @@ def test_the_plus_and_minus_keys_zoom(person: Person) -> None:
 
 
 @pytest.mark.slow
-def test_the_selected_server_has_its_own_line(person: Person) -> None:
+def test_each_server_has_a_color_that_the_key_names(person: Person) -> None:
     person.press("F6")
     played(person)
-    assert canvas(person).panels[0].names() == {"high", "low"}
+
+    assert len(set(colors(person).values())) == 5
+    assert all(color in canvas(person).key.toHtml() for color in colors(person).values())
+
+
+def colors(person: Person) -> dict[int, str]:
+    lines = canvas(person).panels[0]._lines
+    return {server: line.opts["pen"].color().name() for server, line in lines.items()}
+
+
+@pytest.mark.slow
+def test_only_the_selected_server_keeps_its_color(person: Person) -> None:
+    person.press("F6")
+    played(person)
+    before = colors(person)
     person.press("3")
-    assert canvas(person).panels[0].names() == {"high", "low", "one"}
-    assert "S3: 1" in canvas(person).words_at(QPointF(spot(person, 0, 1_500)))
+    assert colors(person).items() & before.items() == {(3, before[3])}
     person.press("Esc")
-    assert canvas(person).panels[0].names() == {"high", "low"}
+    assert colors(person) == before
+
+
+@pytest.mark.slow
+def test_the_line_of_a_crashed_server_ends(person: Person) -> None:
+    person.press("F6")
+    person.session.dispatch(Crash(2))
+    played(person)
+    lines = canvas(person).panels[0].data
+
+    assert [server for server, (_, y) in lines.items() if np.isnan(y[-1])] == [2]
+
+
+@pytest.mark.slow
+def test_one_to_three_plots_can_be_chosen(person: Person) -> None:
+    person.press("F6")
+    choices = view(person).choices
+    for click, shown in ((0, [1]), (1, [1]), (5, [1, 5]), (3, [1, 3, 5]), (0, [0, 3, 5])):
+        choices[PLOTS[click]].trigger()
+        checked = [plot for plot, action in choices.items() if action.isChecked()]
+        assert list(canvas(person).shown) == checked == [PLOTS[at] for at in shown]
+
+
+@pytest.mark.slow
+def test_the_tooltip_of_the_commit_rate_has_the_plotted_value(person: Person) -> None:
+    person.press("F6")
+    view(person).choose(PLOTS[5:])
+    played(person)
+    _, rates = canvas(person).panels[5].data[0]
+
+    assert f"{rates[-1]:.1f}" in canvas(person).words_at(QPointF(spot(person, 5, 2_100)))
+
+
+def test_the_times_have_a_unit(qtbot: QtBot) -> None:
+    panel = Panel(PLOTS[0])
+    axis = panel._time
+    ((spacing, values),) = axis.tickValues(0, 4_000, 4_000)
+
+    assert "2,000 ms" in axis.tickStrings(values, 1, spacing)
 
 
 @pytest.mark.slow
@@ -166,13 +224,13 @@ def test_the_tooltip_of_a_plot_contains_its_value(person: Person) -> None:
 def test_lines_grow_during_playback(person: Person) -> None:
     person.press("F6")
     played(person)
-    before = points(canvas(person).panels[3])
+    before = points(canvas(person).panels[1])
     person.press("Space")
     person.wait(4.0, frames=40)
     person.press("Space")
     person.press("Alt+Shift+Right")
 
-    assert points(canvas(person).panels[3]) > before
+    assert points(canvas(person).panels[1]) > before
 
 
 @pytest.mark.slow
@@ -196,7 +254,7 @@ def test_plots_are_saved_as_png_svg_and_csv(person: Person, tmp_path: Path) -> N
     assert not QImage(str(tmp_path / "plots.png")).isNull()
     drawing = (tmp_path / "plots.svg").read_text(encoding="utf-8")
     assert "<svg" in drawing
-    assert all(plot.title in drawing for plot in PLOTS)
+    assert all(plot.title in drawing for plot in canvas(person).shown)
     assert (tmp_path / "plots.csv").read_text(encoding="utf-8").startswith("time_ms,measure,")
 
 
@@ -254,24 +312,26 @@ def test_the_lines_reach_the_last_event_when_playback_is_paused(person: Person) 
     person.press("Space")
     person.wait(1.2, frames=12)
     person.press("Space")
-    drawn = [points(panel) for panel in canvas(person).panels]
+    drawn = [points(panel) for panel in canvas(person).shown.values()]
     person.window.controller.refresh()
 
-    assert drawn == [points(panel) for panel in canvas(person).panels]
+    assert drawn == [points(panel) for panel in canvas(person).shown.values()]
 
 
 @pytest.mark.parametrize("highest", [0.3, 7.0, 34.0, 96_000.0])
 def test_a_low_plot_has_several_labels(qtbot: QtBot, highest: float) -> None:
-    axis = Panel("Commit latency (ms)", whole=False)._axis
+    axis = Panel(PLOTS[4])._axis
     ((step, _),) = axis.tickSpacing(0.0, highest, 70.0)
     assert 2 <= highest // step + 1 <= 4
 
 
 @pytest.mark.slow
-def test_all_plots_fit_beside_the_button(person: Person) -> None:
+def test_all_plots_fit_into_the_panel(person: Person) -> None:
     person.window.resize(1230, 700)
     person.window.context.show_panel("plots")
     played(person)
+    view(person).choose(PLOTS[3:])
+    QApplication.processEvents()
     last = canvas(person).panels[-1].box.sceneBoundingRect()
     assert last.right() <= canvas(person).viewport().width()
 

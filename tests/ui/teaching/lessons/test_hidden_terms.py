@@ -74,6 +74,7 @@ def test_a_panel_names_no_term(shared_window, session, panel):
 def test_the_plots_name_no_term(shared_window, session):
     view = shared_window.open(session).window.context.open_panel("plots")
     QApplication.processEvents()
+    assert "term" not in [plot.id for plot in view.canvas.shown]
     assert view.canvas.accessibleDescription()
     assert not terms_in(view.canvas.accessibleDescription())
 
