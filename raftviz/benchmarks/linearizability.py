@@ -50,7 +50,7 @@ def measure(repeats: int = _REPEATS) -> Figures:
             times_s.append(seconds(partial(task, steps), time.process_time))
     bookings: dict[int, list[float]] = {4: [], 8: []}
     for clients in [*bookings] * 3 * repeats:
-        bookings[clients].append(seconds(partial(run_bookings, clients)))
+        bookings[clients].append(seconds(partial(run_bookings, clients), time.process_time))
     return {
         "operations": OPERATIONS,
         "seconds": statistics.median(checked),

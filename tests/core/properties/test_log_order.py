@@ -12,7 +12,7 @@ from raftviz.core.sim.world import World
 from raftviz.raft.cluster import Options
 from tests.core.properties.client_requests import request
 from tests.core.properties.forged_records import watched_with_leader
-from tests.core.sim.worlds import do, led_by, run
+from tests.core.sim.worlds import a_world, do, led_by, run
 from tests.random_runs import runs
 
 FINE, BROKEN, UNKNOWN = ResponseVerdict
@@ -42,7 +42,8 @@ def random_run(seed: int) -> World:
     machine, bug = choice(sorted(COMMANDS)), BUGS[seed % len(BUGS)]
     reads, sessions = choice(("log", "index", "lease", "local")), choice((0, 0, 3))
     options = Options(machine=machine, reads=reads, sessions=sessions)
-    world = led_by(1, 3, seed=seed, loss=0.05, duplicate=0.1, options=options)
+    world = a_world(3, seed=seed, loss=0.05, duplicate=0.1, options=options)
+    run(world, 400)
     if bug:
         do(world, f"variant-on {bug}")
     for _ in range(5):
