@@ -18,7 +18,7 @@ from raftviz.system.text_rules import page_id, spelling_key
 from raftviz.teaching.homework.item_versions import AssignmentVersion, read_version
 from raftviz.teaching.homework.own_question import question_lesson, read_question
 from raftviz.teaching.lessons import weekly_bug
-from raftviz.teaching.lessons.blocks import MeasurementTask
+from raftviz.teaching.lessons.blocks import MeasurementTask, SliderTask
 from raftviz.teaching.lessons.editions import (
     EXPLANATION,
     OWN_LESSON,
@@ -260,7 +260,9 @@ def window_need_of(lesson: Lesson, steps: Sequence[LessonStep], *, is_whole: boo
         return "is a challenge"
     if lesson.candidates:
         return "is a search for a hidden bug"
-    if any(step.all(MeasurementTask) for step in steps):
+    if any(
+        not isinstance(task, SliderTask) for step in steps for task in step.all(MeasurementTask)
+    ):
         return "has a measurement"
     return "" if any(step.predictions for step in steps) else "has only tasks"
 

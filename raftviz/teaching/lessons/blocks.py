@@ -7,6 +7,7 @@ import attrs
 from raftviz.core.scenario.condition_parser import Condition
 from raftviz.core.scenario.syntax_tree import NumberedStatement, OpenBranch
 from raftviz.core.sim.details import NO_CHANGE, DetailChange
+from raftviz.tools.experiments.stories import SliderStory
 from raftviz.tools.futures.question import FuturesQuestion
 
 
@@ -66,6 +67,20 @@ class FuturesTask(MeasurementTask):
     """A task to simulate the futures of the moment at which the lesson waits."""
 
     question: FuturesQuestion
+
+
+@attrs.frozen
+class SliderTask(MeasurementTask):
+    """A task to meet the goal of a story. The next block has its sliders."""
+
+    story: SliderStory
+
+
+@attrs.frozen
+class SliderBlock(Block):
+    """The sliders of a story. Its timeline takes the place of the stage for the rest of the step."""
+
+    story: SliderStory
 
 
 @attrs.frozen

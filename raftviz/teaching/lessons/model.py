@@ -12,13 +12,24 @@ from raftviz.teaching.lessons.blocks import (
     Block,
     Hint,
     LessonAction,
+    PlayedAction,
+    SliderBlock,
+    SliderTask,
     Task,
     WritingTask,
 )
 from raftviz.teaching.lessons.parsing.outline import LessonIds
 from raftviz.teaching.lessons.questions import Question
+from raftviz.tools.experiments.stories import SliderStory
 
 AnyBlock = TypeVar("AnyBlock", bound=Block)
+
+
+def uses_cluster(block: Block) -> bool:
+    """Return whether a block is a task, a question or a ``{play}`` about the lesson's own cluster."""
+    if isinstance(block, Question):
+        return block.is_simulated or not block.is_marked
+    return isinstance(block, Task | PlayedAction) and not isinstance(block, SliderTask)
 
 
 @attrs.frozen
@@ -53,6 +64,16 @@ class LessonStep:
     def has_work(self) -> bool:
         """Whether the step has a task or a question."""
         return bool(self.tasks or self.predictions)
+
+    @property
+    def story(self) -> SliderStory | None:
+        """The story of the step's sliders, or None."""
+        return next((block.story for block in self.all(SliderBlock)), None)
+
+    @property
+    def is_only_story(self) -> bool:
+        """Whether the step has sliders, and does not need the lesson's own cluster."""
+        return self.story is not None and not any(map(uses_cluster, self.blocks))
 
     @property
     def exercises(self) -> set[str]:

@@ -22,8 +22,18 @@ from raftviz.teaching.lessons.authoring.lesson_length import (
     words_of,
 )
 from raftviz.teaching.lessons.authoring.link_checks import check_links, check_pictures
-from raftviz.teaching.lessons.blocks import Block, LessonAction, PlayedAction, Prose, Solution, Task
+from raftviz.teaching.lessons.authoring.slider_checks import check_sliders
+from raftviz.teaching.lessons.blocks import (
+    Block,
+    LessonAction,
+    PlayedAction,
+    Prose,
+    SliderBlock,
+    Solution,
+    Task,
+)
 from raftviz.teaching.lessons.hidden_variants import enabled_variant
+from raftviz.teaching.lessons.parsing.slider_parser import read_sliders
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
 from raftviz.teaching.lessons.slides.class_plan import (
@@ -35,6 +45,7 @@ from raftviz.teaching.lessons.slides.class_plan import (
 from raftviz.teaching.lessons.slides.moments import reading_moment
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
 from raftviz.teaching.lessons.slides.slide_pictures import SlidePicture
+from raftviz.teaching.lessons.slides.slider_stops import sliders_of
 
 MOST_WORDS = 90
 """The maximum number of words in a step, so that students read the whole text."""
@@ -96,6 +107,9 @@ def _check_runs(
         *check_links(links, lessons, lesson.servers),
         *check_pictures(lesson),
     ]
+    sliders = (block for step in lesson.steps for block in step.all(SliderBlock))
+    if found := [fault for block in sliders for fault in check_sliders(block.story, block.line)]:
+        return sorted(faults + found, key=lambda fault: fault.line)
     runs = runs or (1 if lesson.seeded else SEEDS)
     for run in range(runs):
         if lesson.seeded:
@@ -146,6 +160,9 @@ def check_plan(data: bytes, lessons: set[str], folder: Path | None = None) -> li
         faults += (LessonFault(mistake.line, mistake.message) for mistake in part.mistakes)
         is_moment = part.directives and not lesson_directive(part.directives, part.lesson_name)
         try:
+            if sliders := sliders_of(part):
+                faults += check_sliders(read_sliders(sliders), sliders.line)
+                continue
             for _ in reading_moment(part.directives, folder) if is_moment else ():
                 pass
         except ScriptError as error:

@@ -42,6 +42,8 @@ from raftviz.teaching.lessons.blocks import (
     PlayedAction,
     Prose,
     RunComparison,
+    SliderBlock,
+    SliderTask,
     Solution,
     Task,
     TextBlock,
@@ -68,6 +70,7 @@ from raftviz.teaching.lessons.parsing.outline import (
 )
 from raftviz.teaching.lessons.parsing.point_parser import parse_point
 from raftviz.teaching.lessons.parsing.question_parser import parse_question
+from raftviz.teaching.lessons.parsing.slider_parser import check_after_sliders, read_sliders
 from raftviz.teaching.lessons.parsing.window_marks import in_window, mark_mistake, outside_window
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.challenge import read_rules
@@ -264,7 +267,12 @@ class _Reader:
             elif directive is None:
                 yield self._text(Prose, text, begin + 1)
             elif self._is_for_drawn_bug(directive):
-                yield self._block(directive)
+                block = self._block(directive)
+                if isinstance(block, SliderBlock) and directive.rest:
+                    yield self._text(Prose, directive.rest, directive.line)
+                yield block
+                if isinstance(block, SliderTask):
+                    yield SliderBlock(block.line, block.story)
 
     def _text(self, kind: type[TextBlock], text: str, line: int) -> TextBlock:
         """Create a block with a text that begins in this line, and store the links in the text."""
@@ -345,6 +353,13 @@ class _Reader:
         never = self._condition("time < 0", directive.line)
         question = read_futures_question(directive)
         return FuturesTask(directive.line, directive.sentence, never, question)
+
+    def sliders(self, directive: Directive) -> Block:
+        story = read_sliders(directive)
+        if not story.goal:
+            return SliderBlock(directive.line, story)
+        never = self._condition("time < 0", directive.line)
+        return SliderTask(directive.line, directive.sentence, never, story)
 
     def do(self, directive: Directive) -> Block:
         word, _, text = directive.rest.partition(" ")
@@ -505,6 +520,7 @@ def _step(title: str, line: int, blocks: list[Block], details: DetailChange) -> 
             same = [Prose(same[0].line, "\n\n".join(texts), paper_text=paper_text)]
         joined += same
     _check_behind_questions(joined)
+    check_after_sliders(joined)
     for block in joined:
         if isinstance(block, ViewDirective):
             details = details.then(block.details)
@@ -546,6 +562,7 @@ _DIRECTIVES: dict[str, tuple[Callable[[_Reader, Directive], Block], str, str]] =
         "the title of a graph, such as “More or less randomness”",
     ),
     "futures": (_Reader.futures, "a sentence that tells the student what to do", ""),
+    "sliders": (_Reader.sliders, "", ""),
     "predict": (_Reader.predict, "the text of the question", ""),
     "decide": (_Reader.decide, "", ""),
     "point": (_Reader.point, "the text of the question", ""),

@@ -49,6 +49,7 @@ class LessonMove(NamedTuple):
     - ``observe``: the lesson checks its tasks in the states after ``value`` to ``last`` events.
     - ``answer``: the student answers the open question with ``value``.
     - ``measure``: the student finishes the measurement in the block with the index ``value``.
+      For the goal of sliders, ``last`` is their ``positions_number``.
     - ``play``: the student plays the part of a history that waits for a click.
     - ``reveal``: the lesson shows the correct answer, and continues.
     - ``next``: the step with the index ``value`` begins. This move has no position.

@@ -22,6 +22,7 @@ from raftviz.teaching.lessons.progress.evidence import Attempt, Evidence, Lesson
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.assumptions import Place, StepCircumstances
 from raftviz.teaching.lessons.running.runner import LessonRun, solved_situations
+from raftviz.teaching.lessons.running.slider_goals import meets_goal, numbered_positions
 
 MAX_EVENTS = 300_000
 """The maximum number of events that the replay of one item simulates. This takes some seconds."""
@@ -259,6 +260,11 @@ def change_progress(run: LessonRun, move: LessonMove) -> None:
         run.questions.show_answer()
     elif move.kind == "play":
         run.play_action()
+    elif move.kind == "measure" and (task := run.current.slider_task):
+        positions = numbered_positions(task.story, move.last)
+        if not meets_goal(task.story, positions):
+            raise ReplayError("the positions of its sliders do not meet the goal")
+        run.observer.accept_measurements(run.current.open_measurements, positions)
     elif move.kind == "measure":
         run.observer.accept_measurements(run.current.open_measurements.keys() & {move.value})
     elif run.questions.answer(move.value) is None:

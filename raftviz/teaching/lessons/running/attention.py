@@ -12,6 +12,8 @@ def needs_caption(run: LessonRun) -> bool:
     This is so while time passes, where the student has stopped it, and after a move that no text answers.
     """
     session, step = run.session, run.current
+    if step.story:
+        return False
     if session.playback.playing or not (session.is_at_rest or session.cursor == step.position):
         return True
     if run.look_ahead.actions(step.position, session.cursor):
@@ -29,7 +31,7 @@ def ends_without_text(step: StepProgress) -> bool:
 def needs_play_bar(run: LessonRun) -> bool:
     """Return whether the step has events to watch again, a clock that may run, or a task with a tool."""
     session, step = run.session, run.current
-    if run.secrecy.viewpoint:
+    if run.secrecy.viewpoint or step.story:
         return False
     start, present = step.student_start, run.reveals.present
     has_events = present.branch is not start.branch or present.count != start.count

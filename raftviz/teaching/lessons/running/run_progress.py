@@ -25,9 +25,15 @@ class LessonState:
 
     @property
     def place(self) -> tuple[int, ...]:
-        """A value that increases with each step, each finished task and each answer."""
+        """A value that increases with each step, each finished task, each answer and each prepared position."""
         step = self.current
-        return self.number, step.block_index, len(step.done_tasks), len(step.answers)
+        return (
+            self.number,
+            step.block_index,
+            len(step.done_tasks),
+            len(step.answers),
+            step.slider_stop,
+        )
 
     @property
     def is_asking(self) -> bool:

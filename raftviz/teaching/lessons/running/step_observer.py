@@ -15,7 +15,9 @@ from raftviz.teaching.lessons.running.block_runner import BlockRunner
 from raftviz.teaching.lessons.running.challenge import ActionCount, is_in
 from raftviz.teaching.lessons.running.question_runner import QuestionRunner
 from raftviz.teaching.lessons.running.run_progress import RunProgress
+from raftviz.teaching.lessons.running.slider_goals import positions_number, solution_of
 from raftviz.teaching.lessons.running.step_progress import shared_events
+from raftviz.tools.experiments.stories import Positions
 
 
 class StepObserver:
@@ -111,13 +113,20 @@ class StepObserver:
                 self.challenge_result = self.count_actions(*scene.place)
         return changed
 
-    def accept_measurements(self, tasks: Collection[int]) -> None:
-        """Finish the measurements with these indexes among the blocks of the step."""
+    def accept_measurements(self, tasks: Collection[int], positions: Positions = ()) -> None:
+        """Finish the measurements with these indexes among the blocks of the step.
+
+        ``positions`` meet the goal of sliders. Without them, use the solution, or raise ScriptError.
+        """
         step = self._progress.current
         for task in tasks:
+            number = 0
+            if goal := step.slider_task:
+                step.slider_positions = positions or solution_of(goal.story, goal.line)
+                number = positions_number(goal.story, step.slider_positions)
             step.done_tasks[task] = at = self._session.cursor
             self._blocks.advance()
-            step.log = step.log.plus("measure", at, self._session.cursor, task)
+            step.log = step.log.plus("measure", at, self._session.cursor, task, number)
 
     # Check the solution of a challenge
 

@@ -12,6 +12,8 @@ from raftviz.teaching.lessons.blocks import (
     MeasurementTask,
     PlayedAction,
     Prose,
+    SliderBlock,
+    SliderTask,
     Task,
     ViewDirective,
 )
@@ -20,6 +22,7 @@ from raftviz.teaching.lessons.progress.evidence import LessonMove, task_id
 from raftviz.teaching.lessons.progress.move_log import MoveLog
 from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.correct_answer import CorrectAnswer
+from raftviz.tools.experiments.stories import Positions, SliderStory
 
 MOST_HANDS = 999
 """The maximum number of students who can choose the same answer."""
@@ -204,6 +207,10 @@ class StepProgress:
     is_solved_by_lesson: bool = False
     """Whether the lesson has run the solution, because the student asked for it or skipped the step."""
     is_skipped: bool = False
+    slider_positions: Positions = ()
+    """The positions of the step's sliders. This is empty until they move."""
+    slider_stop: int = 0
+    """How often a slide has moved the sliders to the next prepared positions."""
 
     def copy(self) -> "StepProgress":
         """Return an independent copy of the progress."""
@@ -303,6 +310,8 @@ class StepProgress:
                 break
             if found and isinstance(block, ViewDirective) and block.pause:
                 break
+            if found and isinstance(block, SliderTask):  # The earlier tasks need the stage.
+                break
             if isinstance(block, Task):
                 found[at] = block
         return found
@@ -322,6 +331,22 @@ class StepProgress:
             if at in self.current_tasks:
                 last = at
         return last
+
+    @property
+    def story(self) -> SliderStory | None:
+        """The story of the step's sliders, once the student has reached them."""
+        if (story := self.step.story) is None:
+            return None
+        reached = self.step.blocks[: self.first_open_block + 1]
+        return (
+            story if any(isinstance(block, SliderBlock | SliderTask) for block in reached) else None
+        )
+
+    @property
+    def slider_task(self) -> SliderTask | None:
+        """The goal that the student must meet with the sliders now, or None."""
+        task = self.current_tasks.get(self.first_open_block)
+        return task if isinstance(task, SliderTask) else None
 
     @property
     def open_measurements(self) -> dict[int, MeasurementTask]:

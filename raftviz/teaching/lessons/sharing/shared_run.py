@@ -21,7 +21,15 @@ from raftviz.core.sim.units import US_PER_S, ms_text
 from raftviz.raft.sentences import paragraph
 from raftviz.raft.server import Candidate
 from raftviz.teaching.lessons import model
-from raftviz.teaching.lessons.blocks import Block, Bugfix, PlayedAction, Prose, Task
+from raftviz.teaching.lessons.blocks import (
+    Block,
+    Bugfix,
+    PlayedAction,
+    Prose,
+    SliderBlock,
+    SliderTask,
+    Task,
+)
 from raftviz.teaching.lessons.pointing import without_answers
 from raftviz.teaching.lessons.questions import DecisionQuestion, Option, Question
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -35,6 +43,8 @@ from raftviz.teaching.lessons.sharing.lesson_parts import (
     parts_of_step,
 )
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
+from raftviz.teaching.lessons.sharing.slider_texts import prepared_markdown
+from raftviz.tools.experiments.stories import SliderStory
 
 MAX_SHARED_EVENTS = 100_000
 """The maximum number of events that a page shows in each branch. A browser would need too long for more."""
@@ -147,6 +157,8 @@ class SharedRun:
     parts: frozenset[PagePart] = frozenset(PagePart)
     panels: tuple[str, ...] = ()
     """The ids of the panels below the stage."""
+    story: SliderStory | None = None
+    """The story of sliders, whose timelines the passages need as further pictures."""
 
     @property
     def texts(self) -> list[str]:
@@ -227,13 +239,16 @@ def shared_step(lesson: model.Lesson, number: int, level: Details = USUAL_DETAIL
     step, parts = lesson.steps[number], [*walk(run, range(number, number + 1))]
     start, end = parts[0].start.cursor, parts[-1].end.cursor
     return SharedRun(
-        f"{lesson.title}: {step.title}",
+        step.title
+        if step.story and step.title == lesson.title
+        else f"{lesson.title}: {step.title}",
         (Stretch(run.session, _on_last_branch(start, end), end),),
         (*omission_texts(step, _OWN_PANELS), *_step_passages(parts, end)),
         lesson.pictures,
         shows_notes=False,
         secrecy=without_answers(run.secrecy, step.predictions),
-        has_cluster=lesson.has_cluster,
+        has_cluster=lesson.has_cluster and not step.is_only_story,
+        story=step.story,
         parts=parts_of_step(lesson, number, hides_bug=run.session.history.is_bug_hunt),
         panels=panels_below_stage(step),
     )
@@ -253,11 +268,11 @@ def _step_passages(parts: Sequence[StepPart], end: Cursor) -> Iterator[RunPassag
         start = _on_last_branch(part.start.cursor, end)
         for block in part.blocks:
             if text := block_text(block):
-                if is_after_task and not isinstance(block, Task):
+                if is_after_task and not (isinstance(block, Task) and model.uses_cluster(block)):
                     yield TaskEnd(start)
                 yield text
             if text or isinstance(block, PlayedAction):
-                is_after_task = isinstance(block, Task | PlayedAction)
+                is_after_task = isinstance(block, Task | PlayedAction) and model.uses_cluster(block)
         if answer := part.answer:
             known, is_after_task = _on_last_branch(part.result, end), False
             yield Prediction(answer.question, start, known, answer.correct.value)
@@ -268,6 +283,10 @@ def block_text(block: Block) -> str:
     match block:
         case Prose() | PlayedAction():
             return on_paper(block)
+        case SliderBlock():
+            return prepared_markdown(block.story)
+        case SliderTask():
+            return f"> *The task in raftviz:* {on_paper(block) or block.sentence}"
         case Task():
             sentence = on_paper(block) or block.sentence
             return f"> *The task in raftviz, which this page plays for you:* {sentence}"

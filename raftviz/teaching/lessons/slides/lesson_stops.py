@@ -32,6 +32,7 @@ from raftviz.teaching.lessons.slides.prepared_slide import (
     SlideError,
     Stop,
 )
+from raftviz.teaching.lessons.slides.slider_stops import slider_lesson, with_slider_stops
 from raftviz.teaching.lessons.slides.stop_choices import (
     read_choices,
     unknown_stops,
@@ -41,13 +42,16 @@ from raftviz.teaching.lessons.source import LessonText, errors_of
 
 
 def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, None, PreparedSlide]:
-    """Prepare a slide that shows a lesson from one of the folders, in small steps."""
+    """Prepare a slide that shows its own sliders or a lesson from one of the folders, in small steps."""
     name, _, step = slide.lesson.partition("#")
     if {*name} & {*"/\\."}:  # A plan from a stranger must not read other files.
         raise SlideError(f"“{name}” is not the name of a lesson")
     embedded = homework_lesson(slide) if slide.points else embedded_lesson(slide.directives, name)
     text = LessonText.read(
-        embedded or lesson_of_stops(slide) or catalog.find_lesson(name, folders, step)
+        slider_lesson(slide)
+        or embedded
+        or lesson_of_stops(slide)
+        or catalog.find_lesson(name, folders, step)
     )
     with errors_of(text.source):
         lesson = text.parse_with_pictures()
@@ -55,7 +59,7 @@ def preparing_lesson(slide: Slide, folders: Sequence[Path]) -> Generator[None, N
         steps = range(len(lesson.steps)) if at is None else range(at, at + 1)
         yield
         run = LessonRun(lesson)
-        coming = named_stops(run, _lesson_stops(run, steps))
+        coming = named_stops(run, with_slider_stops(_lesson_stops(run, steps)))
         first = next(coming)
     prepared = PreparedSlide(run.session, read_choices(slide.stops), run, None, text, steps, coming)
     prepared.unknown_stops = yield from _checking_names(slide, lesson, steps)
@@ -75,7 +79,7 @@ def _checking_names(
     if not wanted:
         return []
     run, names = LessonRun(lesson), []
-    for group in named_stops(run, _lesson_stops(run, steps)):
+    for group in named_stops(run, with_slider_stops(_lesson_stops(run, steps))):
         names += [stop.name for stop in group]
         if wanted.issubset(names):
             return []
@@ -99,7 +103,12 @@ def _lesson_stops(run: LessonRun, steps: range) -> Iterator[list[Stop]]:
                 if (start.cursor, start.state.place) != (end.cursor, end.state.place):
                     yield _stops_of(session, passed)
                 break
-            elif start.state.awaits_play or end.state.awaits_play or end.state.is_asking:
+            elif (
+                start.state.awaits_play
+                or end.state.awaits_play
+                or end.state.is_asking
+                or end.state.current.slider_task
+            ):
                 yield _stops_of(session, passed)
             else:
                 continue  # A slide plays all tasks that follow each other together.

@@ -69,7 +69,11 @@ def slide_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
     # Many rows are high and narrow. They keep their place while the texts beside them change.
     has_many_rows = slide.session.is_on_whiteboard and slide.session.history.most_servers > 3
     is_narrow = slide.picture == "figure" or has_many_rows
-    if slide.has_list or (is_narrow and any(other.sentence for other in slide.stops)):
+    if (
+        slide.has_list
+        or (step and step.story)
+        or (is_narrow and any(other.sentence for other in slide.stops))
+    ):
         text = attrs.evolve(text, keeps_column=True)
     if text.caption and (text.keeps_column or len(text.caption) > _LONGEST_CAPTION):
         return attrs.evolve(text, caption="", sentence=text.caption)
@@ -123,6 +127,9 @@ def _is_wide(slide: PreparedSlide, text: SlideText, question: Question | None) -
 def _step_before(slide: PreparedSlide, stop: Stop) -> StepProgress | None:
     """Return the progress of the stop's step at the previous stop, or None if the step begins here."""
     earlier = [*takewhile(lambda other: other is not stop, slide.stops)]
+    if stop.state and stop.state.current.slider_stop:  # The text stays while only the sliders move.
+        place = stop.state.place[:-1]
+        earlier = [other for other in earlier if other.state and other.state.place[:-1] != place]
     state = earlier[-1].state if earlier else None
     if state is None or stop.state is None or state.number != stop.state.number:
         return None

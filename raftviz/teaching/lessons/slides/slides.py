@@ -24,6 +24,7 @@ from raftviz.teaching.lessons.slides.moments import reading_moment
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideError
 from raftviz.teaching.lessons.slides.retold_step import as_markdown
 from raftviz.teaching.lessons.slides.slide_pictures import ExportedPicture, ExportedSlide
+from raftviz.teaching.lessons.slides.slider_stops import sliders_of
 from raftviz.teaching.lessons.source import LessonNotFoundError
 
 
@@ -70,7 +71,7 @@ def preparing(
     if not slide.lesson and not slide.directives:
         return None
     try:
-        if slide.lesson:
+        if slide.lesson or sliders_of(slide):
             prepared = yield from preparing_lesson(
                 slide, [*filter(None, [folder]), *lesson_folders]
             )

@@ -59,7 +59,13 @@ def named_stops(run: LessonRun, groups: Iterable[list[Stop]]) -> Iterator[list[S
             subject = stop.name or _subject(run.session.history, whole_step, previous, stop)
             name = stop_name(f"{step} {subject}")
             uses[name] += 1
-            now = step, progress.block_index, stop.state.is_asking, stop.state.revealed
+            now = (
+                step,
+                progress.block_index,
+                stop.state.is_asking,
+                stop.state.revealed,
+                progress.slider_stop,
+            )
             group[at] = attrs.evolve(
                 stop,
                 name=name if uses[name] == 1 else f"{name} ({uses[name]})",

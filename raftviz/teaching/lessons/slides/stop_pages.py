@@ -30,10 +30,12 @@ from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_page
+from raftviz.teaching.lessons.sharing.slider_texts import result_text
 from raftviz.teaching.lessons.slides import page_topics
 from raftviz.teaching.lessons.slides.page_topics import PageTopic
 from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.lessons.slides.slide_pictures import ExportedPicture, ExportedSlide
+from raftviz.tools.experiments.sweep import StoryResult, run_story
 
 
 @attrs.frozen
@@ -59,6 +61,8 @@ class StopPage:
     because_topics: PageTopic = PageTopic.NONE
     image: ExportedPicture | None = None
     """The teacher's own picture, which fills the page."""
+    result: StoryResult | None = None
+    """The run of sliders, whose timeline is the picture."""
 
     @property
     def topics(self) -> PageTopic:
@@ -140,8 +144,8 @@ def pages_by_stop(
             own[:1] = [
                 _with_sentence(own[0] if own else page, slide.sentences_at(stop), slide, sides)
             ]
-        if slide.text:
-            own = [*map(_with_fitting_picture, own)]
+        if slide.text and run:
+            own = _with_sliders(own or [page], run.current) or [*map(_with_fitting_picture, own)]
         if len(sides) == 1 and not (own or (slide.text and stop.is_main)):
             own = [attrs.evolve(page, paragraphs=(sides[0].sentence,))]
         found.append((stop, own or [page]))
@@ -157,6 +161,19 @@ def _with_sentence(
         topics = page.because_topics | page_topics.of_prose(sentence)
         return attrs.evolve(page, because=sentence, because_topics=topics)
     return attrs.evolve(page.with_prose(*sentence.split("\n\n")), sides=_unmarked(sides))
+
+
+def _with_sliders(pages: Sequence[StopPage], step: StepProgress) -> list[StopPage]:
+    """Return the pages with the timeline and the result of the step's sliders. Without sliders, return none."""
+    if step.story is None:
+        return []
+    result = run_story(step.story, step.slider_positions or step.story.start)
+    goal = on_paper(step.slider_task) if step.slider_task else ""
+    texts = [*filter(None, (goal, result_text(result)))]
+    return [
+        attrs.evolve(page, sides=(), result=result, paragraphs=(*page.paragraphs, *texts))
+        for page in pages
+    ]
 
 
 def _with_fitting_picture(page: StopPage) -> StopPage:

@@ -171,7 +171,9 @@ class Console(QWidget):
     @property
     def _has_cluster(self) -> bool:
         run = self._lessons.run
-        return not self._show.is_only_title and (run is None or run.lesson.has_cluster)
+        return not self._show.is_only_title and (
+            run is None or (run.lesson.has_cluster and not run.current.story)
+        )
 
     def _show_sentence(self) -> None:
         """Repeat the sentence of the slide, because the teacher faces the class."""

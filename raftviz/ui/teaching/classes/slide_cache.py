@@ -14,6 +14,7 @@ from raftviz.teaching.lessons.slides.prepared_slide import PreparedSlide, SlideE
 from raftviz.teaching.lessons.slides.slide_pictures import SlidePicture
 from raftviz.teaching.lessons.slides.slides import preparing
 from raftviz.teaching.lessons.slides.stop_pages import StopPage
+from raftviz.tools.experiments.sweep import run_story
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
@@ -137,6 +138,8 @@ class SlideCache(QObject):
 
 def _preview(title: str, prepared: PreparedSlide) -> QPixmap:
     """Return a picture of the cluster at the start of a slide."""
+    if (state := prepared.stops[0].state) and (story := state.current.story):
+        return page_picture(StopPage(title, result=run_story(story, story.start)), PREVIEW, LIGHT)
     cursor = prepared.session.second_cursor()
     cursor.restore_cursor(prepared.stops[0].cursor)
     if not prepared.has_cluster or prepared.picture == "figure":

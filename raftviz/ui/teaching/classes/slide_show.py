@@ -335,8 +335,12 @@ class SlideShow(QObject):
         if shown is not None and run is not None and run.current.question is not None:
             return "follow the class's answer" if playable_vote(shown) else "show what happens"
         if shown is not None and shown.text is not None and run is not None:
-            if not run.current.is_done:
-                return "play on"
+            following = shown.stops[self._index + 1 :]
+            is_same_step = (
+                following and following[0].state and following[0].state.number == run.number
+            )
+            if not run.current.is_done or (run.current.story and is_same_step):
+                return "move the sliders" if run.current.story else "play on"
             return leave if run.number == shown.steps[-1] else "show the next step"
         is_last = shown is None or self._index + 1 == len(shown.stops)
         return leave if is_last else "play on"

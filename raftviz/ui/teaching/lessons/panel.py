@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from itertools import pairwise
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QColor, QKeyEvent, QPainter, QPaintEvent
@@ -26,6 +27,9 @@ from raftviz.ui.teaching.lessons.scrolling import tab_stops
 from raftviz.ui.teaching.lessons.step_navigation import StepButtons, StepIndicator, series_bar
 from raftviz.ui.teaching.lessons.step_page import StepPage
 
+if TYPE_CHECKING:
+    from raftviz.ui.teaching.lessons.step_sliders import StepSliders
+
 
 class LessonPanel(View):
     """Shows the current step of a lesson with its texts, tasks and questions."""
@@ -38,7 +42,8 @@ class LessonPanel(View):
         self._shown_run: LessonRun | None = None
         self.counter = cards.ActionCounter()
         self._actions, self._pause = context.actions, context.session.pause
-        self._stage_parts = context.stage_parts
+        self._context, self._stage_parts = context, context.stage_parts
+        self.sliders: StepSliders | None = None
         self._links: tuple[QWidget, ...] = ()
         self._tool: Callable[[], QWidget | None] = lambda: None
         self.all_lessons = link_button(lessons.up_text, lessons.go_up)
@@ -279,6 +284,7 @@ class LessonPanel(View):
     def refresh(self) -> None:
         """Show the current step of the open lesson."""
         run = self._shown_run = self.lessons.run
+        self._show_sliders(run)
         # The question of a slide has no other steps, and a class needs no buttons on its projector.
         is_slide = self.lessons.audience.slide_text is not None
         is_bare = is_slide or self.lessons.source is None or self.lessons.audience.votes_elsewhere
@@ -322,6 +328,20 @@ class LessonPanel(View):
                 self.buttons.on.setFocus()
             elif not self._page.contains_focus:
                 self._page.setFocus()
+
+    def _show_sliders(self, run: LessonRun | None) -> None:
+        if self.sliders is not None and not self.sliders.is_current:
+            self.sliders.hide()
+            self.sliders.deleteLater()
+            self.sliders = None
+        if run is None or (story := run.current.story) is None:
+            return
+        if self.sliders is None:
+            from raftviz.ui.teaching.lessons.step_sliders import StepSliders  # noqa: PLC0415 - slow to import
+
+            self.sliders = StepSliders(self._context, run, story, self)
+            self._page.widgets.new_sliders = self.sliders.new_column
+        self.sliders.follow(self._theme)
 
     def _focus_new_step(self) -> None:
         focus: QWidget | None = self.window().focusWidget()

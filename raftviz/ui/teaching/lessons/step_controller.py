@@ -215,7 +215,8 @@ class StepController(QObject):
         if self._run is not None and self._run.lesson.is_test:
             self._controller.show_status("A test does not show its solutions.")
             return
-        if self._run is not None and (tasks := self._run.current.open_measurements):
+        tasks = self._run.current.open_measurements if self._run else {}
+        if self._run is not None and tasks and not self._run.current.slider_task:
             self._measure(self._run, tasks[min(tasks)])
             return
         if self._run is not None and self.can_play_tasks:
@@ -287,7 +288,7 @@ class StepController(QObject):
         from raftviz.teaching.lessons.blocks import GraphTask  # noqa: PLC0415 - slow to import
 
         tasks = self._run.current.open_measurements if self._run else {}
-        self._accept(
+        self.accept(
             [at for at, t in tasks.items() if isinstance(t, GraphTask) and t.graph == graph]
         )
 
@@ -298,10 +299,11 @@ class StepController(QObject):
         found = obstacles(self._run.current, moment, question) if self._run else {}
         if found and all(found.values()):
             self._controller.show_status(found[min(found)])
-        self._accept([at for at, obstacle in found.items() if not obstacle])
+        self.accept([at for at, obstacle in found.items() if not obstacle])
 
-    def _accept(self, tasks: list[int]) -> None:
+    def accept(self, tasks: list[int], positions: tuple[int, ...] = ()) -> None:
+        """Finish the measurements with these indexes. For sliders, ``positions`` meet their goal."""
         if self._run is not None and tasks:
-            self._run.observer.accept_measurements(tasks)
+            self._run.observer.accept_measurements(tasks, positions)
             self._active.update()
             self._controller.refresh()

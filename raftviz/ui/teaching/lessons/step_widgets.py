@@ -1,6 +1,6 @@
 """Create the paragraphs and cards of a lesson step."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 
 from PySide6.QtCore import Qt
@@ -14,6 +14,8 @@ from raftviz.teaching.lessons.blocks import (
     PlayedAction,
     Prose,
     RunComparison,
+    SliderBlock,
+    SliderTask,
     Task,
     WritingTask,
 )
@@ -45,6 +47,8 @@ class StepWidgets:
         self.theme: Theme = LIGHT
         self.hint: QWidget | None = None
         """The card with the latest hint, or None."""
+        self.new_sliders: Callable[[], QWidget] = QWidget
+        """Creates the sliders of the current step."""
 
     @property
     def task_note(self) -> str:
@@ -65,6 +69,8 @@ class StepWidgets:
             else:
                 texts += self._cards(block, 0, run)
         step, at = run.current, text.question
+        if step.story and step.question is None:
+            texts.append(self.new_sliders())
         # The lesson reaches another stop before its text does.
         if at is None or not (at in step.answers or (step.question and at == step.block_index)):
             return texts
@@ -75,7 +81,7 @@ class StepWidgets:
         """Return the widgets for the blocks of the current step.
 
         Stop after the first question whose correct answer is still hidden, or after an
-        unfinished task for futures, because the text after it can name their result. Also stop at a review.
+        unfinished task for futures or sliders, because the text after it can name their result. Also stop at a review.
         For the same reason, omit the paragraphs after any other unfinished task.
         """
         step, widgets, omits_prose = run.current, list[QWidget](), False
@@ -86,9 +92,7 @@ class StepWidgets:
                 if at >= run.seen_blocks:
                     break
             elif isinstance(block, Task):
-                card = self._card_for("Try it", widgets)
-                card.add_task(block, done=at in step.done_tasks)
-                card.add_stopwatch(partial(stopwatch_text, step, at, run.session))
+                self._add_task(block, at, run, self._card_for("Try it", widgets))
                 omits_prose |= at not in step.done_tasks
             elif omits_prose and isinstance(block, Question) and self._lessons.steps.follows_page():
                 break  # The page also asks a question only after its tasks.
@@ -97,9 +101,17 @@ class StepWidgets:
             if (answer := step.answers.get(at)) and self._lessons.side_trips.is_about(answer):
                 break
             is_open = isinstance(block, Question) and not step.is_revealed(at)
-            if is_open or (isinstance(block, FuturesTask) and at not in step.done_tasks):
+            if is_open or (
+                isinstance(block, FuturesTask | SliderTask) and at not in step.done_tasks
+            ):
                 break
         return widgets
+
+    def _add_task(self, task: Task, at: int, run: LessonRun, card: cards.TaskCard) -> None:
+        card.add_task(task, done=at in run.current.done_tasks)
+        card.add_stopwatch(partial(stopwatch_text, run.current, at, run.session))
+        if isinstance(task, SliderTask) and run.current.story:
+            card.add(8, self.new_sliders())
 
     def _card_for(self, title: str, widgets: list[QWidget]) -> cards.TaskCard:
         """Return the last widget if it is a list with this title. Otherwise, append such a list."""
@@ -158,6 +170,8 @@ class StepWidgets:
         match block:
             case Prose():
                 yield self._prose(block.text, run, self._size(PROSE_SCALE))
+            case SliderBlock() if run.current.story and not block.story.goal:
+                yield self.new_sliders()
             case Bugfix():
                 yield cards.CodeComparison(
                     block, self.theme, on_slide=self._lessons.audience.sees_slide

@@ -16,7 +16,7 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.homework.assignment import PAGE_RULES, Assignment, AssignmentItem, ItemKind
 from raftviz.teaching.homework.gradebook import ItemScore
 from raftviz.teaching.homework.page_form import PageItem, PageLesson, hand_in_data, page_variants
-from raftviz.teaching.lessons.blocks import Task
+from raftviz.teaching.lessons.blocks import Block, Task
 from raftviz.teaching.lessons.highlights import highlighted_objects
 from raftviz.teaching.lessons.running.attention import ends_without_text
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -28,6 +28,7 @@ from raftviz.teaching.lessons.sharing.shared_run import block_text
 from raftviz.teaching.lessons.slides.class_plan import read_plan
 from raftviz.teaching.lessons.step_needs import mentions_timeline
 from raftviz.ui.base.session.explained_event import DECISION_CAPTION
+from raftviz.ui.teaching.lessons.handouts.slider_pictures import prepared_pictures
 from raftviz.ui.teaching.share.homework_questions import (
     HomeworkQuestions,
     Preparing,
@@ -99,7 +100,7 @@ class HomeworkPageExport:
         keys = {question.answer.question.id: question.key for question in variant.questions}
         parts: list[dict[str, Any]] = []
         panels: PagePanels | None = None
-        for part in walk(run, variant.steps):
+        for part in _without_slider_tasks(walk(run, variant.steps)):
             step = run.current.step
             if panels is None:
                 ids = [*panels_below_stage(step), *["timeline"] * mentions_timeline(step)]
@@ -117,8 +118,10 @@ class HomeworkPageExport:
         return {"steps": steps}
 
     def _part(self, run: LessonRun, part: StepPart, panels: PagePanels) -> dict[str, Any]:
-        texts = [text_tree(text, run.lesson.pictures) for text in _texts(part) if text]
-        if not run.lesson.has_cluster:
+        story = part.start.state.current.story
+        pictures = {**run.lesson.pictures, **prepared_pictures(story)}
+        texts = [text_tree(text, pictures) for text in _texts(part) if text]
+        if story or not run.lesson.has_cluster:
             return {"texts": texts, "playback": []}
         answer = part.answer
         tapped = tapped_answers(run, part, answer) if answer else {}
@@ -136,6 +139,17 @@ class HomeworkPageExport:
             rest["caption"] = DECISION_CAPTION
         playback = [self._pictures.stage(picture, panels=panels) for picture in later]
         return {"texts": texts, "rest": rest, "playback": playback}
+
+
+def _without_slider_tasks(parts: Iterator[StepPart]) -> Iterator[StepPart]:
+    """Join the goal of sliders with the next part, because the page has nothing to play for it."""
+    waiting: tuple[Block, ...] = ()
+    for part in parts:
+        if part.start.state.current.slider_task:
+            waiting = part.blocks
+        else:
+            yield attrs.evolve(part, blocks=(*waiting, *part.blocks))
+            waiting = ()
 
 
 def _for_window(assignment: Assignment) -> dict[str, object]:

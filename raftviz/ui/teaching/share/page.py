@@ -62,6 +62,7 @@ from raftviz.ui.stage.timeline.scene import TimelinePicture
 from raftviz.ui.teaching.help import legend_samples, ring_samples
 from raftviz.ui.teaching.help.legend_model import LEGEND, LegendRow
 from raftviz.ui.teaching.help.legend_panel import paint_timeline_sample
+from raftviz.ui.teaching.lessons.handouts.slider_pictures import prepared_pictures
 from raftviz.ui.teaching.share.chart_tracks import ChartSymbols, timelines
 from raftviz.ui.teaching.share.drawings import Drawings, Table, Track
 from raftviz.ui.teaching.share.page_html import page_html, text_tree
@@ -117,7 +118,8 @@ class PageExport:
         slides, first = [], next((run for run in self._runs if run.has_cluster), self._runs[0])
         for run in self._runs:
             self._kinds.append({*_OF_TIMELINE} if PagePart.TIMELINE in run.parts else set())
-            slides += [(yield from self._slide(run, _bookmarks(run)))]
+            pictured = attrs.evolve(run, pictures={**run.pictures, **prepared_pictures(run.story)})
+            slides += [(yield from self._slide(pictured, _bookmarks(run)))]
         try:
             whole = page_file.whole_runs(first.stretches)
             part = page_file.excerpts(first.stretches, first.title)

@@ -24,6 +24,7 @@ from raftviz.ui.stage.logs.painter import paint_logs
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.shape_painter import paint_diagram
+from raftviz.ui.teaching.lessons.handouts.slider_pictures import timeline_picture
 from raftviz.ui.teaching.share.figure_painter import paint_figure_and_texts
 from raftviz.ui.teaching.share.slide_text_column import TextColumn, TextPart
 
@@ -52,12 +53,17 @@ def _paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) ->
     )
     if page.image:
         _paint_image(painter, whole, page.image)
-    elif not page.sides and not texts.parts:
+    elif not (page.sides or page.result or texts.parts):
         title.paint(painter, area.adjusted(80, 0, -80, 0), 52)
     else:
         title.paint(painter, QRectF(area.x(), area.y(), area.width(), _TITLE), 38)
         body = area.adjusted(0, _TITLE + 8, 0, 0)
-        if not page.sides:
+        if page.result:
+            high = _LEAST_STAGE * body.height()
+            above = QRectF(body.x(), body.y(), body.width(), high)
+            _paint_image(painter, above, timeline_picture(page.result, theme))
+            texts.paint(painter, body.adjusted(0, high + 8, 0, 0), 30)
+        elif not page.sides:
             texts.paint(painter, body.adjusted(0, 0, -80, -40), 38)
         elif len(page.sides) > 1:
             _comparison(painter, body, page, texts)

@@ -24,6 +24,7 @@ from raftviz.teaching.lessons.blocks import (
     Notes,
     PlayedAction,
     Prose,
+    SliderBlock,
     Solution,
     Task,
     WritingTask,
@@ -39,6 +40,7 @@ from raftviz.ui.base.widgets.code_comparison import comparison_html
 from raftviz.ui.base.widgets.markdown import rich_text
 from raftviz.ui.base.widgets.python_code import code_block
 from raftviz.ui.panels.selection.model import inspect
+from raftviz.ui.teaching.lessons.handouts.slider_pictures import results_html
 
 LINE = "_" * 76
 CODE_LINES = 6
@@ -76,14 +78,16 @@ def text_html(markdown: str, pictures: Mapping[str, str] | None = None) -> str:
 def block_html(block: Block, lesson: model.Lesson) -> str:
     """Return the HTML of a text or a task. For all other blocks, return an empty text."""
     text = on_paper(block)
+    if isinstance(block, GraphTask):
+        text = f"In raftviz, measure the election timeouts: “{block.graph}”. {text}".strip()
     match block:
         case Prose():
             return text_html(text, lesson.pictures)
         case PlayedAction() if text:
             return f"<p>{escape(text)}</p>"
-        case GraphTask():
-            text = f"In raftviz, measure the election timeouts: “{block.graph}”. {text}"
-            return f"<p>☐ &nbsp;{escape(text.strip())}</p>"
+        case SliderBlock(story=story):
+            shown = [story.start] if story.goal else story.prepared
+            return f"{results_html(story, shown)}<p><i>{escape(story.omits)}</i></p>"
         case Task() if text:
             return f"<p>☐ &nbsp;{escape(text)}</p>"
         case WritingTask():
@@ -102,6 +106,8 @@ def solution_html(block: Block) -> str:
         case WritingTask():
             solution = without_docstring(source_of(getattr(RULES, block.rule))).text
             return f"<p><i>Solution:</i></p>{code_block(solution, LIGHT)}"
+        case SliderBlock(story=story) if story.goal:
+            return results_html(story, story.prepared[1:])
         case Notes():
             return text_html(f"*Notes:* {block.text}")
         case Solution():

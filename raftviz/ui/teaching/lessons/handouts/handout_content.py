@@ -23,7 +23,14 @@ from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.answers import answer_words, correct_words
-from raftviz.teaching.lessons.blocks import Block, PlayedAction, Prose, Task, WritingTask
+from raftviz.teaching.lessons.blocks import (
+    Block,
+    PlayedAction,
+    Prose,
+    SliderBlock,
+    Task,
+    WritingTask,
+)
 from raftviz.teaching.lessons.final_test.numbers import MAX_NUMBER, number_of_test
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.solution_walk import StepPart, solving_lesson
@@ -214,7 +221,7 @@ class _Composer:
                 self._add_omitted(block, lesson, answer)
             elif isinstance(block, Question):
                 # Students have different bugs, and a picture would show the effect of only one.
-                has_picture = lesson.has_cluster and not block.about_bug
+                has_picture = lesson.has_cluster and not (block.about_bug or step.is_only_story)
                 asked = part.start.moment if part and answer and has_picture else None
                 sheet += self._new_picture([asked] if asked else [])
                 sheet += messages_html(asked) if asked and needs_selection(step) else ""
@@ -225,7 +232,7 @@ class _Composer:
             elif block not in public:
                 self.solutions.add(block_html(block, lesson) + solution_html(block))
             else:
-                if isinstance(block, Task) and part and needs_picture:
+                if isinstance(block, Task) and model.uses_cluster(block) and part and needs_picture:
                     sheet, needs_picture = sheet + self._new_picture([part.start.moment]), False
                 sheet += block_html(block, lesson)
                 sheet += empty_lines(CODE_LINES) if isinstance(block, WritingTask) else ""
@@ -372,7 +379,7 @@ def _for_students(lesson: model.Lesson, step: model.LessonStep, numbers: range) 
     kinds = Task if lesson.hidden_variant else (Task, WritingTask)
     end = step.predictions[-1].line if step.predictions else inf
     before = [block for block in step.blocks if block.line < end]
-    tasks: list[Block] = [block for block in before if isinstance(block, kinds)]
+    tasks: list[Block] = [block for block in before if isinstance(block, (kinds, SliderBlock))]
     if any(question.about_bug == "code" for question in step.predictions):
         return tasks  # The text describes versions of the code, which the sheets omit.
     questions = [

@@ -1,0 +1,58 @@
+"""Read the directive ``{sliders}``. It contains a story or names a ready one, but never a file."""
+
+from collections.abc import Sequence
+
+from raftviz.core.scenario.typed_text import keyword
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.blocks import Block, SliderBlock, SliderTask
+from raftviz.teaching.lessons.model import uses_cluster
+from raftviz.teaching.lessons.parsing.directive import Directive
+from raftviz.tools.experiments import stories
+
+MOST_PREPARED = 8
+"""The maximum number of prepared positions. Each needs a run, and a picture in each export."""
+
+
+def read_sliders(directive: Directive) -> stories.SliderStory:
+    """Return the story of a directive. Raises ScriptError."""
+    story = _story(directive)
+    if not story.sliders:
+        raise directive.error("“{sliders}” needs a line such as “slider pipeline 1..8”")
+    if story.goal and not directive.rest:
+        raise directive.error("after “{sliders}”, add a sentence that tells the student the goal")
+    if len(story.prepared) > MOST_PREPARED:
+        raise directive.error(f"“{{sliders}}” can have at most {MOST_PREPARED} lines “prepare”")
+    return story
+
+
+def _story(directive: Directive) -> stories.SliderStory:
+    lines = dict(enumerate(directive.lines, directive.line_at(0)))
+    words = [keyword(line).partition("#")[0].replace(":", " ").split() for line in directive.lines]
+    for at, line in enumerate(words):
+        if line[:1] == ["story"]:
+            name, known = " ".join(line[1:]), stories.shipped_stories()
+            if name not in known:
+                raise directive.error(
+                    f"unknown story “{name}”; choose one of: {', '.join(known)}", at
+                )
+            del lines[directive.line_at(at)]
+            return stories.with_lines(stories.shipped_story(name), lines.items())
+    first_words = {line[0] for line in words if line}
+    if "cluster" not in first_words:
+        raise directive.error(
+            "“{sliders}” needs a line such as “story pipelining”, or a scenario with a line “cluster”"
+        )
+    # The empty lines give each statement its line number in the lesson's file.
+    head = "" if "raft" in first_words else "raft 1"
+    return stories.read_story(head + "\n" * directive.line + directive.text)
+
+
+def check_after_sliders(blocks: Sequence[Block]) -> None:
+    """Raise ScriptError if a block of a step needs the stage while a timeline covers it."""
+    line = 0
+    for block in blocks:
+        if line and (uses_cluster(block) or isinstance(block, SliderBlock | SliderTask)):
+            message = f"the sliders in line {line} replace the picture until their step ends; begin another step here"
+            raise ScriptError(message, block.line, 1)
+        if isinstance(block, SliderBlock):
+            line = block.line

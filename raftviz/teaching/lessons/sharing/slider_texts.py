@@ -1,0 +1,31 @@
+"""Describe prepared positions of sliders for pages and handouts, which cannot simulate."""
+
+from collections.abc import Iterable
+
+from raftviz.raft.sentences import capitalized
+from raftviz.teaching.lessons.slides.retold_step import as_markdown
+from raftviz.tools.experiments.stories import Positions, SliderStory
+from raftviz.tools.experiments.sweep import StoryResult, run_story
+
+
+def result_text(result: StoryResult) -> str:
+    """Return the values of the sliders and their result, as plain sentences."""
+    values = capitalized(result.story.positions_text(result.positions))
+    goal = "This meets the goal" if result.meets_goal else ""
+    sentences = values, result.headline, result.second_line, goal, *result.notes
+    return " ".join(f"{sentence.rstrip('.')}." for sentence in sentences if sentence)
+
+
+def picture_name(positions: Iterable[int]) -> str:
+    """Return the name under which ``prepared_markdown`` expects the timeline for these positions."""
+    return "-".join(("sliders", *map(str, positions)))
+
+
+def prepared_markdown(story: SliderStory) -> str:
+    """Return the result and the timeline of each prepared position, and what the model leaves out."""
+
+    def figure(positions: Positions) -> str:
+        text = as_markdown(result_text(run_story(story, positions)))
+        return f"**{text}**\n\n![The timeline of this run]({picture_name(positions)})"
+
+    return "\n\n".join((*map(figure, story.prepared), as_markdown(story.omits)))

@@ -1,0 +1,54 @@
+"""Paints the timelines of prepared positions for handouts, pages and exported slides."""
+
+from collections.abc import Iterable
+from html import escape
+
+from PySide6.QtCore import QSize
+from PySide6.QtGui import QFont, QImage, QPainter
+
+from raftviz.teaching.lessons.sharing.slider_texts import picture_name, result_text
+from raftviz.teaching.lessons.slides.slide_pictures import ExportedPicture
+from raftviz.tools.experiments.stories import Positions, SliderStory
+from raftviz.tools.experiments.sweep import StoryResult, run_story
+from raftviz.ui.base.qt.image_file import png_bytes
+from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.theme import LIGHT, Theme
+from raftviz.ui.stage.timeline.fixed_timeline import FixedTimeline
+from raftviz.ui.teaching.lessons.handouts.handout_picture import PAGE_WIDTH, slide_picture_html
+
+_PIXEL_RATIO = 3
+
+
+def timeline_picture(result: StoryResult, theme: Theme = LIGHT) -> ExportedPicture:
+    """Return the timeline of a run, with texts that fit the width of a handout."""
+    story, style = result.story, Style.of(theme, QFont())
+    timeline = FixedTimeline(
+        result.history,
+        result.branch,
+        story.start_us,
+        story.end_us or result.end_us,
+        timers=story.shows_timers,
+        head_us=result.end_us,
+    )
+    size = QSize(PAGE_WIDTH, timeline.height(style))
+    image = QImage(size * _PIXEL_RATIO, QImage.Format.Format_RGB32)
+    image.setDevicePixelRatio(_PIXEL_RATIO)
+    image.fill(theme.surface)
+    with QPainter(image) as painter:
+        timeline.paint(painter, style, size.width(), size.height())
+    return ExportedPicture("png", png_bytes(image), (image.width(), image.height()))
+
+
+def prepared_pictures(story: SliderStory | None) -> dict[str, str]:
+    """Return the URLs of the pictures that ``prepared_markdown`` names."""
+    results = [run_story(story, positions) for positions in story.prepared] if story else []
+    return {picture_name(result.positions): timeline_picture(result).url for result in results}
+
+
+def results_html(story: SliderStory, chosen: Iterable[Positions]) -> str:
+    """Return the result and the timeline of each of these positions."""
+    return "".join(
+        f"<p><b>{escape(result_text(result))}</b></p>"
+        + slide_picture_html(timeline_picture(result), result.headline)
+        for result in (run_story(story, positions) for positions in chosen)
+    )

@@ -1,0 +1,157 @@
+"""The sliders of a lesson's step: their timeline covers the stage, and their goal is a task."""
+
+from PySide6.QtCore import QEvent, QObject, Qt, QTimer
+from PySide6.QtGui import QColor, QKeyEvent, QPainter, QPaintEvent
+from PySide6.QtWidgets import QApplication, QWidget
+from shiboken6 import isValid
+
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.tools.experiments.stories import SliderStory
+from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.theme import LIGHT, Theme
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.overlay import Overlay
+from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.step_navigation import StepIndicator
+from raftviz.ui.tools.experiments.story_controller import StoryController
+from raftviz.ui.tools.experiments.story_sliders import StorySliders
+from raftviz.ui.tools.experiments.story_view import StoryView
+
+_MOVES: dict[int, int] = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}
+_CHOICES: dict[int, int] = {Qt.Key.Key_Up: 0, Qt.Key.Key_Down: -1}
+"""The keys that choose a slider, with its index."""
+
+_KEY_EVENTS = (QEvent.Type.ShortcutOverride, QEvent.Type.KeyPress)
+
+_SLIDE_SCALE = 1.5
+"""How much larger the timeline's texts are on a slide of 1280×720 pixels."""
+
+
+class StepSliders(Overlay):
+    """Covers the stage while ``run`` is in a step with sliders. ``panel`` shows the text of this step."""
+
+    def __init__(
+        self, context: AppContext, run: LessonRun, story: SliderStory, panel: QWidget
+    ) -> None:
+        self._stage = context.get(Stage)
+        super().__init__(self._stage)
+        self._lessons, self._session = context.get(LessonController), context.session
+        self._run, self._panel, self._theme = run, panel, LIGHT
+        self.controller = StoryController(story, run.current.slider_positions or None, self)
+        self.view = view = StoryView(self.controller)
+        for timeline in (view.timeline, view.kept):  # Opening their run would close the lesson.
+            timeline.setEnabled(False)
+            timeline.setAccessibleDescription("")
+            timeline.unsetCursor()
+        self._omits = text_label(
+            story.omits and f"What the model leaves out: {story.omits}", tone="muted"
+        )
+        column_layout(self, (view, 1), self._omits, margins=8)
+        self.setAttribute(Qt.WidgetAttribute.WA_NoMousePropagation)
+        self.column: StorySliders | None = None
+        self._chosen = 0
+        """The index of the slider that the arrow keys move."""
+        self._focused: QWidget | None = None
+        self._after_drag = QTimer(self, singleShot=True, interval=50)
+        self._after_drag.timeout.connect(self._check_goal)
+        self.controller.moved.connect(self._store_positions)
+        self.controller.changed.connect(self._check_goal)
+        self._session.state_changed.connect(self._follow_session)
+        application = QApplication.instance()
+        assert isinstance(application, QApplication)
+        application.focusChanged.connect(self._follow_focus)
+        self._follow_focus()
+
+    @property
+    def is_current(self) -> bool:
+        """Whether the open lesson still shows these sliders."""
+        return self._lessons.run is self._run and self._run.current.story is self.controller.story
+
+    def new_column(self) -> QWidget:
+        """Return the sliders and their result for another page of the step."""
+        self.column = StorySliders(self.controller)
+        return self.column
+
+    def follow(self, theme: Theme) -> None:
+        """Show the positions that the step's progress has, for example after *Show me* or at a slide's stop."""
+        audience, controller, self._theme = self._lessons.audience, self.controller, theme
+        scale = _SLIDE_SCALE * audience.slide_zoom if audience.sees_slide else 1.0
+        self.view.setFont(changed_font(self.font(), scale))
+        self.view.set_theme(theme)
+        for widget in (self.view.keep_button, self._omits):
+            widget.setHidden(audience.sees_slide)
+        controller.set_positions(self._run.current.slider_positions or controller.story.start)
+        self._follow_session()
+
+    def _follow_session(self) -> None:
+        """Uncover the stage while it shows another run, such as the consequence of a wrong answer."""
+        is_shown = self.is_current and self._session.session is self._run.session
+        (self.cover if is_shown else self.hide)()
+
+    def _store_positions(self) -> None:
+        if self.is_current:
+            self._run.current.slider_positions = self.controller.positions
+
+    @guarded
+    def _check_goal(self) -> None:
+        run, result = self._run, self.controller.result
+        is_met = result.meets_goal and result.positions == self.controller.positions
+        if not (is_met and self.is_current and run.current.slider_task) or run.is_slide:
+            return
+        # A finished task replaces the page, which would take the slider from the student's hand.
+        if QApplication.mouseButtons() & Qt.MouseButton.LeftButton:
+            self._after_drag.start()
+        else:
+            self._lessons.steps.accept([run.current.first_open_block], result.positions)
+
+    @guarded
+    def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
+        with QPainter(self) as painter:
+            painter.fillRect(self.rect(), QColor(self._theme.surface))
+
+    # The arrow keys
+
+    @property
+    def _handles(self) -> list[QWidget]:
+        return [*self.column.sliders] if self.column and isValid(self.column) else []
+
+    def _follow_focus(self) -> None:
+        """Watch only the widget with the focus, because a filter for all events would be slow."""
+        if self._focused and self._focused is not self._stage and isValid(self._focused):
+            self._focused.removeEventFilter(self)
+        self._focused = focus = QApplication.focusWidget() or self.window()
+        focus.installEventFilter(self)
+        if focus in self._handles:
+            self._chosen = self._handles.index(focus)
+
+    def _takes_arrows_from(self, widget: QWidget) -> bool:
+        takes_text = widget.inputMethodQuery(Qt.InputMethodQuery.ImCursorPosition) is not None
+        if takes_text or widget.window().parent() or isinstance(widget, StepIndicator):
+            return False
+        if self._run.current.question:  # The arrow keys also choose answers.
+            return widget in self._handles
+        is_near = self._panel.isAncestorOf(widget) or self._stage.isAncestorOf(widget)
+        return is_near or widget is self.window() or self._lessons.audience.sees_slide
+
+    @guarded(default=False)
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Let Left and Right move a slider, and let Up and Down choose it."""
+        if event.type() not in _KEY_EVENTS or not isinstance(event, QKeyEvent):
+            return super().eventFilter(watched, event)
+        assert isinstance(watched, QWidget)
+        key, handles = event.key(), self._handles
+        is_arrow = (
+            key in _MOVES | _CHOICES and not event.modifiers() & ~Qt.KeyboardModifier.KeypadModifier
+        )
+        if not (is_arrow and handles and self.isVisible() and self._takes_arrows_from(watched)):
+            return False
+        if event.type() == QEvent.Type.KeyPress:
+            self._chosen = chosen = _CHOICES.get(key, self._chosen) % len(handles)
+            handles[chosen].setFocus(Qt.FocusReason.TabFocusReason)
+            self.controller.move(chosen, self.controller.positions[chosen] + _MOVES.get(key, 0))
+        event.accept()
+        return True
