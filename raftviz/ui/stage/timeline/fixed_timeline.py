@@ -42,10 +42,17 @@ class FixedTimeline:
         self._index.extend(branch.count_at(end_us))
         self._start_us, self._end_us, self._head_us = start_us, end_us, min(head_us, end_us)
         self._timers = timers
+        # The arrow from a client says enough about its request.
+        self._actions = {
+            number
+            for number in self._index.marks.column("event").tolist()
+            if branch[number].time_us >= start_us and branch[number].part >= 0
+        }
 
     def height(self, style: Style) -> int:
         """Return a comfortable height in pixels. The timeline also fits other heights."""
-        return round(style.margin + style.axis + (22 + 36 * self._index.servers) * style.unit)
+        lanes = (22 + 36 * self._index.servers) * style.unit
+        return round(self._label_row(style) + style.margin + lanes + style.axis)
 
     def time_at(self, x: float, style: Style, width: float) -> int:
         """Return the simulated time at ``x`` pixels from the left edge of a timeline of this width."""
@@ -58,19 +65,19 @@ class FixedTimeline:
         For a page, ``chart_recorder.recorded`` can supply the painter.
         """
         index, scale = self._index, self._scale(style, width)
-        picture = picture_of(
-            index, scale, style.lanes(index.servers, height), self._head_us, style, ()
-        )
+        row = self._label_row(style)
+        lanes = style.lanes(index.servers, height - row)
+        lanes = attrs.evolve(lanes, top=lanes.top + row)
+        picture = picture_of(index, scale, lanes, self._head_us, style, ())
         axis = attrs.evolve(SINCE_START, start_us=-self._start_us)
-        # The arrow from a client says enough about its request.
-        marks = (
-            mark for mark in picture.marks if mark.x >= 0 and index.branch[mark.event].part >= 0
-        )
+        marks = (mark for mark in picture.marks if mark.event in self._actions)
         picture = attrs.evolve(
             picture, marks=tuple(marks), ticks=ticks(scale, 84 * style.unit, axis)
         )
         pills, words = placed_labels(index, picture, style, ())
         pills = tuple(_at_end(pill, picture) for pill in pills)
+        if row:
+            words = tuple(_above(word, lanes.y(0), style) for word in words)
         words += tuple(
             _load_labels(
                 picture, style, [pill.box for pill in pills] + [word.box for word in words]
@@ -87,9 +94,20 @@ class FixedTimeline:
             marker_painter.paint_words(painter, words, style)
         marker_painter.paint_names(painter, picture, style, index.naming, clients=index.has_clients)
 
+    def _label_row(self, style: Style) -> float:
+        """Return the height that the labels of actions need above the clients' line."""
+        return 12 * style.unit if self._actions and self._index.has_clients else 0.0
+
     def _scale(self, style: Style, width: float) -> TimeScale:
         wide = max(width - style.gutter - 8 * style.unit, 1.0)
         return TimeScale(self._start_us, max(self._end_us - self._start_us, 1) / wide, wide)
+
+
+def _above(word: Word, y: float, style: Style) -> Word:
+    """If a label is on the clients' line at ``y``, move it up, so that it covers no result."""
+    if word.box.y > y:
+        return word
+    return attrs.evolve(word, box=word.box.moved(0, y - 4 * style.unit - word.box.h - word.box.y))
 
 
 def _at_end(pill: Pill, picture: TimelinePicture) -> Pill:

@@ -17,7 +17,7 @@ from raftviz.ui.stage.timeline.index import TimelineIndex
 
 _PX_PER_MESSAGE = 1.5
 _CELL_PX = 24
-_MOST_ARROWS, _MOST_ARROWS_PER_SERVER = 28, 4
+_MOST_ARROWS, _MOST_ARROWS_PER_SERVER = 36, 4
 """A cell has arrows up to the higher of these limits, so two round trips to all servers always fit."""
 
 

@@ -1,7 +1,7 @@
 """The timeline of a fixed time range, as a page records it."""
 
 import pytest
-from PySide6.QtGui import QFont
+from PySide6.QtGui import QFont, QImage, QPainter
 
 import raftviz
 from raftviz.core.sim.units import ms
@@ -57,6 +57,22 @@ def test_the_arrows_of_a_batch_are_thicker() -> None:
 
 def test_a_batch_has_one_label() -> None:
     assert [getattr(label, "text", "") for label in painted(four_writes())].count("3 entries") == 1
+
+
+def test_the_label_of_an_action_covers_no_result() -> None:
+    simulation = raftviz.Simulation(servers=3, latency="10ms")
+    simulation.do("timeout S1\nrun 500ms\npartition S1 S2\nrequest x=1 to S1\nrun 500ms")
+    moment = simulation._session.moment
+    image = QImage(600, 160, QImage.Format.Format_RGB32)
+    image.fill(0)
+    with QPainter(image) as painter:
+        FixedTimeline(moment.history, moment.branch, ms(490), ms(1000)).paint(
+            painter, style(), 600, 160
+        )
+
+    assert LIGHT.good.lower() in {
+        image.pixelColor(x, y).name() for x in range(300) for y in range(50)
+    }
 
 
 def test_timers_are_painted_only_on_request() -> None:
