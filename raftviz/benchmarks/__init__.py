@@ -14,6 +14,7 @@ DEFAULT_BENCHMARKS = (
     "exhaustive",
     "linearizability",
     "futures",
+    "stories",
     "logs",
 )
 """The benchmarks that run without the option ``--only``. Together, they take a few minutes."""

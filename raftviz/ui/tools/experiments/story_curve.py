@@ -50,6 +50,11 @@ class StoryCurve(RunChart):
         """The results so far."""
         return self._curves.get(self._controller.result.positions[1:], ())
 
+    @property
+    def is_simulating(self) -> bool:
+        """Whether the chart is calculating more results."""
+        return self._steps.isActive()
+
     def _follow(self) -> None:
         positions = self._controller.result.positions
         if self.isVisible():

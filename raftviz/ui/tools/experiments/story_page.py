@@ -41,7 +41,7 @@ class StorySheet(QWidget):
         column = column_layout(left, self.sliders, None, margins=(0, 0, 6, 0), spacing=4)
         if (curve := self.view.curve) is not None:
             curve.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Maximum)
-            add_items(column, 8, curve.caption, (curve, 100))
+            add_items(column, 8, (curve, 100), curve.caption)
         key = " ".join((_KEY, _TIMERS, _CLICK) if story.shows_timers else (_KEY, _CLICK))
         column_layout(
             right,
@@ -51,10 +51,14 @@ class StorySheet(QWidget):
             text_label(f"What the model leaves out: {story.omits}", tone="muted"),
             margins=(0, 0, 6, 0),
         )
-        row_layout(
-            self, (shrinking_area(left), 3), (shrinking_area(right), 7), margins=0, spacing=24
-        )
+        self._area = shrinking_area(right)
+        row_layout(self, (shrinking_area(left), 3), (self._area, 7), margins=0, spacing=24)
         self.setFocusProxy(self.sliders)
+        self.controller.moved.connect(self._scroll_to_run)
+
+    def _scroll_to_run(self) -> None:
+        """Show the current run, which a kept run can push out of a low window."""
+        self._area.ensureWidgetVisible(self.view.timeline, 0, 0)
 
 
 class StoryPage(View):

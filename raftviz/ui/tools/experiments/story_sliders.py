@@ -12,6 +12,7 @@ from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, field_label, text_label
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
+from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.base.widgets.plain_text import set_plain
 from raftviz.ui.tools.experiments.story_controller import StoryController
 
@@ -98,8 +99,8 @@ class StorySliders(QWidget):
 
     def _show_result(self) -> None:
         result = self._controller.result
-        set_plain(self.headline, result.headline)
-        set_plain(self.second_line, result.second_line)
+        set_plain(self.headline, unbroken(result.headline))
+        set_plain(self.second_line, unbroken(result.second_line))
         set_plain(self.notes, "\n".join(result.notes))
         self.notes.setVisible(bool(result.notes))
         if self.isVisible():
