@@ -87,10 +87,13 @@ class StoryCurve(RunChart):
         self._marks.setData(marks, pen=None, antialias=True)
         top, last = max([1.0, *(point.high for point in points)]), len(texts) - 1
         # The margins leave room for the texts below the first and the last position.
-        self.box.setRange(xRange=(-0.2 * last, 1.3 * last), yRange=(-0.08 * top, 1.1 * top))
-        is_short = self.fontMetrics().horizontalAdvance(texts[-1]) < self.width() / 5
-        labelled = sorted({0, last // 2 if is_short else 0, last})
+        share = self.fontMetrics().horizontalAdvance(texts[-1]) / max(self.width(), 1)
+        self.box.setRange(
+            xRange=(-0.6 * share * last, (1 + 1.25 * share) * last), yRange=(-0.08 * top, 1.1 * top)
+        )
+        labelled = sorted({0, last // 2 if share < 0.2 else 0, last})
         self._times.setTicks([[(position, texts[position]) for position in labelled]])
+        self._times.setHeight(self.fontMetrics().height() + 8)
         self._heights.setWidth(self.fontMetrics().horizontalAdvance("00000") + 4)
         self.caption.setText(
             f"The {curve_label(self._controller.story)} in {counted(points[0].runs if points else 0, 'run')} "

@@ -25,7 +25,7 @@ from raftviz.ui.tools.experiments.story_sliders import StorySliders
 from raftviz.ui.tools.experiments.story_view import StoryView
 
 _KEY = "Slanted lines are messages, and green dots are tickets."
-_TIMERS = "Thin bars are election timers."
+_TIMERS = "Gray bars are election timers."
 _CLICK = "Click the timeline to watch that moment."
 
 
@@ -54,6 +54,8 @@ class StorySheet(QWidget):
         self._area = shrinking_area(right)
         row_layout(self, (shrinking_area(left), 3), (self._area, 7), margins=0, spacing=24)
         self.setFocusProxy(self.sliders)
+        for button in (self.view.keep_button, self.view.remove_button):
+            button.clicked.connect(lambda: self.setFocus())  # noqa: PLW0108 - drops the argument
         self.controller.moved.connect(self._scroll_to_run)
 
     def _scroll_to_run(self) -> None:
@@ -75,8 +77,8 @@ class StoryPage(View):
             name: small_button(name, story.title, partial(self.choose, name), "")
             for name, story in self._stories.items()
         }
-        row = FlowRow(*self.buttons.values())
-        self._column = column_layout(self, row, margins=(16, 6, 10, 10), spacing=14)
+        row = FlowRow(*self.buttons.values(), spacing=4)
+        self._column = column_layout(self, row, margins=(12, 6, 6, 10), spacing=14)
         self.choose(next(iter(self._stories)))
 
     def choose(self, name: str) -> None:
@@ -113,7 +115,8 @@ class StoryPage(View):
     def _open_run(self, result: StoryResult, time_us: int) -> None:
         """Open a copy of a run, so that the user's actions do not change the timelines on this page."""
         title = f"{result.story.title} ({result.story.positions_text(result.positions)})"
-        session = Session(result.history, Checker(result.history), title)
+        session = Session.of_player(result.runner, Checker(result.history))
+        session.title = title
         session.seek(time_us)
         file, opener = SessionFile(session), self._context.get(SessionOpener)
         result_of(file.writing())

@@ -19,7 +19,7 @@ from raftviz.ui.tools.experiments.story_curve import StoryCurve
 
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 
-_LOWEST, _HIGHEST = 0.55, 2.2
+_LOWEST, _HIGHEST = 0.62, 2.2
 """The limits of a timeline's height, as factors of its comfortable height."""
 
 

@@ -51,8 +51,10 @@ def test_the_search_finds_the_page(typed):
 
 def test_an_arrow_key_moves_the_slider_and_not_the_time(person):
     page = open_page(person)
-    person.press("Right")
-    assert (page.sheet.controller.positions, person.session.time_us) == ((1, 0), 0)
+    QTest.keyClick(person.window.focusWidget(), Qt.Key.Key_Right)
+    QTest.mouseClick(page.sheet.view.keep_button, Qt.MouseButton.LeftButton)
+    QTest.keyClick(person.window.focusWidget(), Qt.Key.Key_Right)
+    assert (page.sheet.controller.positions, person.session.time_us) == ((2, 0), 0)
 
 
 @pytest.mark.parametrize("name", shipped_stories())

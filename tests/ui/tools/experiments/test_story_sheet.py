@@ -78,6 +78,18 @@ def test_a_kept_run_stays_until_the_user_removes_it(show):
     assert not view.kept.isVisible()
 
 
+def test_a_move_scrolls_a_low_page_to_the_current_run(show, qapp):
+    sheet = show()
+    sheet.resize(900, 160)
+    sheet.view.keep_button.click()
+    timeline = sheet.view.timeline
+    for _ in range(5):  # Each nested layout needs one round.
+        qapp.processEvents()
+    assert not timeline.visibleRegion().contains(timeline.rect().center())
+    move(sheet, 1, 0)
+    assert timeline.visibleRegion().contains(timeline.rect().center())
+
+
 def test_runs_of_different_lengths_share_one_scale(show):
     sheet = show(ELECTION + "timeout S1\nuntil leader\n")
     view = sheet.view
