@@ -117,6 +117,7 @@ QToolButton#speed, QToolButton#drawer { color: $muted; }
 QToolButton#present { color: $accent; background: $accent_soft; border: 1px solid transparent;
     border-radius: 11px; padding: 2px 10px; font-weight: 600; }
 QToolButton#present:hover, QToolButton#present:focus { border-color: $accent; }
+QToolButton#choose-plots::menu-indicator,
 QToolButton#time::menu-indicator, QToolButton#speed::menu-indicator { image: none; width: 0; }
 QPlainTextEdit { background: $surface; color: $text; border: 1px solid $edge; border-radius: 8px;
     padding: 4px 8px; }

@@ -54,6 +54,7 @@ class PlotsView(IndexedPage[Measures]):
         self._hides_terms = False
         chooser = tool_button("Choose plots ▾", tip="Show one to three plots.", name="Choose plots")
         chooser.setProperty("compact", "true")
+        chooser.setObjectName("choose-plots")
         menu = QMenu(chooser)
         chooser.setMenu(menu)
         chooser.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)

@@ -216,14 +216,17 @@ class PlotGrid(pg.GraphicsLayoutWidget):
         if measures is not None and has_servers and len(measures.servers) <= len(_SERVER_COLORS):
             names = [
                 f'<b style="color: {server_color(self._theme, place)}">'
-                f"—&nbsp;{escape(measures.naming.name(server))}</b>"
+                f"{escape(measures.naming.name(server))}</b>"
                 for place, server in enumerate(sorted(measures.servers))
             ]
         self.key.setFont(self.font())
-        self.key.setHtml(" &nbsp;".join(names))
+        self.key.setHtml(" ".join(names))
         corner = self._buttons.sizeHint()
         self.key.setTextWidth(self.width() - corner.width() - 10)
-        key_px = max(self.key.boundingRect().height(), corner.height())
+        key_px = self.key.boundingRect().height()
+        fits = key_px <= max(self.height() / 3, corner.height())
+        self.key.setVisible(fits)
+        key_px = max(key_px if fits else 0, corner.height())
         self.key.setPos(10, self.height() - key_px)
         width = (self.width() - 10) / max(len(self.shown), 1)
         for column, panel in enumerate(self.shown.values()):

@@ -40,6 +40,8 @@ class TimeAxis(pg.AxisItem):
         found: tuple[Tick, ...] = ()
         for digits in range(4, _LONGEST):  # as many labels as fit
             denser, found = found, ticks(scale, digits * digit_px, self._times)
+            last_px = width - (digits / 2 - 2) * digit_px  # later labels would be cut off
+            found = tuple(tick for tick in found if scale.x(tick.time_us) <= last_px)
             if len(found) < 2 <= len(denser):  # the label 0 alone would not show the scale
                 found = (denser[len(denser) // 2],)
                 break
