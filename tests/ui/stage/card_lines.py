@@ -10,6 +10,7 @@ _COUNT = re.compile(r"needs|confirmed|votes? from|has its own|waits for an entry
 
 _NAMES = r"(S\d(?: S\d)*)(?! does not count)"
 _CLAIMS = (
+    ("voters", "not joined"),
     ("needs", r"needs (\d old, \d new|\d)"),
     ("index", r"#(\d+)(?::| confirmed| not confirmed| waits for an entry)"),
     ("term", r"(?:waits for an entry of term |needs a t)(\d+)"),
@@ -69,6 +70,7 @@ def painted_line_faults(painted, rows, moment):
 def _claims(text):
     """Yield what a text says in any of its wordings. A list of names also tells their number."""
     text = text.replace(" ·", "").replace(" more", "")
+    text = text.replace("its log names no voters", "not joined")
     text = text.replace("has its own", "1").replace("not confirmed yet", "not confirmed: 0 copies")
     for kind, pattern in _CLAIMS:
         for found in re.findall(pattern, text):
@@ -87,7 +89,7 @@ def _true_lines(row, hosts, moment):
     if not (row.note and row.note.harm_lines):
         counts += _leader_counts(host, members, moment)
     if not changes and host.id not in members.members:
-        return [], counts
+        voters = "its log names no voters"
     return [voters] * any(_log(other).configurations for other in hosts.values()), counts
 
 
