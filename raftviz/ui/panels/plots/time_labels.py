@@ -39,11 +39,12 @@ class TimeAxis(pg.AxisItem):
         unit = f" {self._times.unit}".rstrip()
         found: tuple[Tick, ...] = ()
         for digits in range(4, _LONGEST):  # as many labels as fit
-            denser, found = found, ticks(scale, digits * digit_px, self._times)
+            found = ticks(scale, digits * digit_px, self._times)
             last_px = width - (digits / 2 - 2) * digit_px  # later labels would be cut off
             found = tuple(tick for tick in found if scale.x(tick.time_us) <= last_px)
-            if len(found) < 2 <= len(denser):  # the label 0 alone would not show the scale
-                found = (denser[len(denser) // 2],)
+            if len(found) < 2:  # the label 0 alone would not show the scale
+                denser = ticks(scale, width / 8, self._times)
+                found = denser[len(denser) // 2 :][:1]
                 break
             if all(len(tick.label + unit) < digits for tick in found):
                 break

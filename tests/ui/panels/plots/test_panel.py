@@ -340,3 +340,10 @@ def test_no_axis_has_a_negative_label(person: Person) -> None:
     person.window.context.show_panel("plots")
     axis = canvas(person).panels[-1]._axis
     assert axis.tickStrings([-0.1, 0.0, 0.1], 1, 0.1) == ["", "0", "0.1"]
+
+
+def test_a_narrow_time_axis_has_one_label_near_its_middle(qtbot: QtBot) -> None:
+    panel = Panel(PLOTS[0])
+    ((_, values),) = panel._time.tickValues(0, 55_000, 10)
+
+    assert values == [30_000]
