@@ -53,8 +53,8 @@ def with_slider_stops(groups: Iterable[list[Stop]]) -> Iterator[list[Stop]]:
             if step.story is None or number in moved or step.question or step.hidden_answer:
                 continue
             moved.add(number)
-            # The stop at which the task is done shows the solution.
-            task = step.slider_task
+            # The stop at which the task is done shows the solution, unless a question takes its room.
+            task = step.slider_task if len(step.answers) == len(step.step.predictions) else None
             solution = solution_of(task.story, task.line) if task else None
             later = [positions for positions in step.story.prepared[1:] if positions != solution]
             for at, positions in enumerate(later, 1):

@@ -103,6 +103,7 @@ class StepPage(StepArea):
             frozenset(step.done_tasks),
             self.widgets.open_hints(run),
             len(step.wrong_tries),
+            step.slider_stop,
             step.question_departure,
             is_due(run, self._lessons),
             self._lessons.side_trips.review,
@@ -121,7 +122,9 @@ class StepPage(StepArea):
     def _fill_page(self, widgets: list[QWidget]) -> QWidget:
         """Show a new page with these widgets. On a slide, they are at half its height."""
         page, audience = QWidget(), self._lessons.audience
-        above = [None] if audience.slide_text else []
+        # Sliders must keep their place while the result below them changes its height.
+        has_sliders = self._lessons.run is not None and self._lessons.run.current.story is not None
+        above = [None] if audience.slide_text and not has_sliders else []
         column_layout(page, *above, *widgets, None, margins=(0, 2, 8, 0), spacing=12)
         if audience.slide_text:
             keep_numbers_with_words(page)

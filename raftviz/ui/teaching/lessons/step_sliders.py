@@ -1,6 +1,6 @@
 """The sliders of a lesson's step: their timeline covers the stage, and their goal is a task."""
 
-from PySide6.QtCore import QEvent, QObject, Qt, QTimer
+from PySide6.QtCore import QEvent, QObject, QRect, Qt, QTimer
 from PySide6.QtGui import QColor, QKeyEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QApplication, QWidget
 from shiboken6 import isValid
@@ -14,8 +14,10 @@ from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.overlay import Overlay
+from raftviz.ui.base.widgets.panel import shrinking_area
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.controller import LessonController
+from raftviz.ui.teaching.lessons.page_zoom import keep_numbers_with_words
 from raftviz.ui.teaching.lessons.step_navigation import StepIndicator
 from raftviz.ui.tools.experiments.story_controller import StoryController
 from raftviz.ui.tools.experiments.story_sliders import StorySliders
@@ -37,7 +39,7 @@ class StepSliders(Overlay):
     def __init__(
         self, context: AppContext, run: LessonRun, story: SliderStory, panel: QWidget
     ) -> None:
-        self._stage = context.get(Stage)
+        self._stage = context.get(Stage).parentWidget() or context.get(Stage)
         super().__init__(self._stage)
         self._lessons, self._session = context.get(LessonController), context.session
         self._run, self._panel, self._theme = run, panel, LIGHT
@@ -50,7 +52,9 @@ class StepSliders(Overlay):
         self._omits = text_label(
             story.omits and f"What the model leaves out: {story.omits}", tone="muted"
         )
-        column_layout(self, (view, 1), self._omits, margins=8)
+        page = QWidget()
+        column_layout(page, (view, 1), self._omits, margins=8)
+        column_layout(self, shrinking_area(page), margins=0)
         self.setAttribute(Qt.WidgetAttribute.WA_NoMousePropagation)
         self.column: StorySliders | None = None
         self._chosen = 0
@@ -59,6 +63,7 @@ class StepSliders(Overlay):
         self._after_drag = QTimer(self, singleShot=True, interval=50)
         self._after_drag.timeout.connect(self._check_goal)
         self.controller.moved.connect(self._store_positions)
+        self.controller.changed.connect(self._join_numbers, Qt.ConnectionType.QueuedConnection)
         self.controller.changed.connect(self._check_goal)
         self._session.state_changed.connect(self._follow_session)
         application = QApplication.instance()
@@ -71,6 +76,10 @@ class StepSliders(Overlay):
         """Whether the open lesson still shows these sliders."""
         return self._lessons.run is self._run and self._run.current.story is self.controller.story
 
+    def area(self) -> QRect:
+        """Return the stage's card without its border."""
+        return super().area().adjusted(6, 6, -6, -6)
+
     def new_column(self) -> QWidget:
         """Return the sliders and their result for another page of the step."""
         self.column = StorySliders(self.controller)
@@ -81,16 +90,24 @@ class StepSliders(Overlay):
         audience, controller, self._theme = self._lessons.audience, self.controller, theme
         scale = _SLIDE_SCALE * audience.slide_zoom if audience.sees_slide else 1.0
         self.view.setFont(changed_font(self.font(), scale))
+        if self.view.curve is not None:
+            self.view.curve.caption.setFont(changed_font(self.font(), audience.slide_zoom))
         self.view.set_theme(theme)
         for widget in (self.view.keep_button, self._omits):
             widget.setHidden(audience.sees_slide)
         controller.set_positions(self._run.current.slider_positions or controller.story.start)
+        if audience.sees_slide:  # The size of a slide's text depends on the result.
+            controller.finish()
         self._follow_session()
 
     def _follow_session(self) -> None:
         """Uncover the stage while it shows another run, such as the consequence of a wrong answer."""
         is_shown = self.is_current and self._session.session is self._run.session
         (self.cover if is_shown else self.hide)()
+
+    def _join_numbers(self) -> None:
+        if self.column and isValid(self.column):
+            keep_numbers_with_words(self.column)
 
     def _store_positions(self) -> None:
         if self.is_current:
