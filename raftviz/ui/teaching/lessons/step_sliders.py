@@ -29,8 +29,8 @@ _CHOICES: dict[int, int] = {Qt.Key.Key_Up: 0, Qt.Key.Key_Down: -1}
 
 _KEY_EVENTS = (QEvent.Type.ShortcutOverride, QEvent.Type.KeyPress)
 
-_SLIDE_SCALE = 1.5
-"""How much larger the timeline's texts are on a slide of 1280×720 pixels."""
+_LESSON_SCALE, _SLIDE_SCALE = 1.25, 1.5
+"""How much larger the timeline's texts are in a lesson, and on a slide of 1280×720 pixels."""
 
 
 class StepSliders(Overlay):
@@ -88,10 +88,9 @@ class StepSliders(Overlay):
     def follow(self, theme: Theme) -> None:
         """Show the positions that the step's progress has, for example after *Show me* or at a slide's stop."""
         audience, controller, self._theme = self._lessons.audience, self.controller, theme
-        scale = _SLIDE_SCALE * audience.slide_zoom if audience.sees_slide else 1.0
-        self.view.setFont(changed_font(self.font(), scale))
-        if self.view.curve is not None:
-            self.view.curve.caption.setFont(changed_font(self.font(), audience.slide_zoom))
+        scale = _SLIDE_SCALE * audience.slide_zoom if audience.sees_slide else _LESSON_SCALE
+        for timeline in (self.view.timeline, self.view.kept):
+            timeline.setFont(changed_font(self.font(), scale))
         self.view.set_theme(theme)
         for widget in (self.view.keep_button, self._omits):
             widget.setHidden(audience.sees_slide)
