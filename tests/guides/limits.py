@@ -85,6 +85,10 @@ LIMITS = {
     "Limits of lessons": {
         "maximum size of a lesson file": ("teaching.lessons.parsing.parser.MAX_SIZE", "bytes"),
         "maximum number of steps": ("teaching.lessons.parsing.parser.MAX_STEPS", ""),
+        "maximum number of prepared positions of sliders": (
+            "teaching.lessons.parsing.slider_parser.MOST_PREPARED",
+            "",
+        ),
         "maximum number of words in a step": ("teaching.lessons.authoring.checker.MOST_WORDS", ""),
         "maximum number of pixels in all images": (
             "teaching.lessons.parsing.pictures.MAX_PIXELS",
