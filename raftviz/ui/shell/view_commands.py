@@ -302,7 +302,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand.for_panel(
         PanelId.TRY_A_SETTING, "View", ("F7",),
-        "Drag a slider, and see what changes with pipelining, batching, latency, timeouts, PreVote or a slow disk.",
+        "Drag a slider, and see what changes with pipelining, batching, latency, PreVote or a slow disk.",
         formerly=("What if?",),
     ),
     WindowCommand.for_panel(
