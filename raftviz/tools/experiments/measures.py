@@ -40,7 +40,7 @@ MEASURES: Mapping[str, Measure] = {
     ),
     "leader": Measure(
         "time until a leader", "A leader after {value}", if_zero="The leader stays",
-        if_missing="No leader after {span}",
+        if_missing="{no_leader}",
     ),
     "leaderless": Measure(
         "time without a leader", "{value} without a leader", if_zero="Never without a leader"
@@ -51,10 +51,12 @@ MEASURES: Mapping[str, Measure] = {
     ),
     "requests": Measure("requests with entries", "{senders} sent {value}", "request"),
     "messages": Measure("messages", "Servers and clients sent {value}", "message"),
-    "elections": Measure("elections", "Servers started {value}", "election", "No server started an election"),
+    "elections": Measure(
+        "elections", "Servers started {value} in {terms}", "election", "No server started an election"
+    ),
     "timeouts": Measure(
-        "timeouts of candidates", "In {value}, the candidate timed out before it had enough votes",
-        "election", "No candidate timed out",
+        "timeouts of candidates", "In {terms}, candidates timed out {value} before they had enough votes",
+        "time", "No candidate timed out",
     ),
     "split_votes": Measure("split votes", "The vote was split in {value}", "term", "No vote was split"),
 }  # fmt: skip
@@ -67,9 +69,10 @@ class RunNumbers:
     ``waiting`` is the number of clients that have no response at the end.
     """
 
+    last_response_us: int | None = None
+
     def __init__(self, history: History, branch: Branch, start_us: int, end_us: int) -> None:
         first, last = branch.count_at(start_us - 1), branch.count_at(end_us)
-        self.last_response_us: int | None = None
         self._start_us, self._span_us = start_us, end_us - start_us
         self._ticket = "ticket" if history.settings.options.machine == "seats" else "response"
         self._waits_us: list[int] = []
@@ -79,7 +82,7 @@ class RunNumbers:
         self._elections: list[int] = []  # the term of each election
         self._asked_us: dict[tuple[int, int], int] = {}  # by candidate and term
         self._won_us: dict[int, int] = {}  # by term
-        self._timeouts = 0
+        self._timeouts: list[int] = []  # the term of each candidate that timed out
         hosts = history.hosts_at(branch, first).values()
         self._leaders = {host.id for host in hosts if is_leading(host)}
         leaderless_us, previous_us = 0, start_us
@@ -103,7 +106,7 @@ class RunNumbers:
             "requests": self._requests.total(),
             "messages": len(self._messages),
             "elections": len(self._elections),
-            "timeouts": self._timeouts,
+            "timeouts": len(self._timeouts),
             "split_votes": sum(
                 candidates > 1 and term < last_term and term not in self._won_us
                 for term, candidates in Counter(self._elections).items()
@@ -118,7 +121,7 @@ class RunNumbers:
                 self._elections.append(term)
                 self._asked_us[after.id, term] = record.time_us
             if isinstance(record.event, TimedOut) and isinstance(before.server.role, Candidate):
-                self._timeouts += 1
+                self._timeouts.append(before.server.current_term)
             if isinstance(role, Leader) and not isinstance(before.server.role, Leader):
                 self._won_us.setdefault(term, record.time_us - self._start_us)
             if is_leading(after):
@@ -153,10 +156,16 @@ class RunNumbers:
         answered, ticket = len(self._waits_us), self._ticket
         some = f"Only {answered} of {counted(answered + self.waiting, ticket)}"
         seconds, rest = divmod(self._span_us, US_PER_S)
+        span = duration_words(self._span_us) if rest else f"{seconds} s"
+        none_lasted = f"No leader lasted, although {counted(len(self._won_us), 'term')} had one"
         return (special.get(value) or measure.sentence).format(
             value=counted(value or 0, measure.noun) if measure.noun else duration_words(value or 0),
             ticket=ticket,
             missing=some if answered else f"No {ticket}",
-            span=duration_words(self._span_us) if rest else f"{seconds} s",
+            span=span,
+            no_leader=none_lasted if self._won_us else f"No leader after {span}",
+            terms=counted(
+                len(set(self._timeouts if key == "timeouts" else self._elections)), "term"
+            ),
             senders=name(min(self._requests)) if len(self._requests) == 1 else "Leaders",
         )

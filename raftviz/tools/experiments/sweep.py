@@ -59,6 +59,15 @@ class StoryResult:
         return ". ".join(sentences) + ("." if len(sentences) > 1 else "")
 
     @property
+    def curve_value(self) -> float:
+        """The main result, as a ``CurvePoint`` counts it."""
+        story, key = self.story, self.story.measures[0]
+        value = self.numbers.values[key]
+        if value is None:
+            value = (story.end_us or self.end_us) - story.start_us
+        return value if MEASURES[key].noun else in_ms(value)
+
+    @property
     def meets_goal(self) -> bool:
         """Whether the story has a goal, and this run meets all its limits."""
         limits = [limit.holds(self.numbers.values) for limit in self.story.goal]
@@ -185,11 +194,8 @@ def curve_steps(
         for position, values in enumerate(results):
             moved = (*positions[:slider], position, *positions[slider + 1 :])
             result = yield from running_story(story, moved, seed)
-            value = result.numbers.values[key]
-            unfinished[position] += value is None or result.has_stopped
-            if value is None:
-                value = (story.end_us or result.end_us) - story.start_us
-            values.append(value if MEASURES[key].noun else in_ms(value))
+            unfinished[position] += result.numbers.values[key] is None or result.has_stopped
+            values.append(result.curve_value)
         yield tuple(
             CurvePoint(
                 position, min(values), median(values), max(values), seed, unfinished[position]

@@ -108,3 +108,13 @@ def test_curve_counts_unfinished_runs_with_the_whole_time() -> None:
     story = read_story(START + "show 0..500ms\nmeasure leader\nseeds 2")
     *_, curve = filter(None, curve_steps(story, story.start))
     assert [(point.median, point.unfinished) for point in curve][1] == (500, 2)
+
+
+def test_headline_says_that_no_leader_lasted() -> None:
+    result = run_story(shipped_story("latency"), (8, 0))
+    assert result.headline == "No leader lasted, although 3 terms had one"
+
+
+def test_timeouts_of_several_candidates_name_their_terms() -> None:
+    numbers = run_story(shipped_story("split-votes"), (0,)).numbers
+    assert numbers.sentence("timeouts").startswith("In 12 terms, candidates timed out 48 times")

@@ -10,7 +10,7 @@ from raftviz.tools.experiments.sweep import StoryResult, run_story
 
 def result_text(result: StoryResult) -> str:
     """Return the values of the sliders and their result, as plain sentences."""
-    values = capitalized(result.story.positions_text(result.positions))
+    values = str(capitalized(result.story.positions_text(result.positions)))
     goal = "This meets the goal" if result.meets_goal else ""
     sentences = values, result.headline, result.second_line, goal, *result.notes
     return " ".join(f"{sentence.rstrip('.')}." for sentence in sentences if sentence)

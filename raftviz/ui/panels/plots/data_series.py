@@ -391,7 +391,7 @@ def outliers(
     values = np.ma.masked_invalid(
         [np.interp(times, x, y, left=np.nan, right=np.nan) for x, y in lines.values()]
     )
-    usual = np.ma.median(values, axis=0)
+    usual = np.ma.median(values, axis=0)  # type: ignore[no-untyped-call]
     distances = np.abs(values - usual).filled(0)
     points: dict[tuple[float, float, bool], list[int]] = {}
     for own, distance in zip(values, distances, strict=True):

@@ -1,24 +1,30 @@
 """The timeline of a fixed time range, without a cursor or a session."""
 
+from collections import Counter
 from collections.abc import Iterator
 
 import attrs
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QFontMetricsF, QPainter
 
+from raftviz.core.sim.actions.types import Timeout
+from raftviz.core.sim.events import Acted, Lost
 from raftviz.core.sim.history import Branch, History
+from raftviz.core.sim.host import Host
 from raftviz.core.sim.time_display import SINCE_START
 from raftviz.core.sim.units import NEVER
-from raftviz.ui.base.theme.chart_style import Style, clipped
+from raftviz.ui.base.theme.chart_style import Style, clipped, colored, pen, write
+from raftviz.ui.base.theme.event_codes import Kind, MessageFate
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import TimeScale, ticks
 from raftviz.ui.base.widgets.pixmap_cache import NoCache
 from raftviz.ui.stage.timeline import marker_painter
+from raftviz.ui.stage.timeline.hit_test import mark_words
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import Pill, Word
 from raftviz.ui.stage.timeline.lane_painter import paint_chart
 from raftviz.ui.stage.timeline.renderer import picture_of, placed_labels
-from raftviz.ui.stage.timeline.scene import TimelinePicture
+from raftviz.ui.stage.timeline.scene import ActionMark, Arrows, TimelinePicture
 
 
 class FixedTimeline:
@@ -42,6 +48,7 @@ class FixedTimeline:
         self._index.extend(branch.count_at(end_us))
         self._start_us, self._end_us, self._head_us = start_us, end_us, min(head_us, end_us)
         self._timers = timers
+        self._writes = [*_disk_writes(branch, self._head_us)]
         # The arrow from a client says enough about its request.
         self._actions = {
             number
@@ -72,9 +79,12 @@ class FixedTimeline:
         axis = attrs.evolve(SINCE_START, start_us=-self._start_us)
         marks = (mark for mark in picture.marks if mark.event in self._actions)
         picture = attrs.evolve(
-            picture, marks=tuple(marks), ticks=ticks(scale, 84 * style.unit, axis)
+            picture,
+            arrows=_lost_at_obstacle(index, picture),
+            marks=tuple(marks),
+            ticks=ticks(scale, 84 * style.unit, axis),
         )
-        pills, words = placed_labels(index, picture, style, ())
+        pills, words = placed_labels(index, picture, style, (), describe=_told_action)
         pills = tuple(_at_end(pill, picture) for pill in pills)
         if row:
             words = tuple(_above(word, lanes.y(0), style) for word in words)
@@ -83,9 +93,11 @@ class FixedTimeline:
                 picture, style, [pill.box for pill in pills] + [word.box for word in words]
             )
         )
+        words += tuple(_result_counts(picture, style))
         with clipped(painter, QRectF(style.gutter, 0, width - style.gutter, height)):
             painter.translate(style.gutter, 0)
             paint_chart(painter, picture, style)
+            self._paint_writes(painter, picture, style)
             if self._timers:
                 marker_painter.paint_timers(painter, picture, style)
             marker_painter.paint_signs(painter, picture, style, ())
@@ -94,13 +106,79 @@ class FixedTimeline:
             marker_painter.paint_words(painter, words, style)
         marker_painter.paint_names(painter, picture, style, index.naming, clients=index.has_clients)
 
+    def _paint_writes(self, painter: QPainter, picture: TimelinePicture, style: Style) -> None:
+        """Paint each disk write as a box below its server's line, with a label if it has room."""
+        metrics, theme, lanes = QFontMetricsF(style.small), style.theme, picture.lanes
+        for lane, start_us, end_us in self._writes:
+            left, right = max(picture.scale.x(start_us), 0.0), picture.scale.x(end_us)
+            top = lanes.y(lane) + (11 if self._timers else 4) * style.unit
+            box = QRectF(left, top, right - left, min(metrics.height(), lanes.pitch / 2))
+            if box.width() >= 3 * style.unit:
+                colored(painter, pen(theme.muted, 1.0), theme.surface).drawRoundedRect(box, 2, 2)
+                for text in ("writes to disk", "disk"):
+                    if metrics.horizontalAdvance(text) + 2 <= box.width():
+                        write(painter, box, text, style.small, theme.text)
+                        break
+
     def _label_row(self, style: Style) -> float:
-        """Return the height that the labels of actions need above the clients' line."""
-        return 12 * style.unit if self._actions and self._index.has_clients else 0.0
+        """Return the height that the labels of actions and results need above the clients' line."""
+        return 12 * style.unit if self._index.has_clients else 0.0
 
     def _scale(self, style: Style, width: float) -> TimeScale:
         wide = max(width - style.gutter - 8 * style.unit, 1.0)
         return TimeScale(self._start_us, max(self._end_us - self._start_us, 1) / wide, wide)
+
+
+def _told_action(index: TimelineIndex, mark: ActionMark) -> str:
+    """Describe an action with a subject, because the reader has not taken it and need not take it."""
+    event = index.branch[mark.event].event
+    if isinstance(event, Acted) and isinstance(event.act, Timeout) and not event.note:
+        return f"{index.naming.name(mark.lane)} times out"
+    words = str(mark_words(index, mark))
+    return words and f"we {words}"
+
+
+def _disk_writes(branch: Branch, head_us: int) -> Iterator[tuple[int, int, int]]:
+    """Yield the server, the start and the end of each period in which a disk has pending writes."""
+    since_us: dict[int, int] = {}
+    for record in branch.records(0, branch.count_at(head_us)):
+        if isinstance(host := record.after, Host):
+            if host.disk.writes:
+                since_us.setdefault(host.id, record.time_us)
+            elif host.id in since_us:
+                yield host.id, since_us.pop(host.id), record.time_us
+    yield from ((server, start_us, head_us) for server, start_us in since_us.items())
+
+
+def _lost_at_obstacle(index: TimelineIndex, picture: TimelinePicture) -> Arrows:
+    """Let lost messages end near the server that has crashed, or that is on the smaller island."""
+    arrows, lanes, ends = picture.arrows, picture.lanes, picture.arrows.y1.copy()
+    columns = [index.legs.column(field) for field in ("source", "target", "ended")]
+    for at in (arrows.fate == MessageFate.LOST).nonzero()[0]:
+        source, target, ended = (int(column[arrows.rows[at]]) for column in columns)
+        event = index.branch[ended].event
+        if isinstance(event, Lost) and event.why in ("crashed", "cut"):
+            splits = (split.islands for split in reversed(picture.splits) if split.event <= ended)
+            sizes = {server: len(island) for island in next(splits, ()) for server in island}
+            is_sender = event.why == "cut" and sizes.get(source, NEVER) < sizes.get(target, NEVER)
+            near, far = (source, target) if is_sender else (target, source)
+            ends[at] = lanes.y(near) + lanes.pitch / 4 * (1 if far > near else -1)
+    return attrs.evolve(arrows, y1=ends)
+
+
+def _result_counts(picture: TimelinePicture, style: Style) -> Iterator[Word]:
+    """Yield a number above each dot that stands for several results."""
+    arrows, metrics = picture.arrows, QFontMetricsF(style.font)
+    is_result = (arrows.kind == Kind.CLIENT_ANSWER) & (arrows.fate == MessageFate.ARRIVED)
+    dots = Counter[float]()
+    for x in sorted(arrows.x1[is_result].tolist()):
+        last = next(reversed(dots), x)
+        dots[last if x - last < 3 * style.unit else x] += 1
+    top = picture.lanes.y(0) - 5 * style.unit - metrics.ascent()
+    for x, count in dots.items():
+        if count > 1:
+            wide = metrics.horizontalAdvance(str(count))
+            yield Word(str(count), Box(x - wide / 2, top, wide, metrics.ascent()))
 
 
 def _above(word: Word, y: float, style: Style) -> Word:

@@ -1,6 +1,6 @@
 """Paints the timeline of a branch. Parts that do not change are painted only once."""
 
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from math import inf
 
 import attrs
@@ -81,6 +81,7 @@ def placed_labels(
     violations: Sequence[labels.Violation],
     *,
     terms: bool = True,
+    describe: Callable[[TimelineIndex, ActionMark], Text] = hit_test.mark_words,
 ) -> tuple[tuple[labels.Pill, ...], tuple[labels.Word, ...]]:
     """Return the labels of terms and roles, and the labels of actions and violations."""
     lanes, scale = picture.lanes, picture.scale
@@ -93,7 +94,7 @@ def placed_labels(
     said = [labels.Saying.of_violation(violation, scale) for violation in violations]
     sizes = _label_sizes(style.font, style)
     for mark in marks:
-        text = str(hit_test.mark_words(index, mark))
+        text = str(describe(index, mark))
         # In a close view, the label of a client's request must not cover a result.
         if picture.has_heartbeats and index.branch[mark.event].part < 0:
             right = mark.x + sizes.measure(text) + 12 * style.unit

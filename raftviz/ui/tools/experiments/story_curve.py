@@ -79,13 +79,11 @@ class StoryCurve(RunChart):
         medians, current = [point.median for point in points], self._controller.result.positions[0]
         self._medians.setData(medians, pen=pg.mkPen(theme.text, width=1.5), antialias=True)
         crosses = [(point.position, point.high) for point in points if point.unfinished]
-        marks = [
-            {"pos": (current, median), "size": 13, "brush": theme.accent}
-            for median in medians[current : current + 1]
-        ]
+        shown = self._controller.result.curve_value
+        marks = [{"pos": (current, shown), "size": 13, "brush": theme.accent}]
         marks += [{"pos": at, "symbol": "x", "size": 9, "brush": theme.text} for at in crosses]
         self._marks.setData(marks, pen=None, antialias=True)
-        top, last = max([1.0, *(point.high for point in points)]), len(texts) - 1
+        top, last = max([1.0, shown, *(point.high for point in points)]), len(texts) - 1
         # The margins leave room for the texts below the first and the last position.
         share = self.fontMetrics().horizontalAdvance(texts[-1]) / max(self.width(), 1)
         self.box.setRange(
@@ -97,7 +95,7 @@ class StoryCurve(RunChart):
         self._heights.setWidth(self.fontMetrics().horizontalAdvance("00000") + 4)
         self.caption.setText(
             f"The {curve_label(self._controller.story)} in {counted(points[0].runs if points else 0, 'run')} "
-            "of each setting. The line is the median, and bars show the range."
+            "of each setting. The dot is this run, the line is the median, and bars show the range."
             + (" At ×, some runs did not finish." if crosses else "")
         )
         self.setAccessibleDescription(self._describe(current))

@@ -129,3 +129,9 @@ class TestCurve:
         qtbot.waitUntil(lambda: not curve.is_simulating)
         QTest.mouseClick(curve.viewport(), LEFT, pos=QPoint(curve.width() - 5, 20))
         assert sheet.sliders.values[0].text() == "40 ms"
+
+
+def test_the_dot_of_the_curve_is_the_shown_run(show):
+    sheet = show(WITH_CURVE)
+    dot = sheet.view.curve._marks.points()[0].pos()
+    assert dot.y() == sheet.controller.result.numbers.values["leader"] / 1000
