@@ -778,7 +778,7 @@ def test_a_new_cluster_does_not_inherit_the_settings_and_highlights_of_a_lesson(
     dialog = window.findChild(NewCluster)
     click(dialog.presets[5])
 
-    assert person.session.history.settings.options == Options()
+    assert person.session.history.settings.options == Options(machine="seats")
     assert not window.canvas.picture.marks.highlighted
 
 
