@@ -40,11 +40,23 @@ class Notes(TextBlock):
 
 
 @attrs.frozen
+class AttemptResult(Block):
+    """The author's sentence for an attempt that misses a task, and makes the condition true instead.
+
+    It belongs to its task and not to the step, because stored moves contain the indexes of a step's blocks.
+    """
+
+    sentence: str
+    condition: Condition
+
+
+@attrs.frozen
 class Task(Block):
     """A task for the student. The task is done when its condition becomes true for the first time."""
 
     sentence: str
     condition: Condition
+    results: tuple[AttemptResult, ...] = attrs.field(default=(), kw_only=True, repr=False)
 
 
 @attrs.frozen

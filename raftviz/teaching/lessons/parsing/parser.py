@@ -32,6 +32,7 @@ from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.blocks import (
+    AttemptResult,
     Block,
     Bugfix,
     FuturesTask,
@@ -342,6 +343,10 @@ class _Reader:
         condition = self._condition(" ".join(directive.lines), directive.line + 1)
         return Task(directive.line, directive.sentence, condition)
 
+    def attempt(self, directive: Directive) -> Block:
+        condition = self._condition(" ".join(directive.lines), directive.line + 1)
+        return AttemptResult(directive.line, directive.sentence, condition)
+
     def measure(self, directive: Directive) -> Block:
         graph, titles = directive.text.strip(), [graph.title for graph in GRAPHS]
         if graph not in titles:
@@ -511,7 +516,7 @@ def _step(title: str, line: int, blocks: list[Block], details: DetailChange) -> 
     if not blocks:
         raise ScriptError(f"the step “{title}” is empty; add text below its heading", line, 1)
     joined: list[Block] = []
-    for kind, group in groupby(blocks, type):
+    for kind, group in groupby(_with_results_in_tasks(blocks), type):
         same = [*group]
         if kind is Prose:
             texts = (block.text for block in same if isinstance(block, Prose))
@@ -526,6 +531,21 @@ def _step(title: str, line: int, blocks: list[Block], details: DetailChange) -> 
             details = details.then(block.details)
     ids = [own_or_derived_id(id_, words, STEP_ID, line) for id_ in (own, *former)]
     return model.LessonStep(words, line, tuple(joined), ids[0], details, tuple(ids[1:]))
+
+
+def _with_results_in_tasks(blocks: list[Block]) -> list[Block]:
+    """Return the blocks of a step, with each ``{attempt}`` inside the ``{until}`` above it."""
+    kept: list[Block] = []
+    for block in blocks:
+        if not isinstance(block, AttemptResult):
+            kept.append(block)
+            continue
+        tasks = [(at, task) for at, task in enumerate(kept) if type(task) is Task]
+        if not tasks:
+            raise ScriptError("“{attempt}” needs an “{until}” above it in its step", block.line, 1)
+        at, task = tasks[-1]
+        kept[at] = attrs.evolve(task, results=(*task.results, block))
+    return kept
 
 
 def _check_behind_questions(blocks: list[Block]) -> None:
@@ -555,6 +575,11 @@ _DIRECTIVES: dict[str, tuple[Callable[[_Reader, Directive], Block], str, str]] =
         _Reader.until,
         "a sentence that tells the student what to do",
         "a condition, such as “crashed(S1)”",
+    ),
+    "attempt": (
+        _Reader.attempt,
+        "a sentence that says what has happened",
+        "a condition, such as “leader == S2”",
     ),
     "measure": (
         _Reader.measure,
