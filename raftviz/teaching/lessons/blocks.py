@@ -18,6 +18,8 @@ class Block:
     line: int
     paper_text: str | None = attrs.field(default=None, kw_only=True, repr=False)
     """The block's text for handouts, slides and pages, if its author has marked words for the window."""
+    linked_text: str = attrs.field(default="", kw_only=True, repr=False)
+    """The sentence of a task, a question or a ``{play}`` with its pointers, if it has any."""
 
 
 @attrs.frozen

@@ -11,6 +11,7 @@ from raftviz.core.scenario.syntax_tree import ActionStatement
 from raftviz.core.sim.actions import types as acts
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.blocks import Block, Prose, Solution, Task, ViewDirective
+from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
 from raftviz.teaching.lessons.questions import Question
 
 _SETTINGS = (
@@ -114,7 +115,7 @@ def _text_of(blocks: Iterable[Block]) -> str:
     for block in blocks:
         match block:
             case Prose():
-                texts.append(block.text)
+                texts.append(without_pointers(block.text))
             case Task():
                 texts.append(block.sentence)
             case Question():

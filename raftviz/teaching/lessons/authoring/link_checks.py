@@ -12,6 +12,8 @@ from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.parsing.markdown import is_safe_link, is_web_link
 from raftviz.teaching.lessons.parsing.pictures import with_pictures
+from raftviz.teaching.lessons.parsing.pointer_marks import is_pointer
+from raftviz.teaching.lessons.pointers import read_pointer
 
 
 def check_links(links: Mapping[str, int], lessons: set[str], servers: int) -> Iterator[LessonFault]:
@@ -30,6 +32,12 @@ def check_links(links: Mapping[str, int], lessons: set[str], servers: int) -> It
     for target, line in links.items():
         scheme, _, thing = target.partition(":")
         if is_web_link(target):
+            continue
+        if is_pointer(target):
+            try:
+                read_pointer(target, servers)
+            except ScriptError as error:
+                yield LessonFault(line, f"cannot read the link “{target}”: {error.message}")
             continue
         if not is_safe_link(target):
             message = f"“{target}” is not a link inside raftviz; write links like word:majority or https://…"

@@ -13,6 +13,7 @@ from markdown_it.token import Token
 
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
 from raftviz.teaching.lessons.parsing.window_marks import in_window, outside_window
 
 _FIRST_LINE = re.compile(r"\{([\w-]+)\}\s*(.*)")
@@ -42,14 +43,19 @@ class Directive:
 
     @property
     def sentence(self) -> str:
-        """The rest of the first line as plain text, without the backticks around code."""
+        """The rest of the first line as plain text, without pointers and the backticks around code."""
+        return without_pointers(self.linked_sentence)
+
+    @property
+    def linked_sentence(self) -> str:
+        """The ``sentence`` with its pointers."""
         return in_window(self.rest).replace("`", "")
 
     @property
     def paper_sentence(self) -> str | None:
         """The ``sentence`` for handouts, slides and pages, or None if it is the same."""
         sentence = outside_window(self.rest)
-        return sentence and sentence.replace("`", "")
+        return sentence and without_pointers(sentence).replace("`", "")
 
     def line_at(self, at: int) -> int:
         """Return the number of a line in the lesson file.

@@ -2,7 +2,7 @@
 
 Links can only lead to targets inside raftviz: ``server:S3``, ``word:majority``, ``rule:may_vote``,
 ``variant:no_sessions``, ``lesson:split-votes`` or ``view:Timeline``. Pictures must be in the lesson's
-folder.
+folder. Links to drawn things are in ``pointer_marks.py``.
 """
 
 import re
@@ -14,10 +14,12 @@ from urllib.parse import unquote
 from markdown_it import MarkdownIt
 from markdown_it.rules_block import StateBlock, blockquote, list_block, paragraph
 from markdown_it.rules_core import StateCore
+from markdown_it.rules_inline import StateInline
 from markdown_it.token import Token
 
 from raftviz.files.document_kind import JPEG_ENDINGS
 from raftviz.teaching.lessons.parsing.outline import CODE_IN_DIRECTIVE
+from raftviz.teaching.lessons.parsing.pointer_marks import POINTER, link_of, pointer_mistake
 
 LINKS = ("server", "word", "rule", "variant", "lesson", "view")
 """The possible beginnings of a link target. For example, ``server:S3`` begins with ``server``."""
@@ -82,7 +84,23 @@ def markdown() -> MarkdownIt:
     """
     parser = _new_parser(_LessonMarkdown).enable("strikethrough")
     parser.core.ruler.before("normalize", "several-words", _join_words)
+    parser.inline.ruler.before("link", "pointer", _pointer)
     return parser
+
+
+def _pointer(state: StateInline, silent: bool) -> bool:  # noqa: FBT001 - the parser calls it
+    """Read a pointer as a link."""
+    end = state.posMax
+    found = POINTER.match(state.src, state.pos, end)
+    if found is None:
+        return False
+    if not silent:
+        state.push("link_open", "a", 1).attrs = {"href": link_of(found)}
+        state.pos, state.posMax = found.span("words")
+        state.md.inline.tokenize(state)
+        state.push("link_close", "a", -1)
+    state.pos, state.posMax = found.end(), end
+    return True
 
 
 @cache
@@ -162,6 +180,8 @@ def references(text: str) -> Iterator[tuple[str, str, int]]:
             elif child.type == "text" and (broken := _BROKEN_LINK.search(child.content)):
                 sentence = f"“{broken[1]}” is not a link; write [majority](word:majority)"
                 yield "mistake", sentence, line
+            elif child.type == "text" and (mistake := pointer_mistake(child.content)):
+                yield "mistake", mistake, line
             elif child.type == "text" and (tag := _HTML.search(child.content)):
                 sentence = f"students see “{tag[0]}” as text; use Markdown instead of HTML, such as ![a plan](plan.png)"
                 yield "mistake", sentence, line

@@ -70,6 +70,7 @@ from raftviz.teaching.lessons.parsing.outline import (
     split_title,
 )
 from raftviz.teaching.lessons.parsing.point_parser import parse_point
+from raftviz.teaching.lessons.parsing.pointer_marks import POINTER, pointer_mistake, pointers_in
 from raftviz.teaching.lessons.parsing.question_parser import parse_question
 from raftviz.teaching.lessons.parsing.slider_parser import check_after_sliders, read_sliders
 from raftviz.teaching.lessons.parsing.window_marks import in_window, mark_mistake, outside_window
@@ -327,7 +328,21 @@ class _Reader:
         if not isinstance(block, Task | PlayedAction | Question):
             return block
         self._check_marks(f"{in_window(directive.rest)}\n{directive.text}", directive.line)
-        return attrs.evolve(block, paper_text=directive.paper_sentence)
+        self._add_pointers(directive, block)
+        linked = directive.linked_sentence if POINTER.search(directive.rest) else ""
+        return attrs.evolve(block, paper_text=directive.paper_sentence, linked_text=linked)
+
+    def _add_pointers(self, directive: Directive, block: Block) -> None:
+        """Store the pointers in the sentence and the explanations of a directive."""
+        text = f"{directive.rest}\n{directive.text}"
+        for link, line in pointers_in(text, directive.line):
+            self.links.setdefault(("link", link), line)
+        if mistake := pointer_mistake(text):
+            self.add_mistake(mistake, directive.line)
+        for option in block.options if isinstance(block, Question) else ():
+            if POINTER.search(option.text):
+                sentence = "an answer cannot contain a link; move the link to the question"
+                self.add_mistake(sentence, option.line)
 
     def _condition(self, text: str, line: int) -> Condition:
         return parse_condition(text.strip(), self.servers, line, 1)

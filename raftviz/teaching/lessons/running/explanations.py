@@ -2,6 +2,7 @@
 
 import re
 
+from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
 from raftviz.teaching.lessons.pointing import PointQuestion
 from raftviz.teaching.lessons.questions import Question
 
@@ -21,7 +22,7 @@ SERVER = re.compile(r"\bS(\d+)\b")
 
 def numbers_in(pattern: re.Pattern[str], text: str) -> set[int]:
     """Return the numbers that one of this module's patterns finds in a text."""
-    found = (match[match.re.groups] for match in pattern.finditer(text))
+    found = (match[match.re.groups] for match in pattern.finditer(without_pointers(text)))
     return {_WORDS.index(word.lower()) if word.isalpha() else int(word) for word in found}
 
 

@@ -14,6 +14,7 @@ from raftviz.system.generators import result_of
 from raftviz.teaching.lessons import model
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.blocks import Block, Bugfix, PlayedAction, Prose, Task
+from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
 from raftviz.teaching.lessons.pointing import PointQuestion
 from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.solution_walk import solving_lesson
@@ -129,7 +130,7 @@ def _decision_height(question: DecisionQuestion, width: int) -> int:
 
 
 def _prose_height(markdown: str, width: int) -> int:
-    paragraphs = re.split(r"\n\s*\n", markdown.strip())
+    paragraphs = re.split(r"\n\s*\n", without_pointers(markdown).strip())
     items = [item for paragraph in paragraphs for item in _ITEM.split(paragraph)]
     lines = sum(_text_height(_MARKUP.sub("", item), width, _PROSE) for item in items)
     return lines + _PARAGRAPH_GAP * (len(paragraphs) - 1) + _PICTURE_HEIGHT * markdown.count("![")
