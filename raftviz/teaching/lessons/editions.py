@@ -71,7 +71,7 @@ def _replayed_lines(text: str, emptied: tuple[str, ...]) -> Iterator[str]:
         elif fence and line.strip().startswith(fence) and not line.strip().strip(fence[0]):
             fence = ""
         elif fence:
-            is_view = name in ("predict", "point") and line.startswith("stop_at:")
+            is_view = name in ("predict", "point") and line.startswith(("stop_at:", "guess:"))
             yield (
                 EXPLANATION.sub("", line) if is_kept and not is_view and name not in emptied else ""
             )

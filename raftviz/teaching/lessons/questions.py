@@ -88,6 +88,10 @@ class Question(Block):
     """Whether the question stays open after a wrong answer. Only the first answer counts."""
     own_server: int = 0
     """The server whose knowledge is all that students see until they answer, or 0."""
+    is_guess: bool = False
+    """Whether students cannot know the answer yet, so that a wrong answer is no mistake."""
+    lists_suspects: bool = False
+    """Whether the options are rules of Raft, which students read before they search for the hidden bug."""
 
     def viewpoint_at(self, moment: Moment) -> Viewpoint | None:
         """Return what students see while the question is asked, or None if they see all servers."""

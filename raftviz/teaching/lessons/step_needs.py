@@ -72,6 +72,26 @@ def _tools_for(act: object) -> list[str]:
     return [id_ for id_, (_, kinds) in _TOOLS.items() if isinstance(act, kinds)]
 
 
+def needs_mishaps(lesson: model.Lesson, step: model.LessonStep) -> bool:
+    """Return whether the whiteboard shows its link that loses or holds a message."""
+    solution = (placed.statement for block in step.all(Solution) for placed in block.statements)
+    done = (statement.act for statement in solution if isinstance(statement, ActionStatement))
+    is_used = any(isinstance(act, acts.ExchangeMove) and act.reach.mishap for act in done)
+    return bool(step.tasks) and (is_used or _student_chooses(lesson))
+
+
+def suspect_rules(lesson: model.Lesson, number: int) -> list[str]:
+    """Return the rules that can contain the hidden bug, if the step with this index is the search for it."""
+    searching = None
+    for at, step in enumerate(lesson.steps):
+        for block in step.blocks:
+            if isinstance(block, Task):
+                searching = at
+            elif isinstance(block, Question) and block.lists_suspects and searching == number:
+                return sorted(option.text for option in block.options)
+    return []
+
+
 def panels_of(step: model.LessonStep) -> set[str]:
     """Return the ids of the panels that the directives of a step name."""
     return {panel for watch in step.all(ViewDirective) for panel in watch.panels}

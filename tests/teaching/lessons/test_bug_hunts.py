@@ -30,6 +30,7 @@ from raftviz.teaching.lessons.parsing.parser import decode_lesson, read_lesson
 from raftviz.teaching.lessons.running.replays import REPAIRED
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.source import read_bytes
+from raftviz.teaching.lessons.step_needs import suspect_rules
 from tests.as_text import as_text
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_hunts import (
@@ -161,6 +162,15 @@ class TestChecker:
 
 
 class TestRun:
+    def test_a_restart_of_the_step_keeps_the_opened_hints(self) -> None:
+        run = LessonRun(hunt())
+        run.current.hints = 1
+        run.reset()
+        assert run.current.hints == 1
+
+    def test_the_suspect_rules_do_not_reveal_the_bug(self) -> None:
+        assert suspect_rules(hunt(0), 0) == suspect_rules(hunt(1), 0) != []
+
     @pytest.mark.parametrize("draw", range(len(BUGS)))
     def test_the_same_actions_are_repeated_without_the_bug(self, draw: int) -> None:
         run = solved(draw)

@@ -48,7 +48,7 @@ ALWAYS = Condition("True", lambda _: True)
 
 _SETTINGS = {
     "check", "answer", "answers", "until", "within", "stop_at", "because", "id", "shuffle", "lesson",
-    "try_again", "you",
+    "try_again", "you", "guess",
 }  # fmt: skip
 # The text cannot end with a space, and the number of settings is limited. Otherwise, a long line would
 # take quadratic time.
@@ -57,7 +57,7 @@ _OPTION = re.compile(
     r"(?P<settings>(?:\s+`(?:if|believes:|because:) [^`]+`){0,9})\s*"
 )
 _OPTION_START = re.compile(r"-(?:\s|\[|$)")
-_KEYS = "|".join(_SETTINGS - {"you"})  # A line that continues a text can begin with “you”.
+_KEYS = "|".join(_SETTINGS - {"you", "guess"})  # A continued text can begin with these words.
 _SETTING_START = re.compile(
     rf"\s*(?:{_KEYS})\s*[:：]|\w+\s*[:：]|(?P<bare>{_KEYS})\b",
     re.IGNORECASE,
@@ -212,6 +212,7 @@ class QuestionParser:
             stop_at=self.stop_at(),
             allows_retry=allows_retry,
             own_server=self.own_server(),
+            is_guess=directive.is_yes(self.settings, "guess", "no"),
         )
 
     def own_server(self) -> int:
@@ -258,6 +259,7 @@ class QuestionParser:
             tuple(options),
             because,
             about_bug=kind,
+            lists_suspects=kind == "rules",
         )
 
     def _question_with_own_answers(self, kind: str, at: int) -> Question:

@@ -54,6 +54,8 @@ def record_work(store: ProgressStore, run: LessonRun) -> None:
 def _record_first_answer(store: ProgressStore, lesson: Lesson, answer: Answer, chosen: str) -> None:
     question = answer.question
     if not answer.is_right:
+        if question.is_guess:
+            return
         store.reviews.add(_mistake(lesson, answer))
     store.asked(lesson.name, question.id, asked_question(lesson, question))
     store.answered(lesson.name, question.id, right=answer.is_right, chosen=chosen)

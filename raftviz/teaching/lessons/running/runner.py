@@ -349,7 +349,9 @@ class LessonRun:
         self.progress.forget_polls()
         if self.session.branch is not start.branch or len(start.branch) > start.count:
             self.blocks.open_branch(start, f"step {self.number + 1}, new attempt")
+        hints = min(self.current.hints, len(self.current.step.hints))
         self.begin(self.number, moves)
+        self.current.hints = hints
 
     # Show solutions
 

@@ -98,6 +98,7 @@ class LessonView(QObject):
         self.bar.title.show_text(item.title if item and run.number in item.steps else title)
         self.bar.course.setText(self._lessons.up_text)
         window.play_bar.show_tools(step_needs.tools_of(lesson, step))
+        window.stage.logs.set_mishaps_needed(needed=step_needs.needs_mishaps(lesson, step))
         if (panel := window.panels[PanelId.LESSON].view) is not None:
             panel.join((self.bar.course, self.bar.tools), window.play_bar.first_tool)
         window.caption.set_plain(plain=True, shows_steps=step_needs.uses_rules(lesson, step))

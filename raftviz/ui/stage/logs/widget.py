@@ -69,6 +69,7 @@ class LogsView(PaintedArea):
         self._slide_zoom: float | None = None
         self._is_what_if = False
         self.is_in_lesson = False
+        self._step_needs_mishaps = False
         self.answers = PictureInput(self, (PickedEntry, PickedServer), self._show_answers, _key_of)
         self.moves = RowsInput(self, self._repaint)
         self.moves.move_wanted.connect(self._deselect_entry)
@@ -280,6 +281,12 @@ class LogsView(PaintedArea):
             self._is_what_if = active
             self._fit()
 
+    def set_mishaps_needed(self, *, needed: bool) -> None:
+        """Set whether the step of a lesson shows the link that loses or holds a message."""
+        if needed != self._step_needs_mishaps:
+            self._step_needs_mishaps = needed
+            self._fit()
+
     def _basis(self, table: LogsTable) -> tuple[object, ...]:
         """Return all that a new frame can change in the picture, except the buttons."""
         committed = table.commit.entries_at(self.grid.indexes)
@@ -294,7 +301,8 @@ class LogsView(PaintedArea):
         room = logs_room(size.width(), self.contentsRect().height() - bar, self._style)
         room = room._replace(has_buttons=has_buttons, is_lesson=self.is_in_lesson)
         if state and state.is_whiteboard and has_buttons and self._offers is MoveOffers:
-            room = room._replace(offers_mishaps=not self.is_in_lesson and self._slide_zoom is None)
+            is_wanted = self._step_needs_mishaps or not self.is_in_lesson
+            room = room._replace(offers_mishaps=is_wanted and self._slide_zoom is None)
         if self._slide_zoom is not None:
             zoomed = round(room.size * self._slide_zoom)
             room = room._replace(size=zoomed, is_slide=True, is_what_if=self._is_what_if)

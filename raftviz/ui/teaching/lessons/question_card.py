@@ -45,14 +45,22 @@ YOUR_ANSWER = "your answer"
 TASK_FIRST = "Finish the task above first. Then you can answer."
 NO_MISTAKE = "So the explanation does not apply, and your answer does not count as a mistake."
 _WATCH = "Watch the simulation. The correct answer will appear here."
+ONLY_A_GUESS = "You could not know this, so your guess is no mistake."
 TRY_AGAIN = "Try another answer."
 STILL_COUNTS = "So the explanation does not apply. Your answer still counts."
 RESTART_FIRST = "The question is about another cluster. Restart the step before you answer."
 
 
+def _is_guess(question: Question, lessons: LessonController) -> bool:
+    """Return whether a wrong answer costs nothing. In homework, each question has its points."""
+    return question.is_guess and not lessons.is_homework
+
+
 def _title(question: Question, lessons: LessonController) -> str:
     if question.kind == "decide":
         return "Decide"
+    if _is_guess(question, lessons):
+        return "Guess"
     if question.about_bug:  # The title of the step says the same, and code needs the room.
         return ""
     if not question.is_simulated:
@@ -259,7 +267,8 @@ class PredictCard(QuestionCard):
             button.setProperty("chosen", "true")
             between = "\n\n" if isinstance(button, CodeButton) else " · "
             button.setText(f"{button.text()}{between}{YOUR_ANSWER}")
-        if is_right or (_is_judged(answer) and is_students):
+        counts = is_students and not _is_guess(self._question, self._lessons)
+        if is_right or (_is_judged(answer) and counts):
             self._judge(button, is_right=is_right)
 
     def _judge(self, button: OptionButton, *, is_right: bool) -> None:
@@ -313,6 +322,8 @@ class PredictCard(QuestionCard):
             correct = f"{answer.poll.words(place)} {correct}"
         elif answer.is_right and answer.is_own:
             correct = "Correct."
+        elif answer.is_own and _is_guess(question, self._lessons):
+            correct = ONLY_A_GUESS
         elif question.about_bug:
             correct = "The answer with the check mark is correct."
         explanation = f"{correct} {question.because}".strip()

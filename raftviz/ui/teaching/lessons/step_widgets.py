@@ -24,6 +24,7 @@ from raftviz.teaching.lessons.running.hints import OfferedHint
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.task_status import stopwatch_text
 from raftviz.teaching.lessons.slides.slide_text import SlideText
+from raftviz.teaching.lessons.step_needs import suspect_rules
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import push_button
@@ -135,6 +136,10 @@ class StepWidgets:
         open_cards = (card for card in task_cards if not card.is_finished)
         if (dead_end := self._lessons.tasks.dead_end) and (open_card := next(open_cards, None)):
             open_card.add_dead_end(dead_end, self._lessons.tasks.undo)
+        if step.current_tasks and (rules := suspect_rules(run.lesson, run.number)):
+            widgets.append(
+                cards.StepCard("The bug is in one of these rules", *map(text_label, rules))
+            )
         self.hint = None
         for hint in self.open_hints(run):
             self.hint = cards.StepCard(hint.title, self._hint_label(hint, run))

@@ -127,6 +127,23 @@ def test_a_wrong_answer_is_explained_and_leaves_the_other_answers_open(qtbot: Qt
         assert sum(button.isEnabled() for button in card.choices) == len(question.options) - 1
 
 
+def test_the_search_shows_the_rules_of_the_later_question(qtbot: QtBot, tmp_path: Path) -> None:
+    with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
+        open_hunt(person, tmp_path)
+        question = person.window.lessons.run.lesson.steps[1].predictions[0]
+        shown = {label.text() for label in person.window.findChildren(QLabel)}
+        assert {option.text for option in question.options} <= shown
+
+
+def test_a_search_on_the_whiteboard_offers_to_hold_a_message(qtbot: QtBot) -> None:
+    with open_window(qtbot, Session.of_settings(Settings(seed=4))) as person:
+        assert person.window.lessons.open("a-lost-command")
+        person.window.lessons.steps.go(1)
+        QApplication.processEvents()
+        names = [thing.name for thing in person.window.logs.accessible_things()]
+        assert "Lose or hold a message…" in names
+
+
 def press(person: Person, name: str) -> None:
     """Click a button in the lesson."""
     button = person.window.findChild(QPushButton, name)
