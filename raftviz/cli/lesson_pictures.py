@@ -1,19 +1,31 @@
-"""``raftviz lessons check --pictures``: save the window wherever a lesson comes to rest."""
+"""The parts of ``raftviz lessons check`` that need a window: following pointers, and saving pictures."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from raftviz.cli import output
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.files.output_file import OutputFile, OutputKind
+from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.source import LessonSource, LessonText
 from raftviz.ui.base.qt.image_file import save_png
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.screenshot import dispose, image_of, still_window
+from raftviz.ui.shell.lesson_view.pointer_check import check_pointers
 from raftviz.ui.shell.lesson_view.resting_pictures import WindowStudent, versions_of
 
 _SIZE = (1280, 720)
+
+
+def pointer_faults(sources: Iterable[LessonSource]) -> dict[LessonSource, list[LessonFault]]:
+    """Return the errors in the pointers and facts of lessons that have no other errors."""
+    window = still_window(Session.of_settings(Settings()), LIGHT, _SIZE)
+    window.setUpdatesEnabled(False)
+    try:
+        return {source: check_pointers(window, LessonText.read(source)) for source in sources}
+    finally:
+        dispose(window)
 
 
 def saving_pictures(source: LessonSource, folder: Path, step: int) -> Iterator[dict[str, str]]:

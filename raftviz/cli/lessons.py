@@ -7,6 +7,7 @@ from pathlib import Path
 import attrs
 import click
 
+from raftviz.bootstrap.facts import missing_libraries_sentence
 from raftviz.cli import output
 from raftviz.cli.exam import exam
 from raftviz.cli.file_arguments import FILE_OR_NAME
@@ -33,7 +34,12 @@ from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.progress.class_report import class_report, report_text
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.slides.prepared_slide import SlideError
-from raftviz.teaching.lessons.source import LessonNotFoundError, LessonSource, final_test_source
+from raftviz.teaching.lessons.source import (
+    LessonNotFoundError,
+    LessonSource,
+    LessonText,
+    final_test_source,
+)
 from raftviz.ui.shell.lesson_view.step_height import find_long_steps
 
 _SAMPLE_TESTS = NEW_TESTS[:2]
@@ -152,6 +158,8 @@ def check(
     Before each question, this command also tries one extra crash or partition. A note reports each
     explanation that then no longer fits. Without FILES, it prints only the number of notes.
 
+    If a lesson points at something that is not drawn, or states a false fact, this is an error.
+
     A warning reports each step that needs scrolling in a window of 1280×720 pixels.
 
     The exit code is 1 if a file has errors.
@@ -167,6 +175,7 @@ def check(
         if not catalog.is_plan(source) and not wrong[source]
     }
     pictures = _save_pictures(sound, folder, step or 0, wrong) if folder else {}
+    wrong |= _pointer_faults([source for source in sound if not wrong[source]])
     findings = {source: _Findings(wrong[source], pictures.get(source, [])) for source in sources}
     if not step:
         for source, lesson in sound.items():
@@ -246,6 +255,19 @@ class _Findings:
 def _print_faults(source: LessonSource, faults: list[LessonFault], label: str = "") -> None:
     for fault in faults:
         click.echo(f"{source}:{fault.line}: {label}{fault.sentence}")
+
+
+def _pointer_faults(sources: list[LessonSource]) -> dict[LessonSource, list[LessonFault]]:
+    """Return the errors in pointers and facts. Lessons without them need no window."""
+    pointing = [source for source in sources if LessonText.read(source).has_pointers]
+    if not pointing:
+        return {}
+    if missing := missing_libraries_sentence():
+        output.print_warning(f"pointers and facts are not checked. {missing}")
+        return {}
+    from raftviz.cli.lesson_pictures import pointer_faults  # noqa: PLC0415 - imports Qt
+
+    return pointer_faults(pointing)
 
 
 def _save_pictures(

@@ -15,6 +15,7 @@ from raftviz.teaching.homework.submission import Submission
 from raftviz.teaching.homework.work_matching import FormerWork, former_work, item_as_given
 from raftviz.teaching.lessons.answers import answer_words, belief_text
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
+from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
 from raftviz.teaching.lessons.progress.evidence import Evidence, Forfeit, task_id
 from raftviz.teaching.lessons.progress.evidence_replay import FirstAnswer, replay
 from raftviz.teaching.lessons.questions import Question
@@ -158,7 +159,7 @@ def _answer_result(
 def _misconception(first: FirstAnswer) -> str:
     if variant := first.question.belief(first.value):
         return f"The student thinks that {belief_text(variant)}."
-    return first.question.why_wrong(first.value)
+    return without_pointers(first.question.why_wrong(first.value))
 
 
 def _number_in(question_id: str) -> str:

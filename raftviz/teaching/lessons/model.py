@@ -19,6 +19,7 @@ from raftviz.teaching.lessons.blocks import (
     WritingTask,
 )
 from raftviz.teaching.lessons.parsing.outline import LessonIds
+from raftviz.teaching.lessons.parsing.pointer_marks import is_pointer
 from raftviz.teaching.lessons.questions import Question
 from raftviz.tools.experiments.stories import SliderStory
 
@@ -181,6 +182,11 @@ class Lesson:
     def has_work(self) -> bool:
         """Whether any step has a task or a question."""
         return any(step.has_work for step in self.steps)
+
+    @property
+    def has_pointers(self) -> bool:
+        """Whether a text points at a drawn thing, or states a fact."""
+        return any(kind == "link" and is_pointer(target) for kind, target in self.links)
 
     @property
     def is_challenge(self) -> bool:

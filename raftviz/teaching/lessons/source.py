@@ -135,6 +135,12 @@ class LessonText:
         """The lesson's file, or None if the lesson is generated."""
         return self.source if isinstance(self.source, Path) else None
 
+    @property
+    def has_pointers(self) -> bool:
+        """Whether the lesson has a pointer or a fact, with any of its hidden bugs."""
+        draws = range(len(self.parse().candidates) or 1)
+        return any(attrs.evolve(self, draw=draw).parse().has_pointers for draw in draws)
+
     def with_draw(self, choose: Callable[[LessonHead], int]) -> "LessonText":
         """Return a copy with the draw that ``choose`` returns. This reads only the front matter."""
         with errors_of(self.source):

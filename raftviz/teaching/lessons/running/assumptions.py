@@ -25,6 +25,7 @@ from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
 from raftviz.teaching.lessons.questions import Question, message_words
 from raftviz.teaching.lessons.running.challenge import Part, is_in
 from raftviz.teaching.lessons.running.explanations import (
@@ -231,7 +232,7 @@ class AssumptionGuard:
     ) -> Departure | None:
         question = step.step.blocks[step.block_index]
         assert isinstance(question, Question)
-        text = f"{question.question} {question.because}"
+        text = f"{question.question} {without_pointers(question.because)}"
         fits_every_run = question.about_bug or (question.is_marked and not SERVER.search(text))
         assumed = None if fits_every_run else self._assumed_at((number, step.block_index))
         if assumed is None:

@@ -5,6 +5,7 @@ import attrs
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.answers import answer_words
+from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
 from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.step_progress import Poll
 
@@ -74,5 +75,8 @@ def _interest(vote: WrongVote) -> tuple[bool, bool]:
 def wrong_vote_text(vote: WrongVote, *, has_cluster: bool) -> str:
     """Return the author's reason against the answer. If the cluster cannot follow it, say so."""
     is_ignored = has_cluster and not vote.is_playable
-    parts = vote.question.why_wrong(vote.value), NOT_PLAYABLE if is_ignored else ""
+    parts = (
+        without_pointers(vote.question.why_wrong(vote.value)),
+        NOT_PLAYABLE if is_ignored else "",
+    )
     return " ".join(filter(None, parts))

@@ -11,6 +11,7 @@ import attrs
 
 from raftviz.teaching.lessons.blocks import Block, Bugfix, PlayedAction, Prose, RunComparison, Task
 from raftviz.teaching.lessons.parsing.markdown import markdown, text_of
+from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.sharing.paper_text import on_paper
@@ -121,7 +122,10 @@ def _is_wide(slide: PreparedSlide, text: SlideText, question: Question | None) -
     if slide.run is None or question is None:
         return sum(map(len, prose)) > 2 * _LONGEST_IN_COLUMN
     choices = question.choices(slide.run.lesson.servers).values()
-    return sum(map(len, (*prose, question.question, *choices))) > _LONGEST_IN_COLUMN
+    return (
+        sum(map(len, (*map(without_pointers, prose), question.question, *choices)))
+        > _LONGEST_IN_COLUMN
+    )
 
 
 def _step_before(slide: PreparedSlide, stop: Stop) -> StepProgress | None:

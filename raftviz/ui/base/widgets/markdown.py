@@ -4,8 +4,9 @@ The result is safe for untrusted texts: it contains no HTML from the source and 
 web pages.
 """
 
+import re
 from collections.abc import Callable, Mapping, Sequence
-from html import escape
+from html import escape, unescape
 
 from markdown_it.common.utils import escapeHtml
 from markdown_it.renderer import RendererHTML
@@ -14,6 +15,7 @@ from markdown_it.utils import EnvType, OptionsDict
 
 from raftviz.system.platforms.keyboard import native_code, native_keys
 from raftviz.teaching.lessons.parsing.markdown import is_lesson_link, markdown
+from raftviz.teaching.lessons.parsing.pointer_marks import FACT, POINTER, is_pointer, link_of
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.line_breaks import unbroken
 
@@ -32,6 +34,36 @@ _ATTRIBUTES: dict[str, dict[str, str | int | float]] = {
     },
 }
 """The attributes of HTML tags, by the type of the Markdown token."""
+
+
+def is_step_link(href: str) -> bool:
+    """Return whether a link works in a text beside the stage."""
+    return is_lesson_link(href) or is_pointer(href)
+
+
+def pointers_in_html(html: str) -> list[str]:
+    """Return the pointers and facts in a result of this module."""
+    links = map(unescape, re.findall(r'<a (?:href|name)="([^"]*)"', html))
+    return [*filter(is_pointer, links)]
+
+
+def pointing_html(sentence: str, theme: Theme) -> str:
+    """Return a plain sentence with pointers as HTML."""
+    parts, end = [], 0
+    for found in POINTER.finditer(sentence):
+        before, end = sentence[end : found.start()], found.end()
+        parts += escape(before), _anchor(link_of(found), theme), escape(found["words"]), "</a>"
+    return "".join(parts) + escape(sentence[end:])
+
+
+def _anchor(href: str, theme: Theme) -> str:
+    """Return the tag that opens a link. A pointer is underlined, and a fact looks like other text."""
+    if href.startswith(FACT):
+        return f'<a name="{escape(href)}">'
+    style = f"color: {theme.accent}; text-decoration: none"
+    if is_pointer(href):
+        style = f"color: {theme.text}; text-decoration: underline; text-decoration-color: {theme.accent}"
+    return f'<a href="{escape(href)}" style="{style}">'
 
 
 def rich_text(
@@ -57,7 +89,7 @@ def rich_text(
 def rich_sentences(text: str, theme: Theme, *, on_slide: bool = False) -> str:
     """Return Markdown that has only emphasis, code and links as HTML. Line breaks stay."""
     parser = markdown()
-    renderer = _Renderer(theme, {}, is_lesson_link, on_slide=on_slide)
+    renderer = _Renderer(theme, {}, is_step_link, on_slide=on_slide)
     html = renderer.render(parser.parseInline(text), parser.options, {})
     return html.replace("\n", "<br>")
 
@@ -97,8 +129,7 @@ class _Renderer(RendererHTML):
     def link_open(self, tokens: Sequence[Token], idx: int, *_: object) -> str:
         href = str(tokens[idx].attrGet("href") or "")
         self._in_link = self._is_link(href)
-        style = f"color: {self._theme.accent}; text-decoration: none"
-        return f'<a href="{escape(href)}" style="{style}">' if self._in_link else ""
+        return _anchor(href, self._theme) if self._in_link else ""
 
     def link_close(self, *_: object) -> str:
         return "</a>" if self._in_link else ""

@@ -64,7 +64,9 @@ class WindowStudent:
         assert self._lessons.run is not None
         return self._lessons.run
 
-    def resting_pictures(self, text: LessonText, step: int = 0) -> Iterator[RestingPicture]:
+    def resting_pictures(
+        self, text: LessonText, step: int = 0, *, with_detours: bool = True
+    ) -> Iterator[RestingPicture]:
         """Yield while the window shows each resting picture of a lesson, or of the step with this number.
 
         Raises LessonNotFoundError, or ScriptError if a solution does not finish its step.
@@ -75,7 +77,7 @@ class WindowStudent:
             yield from self._pictures(self._doing_step())
             self._lessons.steps.next()
         begun = None
-        for detour in self._detours:
+        for detour in self._detours if with_detours else ():
             if detour.step == begun:
                 self._lessons.steps.reset()
             else:

@@ -45,6 +45,12 @@ class NotePart(str):
         return part
 
 
+class CountPart(NotePart):
+    """A part of a note that counts votes, copies or confirmations."""
+
+    __slots__ = ()
+
+
 def waits_of(state: StageState, host: Host) -> Iterator[str]:
     """Yield what a server waits for besides votes and its disk, the most important first."""
     if not host.is_up:
@@ -205,20 +211,20 @@ def _with_need(
 ) -> NotePart:
     """Add to each wording how many more servers the ``rules`` need. ``title`` begins the shortest wording."""
     if state.moment.secrecy.hides_conclusions or _hides_rules(state):
-        return NotePart(*texts)
+        return CountPart(*texts)
     more = " more" * bool(count.agreed)
     if _has_own_rule(state, rules):
         need = short = "needs an unknown number"
     elif None in count.missing:
         need = short = "no number is enough"
     elif not any(count.missing):  # A changed rule or another program has not acted on this count.
-        return NotePart(*texts)
+        return CountPart(*texts)
     elif count.missing[1:]:
         old, new = count.missing
         need, short = f"needs {old}{more} old, {new}{more} new", f"needs {old} old, {new} new"
     else:
         need = short = f"needs {count.missing[0]}{more}"
-    return NotePart(
+    return CountPart(
         *[f"{text} · {need}" for text in texts], f"{title}: {short}" if title else short
     )
 

@@ -12,6 +12,7 @@ from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.answers import answer_words
 from raftviz.teaching.lessons.blocks import Bugfix, PlayedAction, Task, WritingTask
 from raftviz.teaching.lessons.model import ChallengeRules
+from raftviz.teaching.lessons.parsing.pointer_marks import POINTER
 from raftviz.teaching.lessons.questions import Question
 from raftviz.teaching.lessons.running.challenge import ActionCount, action_names
 from raftviz.teaching.lessons.running.outlook import DeadEnd
@@ -20,6 +21,7 @@ from raftviz.teaching.lessons.running.step_progress import Answer, Departure
 from raftviz.teaching.write_raft.exercises import ERROR, NOT_WRITTEN, SURVIVED, exercise_of
 from raftviz.teaching.write_raft.starting_code import signature_of
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import link_button, push_button
 from raftviz.ui.base.widgets.code_comparison import comparison_html, fits_side_by_side
@@ -31,10 +33,11 @@ from raftviz.ui.base.widgets.layouts import (
     column_layout,
     row_layout,
 )
-from raftviz.ui.base.widgets.markdown import rich_sentences
+from raftviz.ui.base.widgets.markdown import pointing_html, rich_sentences
 from raftviz.ui.base.widgets.plain_text import set_html, with_full_stop
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.homework_step import first_tries, question_note
+from raftviz.ui.teaching.lessons.pointer_outline import PointingLabel
 
 MARK = "mark"
 """The name of the labels that show whether a task is done."""
@@ -76,9 +79,25 @@ def mark_icon(theme: Theme, *, right: bool | None) -> QIcon:
 
 def linked_label(lessons: LessonController, *, scale: float = 1.0) -> QLabel:
     """Return a label for HTML with links to other parts of raftviz."""
-    label = text_label(scale=scale)
+    label = PointingLabel(lessons.outline.point_at)
+    if scale != 1.0:
+        label.setFont(changed_font(label.font(), scale))
     label.setTextInteractionFlags(Qt.TextInteractionFlag.TextBrowserInteraction)
     label.linkActivated.connect(lessons.follow_link)
+    return label
+
+
+def sentence_label(
+    text: str, lessons: LessonController, theme: Theme, *, scale: float = 1.0, bold: bool = True
+) -> QLabel:
+    """Return a label for a task or a question, which is plain text except for its pointers."""
+    if not POINTER.search(text):
+        return text_label(native_keys(text), scale=scale, bold=bold)
+    label = linked_label(lessons)
+    label.setFont(changed_font(label.font(), scale, bold=bold))
+    set_html(label, pointing_html(native_keys(text), theme))
+    has_links = "href=" in label.text()
+    label.setFocusPolicy(Qt.FocusPolicy.TabFocus if has_links else Qt.FocusPolicy.NoFocus)
     return label
 
 
@@ -195,14 +214,15 @@ class TaskCard(StepCard):
         text = text_label(dead_end.sentence, tone="accent")
         self.add(text, (self.undo, 0, Qt.AlignmentFlag.AlignLeft))
 
-    def add_task(self, task: Task | PlayedAction, *, done: bool) -> None:
+    def add_task(self, task: Task | PlayedAction, lessons: LessonController, *, done: bool) -> None:
         """Add a task at the bottom."""
         self.is_finished &= done
         mark = QLabel()
         mark.setObjectName(MARK)
         mark.setAccessibleName("done" if done else "to do")
         mark.setPixmap(mark_icon(self._theme, right=done or None).pixmap(_MARK_PX))
-        words = text_label(native_keys(task.sentence), scale=self._scale, bold=not done)
+        sentence = task.linked_text or task.sentence
+        words = sentence_label(sentence, lessons, self._theme, scale=self._scale, bold=not done)
         mark.setFixedSize(_MARK_PX, max(_MARK_PX, words.fontMetrics().height()))
         self.add(row_layout(None, (mark, 0, Qt.AlignmentFlag.AlignTop), (words, 1), spacing=10))
 

@@ -1,5 +1,6 @@
 """Opens lessons in the window, and creates the objects that work with the open lesson."""
 
+from functools import cached_property
 from itertools import pairwise
 from typing import TYPE_CHECKING
 from uuid import uuid4
@@ -11,6 +12,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 from raftviz.ui.teaching.lessons.file_reloader import FileReloader
 from raftviz.ui.teaching.lessons.lesson_sequence import UNSTORED, LessonSeries
@@ -31,6 +33,7 @@ if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.runner import LessonRun
     from raftviz.teaching.lessons.source import LessonSource, LessonText
     from raftviz.ui.teaching.lessons.homework_step import OpenedItem
+    from raftviz.ui.teaching.lessons.pointer_outline import PointerOutline
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
@@ -214,6 +217,13 @@ class LessonController(QObject):
         if (text := self.active.text) is not None:
             item = self.homework_item
             self.active.start(text, item.steps[0] if item else 0)
+
+    @cached_property
+    def outline(self) -> "PointerOutline":
+        """The outline around the thing at which the student points in the text."""
+        from raftviz.ui.teaching.lessons.pointer_outline import PointerOutline
+
+        return PointerOutline(self._context.get(Stage))
 
     def follow_link(self, link: str) -> None:
         """Open what a link in a lesson leads to, such as an entry of the glossary."""

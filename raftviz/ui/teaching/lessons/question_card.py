@@ -29,6 +29,7 @@ from raftviz.ui.teaching.lessons.cards import (
     explanation_label,
     mark_icon,
     restart_button,
+    sentence_label,
 )
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.page_zoom import keep_small
@@ -97,10 +98,10 @@ class PredictCard(QuestionCard):
         slide_text = lessons.audience.slide_text
         super().__init__("" if slide_text else _title(question, lessons))
         self._slide_text = slide_text
+        self._lessons, self._theme, self._question = lessons, theme, question
         self._add_question(question, is_answered=at in run.current.answers)
         step, self._is_test = run.current, run.lesson.is_test
         self._answer = answer = step.answers.get(at)
-        self._lessons, self._theme, self._question = lessons, theme, question
         self._tried = step.tried(question)
         self.is_finished = answer is not None and answer.is_revealed
         self._is_open = answer is None and at == step.block_index
@@ -150,7 +151,8 @@ class PredictCard(QuestionCard):
             return
         self.remove_box()
         scale = READING_SCALE if is_answered else TASK_SCALE
-        self.add(text_label(native_keys(question.question), scale=scale, bold=True))
+        sentence = question.linked_text or question.question
+        self.add(sentence_label(sentence, self._lessons, self._theme, scale=scale))
 
     def _add_verdict(self) -> None:
         is_muted = self._answer is None and self.departure is None and not self._tried

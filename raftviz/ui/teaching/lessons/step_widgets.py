@@ -29,7 +29,7 @@ from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.labels import PROSE_SCALE, READING_SCALE, TASK_SCALE, text_label
-from raftviz.ui.base.widgets.markdown import rich_text
+from raftviz.ui.base.widgets.markdown import is_step_link, rich_text
 from raftviz.ui.base.widgets.plain_text import set_html
 from raftviz.ui.teaching.lessons import cards
 from raftviz.ui.teaching.lessons.controller import LessonController
@@ -89,7 +89,9 @@ class StepWidgets:
         for at, block in enumerate(step.step.blocks):
             if isinstance(block, PlayedAction):
                 if at <= run.seen_blocks:
-                    self._card_for("Watch", widgets).add_task(block, done=at < run.seen_blocks)
+                    self._card_for("Watch", widgets).add_task(
+                        block, self._lessons, done=at < run.seen_blocks
+                    )
                 if at >= run.seen_blocks:
                     break
             elif isinstance(block, Task):
@@ -109,7 +111,7 @@ class StepWidgets:
         return widgets
 
     def _add_task(self, task: Task, at: int, run: LessonRun, card: cards.TaskCard) -> None:
-        card.add_task(task, done=at in run.current.done_tasks)
+        card.add_task(task, self._lessons, done=at in run.current.done_tasks)
         card.add_stopwatch(partial(stopwatch_text, run.current, at, run.session))
         if isinstance(task, SliderTask) and run.current.story:
             card.add(8, self.new_sliders())
@@ -222,7 +224,10 @@ class StepWidgets:
         label = cards.linked_label(self._lessons, scale=scale)
         on_slide = self._lessons.audience.sees_slide
         pictures, is_large = run.lesson.pictures, scale > READING_SCALE
-        set_html(label, rich_text(text, self.theme, pictures, on_slide=on_slide, is_large=is_large))
+        html = rich_text(
+            text, self.theme, pictures, is_link=is_step_link, on_slide=on_slide, is_large=is_large
+        )
+        set_html(label, html)
         has_links = "href=" in label.text()
         label.setProperty("links", has_links)
         label.setFocusPolicy(Qt.FocusPolicy.TabFocus if has_links else Qt.FocusPolicy.ClickFocus)

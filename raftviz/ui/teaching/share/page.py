@@ -39,6 +39,7 @@ from raftviz.files.session_writer import UnwritableError
 from raftviz.raft.variants import known_variant
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.parsing.markdown import without_markup
+from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart, glossary_of
 from raftviz.teaching.lessons.sharing.shared_run import (
     Prediction,
@@ -378,7 +379,10 @@ def _question(prediction: Prediction, stretch: Stretch) -> dict[str, object]:
     return {
         "question": question.question,
         "facts": " ".join(question.facts),
-        "choices": [(value, text, question.why_wrong(value)) for value, text in choices.items()],
+        "choices": [
+            (value, text, without_pointers(question.why_wrong(value)))
+            for value, text in choices.items()
+        ],
         "isSeveral": question.kind == "several",
         "isCode": question.about_bug == "code",
         "isDecision": prediction.has_viewpoint,

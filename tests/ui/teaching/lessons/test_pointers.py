@@ -1,0 +1,160 @@
+"""Words that point at the picture: their outline, and their check."""
+
+import pytest
+from PySide6.QtCore import QEvent, QPoint, Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication
+
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.source import LessonText
+from raftviz.ui.shell.lesson_view.pointer_check import check_pointers
+from raftviz.ui.teaching.lessons.pointer_outline import PointingLabel
+
+pytestmark = pytest.mark.slow
+
+HEAD = """---
+title: Pointers
+servers: 3
+seed: 1
+start: |
+  timeout S1
+  until leader == S1
+  request x=10
+  run 120ms
+---
+# Look
+"""
+
+CRASH = "\n```{until} Crash S2.\ncrashed(S2)\n```\n```{solution}\ncrash S2\n```\n"
+
+
+def block(name, text):
+    return f"\n```{{{name}}}\n{text}\n```\n"
+
+
+def question(sentence="Why?", wrong="No.", because="Yes."):
+    return f"\n```{{predict}} {sentence}\n- [x] A\n- [ ] B `because: {wrong}`\nbecause: {because}\n```\n"
+
+
+def links(*targets):
+    return "".join(f"[these words]({target})\n" for target in targets)
+
+
+@pytest.fixture
+def window(shared_window, monkeypatch):
+    window = shared_window.open(Session.of_settings(Settings())).window
+    # The check replaces the clock.
+    monkeypatch.setattr(window.controller, "clock", window.controller.clock)
+    window.lessons.progress.store = ProgressStore()
+    return window
+
+
+@pytest.fixture
+def lesson(tmp_path):
+    def write(body):
+        path = tmp_path / "pointers.md"
+        path.write_text(HEAD + body, encoding="utf-8")
+        return LessonText.read(path)
+
+    return write
+
+
+@pytest.fixture
+def broken(window, lesson):
+    def targets(body):
+        faults = check_pointers(window, lesson(body))
+        return [fault.sentence.split("“")[1].split("”")[0] for fault in faults]
+
+    return targets
+
+
+def test_drawn_things_pass(broken):
+    drawn = links(
+        "card:leader", "entry:S2 1-2", "entry:2", "value:S1", "value:S1 x=10", "timer:S2", "button:S2 Crash",
+        "button:Show all tools", "text:S1 leader", "text:committed", "ticket:ok", "client:C1", "snapshot:S3",
+    )  # fmt: skip
+    assert broken(block("do", "compact S3") + drawn + CRASH) == []
+
+
+def test_things_of_an_election_pass(broken):
+    drawn = links("count:S2", "message:RequestVote S2 -> S3", "island:S1")
+    election = block("do", "partition S1 | S2 S3\ntimeout S2\nrun 3ms")
+    assert broken(election + drawn + CRASH) == []
+
+
+def test_absent_things_are_errors(broken):
+    absent = [
+        "entry:S2 2-3", "value:S1 x=1", "value:S1 2", "timer:S1", "button:S2 Restart", "button:Heal", "count:S2",
+        "text:S2 leader", "ticket:Bob", "client:Bob", "snapshot:S1", "island:S1", "message:RequestVote",
+    ]  # fmt: skip
+    assert broken(links(*absent) + CRASH) == absent
+
+
+@pytest.mark.parametrize(
+    ("link", "rest"),
+    [
+        ("timer:S2", block("watch", "hide: timers")),
+        ("card:S2", block("watch", "hide: other_servers")),
+        ("value:S1", question()),
+        ("entry:S1 2", block("do", "request y=1\nrun 60ms\n" * 40)),
+    ],
+    ids=["detail", "server", "question", "fold"],
+)
+def test_what_the_stage_hides_is_an_error(broken, link, rest):
+    assert broken(links(link) + rest) == [link]
+
+
+def test_a_link_to_a_hidden_server_is_no_error(broken):
+    assert broken(links("server:S2", "card:S1") + block("watch", "hide: other_servers")) == []
+
+
+def test_a_fact_is_tested_when_its_words_appear(window, lesson):
+    body = f"[Before](fact:not crashed(S2)){CRASH}[After](fact:not crashed(S2))"
+    [fault] = check_pointers(window, lesson(body))
+    assert fault.line == len((HEAD + body).splitlines())
+    assert fault.sentence.startswith("the fact “not crashed(S2)” is false")
+
+
+def test_tasks_questions_explanations_and_hints_are_checked(broken):
+    targets = [f"entry:{index}" for index in range(5, 10)]
+    task, hint, *asked = (links(target).strip() for target in targets)
+    body = CRASH.replace("Crash S2.", task) + block("hint", hint) + question(*asked)
+    assert broken("Text." + body) == targets
+
+
+@pytest.fixture
+def label(window, lesson):
+    window.lessons.active.start(lesson(links("entry:S2 2", "entry:2") + "\n# End\nText."), 0)
+    for _ in range(3):
+        QApplication.processEvents()
+    return next(label for label in window.findChildren(PointingLabel) if label.isVisible())
+
+
+def test_hovering_outlines_the_tile(window, label):
+    label.linkHovered.emit("entry:S2 2")
+    logs, [place] = window.stage.logs, window.lessons.outline.places
+    corner = logs.viewport().mapTo(window, QPoint())
+    assert place.box == pytest.approx(logs.grid.cell(2, 1).moved(corner.x(), corner.y()))
+
+
+def test_the_outline_ends_when_the_mouse_leaves(window, label):
+    label.linkHovered.emit("entry:S2 2")
+    QApplication.sendEvent(label, QEvent(QEvent.Type.Leave))
+    assert not window.lessons.outline.places
+
+
+def test_the_outline_ends_with_its_step(window, label):
+    label.linkHovered.emit("entry:S2 2")
+    window.lessons.steps.next()
+    assert not window.lessons.outline.places
+
+
+def test_tab_outlines_each_target_in_turn(window, label):
+    label.setFocus(Qt.FocusReason.TabFocusReason)
+    counts = []
+    for _ in range(3):
+        QTest.keyClick(label, Qt.Key.Key_Tab)
+        counts.append(len(window.lessons.outline.places))
+    assert counts == [1, 3, 0]
