@@ -223,8 +223,14 @@ class DecisionQuestion(Question):
         """Return the question about this decision, in a cluster with this number of servers."""
         text = decision_text.question_text(decision, self.own_question)
         because = f"{decision_text.verdict_text(decision)} {self.because}".strip()
+        linked = self.linked_text and str(decision_text.question_text(decision, self.linked_text))
         return attrs.evolve(
-            self, question=str(text), because=because, decision=decision, servers=servers
+            self,
+            question=str(text),
+            linked_text=linked,
+            because=because,
+            decision=decision,
+            servers=servers,
         )
 
     def viewpoint_at(self, moment: Moment) -> Viewpoint | None:  # noqa: ARG002

@@ -118,7 +118,9 @@ class _StageSearch:
                 return any(isinstance(line, CountPart) for line in note.lines)
             case "ticket" | "button", pieces.CapsuleLook(kind=outline):
                 return outline in _CAPSULES[kind]
-        return kind == "text"
+        # The key names symbols even if the picture has none of them.
+        is_key = self._logs.grid.footer.contains(*piece.box.at(0.5, 0.5))
+        return kind == "text" and not is_key
 
     def _in_piece(self, piece: pieces.Piece) -> Iterator[Box]:
         kind, words = self._pointer.kind, self._pointer.words
@@ -201,7 +203,7 @@ def _is_title(words: str, title: str) -> bool:
 
 
 def _box_of(label: Label) -> Box:
-    return Box(label.x - 2, label.y - label.size, label.width + 4, 1.3 * label.size)
+    return Box(label.x - 2, label.y - 0.85 * label.size, label.width + 4, label.size)
 
 
 def _enclosing(boxes: list[Box]) -> Box:

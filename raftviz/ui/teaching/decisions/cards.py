@@ -31,7 +31,7 @@ class DecisionCard(QWidget):
     """Asks for a decision: about an entry on the stage, and otherwise with a list.
 
     The stage shows the server and the message, so the card puts them into words only on request.
-    ``question`` replaces the usual question.
+    ``question`` replaces the usual question, and ``label`` the widget that shows it.
     """
 
     def __init__(
@@ -41,6 +41,8 @@ class DecisionCard(QWidget):
         on_answer: Callable[[int], object],
         question: str = "",
         mark: Mark | None = None,
+        *,
+        label: QWidget | None = None,
     ) -> None:
         super().__init__()
         self.decision, self._on_answer = decision, on_answer
@@ -62,7 +64,7 @@ class DecisionCard(QWidget):
             self,
             text_label(title, tone="accent"),
             self.facts,
-            text_label(question, scale=TASK_SCALE, bold=True),
+            label or text_label(question, scale=TASK_SCALE, bold=True),
             self.form,
             FlowRow(self.link),
             self.description,

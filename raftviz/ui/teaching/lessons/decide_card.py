@@ -11,11 +11,11 @@ from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import link_button, push_button
-from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
+from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, text_label
 from raftviz.ui.teaching.decisions.cards import DecisionCard, VerdictCard, what_if_links
 from raftviz.ui.teaching.decisions.consequence_view import WATCH, ConsequenceView
 from raftviz.ui.teaching.decisions.missing_rule import change_of
-from raftviz.ui.teaching.lessons.cards import QuestionCard, explanation_label
+from raftviz.ui.teaching.lessons.cards import QuestionCard, explanation_label, sentence_label
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.mistake_cards import rule_widgets
 
@@ -45,7 +45,7 @@ def decide_card(
         return NextMessageCard(lessons)
     if lessons.audience.polling or run.is_demonstrating:
         return None
-    return DecideCard(question, lessons, controller)
+    return DecideCard(question, lessons, controller, theme)
 
 
 class NextMessageCard(QuestionCard):
@@ -63,15 +63,21 @@ class DecideCard(QuestionCard):
     """Asks for the decision."""
 
     def __init__(
-        self, question: DecisionQuestion, lessons: LessonController, controller: SessionController
+        self,
+        question: DecisionQuestion,
+        lessons: LessonController,
+        controller: SessionController,
+        theme: Theme,
     ) -> None:
         assert question.decision is not None
+        sentence = question.linked_text or question.question
         self.form = DecisionCard(
             controller,
             question.decision,
             lambda value: lessons.steps.answer(float(value)),
             question.question,
             lessons.steps.mark,
+            label=sentence_label(sentence, lessons, theme, scale=TASK_SCALE),
         )
         super().__init__("", self.form)
         self.remove_box()

@@ -4,7 +4,6 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton
 
 from raftviz.core.sim.history import Moment
-from raftviz.system.platforms.keyboard import native_keys
 from raftviz.teaching.lessons.answers import answer_words, order_name
 from raftviz.teaching.lessons.editions import OWN_LESSON
 from raftviz.teaching.lessons.pointing import lettered_choices, targets_of
@@ -147,7 +146,8 @@ class PredictCard(QuestionCard):
             facts = question.facts if self._slide_text is None else question.brief_facts
             self.add(text_label(" ".join(facts)))
         if self._slide_text is not None:
-            self.add(text_label(native_keys(on_paper(question)), bold=True))
+            linked = question.linked_text if question.paper_text is None else ""
+            self.add(sentence_label(linked or on_paper(question), self._lessons, self._theme))
             return
         self.remove_box()
         scale = READING_SCALE if is_answered else TASK_SCALE

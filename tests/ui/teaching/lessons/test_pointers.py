@@ -22,7 +22,7 @@ start: |
   timeout S1
   until leader == S1
   request x=10
-  run 120ms
+  run 400ms
 ---
 # Look
 """
@@ -53,9 +53,9 @@ def window(shared_window, monkeypatch):
 
 @pytest.fixture
 def lesson(tmp_path):
-    def write(body):
+    def write(body, head=HEAD):
         path = tmp_path / "pointers.md"
-        path.write_text(HEAD + body, encoding="utf-8")
+        path.write_text(head + body, encoding="utf-8")
         return LessonText.read(path)
 
     return write
@@ -73,7 +73,7 @@ def broken(window, lesson):
 def test_drawn_things_pass(broken):
     drawn = links(
         "card:leader", "entry:S2 1-2", "entry:2", "value:S1", "value:S1 x=10", "timer:S2", "button:S2 Crash",
-        "button:Show all tools", "text:S1 leader", "text:committed", "ticket:ok", "client:C1", "snapshot:S3",
+        "button:Show all tools", "text:S1 leader", "text:committed", "client:C1", "snapshot:S3",
     )  # fmt: skip
     assert broken(block("do", "compact S3") + drawn + CRASH) == []
 
@@ -84,10 +84,17 @@ def test_things_of_an_election_pass(broken):
     assert broken(election + drawn + CRASH) == []
 
 
+def test_only_a_passenger_with_a_seat_has_a_ticket(window, lesson):
+    head = HEAD.replace("x=10", "book Bob").replace("seed:", "cluster: machine=seats\nseed:")
+    [fault] = check_pointers(window, lesson(links("ticket:Bob", "ticket:Alice"), head))
+    assert fault.sentence.startswith("“ticket:Alice” is not drawn")
+
+
 def test_absent_things_are_errors(broken):
     absent = [
         "entry:S2 2-3", "value:S1 x=1", "value:S1 2", "timer:S1", "button:S2 Restart", "button:Heal", "count:S2",
         "text:S2 leader", "ticket:Bob", "client:Bob", "snapshot:S1", "island:S1", "message:RequestVote",
+        "text:heartbeat",
     ]  # fmt: skip
     assert broken(links(*absent) + CRASH) == absent
 
@@ -99,8 +106,9 @@ def test_absent_things_are_errors(broken):
         ("card:S2", block("watch", "hide: other_servers")),
         ("value:S1", question()),
         ("entry:S1 2", block("do", "request y=1\nrun 60ms\n" * 40)),
+        ("card:S1", block("sliders", "story pipelining")),
     ],
-    ids=["detail", "server", "question", "fold"],
+    ids=["detail", "server", "question", "fold", "sliders"],
 )
 def test_what_the_stage_hides_is_an_error(broken, link, rest):
     assert broken(links(link) + rest) == [link]
@@ -122,6 +130,11 @@ def test_tasks_questions_explanations_and_hints_are_checked(broken):
     task, hint, *asked = (links(target).strip() for target in targets)
     body = CRASH.replace("Crash S2.", task) + block("hint", hint) + question(*asked)
     assert broken("Text." + body) == targets
+
+
+def test_the_question_of_a_decision_is_checked(broken):
+    decision = "```{decide} Does [this](entry:9) count?\nmessage: RequestVote S2 -> S3\n```"
+    assert broken("Text." + block("do", "timeout S2") + decision) == ["entry:9"]
 
 
 @pytest.fixture
