@@ -63,11 +63,14 @@ def _buttons(pointer: TextPointer, window: QWidget) -> Iterator[PointedPlace]:
 
 
 def _in_window(places: Iterable[PointedPlace], widget: QWidget) -> Iterator[PointedPlace]:
-    """Yield the places in a widget with the coordinates of its window, unless the widget is out of sight."""
-    if not widget.visibleRegion().isEmpty():
-        corner = widget.mapTo(widget.window(), QPoint())
-        for place in places:
-            yield place._replace(box=place.box.moved(corner.x(), corner.y()))
+    """Yield the places in a widget with the coordinates of its window, unless they are hidden or covered."""
+    window = widget.window()
+    corner = widget.mapTo(window, QPoint())
+    for place in places:
+        box = place.box.moved(corner.x(), corner.y())
+        x, y = box.at(0.5, 0.5)
+        if window.childAt(round(x), round(y)) is widget:
+            yield place._replace(box=box)
 
 
 class _StageSearch:

@@ -13,7 +13,7 @@ from markdown_it.token import Token
 
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.system.input_errors import ScriptError, did_you_mean
-from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
+from raftviz.teaching.lessons.parsing.pointer_marks import POINTER, without_pointers
 from raftviz.teaching.lessons.parsing.window_marks import in_window, outside_window
 
 _FIRST_LINE = re.compile(r"\{([\w-]+)\}\s*(.*)")
@@ -44,12 +44,12 @@ class Directive:
     @property
     def sentence(self) -> str:
         """The rest of the first line as plain text, without pointers and the backticks around code."""
-        return without_pointers(self.linked_sentence)
+        return without_pointers(in_window(self.rest)).replace("`", "")
 
     @property
     def linked_sentence(self) -> str:
-        """The ``sentence`` with its pointers."""
-        return in_window(self.rest).replace("`", "")
+        """The ``sentence`` with its pointers, or "" if it has none."""
+        return in_window(self.rest).replace("`", "") if POINTER.search(self.rest) else ""
 
     @property
     def paper_sentence(self) -> str | None:

@@ -329,8 +329,9 @@ class _Reader:
             return block
         self._check_marks(f"{in_window(directive.rest)}\n{directive.text}", directive.line)
         self._add_pointers(directive, block)
-        linked = directive.linked_sentence if POINTER.search(directive.rest) else ""
-        return attrs.evolve(block, paper_text=directive.paper_sentence, linked_text=linked)
+        return attrs.evolve(
+            block, paper_text=directive.paper_sentence, linked_text=directive.linked_sentence
+        )
 
     def _add_pointers(self, directive: Directive, block: Block) -> None:
         """Store the pointers in the sentence and the explanations of a directive."""
@@ -359,6 +360,8 @@ class _Reader:
         return Task(directive.line, directive.sentence, condition)
 
     def attempt(self, directive: Directive) -> Block:
+        if POINTER.search(directive.rest):
+            self.add_mistake("“{attempt}” cannot contain a link; write plain text", directive.line)
         condition = self._condition(" ".join(directive.lines), directive.line + 1)
         return AttemptResult(directive.line, directive.sentence, condition)
 

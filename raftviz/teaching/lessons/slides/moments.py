@@ -110,7 +110,9 @@ def parse_slide_question(directive: Directive, servers: int) -> Question:
         question = parse_point(directive, servers, {})
     else:
         question = parse_question(directive, servers, (), "", {})
-    return attrs.evolve(question, paper_text=directive.paper_sentence)
+    return attrs.evolve(
+        question, paper_text=directive.paper_sentence, linked_text=directive.linked_sentence
+    )
 
 
 def reading_moment(

@@ -1,16 +1,21 @@
 """Words that point at the picture: their outline, and their check."""
 
 import pytest
+from click.testing import CliRunner
 from PySide6.QtCore import QEvent, QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
+from raftviz.cli.lessons import check
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.source import LessonText
 from raftviz.ui.shell.lesson_view.pointer_check import check_pointers
+from raftviz.ui.teaching.lessons.handouts.handout import handout
 from raftviz.ui.teaching.lessons.pointer_outline import PointingLabel
+from raftviz.ui.teaching.share.page_html import text_tree
 
 pytestmark = pytest.mark.slow
 
@@ -171,3 +176,21 @@ def test_tab_outlines_each_target_in_turn(window, label):
         QTest.keyClick(label, Qt.Key.Key_Tab)
         counts.append(len(window.lessons.outline.places))
     assert counts == [1, 3, 0]
+
+
+def test_a_handout_has_only_the_words(qapp, lesson):
+    link = "[these words](fact:S1.term > 0)"
+    body = links("entry:S2 2") + CRASH.replace("Crash S2.", link) + question(link, link, link)
+    linked = handout(lesson(body).parse(), answers=True)
+    assert linked == handout(lesson(without_pointers(body)).parse(), answers=True)
+
+
+def test_a_page_has_only_the_words():
+    tree = text_tree("[the request](message:RequestVote S1 -> S2)", {})
+    assert tree == text_tree("[the request](server:S1)", {})
+
+
+def test_the_command_fails_if_a_thing_is_not_drawn(qapp, lesson):
+    result = CliRunner().invoke(check, [str(lesson(links("entry:9")).path)])
+    assert result.exit_code == 1
+    assert "“entry:9” is not drawn" in result.output
