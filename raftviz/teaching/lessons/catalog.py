@@ -14,7 +14,7 @@ from raftviz.teaching.lessons import weekly_bug
 from raftviz.teaching.lessons.authoring.checker import check_lesson, check_plan
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.model import Lesson
-from raftviz.teaching.lessons.parsing.outline import name_of
+from raftviz.teaching.lessons.parsing.outline import name_of, place_in_list
 from raftviz.teaching.lessons.slides import class_plan
 from raftviz.teaching.lessons.source import (
     LessonNotFoundError,
@@ -112,13 +112,13 @@ def all_lessons(folders: Iterable[Path] = ()) -> list[LessonFile]:
                     f"{path}:1: another lesson has the name “{lesson_file.name}”; rename this file"
                 )
                 twice.append(LessonFile(lesson_file.name, path, None, fault))
-    return sorted(
-        [*found.values(), *twice],
-        key=lambda lesson_file: (
-            lesson_file.lesson.order if lesson_file.lesson else 10_000,
-            lesson_file.name,
-        ),
-    )
+    return sorted([*found.values(), *twice], key=_place_of)
+
+
+def _place_of(file: LessonFile) -> tuple[int, bool, str]:
+    if file.lesson is None:
+        return place_in_list(10_000, file.path, is_challenge=False)
+    return place_in_list(file.lesson.order, file.path, is_challenge=file.lesson.is_challenge)
 
 
 def find_lesson(name: str, folders: Iterable[Path] = (), step: str = "") -> LessonSource:

@@ -31,6 +31,9 @@ _WATCH = re.compile(r"^(```\{watch\}\r?\n)((?:[^`\n]*\n)*?)(```\r?$)", re.MULTIL
 OWN_LESSON = "homework-"
 """The beginning of the names of the lessons and questions that an assignment contains."""
 
+UNSTORED = "series/part"
+"""The name of each lesson of a series. No file has this name, and no progress is stored under it."""
+
 WorkKeys = tuple[str, ...]
 """The names under which the progress has a student's work on one edition. New work gets the first name."""
 

@@ -3,15 +3,15 @@
 from collections.abc import Iterable, Sequence
 from textwrap import indent
 
-from raftviz.core.analysis.clusters import commands_of
 from raftviz.core.analysis.position import entries_in
+from raftviz.core.sim.actions.possible_moves import booking
 from raftviz.raft.addresses import name
 from raftviz.teaching.lessons.parsing.directive import directive_text
+from raftviz.teaching.lessons.rounds import FLIGHT, with_passengers
 from raftviz.teaching.puzzles.demonstrations import PuzzleScene, demonstration_of, history_of
 from raftviz.teaching.puzzles.histories import SERVERS, statements_of, written_commands
 from raftviz.teaching.puzzles.kinds import LEVELS, LOSE, OCCUR, PUZZLES, SAFE, WINNERS
 from raftviz.teaching.puzzles.puzzle import Puzzle
-from raftviz.teaching.rounds.situation import CLUSTER
 
 _INTRODUCTIONS = {
     WINNERS: "The puzzle begins without a leader. Only running servers vote.",
@@ -30,7 +30,7 @@ def puzzle_lesson(puzzle: Puzzle) -> str:
     if puzzle.tiles:
         entries = ", ".join(f"{name(server)} {index}" for server, index in sorted(puzzle.tiles))
         work += "\n" + directive_text("watch", [f"highlight: {entries}"])
-    return (
+    return with_passengers(
         f"{_header(puzzle, start)}# {_heading(puzzle)}\n\n{_INTRODUCTIONS[puzzle.topic]}\n\n"
         f"{work}{_plays(demonstration_of(puzzle))}"
     )
@@ -41,7 +41,7 @@ def example_lesson_of(puzzle: Puzzle) -> str:
 
     It needs a run of its own, because a history before the question would give the answer away.
     """
-    return (
+    return with_passengers(
         f"{_header(puzzle, ['whiteboard on'])}# How these logs occur\n\n"
         f"A new run builds the logs of the puzzle:\n\n{_table(puzzle)}\n{_plays(history_of(puzzle))}"
     )
@@ -51,7 +51,7 @@ def _header(puzzle: Puzzle, statements: Sequence[str]) -> str:
     start = indent("\n".join(statements), "  ")
     return (
         f"---\ntitle: Puzzle, level {puzzle.level} of {LEVELS[-1]}\nservers: {len(SERVERS)}\nseed: 1\n"
-        f"cluster: {CLUSTER}\nstart: |\n{start}\n---\n\n"
+        f"cluster: {FLIGHT}\nstart: |\n{start}\n---\n\n"
     )
 
 
@@ -87,7 +87,7 @@ def _table(puzzle: Puzzle) -> str:
 def _heading(puzzle: Puzzle) -> str:
     if puzzle.topic != LOSE:
         return PUZZLES[puzzle.topic].title
-    return f"Lose {written_commands(puzzle.reigns)[puzzle.entry]} in {len(puzzle.solution)} moves"
+    return f"Lose {puzzle.passenger}'s booking in {len(puzzle.solution)} moves"
 
 
 def _history(puzzle: Puzzle) -> list[str]:
@@ -96,10 +96,12 @@ def _history(puzzle: Puzzle) -> list[str]:
 
 
 def _disks(puzzle: Puzzle) -> list[str]:
-    commands, lines = commands_of(puzzle.position), []
+    written, lines = entries_in(puzzle.position.logs.values()), []
     for server, log in puzzle.position.logs.items():
-        entries = (f"{entry[-1]}:{commands[entry]}" for entry in sorted(entries_in([log])))
-        lines.append(f"server {name(server)} term={len(puzzle.reigns)} log={','.join(entries)}")
+        entries = ",".join(
+            f"{entry[-1]}:{booking(written.index(entry))}" for entry in sorted(entries_in([log]))
+        )
+        lines.append(f'server {name(server)} term={len(puzzle.reigns)} log="{entries}"')
     return [*lines, "whiteboard on"]
 
 
@@ -124,8 +126,7 @@ def _question(puzzle: Puzzle, settings: Sequence[str] = ()) -> str:
 
 
 def _task(puzzle: Puzzle) -> str:
-    command = written_commands(puzzle.reigns)[puzzle.entry]
-    text = f"Remove {command} from all logs."
-    task = directive_text("until", [f'copies("{command}") == 0'], text)
-    result = f"{command} was not safe, because a server without it could still win."
+    text = f"Remove {puzzle.passenger}'s booking from all logs."
+    task = directive_text("until", [f'copies("book {puzzle.passenger}") == 0'], text)
+    result = "The booking was not safe, because a server without it could still win."
     return f"{task}\n{result}\n\n{directive_text('solution', puzzle.solution)}"

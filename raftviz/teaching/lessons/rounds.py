@@ -1,19 +1,41 @@
 """Write a prepared round as a lesson, or as a step of a final test."""
 
+import re
+from itertools import count
 from textwrap import indent
 
+from raftviz.core.sim.actions.possible_moves import booking
 from raftviz.core.sim.units import duration_text
 from raftviz.raft.addresses import names
 from raftviz.teaching.lessons.parsing.directive import directive_text
 from raftviz.teaching.rounds.situation import CLUSTER, Round, message_text
 from raftviz.teaching.rounds.wrong_rules import WrongRule
 
+FLIGHT = f"machine=seats {CLUSTER}"
+"""The settings of *Practice*."""
+
+_REQUEST = re.compile(r"^( *)request \S+ to (S\d+).*$", re.MULTILINE)
+
+
+def with_passengers(lesson: str) -> str:
+    """Return a lesson in which each statement ``request`` books a seat for the next passenger.
+
+    Rounds and puzzles are drawn with assignments, because stored tests and exams must keep their commands.
+    """
+    numbers = count()
+
+    def book(request: re.Match[str]) -> str:
+        number = next(numbers)
+        return f'{request[1]}request "{booking(number)}" to {request[2]} from C{number + 1}'
+
+    return _REQUEST.sub(book, lesson)
+
 
 def round_lesson(drawn: Round, title: str = "Practice", text: str = "") -> str:
     """Return the text of a lesson whose only step asks for the decision of a round."""
     start = indent("\n".join(drawn.statements), "  ")
-    return (
-        f"---\ntitle: {title}\nservers: {drawn.servers}\nseed: {drawn.seed}\ncluster: {CLUSTER}\n"
+    return with_passengers(
+        f"---\ntitle: {title}\nservers: {drawn.servers}\nseed: {drawn.seed}\ncluster: {FLIGHT}\n"
         f"start: |\n{start}\n---\n\n# Your decision\n\n{text}\n\n{_question(drawn)}"
     )
 

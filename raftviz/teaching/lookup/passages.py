@@ -19,9 +19,9 @@ from raftviz.resources import asset_path
 from raftviz.teaching.lessons.blocks import Prose
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.parsing.markdown import markdown, text_of, without_markup
+from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS
 from raftviz.teaching.lookup.wording import split_sentences
 
-_BUG_HUNTS = "Find the bug"
 """The chapter in whose lessons the summary names the bug that the student must find."""
 
 Section = tuple[str, str]
@@ -108,7 +108,7 @@ def scenario_passages() -> Iterator[Passage]:
 
 def lesson_passage(lesson: Lesson, *, hides_summary: bool) -> Passage:
     """Return a lesson with its summary. A puzzle or a test has only its title."""
-    is_puzzle = lesson.is_challenge or lesson.candidates or lesson.part == _BUG_HUNTS
+    is_puzzle = lesson.is_challenge or lesson.candidates or lesson.part == BUG_HUNTS
     last, name, title = lesson.steps[-1], lesson.name, lesson.title
     is_shown = last.title == "Summary" and not (hides_summary or is_puzzle or lesson.is_test)
     tokens = markdown().parse("\n\n".join(block.text for block in last.all(Prose) if is_shown))

@@ -9,7 +9,7 @@ from raftviz.core.analysis.reigns import Reign
 from raftviz.raft.addresses import name, names
 from raftviz.raft.sentences import enumerated
 from raftviz.system.plurals import counted
-from raftviz.teaching.puzzles.histories import spaced, written_commands
+from raftviz.teaching.puzzles.histories import spaced
 from raftviz.teaching.puzzles.kinds import SAFE, WINNERS
 from raftviz.teaching.puzzles.puzzle import Puzzle
 
@@ -51,7 +51,7 @@ def history_of(puzzle: Puzzle) -> Iterator[PuzzleScene]:
         if reign.appended:
             entries = entries_in([after[reign.leader]])[-reign.appended :]
             written = [commands.get(entry, f"z={len(entry)}") for entry in entries]
-            deeds.append(f"appends {counted(len(written), 'command')}")
+            deeds.append(f"appends {counted(len(written), 'booking')}")
             moves += [f"request {command} to {leader}" for command in written]
         if reached := [server for server in sorted(reign.copies) if logs[server] != after[server]]:
             deeds.append(f"copies entries to {names(reached)}")
@@ -84,7 +84,7 @@ def _elections(puzzle: Puzzle) -> Iterator[PuzzleScene]:
 
 
 def _loss(puzzle: Puzzle) -> Iterator[PuzzleScene]:
-    logs, command = puzzle.position.logs, written_commands(puzzle.reigns)[puzzle.entry]
+    logs, command = puzzle.position.logs, f"{puzzle.passenger}'s booking"
     for number, reign in enumerate(puzzle.loss[:-1], 1):
         leader, logs = name(reign.leader), reign.applied_to(logs)
         moves = [_election(reign.leader, logs)]
@@ -100,7 +100,9 @@ def _loss(puzzle: Puzzle) -> Iterator[PuzzleScene]:
     if has(
         puzzle.entry, logs[winner]
     ):  # Without a conflicting entry, the followers delete nothing.
-        sentence = f"{leader} appends y=1, and its log replaces {command} on {names(holders)}."
+        sentence = (
+            f"{leader} appends a booking, and its log replaces {command} on {names(holders)}."
+        )
         yield PuzzleScene(sentence, [f"request y=1 to {leader}", copy])
     else:
         yield PuzzleScene(f"The log of {leader} replaces {command} on {names(holders)}.", [copy])

@@ -23,10 +23,19 @@ from raftviz.core.analysis.position import (
     voters_for,
 )
 from raftviz.core.analysis.reigns import Reign
+from raftviz.core.sim.actions.possible_moves import booking
 from raftviz.raft.addresses import name, names
+from raftviz.raft.state_machine import passenger_of
 from raftviz.system.generators import result_of
 from raftviz.teaching.puzzles import kinds
-from raftviz.teaching.puzzles.histories import SERVERS, others, random_history, shape_of, spaced
+from raftviz.teaching.puzzles.histories import (
+    SERVERS,
+    others,
+    random_history,
+    shape_of,
+    spaced,
+    written_commands,
+)
 
 _LONGEST_LOG = 5
 _DIFFERENT_PUZZLES = 8
@@ -56,6 +65,11 @@ class Puzzle:
     loss: tuple[Reign, ...] = ()
     example: tuple[Reign, ...] = ()
     tiles: frozenset[Tile] = frozenset()
+
+    @property
+    def passenger(self) -> str:
+        """The passenger whose booking is the ``entry`` in *Practice*."""
+        return passenger_of(booking([*written_commands(self.reigns)].index(self.entry)))
 
 
 def drawing_puzzle(

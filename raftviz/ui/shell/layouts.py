@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject
+from PySide6.QtCore import QObject, Qt
 from PySide6.QtWidgets import QApplication
 
 from raftviz.compat.layouts import open_panels_of
@@ -58,6 +58,9 @@ class Layouts(QObject):
             context.session.comparing.changed,
         ):
             signal.connect(self.follow)
+        for signal in (self._lessons.changed, self._lessons.tasks.changed):
+            # The panel must first show the task, whose height limits the card below it.
+            signal.connect(self.fit, Qt.ConnectionType.QueuedConnection)
         context.session.session_changed.connect(self._uncover_run)
         self._lessons.active.closed.connect(self._leave_lesson)
         self._lessons.active.view.step_left.connect(self._leave_step)
@@ -124,8 +127,14 @@ class Layouts(QObject):
         self.follow()
         self._arrangement.forget()
 
+    def room_for_settings(self, *, is_wanted: bool) -> tuple[int, int] | None:
+        """Return the result of ``LessonPanel.room_for_settings``, or None without this panel."""
+        lesson = self._window.panels[PanelId.LESSON].view
+        return None if lesson is None else lesson.room_for_settings(is_wanted=is_wanted)
+
     def _leave_step(self) -> None:
         self._arrangement.forget(WindowMode.LESSON)
+        self._window.cluster_settings.close()
 
     def _leave_lesson(self) -> None:
         self._wants_tools = False
@@ -218,9 +227,9 @@ class Layouts(QObject):
 
     def _let_esc_close_page(self) -> None:
         arrangement, context, before = self._arrangement, self._window.context, self._page
-        wide = arrangement.wide
-        place = arrangement.places[wide] if wide and arrangement.is_closable(wide) else None
-        page = self._page = place if place in PAGES else None
+        closable = filter(arrangement.is_closable, arrangement.shown)
+        places = (arrangement.places[panel] for panel in closable)
+        page = self._page = next((place for place in places if place in PAGES), None)
         if page is before:
             return
         if page is not None:

@@ -83,7 +83,7 @@ class MainWindow(WindowParts):
             ClusterSettingsController(
                 context,
                 lambda: self.lessons.challenge_rules(),  # noqa: PLW0108
-                lambda: self.lessons.tasks.reminder,
+                lambda is_open: self.layouts.room_for_settings(is_wanted=is_open),
             )
         )
         self.mode_hint = ModeHint(self)

@@ -72,9 +72,22 @@ class PlaceSizes:
         self._set(places.across, "column", width)
         name = "what-if" if is_what_if else "drawer"
         height = self._set(places.beside_column, name, below_stage * window.height())
-        self._set(places.column, "lower-card", below_top * window.height())
+        self._uncover_task(self._set(places.column, "lower-card", below_top * window.height()))
         is_empty = arrangement.wide is None and arrangement.situation.mode is WindowMode.LESSON
         places.reserve_below_stage(height + GAP if reserved and is_empty else 0)
+
+    def _uncover_task(self, wanted: int) -> None:
+        """Limit the height of a card that the student has opened below a lesson."""
+        lesson, column = self._window.panels[PanelId.LESSON].view, self._places.column
+        if lesson is None:
+            return
+        arrangement = self._arrangement
+        is_opened = any(map(arrangement.is_closable, arrangement.column))
+        is_shared = (
+            is_opened and arrangement.situation.has_text and not arrangement.situation.is_slide
+        )
+        height = lesson.share_column(column.height() - GAP, wanted if is_shared else 0)
+        column.set_second_size(height or wanted)
 
     def _column_width(self) -> float:
         window, text = self._window, self._lessons.audience.slide_text

@@ -102,14 +102,15 @@ class Places(QWidget):
 
     def show_cards(self, *, has_stage: bool, has_comparison: bool) -> None:
         """Show the cards of the visible panels, and hide all others."""
-        arrangement, drawer = self._arrangement, self.cards[Place.DRAWER]
+        arrangement = self._arrangement
         column, wide = arrangement.column, arrangement.wide
         shown = {self.card_of(panel): panel for panel in arrangement.shown}
         for card in self.cards.values():
             if card not in shown:
                 card.hide()
-        if drawer in shown:
-            (self.column if shown[drawer] in column else self.beside_column).addWidget(drawer)
+        for card in (self.cards[Place.HELP], self.cards[Place.DRAWER]):
+            if card in shown:
+                (self.column if shown[card] in column else self.beside_column).addWidget(card)
         is_covered = wide is not None and arrangement.covers_stage(wide)
         self.stage_card.setVisible(has_stage and not (has_comparison or is_covered))
         self.comparison.setVisible(has_comparison and not is_covered)

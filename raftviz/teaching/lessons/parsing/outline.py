@@ -295,6 +295,15 @@ def name_of(path: Path) -> str:
     return re.sub(r"^\d+-", "", path.stem)
 
 
+BUG_HUNTS = "Find the bug"
+_OPTIONAL_PARTS = (BUG_HUNTS, "Think further")
+
+
+def place_in_list(order: int, path: Path, *, is_challenge: bool) -> tuple[int, bool, str]:
+    """Return the key that sorts lessons. Challenges follow the lessons with the same ``order``."""
+    return order, is_challenge, path.name if is_challenge else name_of(path)
+
+
 @attrs.frozen
 class LessonSummary:
     """The information about a lesson that the home page shows, such as its title."""
@@ -320,12 +329,19 @@ def shipped_summaries() -> list[LessonSummary]:
     """Return a summary of each lesson and challenge that comes with raftviz, sorted as on the home page."""
     files = ((path, path.stat()) for path in lesson_path().glob("[0-9]*.md"))
     summaries = (_read_summary(path, file.st_mtime_ns, file.st_size) for path, file in files)
-    return sorted(summaries, key=lambda summary: (summary.order, summary.name))
+    return sorted(
+        summaries,
+        key=lambda found: place_in_list(found.order, found.path, is_challenge=found.is_challenge),
+    )
 
 
 def lesson_numbers() -> dict[str, int]:
-    """Return the names and numbers of the lessons that come with raftviz. Challenges have no numbers."""
-    lessons = (found.name for found in shipped_summaries() if not found.is_challenge)
+    """Return the names and numbers of the lessons of the course. What is optional has no number."""
+    lessons = (
+        found.name
+        for found in shipped_summaries()
+        if not found.is_challenge and found.part not in _OPTIONAL_PARTS
+    )
     return {name: number for number, name in enumerate(lessons, 1)}
 
 

@@ -10,7 +10,7 @@ from raftviz.files.scenario_files import LESSON_SUFFIX
 from raftviz.raft.state_machine import passenger_of
 from raftviz.resources import lesson_path
 from raftviz.teaching.lessons.blocks import StatementBlock
-from raftviz.teaching.lessons.editions import edition_of
+from raftviz.teaching.lessons.editions import UNSTORED, edition_of
 from raftviz.teaching.lessons.model import Lesson
 from raftviz.teaching.lessons.running.trials import action_of
 
@@ -30,9 +30,8 @@ def client_plan(lesson: Lesson) -> ClientPlan:
     free = {passenger for client, passenger in bookings if not client}
     # Which client is idle depends on the student, so each of the first clients can get these bookings.
     possible = [(-1 - at, passenger) for at in range(len(free)) for passenger in free]
-    is_shipped = lesson.folder == str(lesson_path()) or (
-        not free and edition_of(lesson.data) in _editions_in(lesson_path())
-    )
+    is_own = lesson.name == UNSTORED or lesson.folder == str(lesson_path())
+    is_shipped = is_own or (not free and edition_of(lesson.data) in _editions_in(lesson_path()))
     return ClientPlan(sole_passengers(fixed + possible), reuses_clients=not is_shipped)
 
 

@@ -128,7 +128,7 @@ class Arrangement(QObject):
 
     def covers_stage(self, panel: str) -> bool:
         """Return whether a panel replaces the stage. Other wide panels appear below the stage."""
-        return panel in FULL_PAGES or self.places[panel] is Place.HELP
+        return panel in FULL_PAGES or (self.places[panel] is Place.HELP and self._is_wide(panel))
 
     def is_closable(self, panel: str) -> bool:
         """Return whether the user can close a visible panel."""
@@ -138,7 +138,8 @@ class Arrangement(QObject):
             return not situation.has_text
         if is_exploring and place in (Place.SELECTION, Place.HISTORY):
             return self.places[self.column[0]] is not Place.SELECTION
-        return is_exploring or self.covers_stage(panel) or panel in self._requests
+        is_page = place is Place.HELP or panel in FULL_PAGES
+        return is_exploring or is_page or panel in self._requests
 
     @property
     def _requests(self) -> list[str]:
@@ -154,6 +155,8 @@ class Arrangement(QObject):
         return [*latest.values()]
 
     def _is_wide(self, panel: str) -> bool:
+        if panel == PanelId.GLOSSARY:  # A student looks up a word about the picture.
+            return not self.situation.has_text or self.situation.mode is WindowMode.PRESENTER
         if self.places[panel] is Place.DRAWER:
             return panel in self._requests or not self.situation.keeps_stage_size
         return self.places[panel] in PAGES

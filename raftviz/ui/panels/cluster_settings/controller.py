@@ -22,10 +22,10 @@ class ClusterSettingsController:
         self,
         context: AppContext,
         rules: "Callable[[], ChallengeRules | None]",
-        task: Callable[[], str],
+        room: Callable[[bool], tuple[int, int] | None],
     ) -> None:
-        """Create the object. ``rules`` returns the rules of the open challenge, and ``task`` the lesson's task."""
-        self._context, self._rules, self._task = context, rules, task
+        """Create the object. The arguments are those of ``SettingsPopover``."""
+        self._context, self._rules, self._room = context, rules, room
         self.popover: SettingsPopover | None = None
         context.action_checks.append(self._allows)
 
@@ -47,7 +47,7 @@ class ClusterSettingsController:
         if self.popover is None:
             from raftviz.ui.panels.cluster_settings.popover import SettingsPopover  # noqa: PLC0415 - not needed at start
 
-            self.popover = SettingsPopover(self._context, self._rules, self._task)
+            self.popover = SettingsPopover(self._context, self._rules, self._room)
             self.popover.close_wanted.connect(self.close)
         self.popover.open()
         mode = Mode("Close the settings", self.is_open, self.close)

@@ -42,7 +42,10 @@ _LEAST_WIDTH = 220
 
 
 class SettingsPopover(QFrame):
-    """Shows the settings at the displayed time. ``rules`` returns the rules of the open challenge."""
+    """Shows the settings at the displayed time. ``rules`` returns the rules of the open challenge.
+
+    ``room`` receives whether the popover is open. It returns the top and the bottom of what a lesson leaves free.
+    """
 
     close_wanted = Signal()
 
@@ -50,13 +53,11 @@ class SettingsPopover(QFrame):
         self,
         context: AppContext,
         rules: Callable[[], ChallengeRules | None],
-        task: Callable[[], str],
+        room: Callable[[bool], tuple[int, int] | None],
     ) -> None:
         super().__init__(context.window)
         self._context, self._session, self._rules = context, context.session, rules
-        self._task_text = task
-        self.task = text_label(tone="accent")
-        """Repeats the task of a lesson, which the popover covers. It is last, so that no slider moves."""
+        self._room = room
         self.scope: model.Scope = None
         self._effects = Effects()
         self._error = ""
@@ -144,7 +145,7 @@ class SettingsPopover(QFrame):
         self.note = text_label()
         """Shows a mistake in a typed value, why rows are disabled, or the warning about the timing."""
         self.note.setObjectName("hint")
-        add_items(column, self._results, self.note, self.task)
+        add_items(column, self._results, self.note)
 
     # Open and close
 
@@ -163,6 +164,7 @@ class SettingsPopover(QFrame):
             editor.slider.finish()
         self._cancel()
         self.hide()
+        self._room(self.isVisible())
 
     def _follow_focus(self) -> None:
         """Close the popover if the user has opened a panel behind it, such as *Why*."""
@@ -236,6 +238,7 @@ class SettingsPopover(QFrame):
         self._show_note(model.warning(moment, self.scope, planned), states)
         self._results.setVisible(session.history.is_live or not session.is_recording)
         self._show_effects()
+        QTimer.singleShot(0, self, self._place)  # The task of a lesson can have grown.
 
     def _show_options(self) -> None:
         session, server = self._session.session, model.scope_server(self.scope)
@@ -274,8 +277,6 @@ class SettingsPopover(QFrame):
             self._effects.follow(moment)
             self.took.show_text(self._effects.requests_text(moment))
             self.leader.show_text(self._effects.leader_text(moment))
-            self.task.setText(self._task_text())
-            self.task.setVisible(bool(self.task.text()))
 
     # Position
 
@@ -293,6 +294,9 @@ class SettingsPopover(QFrame):
         bar = self._context.get(PlayBar)
         if bar.isVisible() and bar.mapTo(window, bar.rect().topRight()).x() > left + 2 * GAP:
             body.setBottom(bar.mapTo(window, QPoint()).y() - GAP - 1)
+        if room := self._room(self.isVisible()):
+            body.setTop(room[0])
+            body.setBottom(room[1] - 1)
         body.setLeft(left + GAP)
         self.setGeometry(body)
 

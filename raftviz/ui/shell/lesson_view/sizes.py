@@ -10,9 +10,7 @@ from collections.abc import Iterable
 from raftviz.teaching.lessons.model import Lesson, LessonStep
 from raftviz.teaching.lessons.step_needs import mentions_timeline, panels_of
 
-_PAGES = frozenset(
-    {"try-a-setting", "election-timeouts", "futures", "rules", "guides", "glossary", "legend"}
-)
+_PAGES = frozenset({"try-a-setting", "election-timeouts", "futures", "rules", "guides", "legend"})
 _ROWS = frozenset({"timeline", "state-machines", "clients", "plots"})
 _STAGE = frozenset({"cluster", "logs", "lessons"})
 

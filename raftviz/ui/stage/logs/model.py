@@ -32,7 +32,7 @@ from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.server import Follower, Leader
 from raftviz.ui.stage.logs.focus import LogsFocus, focus_of
 from raftviz.ui.stage.logs.heads import RowHead, head_of
-from raftviz.ui.stage.logs.knowledge import known_commit, read_indexes
+from raftviz.ui.stage.logs.knowledge import known_commit, read_indexes, shows_knowledge
 from raftviz.ui.stage.logs.machine import (
     IncomingSnapshot,
     MachineView,
@@ -150,6 +150,8 @@ class LogsTable:
     """The partition, the cut links and the enabled bugs in one line, for a picture without a ring."""
     has_facts: bool = False
     """Whether this run, this step or the selection uses the first line below the logs."""
+    hides_commits: bool = False
+    """Whether the tiles are neutral only because a question is open."""
 
     @property
     def last_index(self) -> int:
@@ -284,6 +286,7 @@ def logs_table(
         selected_check=check_of(request, hosts[request.target]) if request else None,
         faults="   ·   ".join(_faults(state)),
         has_facts=selects_pointers or any(row.facts for row in rows) or uses_facts(state),
+        hides_commits="commits" in details and not shows_knowledge(state),
     )
 
 

@@ -33,10 +33,12 @@ from raftviz.ui.stage.logs.tile_marks import tile_marks
 
 _KNOWN = TileLook(0, has_term=False, commit="known")
 _OPEN = TileLook(0, has_term=False, commit="open")
+_HIDDEN = TileLook(0, has_term=False, commit="hidden")
 
 _KEY_WORDS: dict[Look, tuple[str, ...]] = {
     _KNOWN: ("this server knows that it is committed", "known as committed"),
     _OPEN: ("it does not know", "not known"),
+    _HIDDEN: ("the question hides what is committed", "commits are hidden"),
     HeartbeatLook(): ("heartbeat and response", "heartbeat"),
     **{PointerLook(name): (words,) for name, words in POINTER_WORDS.items()},
 }
@@ -107,6 +109,8 @@ def _key_symbols(table: LogsTable, grid: LogGrid) -> tuple[tuple[Look, ...], ...
     known = [row.body.known for row in table.rows if row.body.log.last_index]
     if known and None not in known:
         groups.append((_KNOWN, _OPEN))
+    elif known and table.hides_commits:
+        groups.append((_HIDDEN,))
     if grid.room.has_ring and table.has_commands and "roles" in table.details and not table.you:
         groups.append((HeartbeatLook(),))
     return tuple(groups)

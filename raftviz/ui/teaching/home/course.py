@@ -16,6 +16,7 @@ from raftviz.teaching.lessons.final_test import numbers as tests
 from raftviz.teaching.lessons.parsing.outline import (
     LessonIds,
     LessonSummary,
+    lesson_numbers,
     lesson_summary,
     shipped_summaries,
 )
@@ -27,8 +28,6 @@ TOPICS = {
     "Safety": "Commits, disks, the proof",
     "Raft in real systems": "Clients, reads, snapshots",
     "Find the bug": "Typical mistakes in code",
-    "Challenges": "Reach a goal with few actions",
-    "Hidden bugs": "Find the cause of a failure",
     "Think further": "Histories, leases, luck",
 }
 """The topics of the chapters, by the setting ``part`` of their lessons."""
@@ -97,17 +96,21 @@ class Course:
         self.chapters: dict[str, list[CourseItem]] = {}
         self._by_file: dict[str, CourseItem] = {}
         self.lessons: list[CourseItem] = []
-        """The numbered lessons, without the challenges."""
+        """The numbered lessons. All others are optional."""
+        self.challenges: list[CourseItem] = []
+        numbers = lesson_numbers()
         for summary in shipped_summaries():
-            number = len(self.lessons) + 1
-            title = summary.title if summary.is_challenge else f"{number} · {summary.title}"
+            number = numbers.get(summary.name)
+            title = f"{number} · {summary.title}" if number else summary.title
             item = course_item(
                 store, summary.ids, title, summary.minutes, data=summary.path.read_bytes
             )
             self.chapters.setdefault(summary.part, []).append(item)
             self._by_file[summary.path.name] = item
-            if not summary.is_challenge:
+            if number:
                 self.lessons.append(item)
+            elif summary.is_challenge:
+                self.challenges.append(item)
 
     def suggestion(self, last_opened: str) -> CourseItem:
         """Return the lesson for the main button: the last one if it is unfinished, or else the next one.
@@ -118,8 +121,11 @@ class Course:
         if last is None:
             first = [item for item in items if item.done]
         else:
-            first = items[items.index(last) :] if last in items else [last]
-        return next((item for item in (*first, *items) if not item.is_finished), items[0])
+            later = items[items.index(last) :] if last in items else []
+            is_in_course = last in self.lessons or last in self.challenges
+            first = [last, *(item for item in later if item in self.lessons or not is_in_course)]
+        wanted = *first, *self.lessons, *items
+        return next((item for item in wanted if not item.is_finished), items[0])
 
     def _item_of(self, file: str) -> CourseItem | None:
         """Return the lesson or the test that the setting ``last_opened`` names, or None."""

@@ -1,6 +1,7 @@
 """The sheets that list lessons: the course, a chapter, the tests, and the user's own lessons."""
 
 from functools import partial
+from itertools import chain
 from pathlib import Path
 
 from PySide6.QtCore import Qt
@@ -44,34 +45,45 @@ class LessonSheets:
         return sheet
 
     def _course(self) -> HomeSheet:
-        sheet = HomeSheet(*_COURSE, "Lessons, challenges and bug hunts", self._wanted)
-        chapters = []
-        for title, items in Course(self._progress.store).chapters.items():
-            tile = self._entrance(title, title, TOPICS[title])
-            finished = sum(item.is_finished for item in items)
-            progress = f"{finished} of {counted(len(items), 'lesson')} finished"
-            tile.setAccessibleDescription(f"{TOPICS[title]}. {progress}.")
+        course = Course(self._progress.store)
+        sheet = HomeSheet(*_COURSE, _progress_text(course.lessons), self._wanted)
+        chapters, optional = list[Tile](), list[Tile]()
+        for title, items in course.chapters.items():
+            numbered = [item for item in items if item in course.lessons]
+            topics, progress = TOPICS.get(title, ""), _progress_text(numbered or items)
+            tile = self._entrance(title, title, topics)
+            tile.setAccessibleDescription(f"{topics}. {progress}.")
             tile.setToolTip(progress)
-            chapters.append(tile.arrange(ProgressDots(items)))
-        sheet.add_section("Chapters", chapters, narrowest=230, most=4)
+            (chapters if numbered else optional).append(
+                tile.arrange(ProgressDots(numbered or items))
+            )
+        sheet.add_section("The course", chapters, narrowest=230, most=4)
         others = (
             self._entrance(PRACTICE, "Practice", "Five minutes in which you are the server"),
             self._entrance(TESTS, "Test yourself", "Final test, bug of the week"),
         )
         tiles = [tile.arrange() for tile in others]
         sheet.add_section("Use what you have learned", tiles, narrowest=230, most=4)
+        sheet.add_section("Optional", optional, narrowest=230, most=4)
         return sheet
 
     def _entrance(self, id_: str, title: str, about: str) -> Tile:
         return Tile(id_, title, about, partial(self._wanted.sheet.emit, id_))
 
     def _chapter(self, title: str) -> HomeSheet:
-        sheet = HomeSheet(title, title, TOPICS[title], self._wanted, _COURSE)
-        items = Course(self._progress.store).chapters[title]
-        tiles = [self._tile(read_file(find_lesson(item.name)), item) for item in items]
-        sheet.add_section("", tiles)
-        unfinished = (tile for tile, item in zip(tiles, items, strict=True) if not item.is_finished)
-        sheet.main_button = next(unfinished, tiles[0])
+        sheet = HomeSheet(title, title, TOPICS.get(title, ""), self._wanted, _COURSE)
+        course = Course(self._progress.store)
+        sections: dict[str, list[Tile]] = {}
+        unfinished = []
+        for item in course.chapters[title]:
+            tile = self._tile(read_file(find_lesson(item.name)), item)
+            heading = "Optional challenges" if item in course.challenges else ""
+            sections.setdefault(heading, []).append(tile)
+            if not item.is_finished:
+                unfinished.append(tile)
+        for heading, tiles in sections.items():
+            sheet.add_section(heading, tiles)
+        sheet.main_button = next(chain(unfinished, *sections.values()))
         return sheet
 
     def _tests(self) -> HomeSheet:
@@ -141,6 +153,10 @@ class LessonSheets:
         replay.setAccessibleName(f"Replay your best solution: {lesson.title}")
         replay.setProperty("accent", "true")
         return _with_progress(tile, item, replay)
+
+
+def _progress_text(items: list[CourseItem]) -> str:
+    return f"{sum(item.is_finished for item in items)} of {counted(len(items), 'lesson')} finished"
 
 
 def _with_progress(tile: Tile, item: CourseItem, *buttons: QWidget) -> Tile:

@@ -88,7 +88,9 @@ class Overview(HomeSheet):
         links = self._link(LEARN, "All lessons"), self._link(PRACTICE, "Practice")
         for link in links:
             link.setProperty("accent", "true")
-        about = note_label(f"{counted(len(lessons), 'lesson')}, with bug hunts and challenges")
+        about = note_label(
+            f"{counted(len(lessons), 'lesson')}, and optional bug hunts and challenges"
+        )
         about.setContentsMargins(0, 0, 0, 14)
         title, state = ElidedLabel(), note_label(item.state)
         title.setFont(changed_font(title.font(), 1.2, bold=True))

@@ -126,6 +126,11 @@ class StepCard(QFrame):
             self.add(text_label(title, tone="accent" if asks else "muted", wraps=False))
         self.add(*parts)
 
+    def remove_box(self) -> None:
+        """Let the card stand in the text, as a task does."""
+        self.setProperty("block", "")
+        self.column.setContentsMargins(0, 6, 0, 6)
+
     def add(self, *parts: Item | StretchedItem) -> None:
         """Add widgets or layouts at the bottom of the box."""
         add_items(self.column, *parts)
@@ -153,11 +158,6 @@ class QuestionCard(StepCard):
             self.add(text_label(note, tone="accent"))
         return note
 
-    def remove_box(self) -> None:
-        """Let the card stand in the text, as a task does."""
-        self.setProperty("block", "")
-        self.column.setContentsMargins(0, 6, 0, 6)
-
     def hide_other_choices(self) -> None:
         """To save space, show only the student's answer and the correct answer."""
 
@@ -184,8 +184,7 @@ class TaskCard(StepCard):
     def __init__(self, theme: Theme, title: str, scale: float = TASK_SCALE) -> None:
         super().__init__("")
         self.setAccessibleName(title)
-        self.setProperty("block", "")
-        self.column.setContentsMargins(0, 6, 0, 6)
+        self.remove_box()
         self._theme, self._scale = theme, scale
         self.is_finished = True
         self.undo: QPushButton | None = None
@@ -305,7 +304,7 @@ class MetCard(StepCard):
             elif best:
                 words += f" Your best solution has {counted(best, 'action')}."
         super().__init__("Goal reached", asks=True)
-        self.words = text_label(native_keys(words))
+        self.words = text_label(native_keys(words), scale=TASK_SCALE)
         again = push_button("Try again", lessons.steps.reset)
         replay = partial(lessons.progress.replay, run.lesson)
         self.replay = push_button("Replay my best solution", replay)

@@ -32,8 +32,9 @@ def _has_handout(context: AppContext) -> bool:
 
 @requires("First finish the current step of a lesson, and wait until its answers are visible.")
 def _can_go_on(context: AppContext) -> bool:
-    run = context.get(LessonController).run
-    return run is not None and run.current.is_done and not run.is_finished
+    lessons = context.get(LessonController)
+    run = lessons.run
+    return lessons.can_finish or (run is not None and run.current.is_done and not run.is_finished)
 
 
 @requires("First open a challenge that you have solved.")
@@ -78,11 +79,11 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "lesson-next", "Next step", "Lessons", ("Ctrl+PgDown",),
-        "Go to the next step of the lesson.", lambda c: c.get(LessonController).steps.next(), _can_go_on,
+        "Go to the next step of the lesson.", lambda c: c.get(LessonController).go_forward(), _can_go_on,
     ),
     WindowCommand(
         "lesson-back", "Previous step", "Lessons", ("Ctrl+PgUp",),
-        "Go back to the previous step of the lesson.", lambda c: c.get(LessonController).steps.back(), _in_lesson,
+        "Go back to the previous step of the lesson.", lambda c: c.get(LessonController).go_back(), _in_lesson,
         formerly=("Step before",),
     ),
     WindowCommand(

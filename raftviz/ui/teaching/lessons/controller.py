@@ -1,13 +1,15 @@
 """Opens lessons in the window, and creates the objects that work with the open lesson."""
 
 from functools import cached_property
-from itertools import pairwise
+from itertools import dropwhile, takewhile
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
 from PySide6.QtCore import QObject, Signal
 
 from raftviz.files.document_kind import DocumentKind, kind_of_file
+from raftviz.teaching.lessons.editions import UNSTORED
+from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
@@ -15,7 +17,7 @@ from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 from raftviz.ui.teaching.lessons.file_reloader import FileReloader
-from raftviz.ui.teaching.lessons.lesson_sequence import UNSTORED, LessonSeries
+from raftviz.ui.teaching.lessons.lesson_sequence import LessonSeries
 from raftviz.ui.teaching.lessons.links import follow_link
 from raftviz.ui.teaching.lessons.polls.audience import Audience
 from raftviz.ui.teaching.lessons.progress_recorder import ProgressRecorder
@@ -74,6 +76,8 @@ class LessonController(QObject):
         """Returns the indexes of the open lesson's steps that give points, however the lesson was opened."""
         self.is_open_homework: Callable[[Lesson], bool] = lambda _: False
         """Returns whether a lesson, which need not be open, can still give points."""
+        self._wants_closing = False
+        active.view.step_left.connect(self._leave_closing)
         for signal in (
             active.changed,
             self.tasks.hint_shown,
@@ -149,6 +153,49 @@ class LessonController(QObject):
     def challenge_rules(self) -> "ChallengeRules | None":
         """Return the rules of the open challenge, or None."""
         return None if self.run is None else self.run.lesson.rules
+
+    # The closing screen
+
+    @property
+    def _has_closing(self) -> bool:
+        run, item = self.run, self.homework_item
+        if run is None or not run.is_finished or run.is_slide or self._is_practice:
+            return False
+        return item is None or (self.ends_homework and (item.has_recap or run.lesson.is_challenge))
+
+    @property
+    def is_closing(self) -> bool:
+        """Whether the result of the lesson replaces its last step."""
+        return self._wants_closing and self._has_closing
+
+    @property
+    def can_finish(self) -> bool:
+        """Whether the closing screen comes next."""
+        return self._has_closing and not self._wants_closing
+
+    def go_forward(self) -> None:
+        """Go to the next step, or from the last step to the closing screen."""
+        if not self.can_finish:
+            self.steps.next()
+            return
+        self.steps.skip_exercises()
+        self.side_trips.close()
+        self.active.view.step_left.emit()
+        self.active.view.clear()
+        self._wants_closing = True
+        self.changed.emit()
+
+    def go_back(self) -> None:
+        """Go to the previous step, or from the closing screen to the finished last step."""
+        if self.run is not None and self.is_closing:
+            self._leave_closing()
+            self.run.blocks.repeat_view_directive()
+            self.active.update()
+        else:
+            self.steps.back()
+
+    def _leave_closing(self) -> None:
+        self._wants_closing = False
 
     # Open and close lessons
 
@@ -268,8 +315,16 @@ class LessonController(QObject):
         )
         self._controller.show_status(f"The list of lessons {change}.")
 
-    def following(self) -> "Lesson | None":
-        """Return the lesson that follows the open lesson. After the last lesson, return None."""
+    def _later_lessons(self) -> "list[Lesson]":
         name = "" if self.run is None else self.run.lesson.name
-        lessons = (lesson for lesson in self.known_lessons() if not lesson.is_challenge)
-        return next((after for lesson, after in pairwise(lessons) if lesson.name == name), None)
+        return [*dropwhile(lambda lesson: lesson.name != name, self.known_lessons())][1:]
+
+    def following(self) -> "Lesson | None":
+        """Return the lesson that follows the open lesson. At the end of the course or the list, return None."""
+        if self.run is None or self.run.lesson.name in [*lesson_numbers()][-1:]:
+            return None
+        return next((lesson for lesson in self._later_lessons() if not lesson.is_challenge), None)
+
+    def following_challenges(self) -> "list[Lesson]":
+        """Return the challenges between the open lesson and the next one."""
+        return [*takewhile(lambda lesson: lesson.is_challenge, self._later_lessons())]

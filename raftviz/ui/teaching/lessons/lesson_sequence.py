@@ -5,9 +5,6 @@ from typing import TYPE_CHECKING, Protocol
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.source import LessonText
 
-UNSTORED = "series/part"
-"""The name of each lesson of a series. No file has this name, and no progress is stored under it."""
-
 
 class LessonSeries(Protocol):
     """The panel shows the progress of the series instead of steps, and its main button calls ``go_on``."""

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import Qt, QTimer
+from PySide6.QtCore import QPoint, Qt, QTimer
 from PySide6.QtGui import QColor, QKeyEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QSizePolicy, QWidget
 
@@ -29,6 +29,12 @@ from raftviz.ui.teaching.lessons.step_page import StepPage
 
 if TYPE_CHECKING:
     from raftviz.ui.teaching.lessons.step_sliders import StepSliders
+
+_LEAST_BELOW = 0.3
+"""The part of the side column that a card below the lesson keeps, however high the task is."""
+
+_ABOVE_SETTINGS = 0.2, 0.45
+"""The least and the most height of the step above the settings, as fractions of the window's height."""
 
 
 class LessonPanel(View):
@@ -70,15 +76,20 @@ class LessonPanel(View):
         back = self.all_lessons, 0, Qt.AlignmentFlag.AlignLeft
         top = row_layout(None, back, (self._part, 1), self.hide_tools, margins=0, spacing=8)
         steps = row_layout(None, (self._segments, 1), self.start_again, margins=0, spacing=2)
-        head = top, self._title, steps, self.series_bar, self._fault, self.step_title
+        self._head = QWidget()
+        head = self._title, steps, self.series_bar, self._fault, self.step_title
+        column_layout(self._head, *head, margins=0, spacing=6)
         leave = self.leave, 0, Qt.AlignmentFlag.AlignLeft
         rest = (self._page, 1), (self.empty, 1), self.counter, leave, self.buttons
-        self._column = column_layout(self, *head, *rest, margins=(18, 8, 10, 10), spacing=6)
+        self._column = column_layout(
+            self, top, self._head, *rest, margins=(18, 8, 10, 10), spacing=6
+        )
         self._add_footer()
         self._connect(context)
         self.refresh()
 
     def _add_footer(self) -> None:
+        self._column.insertStretch(self._column.indexOf(self.buttons), 0)
         self._footer = QWidget(self)
         """Holds the buttons while they are below another panel."""
         self._footer_row = row_layout(self._footer, margins=(18, 0, 10, 10))
@@ -116,6 +127,32 @@ class LessonPanel(View):
         self.buttons.setHidden(is_hidden)
         if focus is not None and self.buttons.isAncestorOf(focus):
             focus.setFocus()
+
+    def share_column(self, height: int, wanted: int) -> int:
+        """Return how many of the ``wanted`` pixels a card below the lesson gets in a column of this height.
+
+        The open task stays in view. If necessary, the heading gives up its room. Without a card, pass 0.
+        """
+        margins = self._column.contentsMargins()
+        rows = (row for row in (self.all_lessons, self._part, self.counter) if not row.isHidden())
+        taken = sum(row.height() + self._column.spacing() for row in rows)
+        free = height - margins.top() - margins.bottom() - taken - self._page.task_height
+        self._head.setHidden(bool(wanted) and free - self._head.height() < wanted)
+        self._page.set_crowded(crowded=bool(wanted))
+        return min(wanted, max(free, round(_LEAST_BELOW * height)))
+
+    def room_for_settings(self, *, is_wanted: bool) -> tuple[int, int] | None:
+        """Shrink the step to its task, or undo this. Return the top and the bottom of the free room in the window."""
+        page, window = self._page, self.window()
+        if not (is_wanted and page.isVisible() and self.buttons.isVisible()):
+            page.limit_height(None)
+            return None
+        least, most = (round(share * window.height()) for share in _ABOVE_SETTINGS)
+        page.limit_height(min(max(least, page.task_height), most))
+        self._column.activate()
+        last = self.counter if self.counter.isVisible() else page
+        top = last.mapTo(window, QPoint(0, last.height())).y()
+        return top, self.buttons.mapTo(window, QPoint()).y()
 
     def focus_step(self) -> None:
         """Give the keyboard focus to the page with the current step."""
@@ -205,6 +242,9 @@ class LessonPanel(View):
         if run and self._plays:
             self._play(run)
             return
+        if self.lessons.can_finish:
+            self.lessons.go_forward()
+            return
         self.lessons.steps.skip_exercises()
         if self.lessons.ends_homework:
             self._actions["homework"].trigger()
@@ -257,7 +297,7 @@ class LessonPanel(View):
                 self.refresh()
 
     def _show_course(self) -> None:
-        self._actions["home-page"].trigger()
+        self._actions["welcome"].trigger()
 
     # Update the panel
 
@@ -386,9 +426,11 @@ class LessonPanel(View):
         self._part.show_text(caption)
         self._part.setToolTip(self.lessons.homework_title if item else lesson.part)
         self._title.setText(item.title if item and run.number in item.steps else lesson.title)
-        self.step_title.setText(run.current.step.title)
+        self.step_title.setText(
+            "Your result" if self.lessons.is_closing else run.current.step.title
+        )
         has_other_title = self.lessons.audience.slide_text or (item and item.is_question)
-        self.step_title.setVisible(bool(run.current.step.title) and not has_other_title)
+        self.step_title.setVisible(bool(self.step_title.text()) and not has_other_title)
         self._segments.show_steps([step.title for step in lesson.steps], run.number, done)
 
     def _show_buttons(self, run: LessonRun) -> None:
@@ -416,8 +458,10 @@ class LessonPanel(View):
             series=series,
             follows_page=is_page,
             can_put_off=bool(item and item.can_put_off),
+            can_finish=self.lessons.can_finish,
+            is_closing=self.lessons.is_closing,
         )
-        if item and is_page:
+        if item and is_page and not self.lessons.is_closing:
             self.buttons.back.setEnabled(run.number > item.steps[0])
         is_main = not self.lessons.side_trips.is_away  # A side trip has its own main button.
         set_style_property(self.buttons.on, "primary", "true" if is_main else "false")

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 from weakref import ref
 
-from raftviz.teaching.lessons.editions import edition_of, work_keys
+from raftviz.teaching.lessons.editions import UNSTORED, edition_of, work_keys
 from raftviz.teaching.lessons.parsing.outline import LessonIds
 from raftviz.teaching.lessons.progress.evidence import Forfeit, is_task_id, step_ids
 from raftviz.teaching.lessons.progress.place import LessonPlace
@@ -14,7 +14,6 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import with_full_stop
-from raftviz.ui.teaching.lessons.lesson_sequence import UNSTORED
 from raftviz.ui.teaching.lessons.unsaved_progress import UnsavedProgress
 
 if TYPE_CHECKING:

@@ -41,6 +41,7 @@ from raftviz.ui.teaching.lessons.point_answers import (
 from raftviz.ui.teaching.lessons.polls.widgets import PollForm, PollResult
 
 YOUR_ANSWER = "your answer"
+RIGHT, WRONG = "✓ Correct.", "✗ Not correct."
 
 TASK_FIRST = "Finish the task above first. Then you can answer."
 NO_MISTAKE = "So the explanation does not apply, and your answer does not count as a mistake."
@@ -158,10 +159,23 @@ class PredictCard(QuestionCard):
         is_muted = self._answer is None and self.departure is None and not self._tried
         text = self._verdict()
         self.verdict = explanation_label(text, self._lessons, self._theme, tone="muted" * is_muted)
+        self._add_judgement()
         self.add(self.verdict)
         self.verdict.setHidden(not text)
         if self.poll is not None and self._slide_text is not None:
             keep_small(self.verdict)
+
+    def _add_judgement(self) -> None:
+        """Say in color whether the student's own answer is right, however it was given."""
+        answer = self._answer
+        if answer is None:
+            is_judged, is_right = bool(self._tried) and self.departure is None, False
+        else:
+            is_judged = answer.is_own and _is_judged(answer) and answer.correct.value is not None
+            is_right = answer.is_right
+        if is_judged:
+            text, tone = (RIGHT, "good") if is_right else (WRONG, "broken")
+            self.add(text_label(text, tone=tone, scale=READING_SCALE))
 
     def _add_again_button(self, run: LessonRun) -> QPushButton | None:
         answer = self._answer
@@ -323,7 +337,7 @@ class PredictCard(QuestionCard):
             place = [*self._answers].index(truth) if truth in self._answers else None
             correct = f"{answer.poll.words(place)} {correct}"
         elif answer.is_right and answer.is_own:
-            correct = "Correct."
+            correct = ""
         elif answer.is_own and _is_guess(question, self._lessons):
             correct = ONLY_A_GUESS
         elif question.about_bug:

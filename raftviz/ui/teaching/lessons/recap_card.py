@@ -1,4 +1,4 @@
-"""The card at the end of a lesson: its topics, and the steps in which the student answered wrongly."""
+"""The closing screen of a lesson: its topics, and the steps in which the student answered wrongly."""
 
 from collections.abc import Callable
 from functools import partial
@@ -7,6 +7,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel
 
 from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.widgets.buttons import push_button, small_button
 from raftviz.ui.base.widgets.labels import text_label
@@ -21,8 +22,14 @@ class RecapCard(StepCard):
     def __init__(
         self, run: LessonRun, lessons: LessonController, prose: Callable[[str], QLabel]
     ) -> None:
-        super().__init__("You have finished this lesson")
+        super().__init__("")
         lesson, answers = run.lesson, lessons.progress.store.answers(run.lesson.ids)
+        ends_course = lesson.name in [*lesson_numbers()][-1:]
+        self.add(
+            prose(
+                f"You have finished {'the last lesson of the course' if ends_course else 'this lesson'}."
+            )
+        )
         if lesson.goals:
             links = (f"[{goal}](word:{goal})" for goal in lesson.goals)
             self.add(prose(f"You have learned about: {', '.join(links)}."))
@@ -31,7 +38,8 @@ class RecapCard(StepCard):
             result += (
                 f" This includes {counted(earlier, 'question')} that this lesson no longer asks."
             )
-        self.add(prose(result if answers else "You have completed all steps."))
+        if answers:
+            self.add(prose(result))
         for number, step in enumerate(lesson.steps):
             if any(answers.get(question.id) is False for question in step.predictions):
                 self._add_mistake(run, number, partial(lessons.steps.go, number))

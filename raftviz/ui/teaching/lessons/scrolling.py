@@ -30,7 +30,8 @@ class StepArea(StretchingPageArea):
         self.pinned: QWidget | None = None
         self._clicked: tuple[QLabel, int] | None = None
         """The text whose link was followed, and the link's y in it. A link can open a panel below this area."""
-        self._is_resizing = False
+        self._is_resizing = self._is_crowded = False
+        self._unlimited = self.maximumHeight()
         self._cover = QWidget(self.viewport())
         """Keeps the text at a distance from the pinned card."""
         self._cover.setAutoFillBackground(True)
@@ -75,6 +76,31 @@ class StepArea(StretchingPageArea):
         if card is not None:
             _lay_out(self)
         self._arrange()
+        self._show_task()
+
+    @property
+    def task_height(self) -> int:
+        """The height in pixels that this area needs to show the whole open task or question."""
+        if self.pinned is None:
+            return 0
+        width = self.width() - self.verticalScrollBar().sizeHint().width() - _MARGIN
+        card = max(self.pinned.heightForWidth(width), self.pinned.height())
+        return card + self.more.sizeHint().height() + 2 * _MARGIN
+
+    def set_crowded(self, *, crowded: bool) -> None:
+        """Set whether a card that the student has opened takes room. Then the task matters more than the text."""
+        self._is_crowded = crowded
+
+    def limit_height(self, height: int | None) -> None:
+        """Leave the room below this height to others, with the task in view. None ends the limit."""
+        self.setMaximumHeight(self._unlimited if height is None else height)
+
+    def _show_task(self) -> None:
+        is_short = self._is_crowded or self.maximumHeight() < self._unlimited
+        if is_short and self.pinned is not None and self._cover.isHidden():
+            bar, card = self.verticalScrollBar(), self.pinned.geometry()
+            lowest = card.bottom() + 1 - self.viewport().height()
+            bar.setValue(min(max(bar.value(), lowest), card.top()))
 
     def scroll_with(self, event: QKeyEvent) -> bool:
         """Scroll if the key is PgUp or PgDown. Return whether it is one of them."""
@@ -140,6 +166,7 @@ class StepArea(StretchingPageArea):
         self.resized.emit()
         self._arrange()
         self._show_clicked()
+        self._show_task()
 
     @guarded
     def keyPressEvent(self, event: QKeyEvent) -> None:

@@ -74,6 +74,8 @@ class StepButtons(QWidget):
         series: str = "",
         follows_page: bool = False,
         can_put_off: bool = False,
+        can_finish: bool = False,
+        is_closing: bool = False,
     ) -> None:
         """Show the buttons that the current step needs, such as “Hint” if the step has hints.
 
@@ -82,7 +84,8 @@ class StepButtons(QWidget):
         In homework with a page, only tasks have help, because the page has none for questions.
         """
         step = run.current
-        self.back.setEnabled(run.number > 0)
+        self.back.setEnabled(run.number > 0 or is_closing)
+        self._help.setHidden(is_closing)
         self.back.setHidden(bool(series))
         self.on.setEnabled(step.is_done or bool(play))
         has_moves = run.session.is_on_whiteboard and bool(step.step.tasks) and not series
@@ -96,6 +99,8 @@ class StepButtons(QWidget):
         self._on_text = "Next"
         if play or series:
             self._on_text = play or series
+        elif can_finish:
+            self._on_text = "Finish"
         elif ends_homework:
             self._on_text = "Back to homework"
         elif run.is_finished and not can_put_off:

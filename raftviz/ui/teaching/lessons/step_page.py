@@ -66,7 +66,8 @@ class StepPage(StepArea):
         same_step = bool(self.shown) and self.shown[0] == state[0]
         self.shown = state
         at = self.verticalScrollBar().value()
-        widgets = self.widgets.for_slide(run, text) if text else self.widgets.for_step(run)
+        create = self.widgets.for_closing if self._lessons.is_closing else self.widgets.for_step
+        widgets = self.widgets.for_slide(run, text) if text else create(run)
         page = self._fill_page(widgets)
         if same_step:
             page.adjustSize()
@@ -98,7 +99,8 @@ class StepPage(StepArea):
         """Return all values on which the widgets depend."""
         step, text = run.current, self._lessons.audience.slide_text
         return (
-            (run.number, id(step.start)),  # Python can reuse the id for another step
+            # Python can reuse the id for another step.
+            (run.number, id(step.start), self._lessons.is_closing),
             run.seen_blocks,
             frozenset(step.done_tasks),
             self.widgets.open_hints(run),

@@ -155,7 +155,9 @@ class StepWidgets:
         if self._lessons.side_trips.is_away:
             return widgets
         widgets += rule_after_tasks(run, self._lessons)
-        return [*widgets, *self._at_the_end(run), *self._exercises(run)]
+        if run.lesson.rules is not None and not run.is_finished:
+            widgets.append(cards.RulesCard(run.lesson.rules))
+        return [*widgets, *self._exercises(run)]
 
     def _exercises(self, run: LessonRun) -> Iterator[QWidget]:
         """Yield a link to each Python exercise of a finished step."""
@@ -201,24 +203,26 @@ class StepWidgets:
                 if card.is_finished:
                     yield from belief_cards(run.current.answers[at], run, self._lessons)
 
-    def _at_the_end(self, run: LessonRun) -> list[QWidget]:
-        """Return the last card of a step: the rules or result of a challenge, or a summary."""
-        if run.lesson.rules is not None:
-            best = self._lessons.progress.store.standing(run.lesson.ids).best
-            if run.is_finished:
-                return [cards.MetCard(run, best, self._lessons)]
-            return [cards.RulesCard(run.lesson.rules)]
-        item = self._lessons.homework_item
-        is_lesson = item.has_recap if item else self._lessons.source is not None
-        has_recap = run.is_finished and is_lesson and not self._lessons.series
-        return [self._recap(run)] if has_recap else []
+    def for_closing(self, run: LessonRun) -> list[QWidget]:
+        """Return the closing screen: the student's result, and the challenges that follow."""
+        self.hint, card = None, self._result(run)
+        card.remove_box()
+        challenges = [] if self._lessons.homework_item else self._lessons.following_challenges()
+        if links := "\n".join(f"- [{found.title}](lesson:{found.name})" for found in challenges):
+            return [card, cards.StepCard("Optional challenges", self._prose(links, run))]
+        return [card]
 
-    def _recap(self, run: LessonRun) -> QWidget:
-        """Return a card with the result of a test, or with the topics and the mistakes of a lesson."""
+    def _result(self, run: LessonRun) -> cards.StepCard:
+        """Return the result of a challenge or a test, or the topics and the mistakes of a lesson."""
+        if run.lesson.is_challenge:
+            best = self._lessons.progress.store.standing(run.lesson.ids).best
+            return cards.MetCard(run, best, self._lessons)
         answers = self._lessons.progress.answers(run)
         if answers and (result := result_of_test(run.lesson, answers)):
-            return cards.StepCard("Your result", self._prose(result, run))
-        return RecapCard(run, self._lessons, lambda text: self._prose(text, run))
+            return cards.StepCard("", self._prose(result, run))
+        return RecapCard(
+            run, self._lessons, lambda text: self._prose(text, run, self._size(PROSE_SCALE))
+        )
 
     def _prose(self, text: str, run: LessonRun, scale: float = READING_SCALE) -> QLabel:
         label = cards.linked_label(self._lessons, scale=scale)

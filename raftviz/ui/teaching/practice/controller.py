@@ -7,6 +7,7 @@ from functools import partial
 
 from PySide6.QtCore import QObject, Signal
 
+from raftviz.teaching.lessons.editions import UNSTORED
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.lessons.puzzles import example_lesson_of, puzzle_lesson
 from raftviz.teaching.lessons.rounds import case_lesson, round_lesson
@@ -29,7 +30,6 @@ from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.teaching.lessons.controller import LessonController
-from raftviz.ui.teaching.lessons.lesson_sequence import UNSTORED
 
 _SLICE_S, _PAUSE_MS = 0.006, 4
 _ROUNDS_BEFORE_PUZZLE = 4
