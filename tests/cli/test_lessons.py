@@ -16,7 +16,9 @@ from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 def test_the_list_shows_the_built_in_lessons_before_the_challenges() -> None:
     status, output = run("list")
     assert status == 0
-    assert output.index("Elections\n") < output.index("Challenges\n")
+    assert (
+        output.index("Elections\n") < output.index("three-split-votes") < output.index("The log\n")
+    )
     assert "why-agree" in output
 
 

@@ -12,6 +12,7 @@ from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
 from raftviz.ui.base.session.arrangement import PAGES, Place, Situation, WindowMode
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.panels.cluster_settings.controller import ClusterSettingsController
 from raftviz.ui.shell.place_sizes import PlaceSizes
 from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.shell.window_parts import WindowParts
@@ -134,7 +135,7 @@ class Layouts(QObject):
 
     def _leave_step(self) -> None:
         self._arrangement.forget(WindowMode.LESSON)
-        self._window.cluster_settings.close()
+        self._window.context.get(ClusterSettingsController).close()
 
     def _leave_lesson(self) -> None:
         self._wants_tools = False

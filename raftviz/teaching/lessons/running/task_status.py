@@ -1,4 +1,4 @@
-"""Say which task is open, and how much of its time limit has passed."""
+"""Say how much of a task's time limit has passed."""
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import BY_WORD
@@ -22,14 +22,4 @@ def stopwatch_text(step: StepProgress, at: int, session: Session) -> str:
             event, word = record.event, limit.arguments[0]
             if isinstance(event, Acted) and type(event.act) is BY_WORD.get(word) and not event.note:
                 return f"Time since the {word}: {ms_text(end.time_us - record.time_us, 0)} ms"
-    return ""
-
-
-def task_reminder(step: StepProgress, session: Session) -> str:
-    """Return the open task, or else the last finished one, for a tool that covers the lesson."""
-    reached = step.step.blocks[: step.block_index + 1]
-    for at, block in reversed([*enumerate(reached)]):
-        if isinstance(block, Task):
-            title = "Done" if at in step.done_tasks else "Try it"
-            return f"{title}: {block.sentence}\n{stopwatch_text(step, at, session)}".rstrip()
     return ""

@@ -76,10 +76,10 @@ class GlossaryView(View):
         meaning = re.sub(r"\[([^\]]+)\]", link, escape(entry.meaning))
         mark = f"background-color: {theme.accent_soft}" if entry is self._marked else ""
         return (
-            f'<tr style="{mark}"><td width="22%"><a name="{_anchor(entry)}"></a>'
+            f'<tr style="{mark}"><td><a name="{_anchor(entry)}"></a>'
             f'<b style="color: {theme.text}">{escape(entry.word)}</b> &nbsp;'
-            f'<span style="color: {theme.muted}">{escape(entry.section)}</span></td>'
-            f'<td style="color: {theme.text}">{meaning}</td></tr>'
+            f'<span style="color: {theme.muted}">{escape(entry.section)}</span><br>'
+            f'<span style="color: {theme.text}">{meaning}</span></td></tr>'
         )
 
     def _follow(self, url: QUrl) -> None:

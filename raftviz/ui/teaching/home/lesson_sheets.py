@@ -57,14 +57,14 @@ class LessonSheets:
             (chapters if numbered else optional).append(
                 tile.arrange(ProgressDots(numbered or items))
             )
-        sheet.add_section("The course", chapters, narrowest=230, most=4)
+        sheet.add_section("The course", chapters, narrowest=210, most=4)
         others = (
             self._entrance(PRACTICE, "Practice", "Five minutes in which you are the server"),
             self._entrance(TESTS, "Test yourself", "Final test, bug of the week"),
         )
         tiles = [tile.arrange() for tile in others]
-        sheet.add_section("Use what you have learned", tiles, narrowest=230, most=4)
-        sheet.add_section("Optional", optional, narrowest=230, most=4)
+        sheet.add_section("Use what you have learned", tiles, narrowest=210, most=4)
+        sheet.add_section("Optional", optional, narrowest=210, most=4)
         return sheet
 
     def _entrance(self, id_: str, title: str, about: str) -> Tile:

@@ -151,7 +151,7 @@ class LessonPanel(View):
         page.limit_height(min(max(least, page.task_height), most))
         self._column.activate()
         last = self.counter if self.counter.isVisible() else page
-        top = last.mapTo(window, QPoint(0, last.height())).y()
+        top = last.mapTo(window, QPoint(0, last.height() + self._column.spacing())).y()
         return top, self.buttons.mapTo(window, QPoint()).y()
 
     def focus_step(self) -> None:

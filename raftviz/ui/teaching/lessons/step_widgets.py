@@ -208,7 +208,7 @@ class StepWidgets:
         self.hint, card = None, self._result(run)
         card.remove_box()
         challenges = [] if self._lessons.homework_item else self._lessons.following_challenges()
-        if links := "\n".join(f"- [{found.title}](lesson:{found.name})" for found in challenges):
+        if links := "\n\n".join(f"[{found.title}](lesson:{found.name})" for found in challenges):
             return [card, cards.StepCard("Optional challenges", self._prose(links, run))]
         return [card]
 

@@ -8,7 +8,6 @@ from PySide6.QtCore import QObject, Signal
 
 from raftviz.core.session.moves import rests
 from raftviz.system.generators import result_of
-from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
@@ -95,15 +94,6 @@ class TaskWatcher(QObject):
         return hints.whiteboard_hints(
             step, next_move, has_acted=has_acted, names_move=not self._gives_points()
         )
-
-    @property
-    def reminder(self) -> str:
-        """The current task, for a tool that covers the lesson, or an empty text."""
-        if (run := self._run) is None:
-            return ""
-        from raftviz.teaching.lessons.running import task_status  # noqa: PLC0415 - slow to import
-
-        return native_keys(task_status.task_reminder(run.current, run.session))
 
     def open_hint(self) -> None:
         """Show the next hint."""

@@ -51,3 +51,24 @@ def test_the_first_frame_imports_no_simulation_and_no_controller() -> None:
     modules = subprocess.check_output([sys.executable, "-c", code], text=True).split()
     slow = ("raftviz.raft", "raftviz.core.sim.world", "raftviz.ui.stage", "raftviz.ui.base.session")
     assert not [module for module in modules if module.startswith(slow)]
+
+
+@pytest.mark.usefixtures("shipped")
+def test_the_course_has_18_lessons() -> None:
+    assert len(Course(ProgressStore()).lessons) == 18
+
+
+@pytest.mark.usefixtures("shipped")
+def test_challenges_follow_the_lessons_of_their_chapter() -> None:
+    course = Course(ProgressStore())
+    for items in course.chapters.values():
+        kinds = [item in course.challenges for item in items]
+        assert kinds == sorted(kinds)
+        assert not kinds[0]
+
+
+@pytest.mark.usefixtures("shipped")
+def test_the_next_chapter_does_not_wait_for_the_challenges() -> None:
+    store = ProgressStore()
+    complete_steps(store, "election-timeouts", 99)
+    assert suggested(store, find_lesson("election-timeouts")) == ("replicating-a-command", 0)

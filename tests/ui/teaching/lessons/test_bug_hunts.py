@@ -191,5 +191,6 @@ def test_the_student_compares_both_runs_and_then_gets_another_bug(
         assert not person.window.compare.view.differences.isVisible()
         person.window.controller.comparing.stop()
 
+        lessons.go_forward()
         press(person, "find-another-bug")
         assert lessons.run.lesson.hidden_variant == next(bug for bug in BUGS if bug != first)

@@ -10,6 +10,7 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.catalog import find_lesson, read_file
 from raftviz.ui.stage.ring.dialogs import ActPrompt
 from raftviz.ui.teaching.lessons.cards import ActionCounter, MetCard
 from raftviz.ui.teaching.lessons.panel import LessonPanel
@@ -65,7 +66,7 @@ def wait(person: Person) -> None:
 
 def start_challenge(person: Person, name: str) -> None:
     """Start a challenge from the overview of the lessons."""
-    click(person.home("Challenges")[name])
+    click(person.home(read_file(find_lesson(name)).part)[name])
 
 
 def best(person: Person, name: str) -> int:
@@ -86,6 +87,7 @@ def test_a_user_solves_a_challenge_improves_the_solution_and_replays_it(
     assert "2" in account(person).count.text()
     type_action(person, "request x=1")
     wait(person)
+    click(place(person).buttons.on)
     card = place(person).findChild(MetCard)
     assert card is not None
     assert "3 actions" in card.words.text()
@@ -97,7 +99,7 @@ def test_a_user_solves_a_challenge_improves_the_solution_and_replays_it(
     wait(person)
     assert best(person, "three-of-five") == 2
     person.press("Ctrl+Shift+W")
-    shown = person.home("Challenges")
+    shown = person.home("The log")
     assert "2 actions" in shown["three-of-five"].accessibleDescription()
     click(shown["replay-three-of-five"])
     qtbot.waitUntil(lambda: person.session.title == "Commit with three servers")
@@ -125,7 +127,7 @@ def test_a_shown_solution_does_not_count_as_the_users_solution(person: Person) -
     assert person.session.moment.state.hosts[1].status.value == "crashed"
     person.press("Alt+Shift+Right")
     assert person.session.moment.state.hosts[1].is_up
-    assert place(person).findChild(MetCard) is None
+    assert not person.window.lessons.can_finish
     person.press("Space")
     person.wait(60, frames=600)
     run = person.window.lessons.run
@@ -146,4 +148,4 @@ def test_without_a_best_solution_there_is_no_replay(person: Person) -> None:
     QApplication.processEvents()
     assert not person.window.command_actions["replay-best"].isEnabled()
     person.press("Ctrl+Shift+W")
-    assert "replay-repair" not in person.home("Challenges")
+    assert "replay-repair" not in person.home("The log")

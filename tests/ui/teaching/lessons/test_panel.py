@@ -94,9 +94,11 @@ class TestTheWholeWay:
         assert person.session.playback.playing
         play(person)
         assert "It is down." in card(place).verdict.text()
+        click(place.buttons.on)
         assert place.buttons.on.text() == ALL_LESSONS
         click(place.buttons.on)
         assert person.window.context.get(HomeController).is_shown
+        assert person.window.context.get(HomeController).page.sheet.id == "learn"
 
     def test_by_keys_foretelling_wrongly(self, person: Person, place: LessonPanel) -> None:
         crash_the_leader(person)
@@ -389,6 +391,7 @@ def test_the_main_button_opens_the_next_lesson_at_the_end(person: Person) -> Non
     person.window.lessons.steps.go(len(run.lesson.steps) - 1)
     view = person.window.panels["lessons"].view
     assert isinstance(view, LessonPanel)
+    click(view.buttons.on)
     assert read_file(find_lesson("split-votes")).title in view.buttons.on.text()
     click(view.buttons.on)
     assert person.window.lessons.run is not None

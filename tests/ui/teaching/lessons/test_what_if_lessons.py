@@ -113,5 +113,6 @@ def test_a_timed_task_stays_in_view_while_the_timeouts_of_all_servers_are_chosen
     assert shows(student, "since the crash: 300 ms")
     student.press("Shift+R")
     popover = person.window.cluster_settings.popover
-    assert "within 2 seconds" in popover.task.text()
+    task = student.place._page.pinned
+    assert task.mapTo(person.window, task.rect().bottomLeft()).y() < popover.y()
     assert popover.scope is None
