@@ -27,6 +27,8 @@ def puzzle_lesson(puzzle: Puzzle) -> str:
     """Return the text of a lesson whose only step is a puzzle."""
     start = _disks(puzzle) if puzzle.topic == OCCUR else _history(puzzle)
     work = _task(puzzle) if puzzle.topic == LOSE else _question(puzzle)
+    if puzzle.topic == SAFE:  # The passengers who still wait would give the answer away.
+        work = directive_text("watch", ["hide: commits, conclusions"]) + "\n" + work
     if puzzle.tiles:
         entries = ", ".join(f"{name(server)} {index}" for server, index in sorted(puzzle.tiles))
         work += "\n" + directive_text("watch", [f"highlight: {entries}"])

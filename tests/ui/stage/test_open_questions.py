@@ -86,6 +86,7 @@ where: value(it, "x") == "1"
 ```
 """
 
+HIDDEN_KEY = {"commits are hidden for now", "commits hidden"}
 ONE_SERVER = "hide: other_servers, terms, votes, commits, roles, timers, heartbeats"
 
 CONCLUSION = re.compile(
@@ -130,6 +131,7 @@ def stage_conclusions(session: Session, moment: Moment) -> Iterator[object]:
         piece.look for piece in logs_pieces(table, grid_for(table, LogsRoom(600, 400, 13, 13)))
     ]
     texts = [look.text for look in looks if isinstance(look, TextLook)]
+    texts = [text for text in texts if text not in HIDDEN_KEY]
     # The key explains the tiles, which show this fact. A deciding server knows it of its own log.
     if "commit_index" in state.details or moment.secrecy.viewpoint:
         key = "this server knows that it is committed", "known as committed"
@@ -315,3 +317,15 @@ def test_a_slide_and_its_page_keep_values_for_a_vote_only_by_name(detail: str) -
     for moment in (slide.session.moment, next(run.moments(run.stretches[0]))):
         assert moment.secrecy.shows_only_facts
         assert shows_values(moment) == (detail == "values")
+
+
+@pytest.mark.parametrize(("hidden", "is_said"), [("indexes", True), ("commits", False)])
+def test_the_key_says_that_a_question_hides_commits_once_they_are_taught(hidden, is_said) -> None:
+    question = "```{predict} Which?\n- [x] One\n- [ ] Two\n```\n"
+    run = start_lesson(f"\n# Ask\n\n```{{watch}}\nhide: {hidden}\n```\n\n{question}")
+    moment = run.session.moment
+    frame = still_frame(moment, (), subject_of(moment, ()))
+    table = logs_table(frame.state, frame.subject)
+    pieces = logs_pieces(table, grid_for(table, LogsRoom(600, 400, 13, 13)))
+    texts = {piece.look.text for piece in pieces if isinstance(piece.look, TextLook)}
+    assert bool(texts & HIDDEN_KEY) is is_said

@@ -14,6 +14,13 @@ def shows_knowledge(state: StageState) -> bool:
     return "commit_index" in state.details or ("commits" in state.details and not is_asked)
 
 
+def question_hides_commits(state: StageState) -> bool:
+    """Return whether tiles are neutral because of a question, and not because commits are not taught yet."""
+    secrecy = state.moment.secrecy
+    is_taught = "commits" not in secrecy.withheld or secrecy.hides_clients
+    return secrecy.hides_conclusions and is_taught and not shows_knowledge(state)
+
+
 def known_commit(state: StageState, host: Host) -> int | None:
     """Return the commit index of a server, or None if it is hidden or not recorded. Students know their own."""
     is_own = host.id == state.moment.secrecy.staging.own_server and "commits" in state.details

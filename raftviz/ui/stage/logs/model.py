@@ -32,7 +32,7 @@ from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.server import Follower, Leader
 from raftviz.ui.stage.logs.focus import LogsFocus, focus_of
 from raftviz.ui.stage.logs.heads import RowHead, head_of
-from raftviz.ui.stage.logs.knowledge import known_commit, read_indexes, shows_knowledge
+from raftviz.ui.stage.logs.knowledge import known_commit, question_hides_commits, read_indexes
 from raftviz.ui.stage.logs.machine import (
     IncomingSnapshot,
     MachineView,
@@ -286,7 +286,7 @@ def logs_table(
         selected_check=check_of(request, hosts[request.target]) if request else None,
         faults="   ·   ".join(_faults(state)),
         has_facts=selects_pointers or any(row.facts for row in rows) or uses_facts(state),
-        hides_commits="commits" in details and not shows_knowledge(state),
+        hides_commits=question_hides_commits(state),
     )
 
 

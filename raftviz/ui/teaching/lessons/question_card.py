@@ -173,7 +173,7 @@ class PredictCard(QuestionCard):
         else:
             is_judged = answer.is_own and _is_judged(answer) and answer.correct.value is not None
             is_right = answer.is_right
-        if is_judged:
+        if is_judged and (is_right or not _is_guess(self._question, self._lessons)):
             text, tone = (RIGHT, "good") if is_right else (WRONG, "broken")
             self.add(text_label(text, tone=tone, scale=READING_SCALE))
 

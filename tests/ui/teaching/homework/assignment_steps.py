@@ -77,4 +77,6 @@ def do_steps(person: Person, count: int, wrong: int = -1) -> None:
             person.window.controller.refresh()
             answer_questions(person, right=run.number != wrong)
         assert run.current.is_done
+        if person.window.lessons.can_finish:
+            person.window.lessons.go_forward()
         person.window.panels["lessons"].view.buttons.on.click()
