@@ -65,4 +65,4 @@ def test_a_note_says_that_further_actions_finish_the_task():
 
 
 def test_a_note_promises_no_way_after_a_wrong_action():
-    assert "no longer works" in outlook_of(played(13, 8, ["crash S2"])).dead_end.sentence
+    assert "has not finished" in outlook_of(played(13, 8, ["crash S2"])).dead_end.sentence

@@ -46,7 +46,7 @@ def _misfits(run: LessonRun, question: Question) -> Iterator[str]:
             answer = "no answer" if value is None else f"“{answer_words(question, value)}”"
             yield (
                 f"if a student also {words}, {answer} is correct, and the explanation does not fit; "
-                "the lesson then offers to restart the step"
+                "the lesson then offers to return to the position of the question"
             )
 
 

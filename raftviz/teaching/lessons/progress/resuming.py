@@ -30,9 +30,7 @@ def place_of(run: LessonRun) -> LessonPlace | None:
     if (end is not None and end.is_done) or number_of_test(run.lesson.name):
         return None
     number, current = run.number, run.current
-    while (after := run.steps.get(number + 1)) and (
-        after.first_moves[:-1] == run.steps[number].log.moves and run.steps[number].is_done
-    ):
+    while run.steps[number].is_done and run.leads_to(number + 1):
         number += 1
     steps = {at: step for at, step in run.steps.items() if at <= number}
     last = steps[number]

@@ -5,10 +5,11 @@ Students may differ from it: they act at other times, and a task can let them ch
 comparison uses only the correct answer, the servers that the question or task names, and the effects of
 actions that the solutions do not contain. Authors do not have to declare anything.
 
-The runs are compared at the start of a step and at each question. An answer that is a server or a
-number may differ, unless the explanation names it. A student who acts between an answer and its
-result, or while the message of a decision is on its way, must restart, too. If the cause lies in an
-earlier step, the restart first runs the solutions of the earlier steps.
+The runs are compared at each question. An answer that is a server or a number may differ, unless the
+explanation names it. The window takes no answer about another cluster, but stored work can contain one. Its
+points depend on this comparison, which must therefore stay the same.
+
+At the start of a step, a stricter comparison decides whether the student's detour ends. It affects no points.
 """
 
 from collections import Counter
@@ -16,6 +17,7 @@ from collections.abc import Iterator, Sequence
 
 import attrs
 
+from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.events import Acted
@@ -24,7 +26,8 @@ from raftviz.core.sim.links.network import HeldFlight
 from raftviz.raft.addresses import name
 from raftviz.raft.server import Leader
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.model import Lesson
+from raftviz.teaching.lessons.blocks import Hint, Prose, StatementBlock, Task
+from raftviz.teaching.lessons.model import LessonStep
 from raftviz.teaching.lessons.parsing.pointer_marks import without_pointers
 from raftviz.teaching.lessons.questions import Question, message_words
 from raftviz.teaching.lessons.running.challenge import Part, is_in
@@ -38,13 +41,12 @@ from raftviz.teaching.lessons.running.explanations import (
 )
 from raftviz.teaching.lessons.running.lost_goals import holders_of
 from raftviz.teaching.lessons.running.step_progress import Answer, Departure, StepProgress
+from raftviz.teaching.lessons.running.trials import action_of
 
-OTHER_ANSWER = "Your run leads to another result than the run that the lesson explains."
-OTHER_NETWORK = "The broken links in your network differ from those that the lesson assumes."
-EXTRA_ACTIONS = "You have performed actions that the lesson does not expect."
-OTHER_POSITION = "Your moves have led to another position than the one that the lesson describes."
+OTHER_NETWORK = "The question is about a network with other working links."
+OTHER_POSITION = "The question is about another position of the cluster."
 ACTED_AFTER_ANSWER = "You changed the cluster before the simulation showed the result."
-ACTED_BEFORE_DECISION = "You changed the cluster while the message was on its way."
+ACTED_BEFORE_DECISION = "The question is about the cluster before your action."
 
 _VISIBLE_IN_STATE = frozenset(
     {"request", "crash", "restart", "pause", "resume", "timeout"}
@@ -136,6 +138,22 @@ class StepCircumstances:
             sum(isinstance(flight, HeldFlight) for flight in self.state.flights.values()),
         )
 
+    def picture(self, *, with_names: bool, with_terms: bool) -> tuple[object, ...]:
+        """Return what a text can say about the cluster. With the clock, omit what the next message changes."""
+        servers, cuts = Counter[tuple[object, ...]](), self.cuts
+        for host in self.state.hosts.values():
+            server, log = host.server, host.server.log
+            commands = tuple(entry.text for entry in log if entry.command is not None)
+            facts: list[object] = [host.status, host.id in self.leaders, cuts[host.id], commands]
+            if with_names:
+                facts.append(host.id)
+            if with_terms:
+                facts += [server.current_term, log.snapshot_index, *(entry.term for entry in log)]
+            if self.state.network.is_whiteboard:
+                facts += [type(server.role), server.commit_index, with_names and server.voted_for]
+            servers[tuple(facts)] += 1
+        return servers, self.setup, self.actions.keys() & _LASTING
+
 
 Place = tuple[int, int | None]
 """The index of a step, and the index of a question's block. None stands for the start of the step."""
@@ -165,19 +183,34 @@ class AssumptionGuard:
         """Whether the student has performed an action on the way to the displayed position."""
         return self._has_acted(self._first)
 
-    def check_start(self, lesson: Lesson, number: int, step: StepProgress) -> None:
-        """At the start of a step, check whether actions in earlier steps have changed its tasks."""
+    def check_start(self, number: int, step: StepProgress) -> None:
+        """Note that a step has begun, and check its first question."""
         if number == 0:
             self._first = step.start.count
-        text = " ".join(f"{task.sentence} {task.condition.text}" for task in step.step.tasks)
-        # Students search for a hidden bug in their own way.
-        is_free = step.is_done or bool(lesson.candidates) or not self.has_student_acted
-        if not is_free and (assumed := self._assumed_at((number, None))):
-            own = StepCircumstances.at(self._session, self._session.cursor, step)
-            can_differ = own.actions - assumed.actions or own.state.network.is_whiteboard
-            if can_differ and (sentence := _difference(text, own, assumed)):
-                step.start_departure = Departure(sentence, is_inherited=True)
         self.check_question(number, step)
+
+    def fits_start(self, number: int, step: StepProgress) -> bool:
+        """Return whether a step has begun with the picture that its author saw.
+
+        If the step names no server, the servers may have swapped their parts.
+        """
+        if not self.has_student_acted or not (assumed := self._assumed_at((number, None))):
+            return True
+        text = " ".join(_texts(step.step))
+        with_names = bool(SERVER.search(text))
+        own, authors = (
+            cluster.picture(with_names=with_names, with_terms=with_names or bool(TERM.search(text)))
+            for cluster in (
+                StepCircumstances.at(self._session, self._session.cursor, step),
+                assumed,
+            )
+        )
+        return own == authors
+
+    def check_verdict(self, number: int, step: StepProgress, correct: float | None) -> None:
+        """Before an answer at the displayed position, check whether the explanation will fit its result."""
+        own = StepCircumstances.at(self._session, self._session.cursor, step, correct)
+        step.question_departure = self._departure(number, step, own, is_answered=True)
 
     def check_question(self, number: int, step: StepProgress) -> bool:
         """Check whether the cluster contradicts the open question. Return whether this has changed."""
@@ -196,7 +229,7 @@ class AssumptionGuard:
                 own = StepCircumstances.at(session, cursor, step)
                 step.question_departure = self._departure(number, step, own)
             if (posed := step.posed.get(step.block_index)) and posed.decision is None:
-                sentence = f"In your cluster, the {message_words(posed.message)} does not come."
+                sentence = f"The question is about a cluster in which the {message_words(posed.message)} comes."
                 step.question_departure = Departure(sentence, is_inherited=True)
             elif posed and self._has_acted(first):
                 step.question_departure = Departure(ACTED_BEFORE_DECISION)
@@ -240,7 +273,7 @@ class AssumptionGuard:
         sentence = _difference(text, own, assumed)
         if is_answered and not sentence and assumed.answer is not None:
             sentence = (
-                "" if fits_explanation(question, own.answer, assumed.answer) else OTHER_ANSWER
+                "" if fits_explanation(question, own.answer, assumed.answer) else OTHER_POSITION
             )
         is_inherited = not own.step_actions - assumed.step_actions
         return Departure(sentence, is_inherited, assumed.answer) if sentence else None
@@ -258,6 +291,21 @@ class AssumptionGuard:
         while place not in self._assumed and (found := next(self._solved, None)):
             self._assumed.setdefault(*found)
         return self._assumed.get(place)
+
+
+def _texts(step: LessonStep) -> Iterator[str]:
+    """Yield the parts of a step in which its author can name servers and terms."""
+    for block in step.blocks:
+        match block:
+            case Prose() | Hint():
+                yield block.text
+            case Task():
+                yield from (block.sentence, block.condition.text)
+            case Question():
+                yield from (block.question, block.because)
+                yield from (option.text for option in block.options)
+            case StatementBlock():
+                yield from map(act_to_text, filter(None, map(action_of, block.statements)))
 
 
 def _word(record: Record) -> str:
@@ -286,7 +334,7 @@ def _difference(text: str, own: StepCircumstances, assumed: StepCircumstances) -
     named = numbers_in(SERVER, text)
     for server in sorted(named & (own.running ^ assumed.running)):
         state = "is not running" if server in own.running else "is running"
-        return f"The lesson assumes that {name(server)} {state}."
+        return f"The question is about a cluster in which {name(server)} {state}."
     own_cuts, assumed_cuts = own.cuts, assumed.cuts
     if any(own_cuts[server] != assumed_cuts[server] for server in named):
         return OTHER_NETWORK
@@ -306,7 +354,7 @@ def _difference_by_actions(text: str, own: StepCircumstances, assumed: StepCircu
         return ""
     if len(own.running) != len(assumed.running):
         running = counted(len(assumed.running), "running server")
-        return f"The lesson assumes {running}, but your cluster has {len(own.running)}."
+        return f"The question is about {running}, but your cluster has {len(own.running)}."
     if sorted(own.cuts.values()) != sorted(assumed.cuts.values()):
         return OTHER_NETWORK
     differs = (
@@ -317,4 +365,4 @@ def _difference_by_actions(text: str, own: StepCircumstances, assumed: StepCircu
         or (bool(recent or TERM.search(text)) and own.term != assumed.term)
         or (bool(INDEX.search(text)) and own.last_index != assumed.last_index)
     )
-    return EXTRA_ACTIONS if differs else ""
+    return OTHER_POSITION if differs else ""

@@ -41,7 +41,7 @@ def repair_hints(repairs: Sequence[Action], naming: Naming) -> list[OfferedHint]
     if not repairs:
         return []
     words = ", and ".join(act_phrase(repair, naming) for repair in repairs)
-    return [OfferedHint(0, "Hint", f"To return to the lesson's own way, first {words}.")]
+    return [OfferedHint(0, "Hint", f"To go on from here, first {words}.")]
 
 
 def whiteboard_hints(

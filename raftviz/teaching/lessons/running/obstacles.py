@@ -1,6 +1,6 @@
 """Say what in the cluster keeps a task open.
 
-The cause is a fact that is true in the future in which the task fails, but not in the future in which it
+The cause is a fact that is true now and in the future in which the task fails, but not in the future in which it
 succeeds. So a fault that belongs to the lesson is never named as the cause.
 """
 
@@ -19,12 +19,12 @@ from raftviz.raft.quorum import is_quorum
 from raftviz.teaching.lessons.requirements import Requirement, parts_of, requirement_of
 
 
-def why_open(condition: Condition, failed: StateView, solved: StateView) -> str:
+def why_open(condition: Condition, now: StateView, failed: StateView, solved: StateView) -> str:
     """Return a sentence about what keeps a condition false in ``failed``, or "" if this is unknown."""
     parts = [part for part in parts_of(condition) if not holds(part, failed)]
     unmet = [requirement_of(node) for part in parts for node in ast.walk(part)]
-    harmless = {*_facts(solved, unmet)}
-    return next((fact for fact in _facts(failed, unmet) if fact not in harmless), "")
+    causes = {*_facts(now, unmet)} - {*_facts(solved, unmet)}
+    return next((fact for fact in _facts(failed, unmet) if fact in causes), "")
 
 
 def holds(part: ast.expr, scene: StateView) -> bool:

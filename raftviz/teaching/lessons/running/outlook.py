@@ -4,16 +4,16 @@ raftviz cannot try everything that a student could do. So a dead end only means 
 worked before an action of the student, and no longer works after it. Authors declare nothing for this.
 On the whiteboard, ``WayFinder`` also tries other moves. A task is called impossible only with a proof.
 
-An action plays until the task is done or the cluster is quiet. Playback pauses earlier if the
-solution must act before then.
+An action plays until the task is done or its result shows. Playback pauses earlier if the
+solution must act before then. ``attempts.py`` tells the student the result.
 """
 
+from collections import Counter
 from collections.abc import Generator, Iterator
 from itertools import dropwhile, islice, takewhile
 
 import attrs
 
-from raftviz.core.explain.action_text import event_words
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.syntax_tree import (
     ActionStatement,
@@ -23,7 +23,16 @@ from raftviz.core.scenario.syntax_tree import (
 )
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.actions.types import Action, Heal, Request, Restart, Resume
+from raftviz.core.sim.actions.types import (
+    Action,
+    Copy,
+    Elect,
+    Heal,
+    ReachVoters,
+    Request,
+    Restart,
+    Resume,
+)
 from raftviz.core.sim.events import Acted
 from raftviz.core.sim.host import Status
 from raftviz.teaching.lessons import model
@@ -46,15 +55,15 @@ from raftviz.teaching.lessons.running.ways import NextMove, NoWay, WayFinder
 _MOST_PLANS = 12
 """If there are more ways to continue the solution, raftviz tries only the most probable ones."""
 
-_SPOILED = "the lesson's own way no longer works"
-_INCOMPLETE = "you can still finish the task, but you must act again"
+_MISSED = "This has not finished the task."
+_INCOMPLETE = "You can still finish the task with further actions, or try again."
 _NO_WAY = "raftviz has found no way to finish the task"
 _IMPOSSIBLE = "The task is now impossible: {}."
 
 
 @attrs.frozen
 class DeadEnd:
-    """An action that misses the task. ``cursor`` and ``progress`` are from before the action.
+    """An attempt that misses the task. *Try again* returns to ``cursor`` and ``progress``.
 
     Without ``progress``, the cause lies before the task or is unknown, so the step must begin again.
     """
@@ -62,8 +71,6 @@ class DeadEnd:
     sentence: str
     cursor: Cursor
     progress: StepProgress | None
-    undone: int = 1
-    """The number of actions since ``cursor``. It is 0 if the student has only waited too long."""
 
 
 @attrs.frozen
@@ -76,6 +83,8 @@ class Outlook:
     """The number of events after which playback pauses, because the last action has had its effects."""
     done_count: int | None = None
     """The number of events after which waiting has done its part, if it is known."""
+    is_urgent: bool = False
+    """Whether the next action must come before the cluster is quiet."""
     dead_end: DeadEnd | None = None
     next_move: NextMove | None = None
     way: Plan = ()
@@ -110,6 +119,32 @@ class LookAhead:
             at: event for at, event in events.items() if isinstance(event, Acted) and not event.note
         }
 
+    def follows_solution(self, step: StepProgress, at: Cursor) -> bool:
+        """Return whether the student's last action can be a part of the solution.
+
+        A student can choose other servers for a fault, and can split a move into several.
+        """
+        planned = [*filter(None, map(action_of, solution_of(step)))]
+        own = [event.act for event in self.actions(step.student_start, at).values()]
+        if not own:
+            return True
+        last = own[-1]
+        if isinstance(last, Copy | Elect | ReachVoters):
+            return any(_is_part_of(last, move) for move in planned)
+        extra = Counter(map(self._kind, own)) - Counter(map(self._kind, planned))
+        return self._kind(last) not in extra
+
+    def ways_back(self, step: StepProgress, at: Cursor) -> list[DeadEnd]:
+        """Return where a new attempt can begin: after the finished tasks, before them, or before the step."""
+        actions, starts = self.actions(step.position, at), []
+        if not actions or self.actions(step.log.end, at):
+            starts.append(step)
+        if actions and (before := self._progress_before(min(actions), step, at)):
+            starts.append(before)
+        ways = [DeadEnd("", start.log.end, start.copy()) for start in starts]
+        restart = DeadEnd("", step.start, None)
+        return [restart] if self._lesson.is_challenge else [*ways, restart]
+
     def looking(self, step: StepProgress, at: Cursor, *, is_paused: bool = False) -> Looking:
         """Calculate the outlook at a position. Unless ``is_paused``, the last action plays its effects first."""
         tasks = [task for n, task in step.current_tasks.items() if n not in step.done_tasks]
@@ -135,15 +170,36 @@ class LookAhead:
         is_halfway = not only_waits and len(rest) < len(solution_of(step))
         if done is not None and not is_halfway:
             return Outlook(needs_time=True, stop_count=done, done_count=done)
-        stop = at.count
-        if recent and not is_paused:
-            stop = yield from self._effects(step, at, rest)
-            stop = yield from self._awaiting_leader(step, at, rest, stop)
+        stop, is_urgent = at.count, False
+        if recent:
+            effects, is_urgent = yield from self._effects(step, at, rest)
+            if not is_paused:
+                stop = yield from self._awaiting_leader(step, at, rest, effects)
         if done is not None:
             return Outlook(needs_time=True, stop_count=min(stop, done), done_count=done)
+        if recent and not (is_paused or is_urgent):
+            stop = yield from self._playing_out(step, at, rest, stop)
         yield Outlook(stop_count=stop)
         judged = yield from self._judging(step, at, rest, plays_on=stop > at.count)
-        return attrs.evolve(judged, stop_count=stop)
+        return attrs.evolve(judged, stop_count=stop, is_urgent=is_urgent)
+
+    def _playing_out(
+        self, step: StepProgress, at: Cursor, rest: Plan, stop: int
+    ) -> Generator[None, None, int]:
+        """Return after how many events the result of an attempt shows. A good beginning pauses at ``stop``."""
+        can_go_on = any(map(word_of, rest)) and (
+            yield from StepTrial(self._session, at, step).running(rest)
+        )
+        if can_go_on and self.follows_solution(step, at):
+            return stop
+        told = yield from StepTrial(self._session, at, step).reaching_result()
+        end = told or (yield from StepTrial(self._session, at, step).playing_out())
+        if can_go_on and not told:
+            late = StepTrial(self._session, at, step)
+            yield from late.reaching(end)
+            if not (yield from late.running(rest)):
+                return stop
+        return end
 
     def _looking_for_moves(self, step: StepProgress, at: Cursor) -> Looking:
         """On the whiteboard, find the next move. Only a proof is told before all searches have ended."""
@@ -160,7 +216,7 @@ class LookAhead:
         """Find the latest move before which a way was left."""
         proven = found.proof and _IMPOSSIBLE.format(found.proof)
         history, moves = self._session.history, self.actions(step.position, at)
-        for undone, (number, event) in enumerate(reversed(moves.items()), 1):
+        for number, event in reversed(moves.items()):
             before = self._progress_before(number, step, at)
             if before is None:
                 break
@@ -168,7 +224,7 @@ class LookAhead:
             earlier = yield from self._ways.finding(before, cursor, explores=explores)
             if not isinstance(earlier, NoWay):
                 title = self._ways.title_of(event.act, history.state_at(at.branch, number))
-                return DeadEnd(proven or f"After “{title}”, {_NO_WAY}.", cursor, before, undone)
+                return DeadEnd(proven or f"After “{title}”, {_NO_WAY}.", cursor, before)
         return DeadEnd(proven or f"In this position, {_NO_WAY}.", step.start, None)
 
     def _progress_before(self, number: int, step: StepProgress, at: Cursor) -> StepProgress | None:
@@ -192,7 +248,7 @@ class LookAhead:
         trial = yield from self._solving(step, at, waits_first=plays_on and waited is not None)
         if trial.open:
             failed = waited if waited and waited.open else trial
-            return Outlook(dead_end=(yield from self._dead_end(step, at, _SPOILED, failed)))
+            return Outlook(dead_end=(yield from self._dead_end(step, at, _MISSED, failed)))
         needed = (placed for placed in self._repairs(step, at) if placed in trial.plan)
         outlook = Outlook(way=trial.plan, repairs=tuple(filter(None, map(action_of, needed))))
         if waited is None or not waited.open:
@@ -200,22 +256,24 @@ class LookAhead:
         note = yield from self._dead_end(step, at, _INCOMPLETE, waited)
         return attrs.evolve(outlook, dead_end=note)
 
-    def _effects(self, step: StepProgress, at: Cursor, rest: Plan) -> Generator[None, None, int]:
-        """Return after how many events the cluster is quiet, or the solution must act before it is too late."""
+    def _effects(
+        self, step: StepProgress, at: Cursor, rest: Plan
+    ) -> Generator[None, None, tuple[int, bool]]:
+        """Return after how many events the cluster is quiet or the solution must act, and whether it must."""
         waits = tuple(takewhile(lambda placed: not word_of(placed), rest))
         trial = StepTrial(self._session, at, step)
         if not (yield from trial.waiting(waits)):
-            return (yield from StepTrial(self._session, at, step).settling())
+            return (yield from StepTrial(self._session, at, step).settling()), False
         early = len(trial.world.branch)
         quiet = yield from trial.settling()
         if quiet == early or not (yield from StepTrial(self._session, at, step).running(rest)):
-            return quiet
+            return quiet, False
         late = StepTrial(self._session, at, step)
         yield from late.reaching(quiet)
         # An action that the student has performed too early can be repeated, so it needs no pause.
         left = rest[len(waits) :]
         in_order = tuple(dropwhile(lambda placed: placed not in left, solution_of(step)))
-        return quiet if (yield from late.running(in_order)) else early
+        return (quiet, False) if (yield from late.running(in_order)) else (early, True)
 
     def _awaiting_leader(
         self, step: StepProgress, at: Cursor, rest: Plan, stop: int
@@ -306,60 +364,27 @@ class LookAhead:
             acts.append(Heal())
         return tuple(NumberedStatement(ActionStatement(act), 0) for act in acts)
 
-    def _suspects(self, step: StepProgress, at: Cursor) -> Iterator[tuple[int, Acted]]:
-        """Yield the actions that can be a mistake, with their numbers, the latest one first.
-
-        If the student has crashed a wrong server and then the right one, the mistake is the first crash.
-        """
-        statements = (placed.statement for placed in solution_of(step))
-        planned = [
-            statement.act for statement in statements if isinstance(statement, ActionStatement)
-        ]
-        actions = self.actions(step.position, at)
-        varied = {event.act.word for event in actions.values() if event.act not in planned}
-        for number, event in reversed(actions.items()):
-            if event.act not in planned or event.act.word not in varied:
-                yield number, event
-
     def _dead_end(
         self, step: StepProgress, at: Cursor, verdict: str, failed: StepTrial
     ) -> Generator[None, None, DeadEnd]:
-        """Find the latest action before which the solution still worked, and say what it has changed."""
-        actions, task = self.actions(step.position, at), failed.open[min(failed.open)]
-        now = StepTrial(self._session, at, step)
+        """Find the latest start from which the solution works, and say what keeps the task open."""
+        task, now = failed.open[min(failed.open)], StepTrial(self._session, at, step)
         conditions = [task.condition for task in now.open.values()]
-        proof = why_impossible(conditions, now.world, solution_of(step))
-        proven = proof and _IMPOSSIBLE.format(proof)
-        if not proof and (missed := (yield from self._missed_moment(step, at))):
-            return missed
-        for number, event in self._suspects(step, at):
-            cursor, before = self._before.get(number, (None, step))
-            if cursor is None or before.position != step.position:
-                break
-            if cursor.branch.shared_with(at.branch) < number:
-                continue
-            solved = yield from self._solving(before, cursor)
-            if not solved.open:
-                naming = self._session.history.naming_in(at.branch)
-                words = event_words(event, at.branch[number].part, "a message", naming=naming)
-                cause = why_open(task.condition, failed.world, solved.world)
-                sentence = proven or f"After “{words}”, {verdict}. {cause}".strip()
-                return DeadEnd(sentence, cursor, before, sum(later >= number for later in actions))
-        return DeadEnd(proven or f"In this position, {verdict}.", step.start, None)
+        proof, cause = why_impossible(conditions, now.world, solution_of(step)), ""
+        for way in self.ways_back(step, at):
+            if way.progress is not None:
+                solved = yield from self._solving(way.progress, way.cursor)
+                if not solved.open:
+                    cause = why_open(task.condition, now.world, failed.world, solved.world)
+                    break
+        sentence = _IMPOSSIBLE.format(proof) if proof else f"{cause} {verdict}".strip()
+        return attrs.evolve(way, sentence=sentence)
 
-    def _missed_moment(
-        self, step: StepProgress, at: Cursor
-    ) -> Generator[None, None, DeadEnd | None]:
-        """If the solution still worked after the last action, return the way back to this moment."""
-        cursor = step.position
-        if actions := self.actions(step.position, at):
-            count = max(actions) + 1
-            cursor = Cursor(at.branch, count, at.branch.time_at(count))
-        only_waits = not any(map(word_of, next(self._plans(step, at))))
-        if only_waits or cursor.count >= at.count:
-            return None
-        done = {block: end for block, end in step.done_tasks.items() if end.count <= cursor.count}
-        before = attrs.evolve(step.copy(), done_tasks=done)
-        if (yield from self._solving(before, cursor)).open:
-            return None
-        return DeadEnd(f"The moment to act has passed, so {_SPOILED}.", cursor, before, undone=0)
+
+def _is_part_of(move: Copy | Elect | ReachVoters, planned: Action) -> bool:
+    """Return whether a move belongs to the same election, or copies to some of the same servers."""
+    if not isinstance(planned, Copy | Elect | ReachVoters) or planned.targets[0] != move.targets[0]:
+        return False
+    if isinstance(move, Copy):
+        return isinstance(planned, Copy) and {*move.targets} <= {*planned.targets}
+    return not isinstance(planned, Copy)

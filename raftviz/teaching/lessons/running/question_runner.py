@@ -3,6 +3,7 @@
 from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.syntax_tree import NumberedStatement
 from raftviz.core.session.session import Session
+from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.blocks import LessonAction, PlayedAction
 from raftviz.teaching.lessons.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.arrival import decided
@@ -159,6 +160,27 @@ class QuestionRunner:
         first = shared_events(self._progress.current.start, branch)
         earlier = self._session.checker.violations_at(branch, violation.event)
         return all(other.event < first for other in earlier)
+
+    def check_verdict(self) -> bool:
+        """Simulate the open question, and return whether an answer would get a verdict. If not, note why."""
+        step, session = self._progress.current, self._session
+        self.check_assumptions()
+        question, shown = step.question, session.cursor
+        if question is None or question.about_bug or step.question_departure:
+            return step.question_departure is None
+        if not any(session.branch.acts(shared_events(step.position, shown.branch), shown.count)):
+            if step.returned_to == step.block_index:
+                return True
+            if shown != step.position:
+                session.restore_cursor(step.position)
+        try:
+            correct = self.correct_answer(question).value
+        except ScriptError:  # The lesson's actions are impossible in this cluster.
+            correct = None
+        self._guard.check_verdict(self._progress.number, step, correct)
+        if session.cursor != shown:
+            session.restore_cursor(shown)
+        return step.question_departure is None
 
     def check_assumptions(self) -> bool:
         """Check whether the cluster contradicts the open question. Return whether this has changed."""

@@ -37,7 +37,7 @@ from raftviz.teaching.lessons.running.reveals import RevealPlayer
 from raftviz.teaching.lessons.running.run_progress import LessonState, RunProgress
 from raftviz.teaching.lessons.running.solver import StepSolver
 from raftviz.teaching.lessons.running.step_observer import StepObserver
-from raftviz.teaching.lessons.running.step_progress import Departure, StepProgress, shared_events
+from raftviz.teaching.lessons.running.step_progress import Answer, StepProgress, shared_events
 from raftviz.teaching.lessons.running.stop_contexts import stop_context_of
 
 
@@ -69,6 +69,8 @@ class LessonRun:
         self.reveals = RevealPlayer(session, self.observer)
         self.look_ahead = LookAhead(session, blocks, lesson)
         self._demonstration: Demonstration | None = None
+        self._entered_with: dict[int, tuple[LessonMove, ...]] = {}
+        """The student's own moves before each step. After a detour, the step begins with other moves."""
         self._hide_causes()
         if lesson.hidden_variant:
             session.history.hidden_variants = frozenset({lesson.hidden_variant})
@@ -209,10 +211,9 @@ class LessonRun:
         return start
 
     def undo(self, dead_end: DeadEnd) -> None:
-        """Continue on a new branch before the action that led to a dead end. Its tasks are open again."""
+        """Continue on a new branch before an attempt that has missed. Its tasks are open again."""
         if dead_end.progress is None:
-            self.current.start_departure = Departure(dead_end.sentence, is_inherited=True)
-            self.reset()
+            self.reset(is_exact=not self.lesson.candidates)
             return
         self.reveals.forget()
         self.blocks.open_branch(dead_end.cursor, f"step {self.number + 1}, new attempt")
@@ -236,7 +237,7 @@ class LessonRun:
         # The first actions of a step belong to the lesson. Only later events can finish a task.
         self.current.student_start = self.session.cursor
         self.current.log = MoveLog(moves, self.session.cursor)
-        self.guard.check_start(self.lesson, number, self.current)
+        self.guard.check_start(number, self.current)
         self.observer.skip_events()
         self.session.come_to_rest()
 
@@ -255,15 +256,60 @@ class LessonRun:
         self.reveals.leave()
         number, moves = self.number + 1, self._moves_to_next_step()
         known = self.steps.get(number)
-        if known and known.is_done and not known.is_solved_by_lesson and known.first_moves == moves:
+        if known and known.is_done and not known.is_solved_by_lesson and self.leads_to(number):
             self.go(number)
             return True
+        self._entered_with[number] = moves
         if known:  # The earlier attempt must not be the future of the new one.
             self.blocks.open_branch(self.current.position, f"step {number + 1}")
         else:
             self.blocks.return_to_lesson(f"step {number + 1}")
         self.begin(number, moves)
         return True
+
+    def leads_to(self, number: int) -> bool:
+        """Return whether the step with this index has begun after the present work on the previous step."""
+        step, previous = self.steps.get(number), self.steps[number - 1]
+        moves = (*previous.log.moves, LessonMove("next", number))
+        return step is not None and moves in (step.first_moves, self._entered_with.get(number))
+
+    def next_without_detour(self) -> bool:
+        """Like ``next``, but if the next step is not true of the student's cluster, use that of the solutions.
+
+        Stored moves replay with ``next``: after a detour, they contain the solutions.
+        """
+        known, failures = self.steps.get(self.number + 1), len(self.blocks.failures)
+        try:
+            if not self.next():
+                return False
+            if self.current is known or self.is_slide or number_of_test(self.lesson.name):
+                return True
+            # The later steps of a hunt are about the run that the student has found.
+            fits = bool(self.lesson.candidates) or (
+                len(self.blocks.failures) == failures
+                and self.guard.fits_start(self.number, self.current)
+            )
+        except ScriptError:  # The step's first actions are impossible in this cluster.
+            fits = False
+        if not (fits and self.questions.check_verdict()):
+            self.reset(is_exact=True)
+            self.current.returned_to = self.current.block_index
+        return True
+
+    def return_to_question(self) -> None:
+        """Go to a position that fits the open question, on a new branch. Finished tasks and answers stay."""
+        step = self.current
+        self.reveals.forget()
+        self.blocks.return_to_lesson(f"step {self.number + 1}, question")
+        self.observer.skip_events()
+        if not self.questions.check_verdict():
+            self.reset(is_exact=True)
+            for _ in chain([None], self._solver.solving(step.step, 0, _own_answers(step))):
+                if self.current.block_index >= step.block_index:
+                    break
+            self.current.returned_to, self.current.wrong_tries = step.block_index, step.wrong_tries
+            self.current.is_solved_by_lesson = step.is_solved_by_lesson
+        self.session.come_to_rest()
 
     def _moves_to_next_step(self) -> tuple[LessonMove, ...]:
         return (*self.current.log.moves, LessonMove("next", self.number + 1))
@@ -309,7 +355,9 @@ class LessonRun:
             return seen
         return seen.union(range(max(at for at in self.steps if at < number), number))
 
-    def _solve_steps(self, first: int, number: int) -> tuple[LessonMove, ...]:
+    def _solve_steps(
+        self, first: int, number: int, *, keeps_mistakes: bool = False
+    ) -> tuple[LessonMove, ...]:
         """On a new branch, run the solutions from the step ``first`` up to the start of step ``number``.
 
         Return the moves that lead to this start.
@@ -317,9 +365,13 @@ class LessonRun:
         moves = self.steps[first].first_moves
         self.blocks.open_branch(self.steps[first].start, f"solutions before step {number + 1}")
         for at in range(first, number):
+            # A resumed lesson shows the answers in these moves, so they repeat the student's mistakes.
+            own = _own_answers(self.steps[at]) if keeps_mistakes and at in self.steps else {}
+            mistakes = {block: answer for block, answer in own.items() if not answer.is_right}
             self.begin(at, moves)
-            self.current.is_skipped = True
-            self.solve(self.lesson.steps[at])
+            self.current.is_skipped = self.current.is_solved_by_lesson = True
+            for _ in self._solver.solving(self.lesson.steps[at], 0, mistakes):
+                pass
             moves = self._moves_to_next_step()
             if self.current.is_done:
                 self.blocks.return_to_lesson(f"step {at + 2}")
@@ -329,27 +381,30 @@ class LessonRun:
         """Return the position at which the current step begins again, and the moves that lead to it.
 
         If earlier steps have left a cluster that contradicts the text, run their solutions first.
-        With ``is_exact``, do this after any action of the student.
+        With ``is_exact``, always do this.
         """
-        differs = is_exact and self.number > 0 and self.guard.has_student_acted
+        differs = is_exact and self.number > 0
         if not (differs or self.current.has_inherited_departure) or number_of_test(
             self.lesson.name
         ):
             return self.current.start, self.current.first_moves
         number, steps = self.number, dict(self.steps)
         try:
-            moves = self._solve_steps(0, number)
+            moves = self._solve_steps(0, number, keeps_mistakes=True)
         finally:
             self.progress.number, self.progress.steps = number, steps
         return self.session.cursor, moves
 
-    def reset(self) -> None:
-        """Restart the current step on a new branch. Keep the previous branch with the student's actions."""
-        start, moves = self._start_of_attempt()
+    def reset(self, *, is_exact: bool = False) -> None:
+        """Restart the current step on a new branch. Keep the opened hints, and the student's branch.
+
+        With ``is_exact``, begin with the cluster that the solutions of the earlier steps leave.
+        """
+        start, moves = self._start_of_attempt(is_exact=is_exact)
         self.progress.forget_polls()
         if self.session.branch is not start.branch or len(start.branch) > start.count:
             self.blocks.open_branch(start, f"step {self.number + 1}, new attempt")
-        hints = min(self.current.hints, len(self.current.step.hints))
+        hints = self.current.hints
         self.begin(self.number, moves)
         self.current.hints = hints
 
@@ -371,8 +426,8 @@ class LessonRun:
     def show_tasks(self) -> None:
         """Like ``show_solution``, but only for the open tasks. Earlier answers stay, and no question is answered."""
         first, last = self.current.first_open_block, self.current.last_open_block
-        given = {at: answer for at, answer in self.current.answers.items() if answer.is_scored}
-        start, moves = self._start_of_attempt(is_exact=True)
+        given = _own_answers(self.current)
+        start, moves = self._start_of_attempt(is_exact=self.guard.has_student_acted)
         self.blocks.open_branch(start, f"step {self.number + 1}, solution")
         self.begin(self.number, moves)
         states = []
@@ -423,6 +478,10 @@ class LessonRun:
         """
         self.current.is_solved_by_lesson = True
         return self._solver.solving(step, delay_us, {})
+
+
+def _own_answers(step: StepProgress) -> dict[int, Answer]:
+    return {at: answer for at, answer in step.answers.items() if answer.is_scored}
 
 
 def solved_situations(lesson: model.Lesson) -> Iterator[tuple[Place, StepCircumstances]]:

@@ -116,6 +116,11 @@ class Answer:
         return self.is_own and (departure is None or departure.is_after_answer or self.is_right)
 
     @property
+    def has_verdict(self) -> bool:
+        """Whether the student sees the result, and has answered about the cluster that the question means."""
+        return self.is_revealed and (self.departure is None or self.departure.is_after_answer)
+
+    @property
     def is_own(self) -> bool:
         """Whether a single student gave this answer, and not a class or the lesson's solution."""
         return self.poll is None and not self.by_lesson
@@ -189,8 +194,8 @@ class StepProgress:
     hints: int = 0
     compared_runs: ComparedRuns | None = None
     """The student's actions with the bug and without the bug, if the step compares them."""
-    start_departure: Departure | None = None
-    """How the cluster differed from the text when the step began, or None."""
+    returned_to: int | None = None
+    """The index of the block at which the lesson has left the student's detour for the solutions, or None."""
     question_departure: Departure | None = None
     """How the cluster differs from what the open question assumes, or None."""
     position: Cursor = attrs.Factory(lambda self: self.start, takes_self=True)
@@ -238,7 +243,7 @@ class StepProgress:
     def has_inherited_departure(self) -> bool:
         """Whether the step must begin with another cluster, so that its text is true."""
         of_answers = (answer.departure for answer in self.answers.values())
-        departures = (self.start_departure, self.question_departure, *of_answers)
+        departures = (self.question_departure, *of_answers)
         return any(departure.is_inherited for departure in departures if departure)
 
     def block_at(self, at: int) -> Block:
@@ -247,7 +252,7 @@ class StepProgress:
 
     @property
     def open_decision(self) -> OpenDecision | None:
-        """The decision that the student can make now. After a departure, the student must restart the step."""
+        """The decision that the student can make now. After a departure, there is none."""
         question = None if self.question_departure else self.question
         return question.decision if isinstance(question, DecisionQuestion) else None
 

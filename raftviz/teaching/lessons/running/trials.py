@@ -11,6 +11,7 @@ from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.actions.types import Action, MessageAction
 from raftviz.core.sim.events import TimedOut
 from raftviz.core.sim.history import Branch, State
@@ -18,7 +19,7 @@ from raftviz.core.sim.units import US_PER_S
 from raftviz.core.sim.world import World
 from raftviz.raft.server import Leader
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.lessons.blocks import Solution
+from raftviz.teaching.lessons.blocks import AttemptResult, Solution
 from raftviz.teaching.lessons.running.step_progress import StepProgress, shared_events
 from raftviz.tools.consequences.future import is_quiet
 
@@ -32,6 +33,12 @@ MAX_EVENTS = 6_000
 
 _CALM_US = US_PER_S // 4
 """If no server changes for this time, the effects of an action have arrived."""
+
+_SHORTEST_US = US_PER_S // 10
+"""An attempt that changes no server plays for this time, so that the student sees the cluster go on."""
+
+_MOST_TIMEOUTS = 2
+"""An attempt plays until a server has timed out this often. Further elections show nothing new."""
 
 _SLICE = 60
 """The number of events that a trial simulates at once. This takes about three milliseconds."""
@@ -147,6 +154,48 @@ class StepTrial:
                 count, calm = len(world.branch), True
             if len(world.branch) % _SLICE == 0:
                 yield
+        return count
+
+    @property
+    def result(self) -> AttemptResult | None:
+        """The author's first sentence about the open tasks whose condition is true now, or None."""
+        results = (result for task in self.open.values() for result in task.results)
+        return next((result for result in results if result.condition.holds(self.world)), None)
+
+    def reaching_result(self) -> Generator[None, None, int | None]:
+        """Return after how many events another ``result`` becomes true, or None if waiting brings none."""
+        world, first, end_us = self.world, self.result, self.world.time_us + WAITING_US
+        while any(task.results for task in self.open.values()):
+            if world.next_us() > end_us or len(world.branch) >= self._last:
+                break
+            yield from self.reaching(len(world.branch) + 1)
+            if self.result not in (None, first):
+                return len(world.branch)
+        return None
+
+    def playing_out(self) -> Generator[None, None, int]:
+        """Like ``settling``, but also wait for the elections that an action causes."""
+        world, timeouts = self.world, Counter[int]()
+        count, state, calm = len(world.branch), _essentials(world), is_quiet(world)
+        start_us = changed_us = world.time_us
+        while self.open and len(world.branch) < self._last:
+            end_us = start_us + 2 * WAITING_US
+            if leader_of(world.hosts):
+                end_us = min(end_us, changed_us + 2 * _CALM_US)
+            if world.next_us() > end_us:
+                break
+            yield from self.reaching(len(world.branch) + 1)
+            event, now = world.branch[len(world.branch) - 1].event, _essentials(world)
+            if now != state:
+                if isinstance(event, TimedOut):
+                    timeouts[event.server] += 1
+                    if timeouts[event.server] > _MOST_TIMEOUTS:
+                        break
+                count, calm, state, changed_us = len(world.branch), False, now, world.time_us
+            if not calm and is_quiet(world):
+                count, calm = len(world.branch), True
+            if changed_us == start_us and world.time_us <= start_us + _SHORTEST_US:
+                count = len(world.branch)
         return count
 
     def reaching(self, count: int) -> Iterator[None]:

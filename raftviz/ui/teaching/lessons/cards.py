@@ -14,8 +14,8 @@ from raftviz.teaching.lessons.blocks import Bugfix, PlayedAction, Task, WritingT
 from raftviz.teaching.lessons.model import ChallengeRules
 from raftviz.teaching.lessons.parsing.pointer_marks import POINTER
 from raftviz.teaching.lessons.questions import Question
+from raftviz.teaching.lessons.running.attempts import AttemptFeedback
 from raftviz.teaching.lessons.running.challenge import ActionCount, action_names
-from raftviz.teaching.lessons.running.outlook import DeadEnd
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer, Departure
 from raftviz.teaching.write_raft.exercises import ERROR, NOT_WRITTEN, SURVIVED, exercise_of
@@ -25,7 +25,7 @@ from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import link_button, push_button
 from raftviz.ui.base.widgets.code_comparison import comparison_html, fits_side_by_side
-from raftviz.ui.base.widgets.labels import TASK_SCALE, text_label
+from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import (
     Item,
     StretchedItem,
@@ -162,22 +162,6 @@ class QuestionCard(StepCard):
         """To save space, show only the student's answer and the correct answer."""
 
 
-class DepartureCard(StepCard):
-    """Says that the cluster is not the one that the text describes, and offers to restart the step."""
-
-    def __init__(self, departure: Departure, lessons: LessonController) -> None:
-        self.restart = restart_button(lessons)
-        text = text_label(f"{departure.sentence} So the text may not fit your cluster.")
-        button = self.restart, 0, Qt.AlignmentFlag.AlignLeft
-        super().__init__("Your cluster differs from the lesson", text, button)
-
-
-def restart_button(lessons: LessonController) -> QPushButton:
-    """Return a button that restarts the step with the cluster that its text describes."""
-    tip = "Begin this step again with the cluster that the lesson describes."
-    return push_button("Restart step", lessons.steps.reset, tip=tip)
-
-
 class TaskCard(StepCard):
     """Shows tasks for the student. Finished tasks have a check mark."""
 
@@ -187,7 +171,7 @@ class TaskCard(StepCard):
         self.remove_box()
         self._theme, self._scale = theme, scale
         self.is_finished = True
-        self.undo: QPushButton | None = None
+        self.retry: QPushButton | None = None
         self._stopwatches: dict[QLabel, Callable[[], str]] = {}
 
     def add_stopwatch(self, text: Callable[[], str]) -> None:
@@ -203,15 +187,14 @@ class TaskCard(StepCard):
             label.setText(text())
             label.setVisible(bool(label.text()))
 
-    def add_dead_end(self, dead_end: DeadEnd, undo: Callable[[], None]) -> None:
-        """Say why an action has missed the open task, and offer to go back."""
-        titles = {0: "Go back in time", 1: "Undo this action"}
-        title = titles.get(dead_end.undone, f"Undo {dead_end.undone} actions")
-        tip = "Go back to a moment from which you can finish the task."
-        self.undo = push_button(title if dead_end.progress else "Restart step", undo, tip=tip)
+    def add_feedback(self, feedback: AttemptFeedback, try_again: Callable[[], None]) -> None:
+        """Say what has come of an attempt. If it has missed the open task, offer to go back."""
         self.column.addSpacing(4)
-        text = text_label(dead_end.sentence, tone="accent")
-        self.add(text, (self.undo, 0, Qt.AlignmentFlag.AlignLeft))
+        self.add(text_label(feedback.sentence, scale=READING_SCALE, tone="accent"))
+        if feedback.retry:
+            tip = "Go back to a moment from which you can finish the task."
+            self.retry = push_button("Try again", try_again, tip=tip)
+            self.add((self.retry, 0, Qt.AlignmentFlag.AlignLeft))
 
     def add_task(self, task: Task | PlayedAction, lessons: LessonController, *, done: bool) -> None:
         """Add a task at the bottom."""

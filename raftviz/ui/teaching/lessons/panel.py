@@ -286,7 +286,7 @@ class LessonPanel(View):
         tasks, run = self.lessons.tasks, self.lessons.run
         outlook = (
             self._play_text,
-            tasks.dead_end,
+            tasks.feedback,
             tasks.hints,
             self._page.widgets.task_note,
         )

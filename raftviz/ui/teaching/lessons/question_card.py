@@ -21,13 +21,13 @@ from raftviz.ui.base.widgets.buttons import (
     CodeButton,
     OptionButton,
     link_button,
+    push_button,
 )
 from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, text_label
 from raftviz.ui.teaching.lessons.cards import (
     QuestionCard,
     explanation_label,
     mark_icon,
-    restart_button,
     sentence_label,
 )
 from raftviz.ui.teaching.lessons.controller import LessonController
@@ -49,7 +49,8 @@ _WATCH = "Watch the simulation. The correct answer will appear here."
 ONLY_A_GUESS = "You could not know this, so your guess is no mistake."
 TRY_AGAIN = "Try another answer."
 STILL_COUNTS = "So the explanation does not apply. Your answer still counts."
-RESTART_FIRST = "The question is about another cluster. Restart the step before you answer."
+WITHOUT_CHANGE = "This is the result without your change:"
+RETURN_FIRST = "Go there before you answer. Your finished tasks still count."
 
 
 def _is_guess(question: Question, lessons: LessonController) -> bool:
@@ -110,7 +111,7 @@ class PredictCard(QuestionCard):
         """Whether the student must finish a task before the answer."""
         open_departure = step.question_departure if self._is_open else None
         self.departure = open_departure if answer is None else answer.departure
-        self._is_open &= not lessons.steps.needs_restart
+        self._is_open &= not lessons.steps.needs_return
         self.note = self.add_note(lessons, question, answer)
         self.choices: list[OptionButton] = []
         self.form: AnswerForm | None = None
@@ -121,7 +122,7 @@ class PredictCard(QuestionCard):
         self._answers, is_code = answers, question.about_bug == "code"
         is_slide_code = is_code and lessons.audience.sees_slide
         if answer is not None and answer.poll is not None:
-            truth = answer.correct.value if _is_judged(answer) else None
+            truth = answer.correct.value if answer.has_verdict else None
             right = [value for value in answers if question.is_part_of(value, truth)]
             self.result = PollResult(answers, answer.poll, theme, right, is_code=is_slide_code)
             self.marked.append(self.result)
@@ -138,7 +139,7 @@ class PredictCard(QuestionCard):
             self.column.setContentsMargins(6, 8, 6, 8)
             self.column.setSpacing(5)
         self._add_verdict()
-        self.restart = self._add_restart_button()
+        self.way_back = self._add_way_back()
         self.again = self._add_again_button(run)
 
     def _add_question(self, question: Question, *, is_answered: bool) -> None:
@@ -171,7 +172,7 @@ class PredictCard(QuestionCard):
         if answer is None:
             is_judged, is_right = bool(self._tried) and self.departure is None, False
         else:
-            is_judged = answer.is_own and _is_judged(answer) and answer.correct.value is not None
+            is_judged = answer.is_own and answer.has_verdict and answer.correct.value is not None
             is_right = answer.is_right
         if is_judged and (is_right or not _is_guess(self._question, self._lessons)):
             text, tone = (RIGHT, "good") if is_right else (WRONG, "broken")
@@ -179,7 +180,7 @@ class PredictCard(QuestionCard):
 
     def _add_again_button(self, run: LessonRun) -> QPushButton | None:
         answer = self._answer
-        if answer is None or not _is_judged(answer) or self._lessons.audience.votes_elsewhere:
+        if answer is None or not answer.has_verdict or self._lessons.audience.votes_elsewhere:
             return None
         if self._slide_text is not None:
             return None
@@ -192,10 +193,11 @@ class PredictCard(QuestionCard):
         self.add((button, 0, Qt.AlignmentFlag.AlignLeft))
         return button
 
-    def _add_restart_button(self) -> QPushButton | None:
-        if self.departure is None or self._lessons.audience.votes_elsewhere:
+    def _add_way_back(self) -> QPushButton | None:
+        if self.departure is None or self._answer or self._lessons.audience.votes_elsewhere:
             return None
-        button = restart_button(self._lessons)
+        tip = "Show the cluster that the question is about. Your own attempt stays in History."
+        button = push_button("Go to this position", self._lessons.steps.return_to_question, tip=tip)
         self.add((button, 0, Qt.AlignmentFlag.AlignLeft))
         return button
 
@@ -220,7 +222,7 @@ class PredictCard(QuestionCard):
             result = PointResult(answer, run)
             self.marked.append(result)
             self.add(result)
-            if _is_judged(answer) and answer.correct.value is not None:
+            if answer.has_verdict and answer.correct.value is not None:
                 result.add_differences(answer.correct.value)
                 if self._slide_text is not None:
                     result.add_correct_answer(answer.correct.value)
@@ -276,7 +278,7 @@ class PredictCard(QuestionCard):
     def _mark(self, button: OptionButton, value: float, answer: Answer) -> None:
         """Mark the student's answer, and the correct answer when it is visible."""
         is_students = value == answer.value and not answer.by_lesson
-        is_right = _is_judged(answer) and value == answer.correct.value
+        is_right = answer.has_verdict and value == answer.correct.value
         if is_students or is_right:
             self.marked.append(button)
         if is_students:
@@ -284,7 +286,7 @@ class PredictCard(QuestionCard):
             between = "\n\n" if isinstance(button, CodeButton) else " · "
             button.setText(f"{button.text()}{between}{YOUR_ANSWER}")
         counts = is_students and not _is_guess(self._question, self._lessons)
-        if is_right or (_is_judged(answer) and counts):
+        if is_right or (answer.has_verdict and counts):
             self._judge(button, is_right=is_right)
 
     def _judge(self, button: OptionButton, *, is_right: bool) -> None:
@@ -314,8 +316,10 @@ class PredictCard(QuestionCard):
         """Return what the student must do now, or the correct answer with its explanation."""
         question, answer = self._question, self._answer
         if self.departure is not None:
-            result = STILL_COUNTS if self._is_test or self.departure.is_after_answer else NO_MISTAKE
-            return f"{self.departure.sentence} {RESTART_FIRST if answer is None else result}"
+            result = STILL_COUNTS if self._is_test else NO_MISTAKE
+            if answer and answer.has_verdict:
+                result = f"{WITHOUT_CHANGE}\n\n{self._explanation(answer)}"
+            return f"{self.departure.sentence} {RETURN_FIRST if answer is None else result}"
         if answer is None and self._tried:
             return f"{question.why_wrong(self._tried[-1])} {TRY_AGAIN}".strip()
         if answer is None:
@@ -358,11 +362,6 @@ class PredictCard(QuestionCard):
         return wrong_vote_text(vote, has_cluster=has_cluster) if vote else ""
 
 
-def _is_judged(answer: Answer) -> bool:
-    """Return whether the card marks answers as right or wrong."""
-    return answer.is_revealed and answer.departure is None
-
-
 def _choices(
     question: Question, run: LessonRun, lessons: LessonController, *, of_class: bool
 ) -> dict[float, str]:
@@ -378,6 +377,6 @@ def _numbers(answer: Answer | None) -> dict[float, str]:
     if answer is None:
         return {}
     numbers = [] if answer.by_lesson else [answer.value]
-    if _is_judged(answer) and answer.correct.value is not None:
+    if answer.has_verdict and answer.correct.value is not None:
         numbers.append(answer.correct.value)
     return {number: f"{number:g}" for number in numbers}

@@ -38,11 +38,16 @@ class SessionFollower(QObject):
         try:
             moved, awaited = run.session.cursor, run.current.hidden_answer
             done = len(run.current.done_tasks)
+            was_demonstrating = run.is_demonstrating
             changed = run.observe()
+            if changed and not (was_demonstrating or run.is_slide or run.reveals.is_behind):
+                run.questions.check_verdict()
             if awaited is not None and awaited.is_revealed and not awaited.by_lesson:
                 self._controller.come_to_rest()  # The stage shows the answer, even if tasks follow.
             elif len(run.current.done_tasks) > done and not session.playback.playing:
                 self._controller.come_to_rest()  # An action has finished a task at once.
+            elif was_demonstrating and not run.is_demonstrating:
+                self._controller.come_to_rest()  # The next task is the student's again.
             if changed:
                 self._active.update()
             if run.session.cursor != moved:

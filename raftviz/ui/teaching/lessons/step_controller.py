@@ -72,12 +72,12 @@ class StepController(QObject):
         return self._active.run
 
     @property
-    def needs_restart(self) -> bool:
-        """Whether the open question is a decision or gives points, and is about another cluster."""
+    def needs_return(self) -> bool:
+        """Whether the open question is about another cluster, so that it takes no answer now."""
         run = self._run
         if run is None or run.current.question_departure is None:
             return False
-        return run.current.block_index in run.current.posed or run.number in self.steps_at_stake()
+        return run.current.block_index in run.current.posed or not run.is_slide
 
     @property
     def mark(self) -> Mark:
@@ -97,7 +97,7 @@ class StepController(QObject):
             self.answered_on_slide.emit()
         elif poll is not None and self._run is not None:
             self.confirm_loss("vote", {self._run.number}, lambda: self._answer(value, poll))
-        elif not self.needs_restart:
+        elif not self.needs_return:
             self._answer(value, None)
 
     def _answer(self, value: float, poll: "Poll | None") -> None:
@@ -105,6 +105,9 @@ class StepController(QObject):
             return
         self._side_trips.close()
         run.reveals.leave()
+        if not (run.is_slide or run.questions.check_verdict()):
+            self._active.update()
+            return
         has_one_try = run.is_slide or run.lesson.is_test or self.follows_page()
         answer = run.questions.answer(value, poll, may_retry=not has_one_try)
         if answer is None:
@@ -167,7 +170,7 @@ class StepController(QObject):
     def next(self) -> None:
         """Go to the next step if the current step is finished."""
         self.skip_exercises()
-        if self._run is not None and self._run.next():
+        if self._run is not None and self._run.next_without_detour():
             self._controller.suggest_speed(None)
             self._controller.show_status("")
             self._moved(self._run)
@@ -206,6 +209,12 @@ class StepController(QObject):
     def reset(self) -> None:
         """Restart the current step of the lesson."""
         self._try(lambda run: run.reset())
+
+    def return_to_question(self) -> None:
+        """Leave a detour for the position that the open question is about."""
+        if self._run is not None:
+            self._run.blocks.repeat_view_directive()
+        self._try(lambda run: run.return_to_question())
 
     def show_me(self) -> None:
         """Restart the current step of the lesson, and play the solution of this step.

@@ -39,6 +39,8 @@ from raftviz.ui.teaching.lessons.mistake_cards import belief_cards, rule_after_t
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from raftviz.ui.teaching.lessons.recap_card import RecapCard
 
+RETURNED = "The picture has returned to the story. Your own attempt stays in History."
+
 
 class StepWidgets:
     """Creates the widgets for the blocks that the student may already see."""
@@ -136,8 +138,8 @@ class StepWidgets:
         if task_cards and (note := self.task_note):
             task_cards[0].add(text_label(note, tone="accent"))
         open_cards = (card for card in task_cards if not card.is_finished)
-        if (dead_end := self._lessons.tasks.dead_end) and (open_card := next(open_cards, None)):
-            open_card.add_dead_end(dead_end, self._lessons.tasks.undo)
+        if (feedback := self._lessons.tasks.feedback) and (open_card := next(open_cards, None)):
+            open_card.add_feedback(feedback, self._lessons.tasks.try_again)
         if step.current_tasks and (rules := suspect_rules(run.lesson, run.number)):
             widgets.append(
                 cards.StepCard("The bug is in one of these rules", *map(text_label, rules))
@@ -146,9 +148,8 @@ class StepWidgets:
         for hint in self.open_hints(run):
             self.hint = cards.StepCard(hint.title, self._hint_label(hint, run))
             widgets.append(self.hint)
-        is_said = any(isinstance(widget, PredictCard) and widget.departure for widget in widgets)
-        if step.start_departure is not None and not is_said:
-            widgets.insert(0, cards.DepartureCard(step.start_departure, self._lessons))
+        if step.returned_to == step.block_index:
+            widgets.insert(0, text_label(RETURNED, tone="accent"))
         tasks_count = self._lessons.is_homework and not self._lessons.steps.follows_page()
         if tasks_count and (note := tasks_note(self._lessons.progress.store, run)):
             widgets.insert(0, text_label(note, tone="accent"))

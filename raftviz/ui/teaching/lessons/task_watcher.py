@@ -1,4 +1,4 @@
-"""Plays the effects of each action in a task, and notices actions that spoil a task."""
+"""Plays the effects of each action in a task, and tells the result of each attempt."""
 
 from collections.abc import Callable, Generator
 from time import perf_counter
@@ -13,8 +13,9 @@ from raftviz.ui.base.widgets.chunked_task import BackgroundSteps
 from raftviz.ui.teaching.lessons.active_lesson import ActiveLesson
 
 if TYPE_CHECKING:
+    from raftviz.teaching.lessons.running.attempts import AttemptFeedback
     from raftviz.teaching.lessons.running.hints import OfferedHint
-    from raftviz.teaching.lessons.running.outlook import DeadEnd, Looking, Outlook
+    from raftviz.teaching.lessons.running.outlook import Looking, Outlook
     from raftviz.teaching.lessons.running.runner import LessonRun
 
 _UNJUDGED_EVENTS = 5
@@ -25,7 +26,7 @@ class TaskWatcher(QObject):
     """After each action, finished task and pause, simulates ahead while the window has nothing else to do."""
 
     changed = Signal()
-    """Emitted when ``can_play``, ``dead_end`` or ``hints`` may have changed."""
+    """Emitted when ``can_play``, ``feedback`` or ``hints`` may have changed."""
     hint_shown = Signal()
     """Emitted when another hint has become visible."""
 
@@ -46,6 +47,8 @@ class TaskWatcher(QObject):
         self._plays_on = False
         """Whether the student has acted, and playback waits to learn how far the effects reach."""
         self._pause: object = None
+        self._feedback: tuple[object, AttemptFeedback | None] = None, None
+        """The position and the outlook for which the feedback was written, and this feedback."""
         self._background = BackgroundSteps(self, perf_counter, slice_s=0)
         controller.state_changed.connect(self._follow)
         controller.acted.connect(self._acted)
@@ -64,15 +67,24 @@ class TaskWatcher(QObject):
         return self._looking is not None
 
     @property
-    def dead_end(self) -> "DeadEnd | None":
-        """The student's action after which the lesson's way no longer works, or None.
+    def feedback(self) -> "AttemptFeedback | None":
+        """What has come of the student's attempt. It waits until the picture shows this result."""
+        from raftviz.teaching.lessons.running import attempts  # noqa: PLC0415 - slow to import
 
-        On the whiteboard, its sentence describes the end of the move, so it waits for this picture.
-        """
-        session = self._controller.session
-        if session.is_on_whiteboard and not rests(session.moment):
+        run, outlook, session = self._run, self._outlook, self._controller.session
+        if run is None or outlook is None:
             return None
-        return self._outlook.dead_end if self._outlook else None
+        if session.is_on_whiteboard:
+            if not rests(session.moment):
+                return None
+        elif self.is_playing:
+            # If the student lets the clock run, no pause will come.
+            dead_end = None if session.pauses_after else outlook.dead_end
+            return attempts.AttemptFeedback(dead_end.sentence, dead_end) if dead_end else None
+        key = session.branch, session.count, self._progress, outlook
+        if key != self._feedback[0]:
+            self._feedback = key, attempts.feedback_of(run, outlook)
+        return self._feedback[1]
 
     @property
     def hints(self) -> "list[OfferedHint]":
@@ -141,11 +153,11 @@ class TaskWatcher(QObject):
         else:
             self._controller.come_to_rest()
 
-    def undo(self) -> None:
-        """Go back to the moment before the action that led to the dead end."""
-        if (run := self._run) is not None and (dead_end := self.dead_end) is not None:
+    def try_again(self) -> None:
+        """Go back to the moment before the attempt."""
+        if (run := self._run) and (feedback := self.feedback) and feedback.retry:
             self._controller.pause()
-            run.undo(dead_end)
+            run.undo(feedback.retry)
             self._active.update()
             self._controller.refresh()
 
@@ -165,7 +177,9 @@ class TaskWatcher(QObject):
             progress = step.position, step.block_index, [*step.done_tasks]
         if (attempt, progress) == (self._attempt, self._progress):
             self._follow_time()
-            if self._outlook and self._outlook.dead_end:  # The move may have come to rest.
+            if self._outlook and (
+                session.is_on_whiteboard or not self.is_playing
+            ):  # The move may have come to rest.
                 self.changed.emit()
             return
         # A task that an action has finished at once does not cancel the playback after this action.
@@ -185,7 +199,8 @@ class TaskWatcher(QObject):
         count = run.reveals.present.count
         if self._outlook is None or self._outlook.needs_time or count == self._judged_count:
             return
-        if self.dead_end and not self._outlook.way and count > self._judged_count:
+        is_lost = self._outlook.dead_end and not self._outlook.way
+        if is_lost and self.is_playing and count > self._judged_count:
             return
         expected = self._outlook.stop_count or self._judged_count
         is_due = not run.session.playback.playing or count > expected + _UNJUDGED_EVENTS

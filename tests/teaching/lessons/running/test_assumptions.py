@@ -19,6 +19,7 @@ from raftviz.core.sim.actions.types import (
 from raftviz.teaching.lessons.answers import implied_beliefs
 from raftviz.teaching.lessons.authoring.extra_faults import find_fragile_answers
 from raftviz.teaching.lessons.running.explanations import fits_explanation
+from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from tests.teaching.lessons.sample_lessons import ANY_FOLLOWER, FIVE, lesson, start_lesson
 
 YES, NO = 0, 1
@@ -132,7 +133,7 @@ def test_an_action_between_the_answer_and_its_result_is_a_departure():
     run = after(Crash(5))
     answer = run.questions.answer(NO)
     act(run, Crash(1))
-    assert answer.is_revealed
+    assert answer.has_verdict
     assert answer.departure is not None
     assert answer.is_scored  # It was stored before the action.
 
@@ -145,11 +146,36 @@ def test_an_action_after_the_result_changes_nothing():
     assert answer.departure is None
 
 
-def test_the_words_of_a_step_without_work_cause_no_warning():
+def test_the_words_of_a_step_without_work_are_true_after_a_detour():
     run = start_lesson(f"{WAIT}\n# Read\n\nS3 follows.\n{ANY_FOLLOWER}", FIVE)
     act(run, Crash(3), Request("a=1"))
-    assert run.next()
-    assert run.current.start_departure is None
+    assert run.next_without_detour()
+    assert run.session.moment.state.hosts[3].is_up
+
+
+@pytest.mark.parametrize(("text", "crashed"), [("A follower is down.", 2), ("S5 is down.", 5)])
+def test_the_students_choice_stays_unless_the_next_step_names_a_server(text, crashed):
+    run = start_lesson(f"{ANY_FOLLOWER}\n# Read\n\n{text}\n", FIVE)
+    act(run, Crash(2))
+    run.questions.answer(YES)
+    watch(run)
+    assert run.next_without_detour()
+    assert not run.session.moment.state.hosts[crashed].is_up
+
+
+@pytest.mark.parametrize(("actions", "crashed"), [([Crash(2), Crash(3)], 2), ([Crash(1)], 5)])
+def test_a_question_returns_to_the_students_own_position_if_it_fits(actions, crashed):
+    run = after(*actions)
+    run.return_to_question()
+    assert [at for at, host in run.session.moment.state.hosts.items() if not host.is_up] == [crashed]
+    assert run.questions.answer(NO).is_scored
+    assert not run.current.is_solved_by_lesson
+
+
+def test_another_correct_answer_is_noticed_before_the_answer():
+    run = start_lesson(ANY_FOLLOWER.replace('committed("y=2")', "did(request) == 1"), FIVE)
+    act(run, Crash(5), Request("b=1"))
+    assert not run.questions.check_verdict()
 
 
 class TestAFaultInAnEarlierStep:
@@ -157,16 +183,33 @@ class TestAFaultInAnEarlierStep:
     def run(self):
         run = start_lesson(WAIT + ANY_FOLLOWER, FIVE)
         act(run, Partition(((3, 4),)), Request("a=1"))
-        assert run.next()
+        assert run.next_without_detour()
         return run
 
-    def test_is_reported_when_the_step_begins(self, run):
-        assert run.current.start_departure is not None
+    def test_is_gone_when_the_step_begins(self, run):
+        assert not run.session.moment.state.network.groups
+
+    def test_stays_on_its_branch(self, run):
+        run.go(0)
+        assert run.session.moment.state.network.groups
+
+    def test_is_gone_in_the_resumed_lesson(self, run):
+        resumed = resumed_run(run.lesson, place_of(run))
+        assert (resumed.number, resumed.session.count) == (1, run.session.count)
+        assert not resumed.session.moment.state.network.groups
+
+    def test_back_and_next_keep_the_finished_step(self, run):
+        act(run, Crash(5))
+        run.questions.answer(YES)
+        watch(run)
+        run.go(0)
+        run.next_without_detour()
+        assert run.current.is_done
 
     def test_is_gone_after_a_restart(self, run):
         run.reset()
         act(run, Crash(5))
-        assert (run.number, run.current.start_departure) == (1, None)
+        assert run.number == 1
         assert run.questions.answer(YES).departure is None
 
     def test_is_gone_when_the_lesson_shows_the_solution(self, run):

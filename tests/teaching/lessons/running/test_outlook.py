@@ -102,7 +102,7 @@ def test_undo_goes_back_over_any_number_of_actions() -> None:
     text = TWO_LEADERS.replace("leaders == 2", "leaders == 2 and did(crash) == 0")
     run = after(Crash(5), *(Request(f"x={value}", 1) for value in range(5)), text=text)
     dead_end = outlook(run).dead_end
-    assert (dead_end.undone, dead_end.progress is None) == (6, False)
+    assert (dead_end.cursor, dead_end.progress is None) == (run.current.student_start, False)
 
 
 @pytest.mark.slow
@@ -134,7 +134,7 @@ def test_undoing_a_dead_end_opens_the_task_that_the_action_has_finished() -> Non
     state = run.session.moment.state
     assert not run.current.done_tasks
     assert not state.network.groups
-    assert not state.hosts[5].is_up
+    assert state.hosts[5].is_up
 
 
 @pytest.mark.slow

@@ -190,14 +190,14 @@ def test_homework_gets_only_the_idea() -> None:
 
 def test_other_moves_to_the_same_position_are_no_departure() -> None:
     run = after(Elect(2), ReachVoters(2, (3,)), ReachVoters(2, (4,)))
-    run.next()
-    assert run.current.start_departure is None
+    run.next_without_detour()
+    assert run.current.returned_to is None
 
 
 def test_the_same_kind_of_move_to_another_position_is_a_departure() -> None:
     run = after(Elect(3, (4, 5)))
-    run.next()
-    assert run.current.start_departure is not None
+    run.next_without_detour()
+    assert run.current.returned_to is not None
 
 
 @pytest.mark.slow

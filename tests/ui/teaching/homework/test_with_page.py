@@ -73,6 +73,22 @@ def test_only_steps_with_questions_can_cost_points(qtbot: QtBot, tmp_path: Path)
         assert lessons.steps.steps_at_stake() == asking
 
 
+@pytest.mark.slow
+def test_play_pauses_before_the_next_task(qtbot: QtBot, tmp_path: Path) -> None:
+    second = "crashed(S2)\n```\n\n```{do}\nrun 5ms\n```\n\n```{until} Crash S1.\ncrashed(S1)\n"
+    text = CRASHES.replace("crashed(S2)\n", second).replace("crash S2", "crash S2\ncrash S1")
+    (tmp_path / "own.md").write_text(text, encoding="utf-8")
+    plan = read_plan(as_page(f"{HEAD}- 3 points: [Own](lesson:own)\n").encode())
+    (tmp_path / "week.plan.md").write_bytes(packed(plan, tmp_path, []).text.encode())
+    with window_of(qtbot, tmp_path, "") as person:
+        open_item(person, 0)
+        give_answer(person.window, "Yes")
+        buttons_of(person).on.click()
+        person.wait(10, frames=20)
+        assert len(run_of(person).current.done_tasks) == 1
+        assert not person.session.playback.playing
+
+
 @pytest.fixture
 def person(qtbot: QtBot, tmp_path: Path) -> Iterator[Person]:
     """A student who has opened the lesson ``CRASHES``."""
@@ -93,8 +109,8 @@ def act(person: Person, *actions: str) -> None:
 def finish(person: Person) -> list[float]:
     """Click the main button and answer “Yes” until the list appears. Return the points of the replay."""
     while not any(dialog.isVisible() for dialog in person.window.findChildren(ItemList)):
-        if person.window.lessons.steps.needs_restart:
-            person.window.lessons.steps.reset()
+        if person.window.lessons.steps.needs_return:
+            person.window.lessons.steps.return_to_question()
         elif run_of(person).current.question:
             give_answer(person.window, "Yes")
         else:

@@ -5,8 +5,8 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.teaching.lessons.cards import DepartureCard
-from raftviz.ui.teaching.lessons.question_card import NO_MISTAKE, RESTART_FIRST, TASK_FIRST
+from raftviz.ui.teaching.lessons.step_widgets import RETURNED
+from raftviz.ui.teaching.lessons.question_card import RETURN_FIRST, TASK_FIRST
 from tests.teaching.lessons.sample_lessons import ANY_FOLLOWER, CRASH, FIVE
 from tests.ui.teaching.lessons.lesson_panel import card, choice, click, play, runs, words
 
@@ -55,35 +55,32 @@ def test_answers_look_different_until_the_task_is_done(person, opened):
     assert card(place).verdict.text() != TASK_FIRST
 
 
-def test_an_extra_crash_offers_a_restart_before_the_answer(person, opened):
+def test_after_an_extra_crash_a_question_takes_no_answer(person, opened):
     place = opened(ANY_FOLLOWER)
     crash(person, 5, 4)
-    assert RESTART_FIRST in card(place).verdict.text()
-    click(card(place).restart)
-    assert runs(person, 4)
-    assert card(place).restart is None
+    assert RETURN_FIRST in card(place).verdict.text()
+    person.window.lessons.steps.answer(1)
+    assert not person.window.lessons.run.current.answers
 
 
-def test_after_an_extra_crash_nothing_is_explained_marked_or_stored(person, opened):
+@pytest.mark.parametrize("crashed", [(5, 4), (1,)])
+def test_after_the_way_back_an_answer_gets_its_verdict(person, opened, crashed):
     place = opened(ANY_FOLLOWER)
     lessons = person.window.lessons
-    crash(person, 5, 4)
+    crash(person, *crashed)
+    click(card(place).way_back)
     click(choice(place, "No"))
     click(card(place).form.confirm)
     play(person)
-    assert NO_MISTAKE in card(place).verdict.text()
-    assert lessons.run.lesson.steps[0].predictions[0].because not in words(place)
-    assert not any(
-        button.property("right") or button.property("wrong") for button in card(place).choices
-    )
-    assert lessons.progress.answers(lessons.run) == {}
+    assert any(button.property("wrong") for button in card(place).choices)
+    assert [*lessons.progress.answers(lessons.run).values()] == [False]
 
 
-def test_a_step_says_that_an_earlier_step_has_left_another_cluster(person, opened):
+def test_next_ends_a_detour_and_says_so(person, opened):
     place = opened(CRASH + ANY_FOLLOWER)
     crash(person, 4, 1)
     click(place.buttons.on)
-    click(place.findChild(DepartureCard).restart)
+    assert RETURNED in words(place)
     assert runs(person, 4)
     assert not runs(person, 1)
 

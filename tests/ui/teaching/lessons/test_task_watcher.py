@@ -46,10 +46,11 @@ def test_a_dead_end_is_undone_and_a_good_action_plays_on(
     controller = student.person.window.controller
     controller.dispatch(Partition(((2,),)))
     look_ahead(student)
-    undo = student.place.findChildren(TaskCard)[-1].undo
+    assert student.person.window.lessons.tasks.feedback is None
+    student.wait()
+    assert "election" in visible_text(student)
+    undo = student.place.findChildren(TaskCard)[-1].retry
     assert undo is not None
-    student.person.wait(10)
-    assert not controller.session.playback.playing
     undo.click()
     controller.dispatch(Partition(((1,),)))
     look_ahead(student)
@@ -85,7 +86,7 @@ def test_a_move_during_the_previous_move_is_undone_alone(
     assert "no server without x=1 can win any more" not in visible_text(student)
     student.person.wait(10, frames=100)
     assert "no server without x=1 can win any more" in visible_text(student)
-    undo = student.place.findChildren(TaskCard)[-1].undo
+    undo = student.place.findChildren(TaskCard)[-1].retry
     assert undo is not None
     undo.click()
     hosts = student.run.session.moment.state.hosts
@@ -100,7 +101,7 @@ def test_playing_past_the_moment_to_act_offers_a_way_back(
     student.person.window.controller.pause()
     student.person.window.controller.refresh()
     look_ahead(student)
-    assert student.place.findChildren(TaskCard)[-1].undo is not None
+    assert student.place.findChildren(TaskCard)[-1].retry is not None
 
 
 PLAY = """

@@ -1,0 +1,64 @@
+"""Say what has come of a student's attempt at a task, and how to go on."""
+
+import attrs
+
+from raftviz.core.explain.hidden_ideas import shown_story, shown_text
+from raftviz.core.explain.story import Story
+from raftviz.core.session.session import Session
+from raftviz.teaching.lessons.running.outlook import DeadEnd, Outlook
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.trials import StepTrial
+
+ACT_NOW = "The clock has paused, so that you can act before the cluster goes on."
+YOUR_TURN = "The clock waits for your next action."
+STILL_OPEN = "The task is still open. You can go on from here, or try again."
+PLAY_OR_ACT = "The clock has paused. You can play, act, or try again."
+
+_MOST_LINES = 2
+"""The number of lines of *History* that tell the result of an attempt."""
+
+
+@attrs.frozen
+class AttemptFeedback:
+    """The words below an open task. ``retry`` is the way back, unless the student is on a good way."""
+
+    sentence: str
+    retry: DeadEnd | None = None
+
+
+def feedback_of(run: LessonRun, outlook: Outlook) -> AttemptFeedback | None:
+    """Return what the student reads while the picture rests, or None if the task says enough."""
+    session, step, dead_end = run.session, run.current, outlook.dead_end
+    if not step.current_tasks or step.open_measurements or outlook.needs_time:
+        return None
+    at = run.reveals.present
+    actions = run.look_ahead.actions(step.position, at)
+    if not (actions or dead_end):
+        return None
+    retry = dead_end or run.look_ahead.ways_back(step, at)[0]
+    if actions and (result := StepTrial(session, at, step).result):
+        return AttemptFeedback(result.sentence, retry)
+    happened = _history_since(session, max(actions, default=step.position.count))
+    if dead_end:
+        advice = dead_end.sentence
+    elif run.lesson.is_challenge:
+        advice = STILL_OPEN if session.is_on_whiteboard else PLAY_OR_ACT
+    elif not run.look_ahead.follows_solution(step, at):
+        advice = ACT_NOW if outlook.is_urgent else STILL_OPEN
+    else:
+        waits = AttemptFeedback(ACT_NOW if outlook.is_urgent else YOUR_TURN)
+        return None if session.is_on_whiteboard else waits
+    return AttemptFeedback(f"{happened} {advice}".strip(), retry)
+
+
+def _history_since(session: Session, first: int) -> str:
+    """Return the main lines of *History* from the event ``first`` on: its results, or else its last lines."""
+    moment = session.moment
+    story = shown_story(Story(session.milestones, session.branch).lines(moment), moment)
+    lines = [
+        line
+        for line in story
+        if line.number >= first and not (line.is_heading or line.stands_for_earlier)
+    ]
+    chosen = [*sorted(lines[:-1], key=lambda line: line.is_result), *lines[-1:]][-_MOST_LINES:]
+    return " ".join(dict.fromkeys(shown_text(line.phrase, moment) for line in chosen))

@@ -1,0 +1,98 @@
+"""An attempt that misses its task plays out, and the lesson says what has happened."""
+
+import pytest
+
+from raftviz.core.sim.actions.types import Crash, Elect, Request, Timeout
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.editions import edition_of
+from raftviz.teaching.lessons.running.attempts import ACT_NOW, AttemptFeedback, feedback_of
+from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
+from tests.teaching.lessons.running.wanderer import act_and_watch, outlook_of
+from tests.teaching.lessons.sample_lessons import FIVE, lesson, start_lesson
+
+TWO_LEADERS = """
+# Two leaders
+
+```{until} Make two servers leaders.
+leaders == 2 and partitioned
+```
+
+```{solution}
+partition S1 S5
+until leaders == 2 within 1s
+```
+"""
+
+SENTENCE = "```{attempt} S2 has a vote.\nvoted(S3, S2)\n```\n"
+
+MID_FLIGHT = """
+# In flight
+
+```{until} Crash S1 while only its log has x=1.
+crashed(S1) and copies("x=1") == 1
+```
+
+```{solution}
+request x=1 to S1
+until in_flight(AppendEntries) >= 1 and has(S1, "x=1") and durable(S1) within 1s
+crash S1
+```
+"""
+
+
+def attempt(text, action, head=FIVE):
+    run = start_lesson(text, head)
+    act_and_watch(run, action)
+    return run, feedback_of(run, outlook_of(run, is_paused=True))
+
+
+@pytest.mark.slow
+def test_a_crash_plays_until_the_election_has_a_result():
+    run, feedback = attempt(TWO_LEADERS, Crash(1))
+    assert "leader" in feedback.sentence
+    assert run.session.moment.state.hosts[2].server.current_term > 2
+
+
+@pytest.mark.slow
+def test_try_again_returns_to_the_task_and_ends_the_feedback():
+    run, feedback = attempt(TWO_LEADERS, Crash(1))
+    run.undo(feedback.retry)
+    assert run.session.count == run.current.student_start.count
+    assert feedback_of(run, outlook_of(run)) is None
+
+
+def test_playback_pauses_where_the_authors_sentence_becomes_true():
+    run, feedback = attempt(TWO_LEADERS + SENTENCE, Timeout(2))
+    assert feedback.sentence == "S2 has a vote."
+    assert run.session.branch[run.session.count - 1].part == 3
+
+
+@pytest.mark.slow
+def test_a_pause_in_mid_flight_says_so_and_blames_nothing():
+    assert attempt(MID_FLIGHT, Request("x=1", 1))[1] == AttemptFeedback(ACT_NOW)
+
+
+def test_a_part_of_a_right_move_gets_no_comment():
+    assert attempt(LOSE, Elect(2, (3,)), BOARD)[1] is None
+
+
+def test_another_move_can_be_tried_again():
+    assert attempt(LOSE, Crash(5), BOARD)[1].retry
+
+
+def test_an_authors_sentence_keeps_the_edition_and_the_indexes_of_blocks():
+    texts = TWO_LEADERS, TWO_LEADERS + SENTENCE
+    assert len({edition_of((FIVE + text).encode()) for text in texts}) == 1
+    assert len({len(lesson(text, FIVE).steps[0].blocks) for text in texts}) == 1
+
+
+def test_an_authors_sentence_needs_a_task():
+    with pytest.raises(ScriptError, match="above it"):
+        lesson(f"# A\n\nText.\n\n{SENTENCE}", FIVE)
+
+
+def test_a_restart_keeps_the_opened_hints():
+    run = start_lesson(LOSE, BOARD)
+    run.current.hints = 1
+    run.reset()
+    assert run.current.hints == 1
