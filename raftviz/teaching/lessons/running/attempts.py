@@ -3,6 +3,7 @@
 import attrs
 
 from raftviz.core.explain.hidden_ideas import shown_story, shown_text
+from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.explain.story import Story
 from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.running.outlook import DeadEnd, Outlook
@@ -39,6 +40,9 @@ def feedback_of(run: LessonRun, outlook: Outlook) -> AttemptFeedback | None:
     if actions and (result := StepTrial(session, at, step).result):
         return AttemptFeedback(result.sentence, retry)
     happened = _history_since(session, max(actions, default=step.position.count))
+    if actions and not happened and session.is_on_whiteboard:
+        title = played_title(session.history, at.branch, max(actions), at.count)
+        happened = f"{shown_text(title, session.moment)}."
     if dead_end:
         advice = dead_end.sentence
     elif run.lesson.is_challenge:

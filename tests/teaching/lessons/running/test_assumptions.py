@@ -18,8 +18,8 @@ from raftviz.core.sim.actions.types import (
 )
 from raftviz.teaching.lessons.answers import implied_beliefs
 from raftviz.teaching.lessons.authoring.extra_faults import find_fragile_answers
-from raftviz.teaching.lessons.running.explanations import fits_explanation
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
+from raftviz.teaching.lessons.running.explanations import fits_explanation
 from tests.teaching.lessons.sample_lessons import ANY_FOLLOWER, FIVE, lesson, start_lesson
 
 YES, NO = 0, 1
@@ -167,7 +167,9 @@ def test_the_students_choice_stays_unless_the_next_step_names_a_server(text, cra
 def test_a_question_returns_to_the_students_own_position_if_it_fits(actions, crashed):
     run = after(*actions)
     run.return_to_question()
-    assert [at for at, host in run.session.moment.state.hosts.items() if not host.is_up] == [crashed]
+    assert [at for at, host in run.session.moment.state.hosts.items() if not host.is_up] == [
+        crashed
+    ]
     assert run.questions.answer(NO).is_scored
     assert not run.current.is_solved_by_lesson
 

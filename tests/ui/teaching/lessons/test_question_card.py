@@ -5,8 +5,8 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.teaching.lessons.step_widgets import RETURNED
 from raftviz.ui.teaching.lessons.question_card import RETURN_FIRST, TASK_FIRST
+from raftviz.ui.teaching.lessons.step_widgets import RETURNED
 from tests.teaching.lessons.sample_lessons import ANY_FOLLOWER, CRASH, FIVE
 from tests.ui.teaching.lessons.lesson_panel import card, choice, click, play, runs, words
 
