@@ -19,7 +19,7 @@ from raftviz.teaching.lessons.source import LessonText
 from raftviz.ui.base.widgets.markdown import pointers_in_html
 from raftviz.ui.shell.lesson_view.resting_pictures import WindowStudent, versions_of
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.stage.pointed_places import pointed_places
+from raftviz.ui.teaching.lessons.pointed_places import pointed_places
 from raftviz.ui.teaching.lessons.pointer_outline import PointingLabel
 
 _LAYOUT_ROUNDS = 3

@@ -14,8 +14,8 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.primitive_painter import paint_primitives
 from raftviz.ui.base.theme.primitives import Figure, Stroke, rounded
 from raftviz.ui.stage.logs.marks import OUTLINE
-from raftviz.ui.stage.pointed_places import PointedPlace, pointed_places
 from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.lessons.pointed_places import PointedPlace, pointed_places
 
 
 class PointerOutline(QWidget):
