@@ -69,3 +69,9 @@ def test_a_hint_stays_open_after_a_restart(person: Person, tmp_path: Path) -> No
     lessons.tasks.open_hint()
     lessons.steps.reset()
     assert lessons.run.current.hints == 1
+
+
+def test_a_task_shows_emphasis_and_keeps_other_asterisks(person: Person, tmp_path: Path) -> None:
+    task = "\n# Act\n\n```{until} Click *Crash* 2*3*4 times.\nleaders == 0\n```\n"
+    view_of(person, file_with(tmp_path, task + "\n```{solution}\ncrash S1\n```\n"))
+    assert "Click <em>Crash</em> 2*3*4 times." in words(panel(person))

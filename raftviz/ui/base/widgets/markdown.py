@@ -5,6 +5,7 @@ web pages.
 """
 
 import re
+import re
 from collections.abc import Callable, Mapping, Sequence
 from html import escape, unescape
 
@@ -18,6 +19,9 @@ from raftviz.teaching.lessons.parsing.markdown import is_lesson_link, markdown
 from raftviz.teaching.lessons.parsing.pointer_marks import FACT, POINTER, is_pointer, link_of
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.line_breaks import unbroken
+
+EMPHASIS = re.compile(r"(?<![\w*])(\*{1,2})([^\s*](?:[^*]*[^\s*])?)\1(?![\w*])")
+"""Words between asterisks. A product such as 2*3*4 does not match."""
 
 _ATTRIBUTES: dict[str, dict[str, str | int | float]] = {
     "paragraph_open": {"style": "line-height: 135%"},
@@ -48,12 +52,12 @@ def pointers_in_html(html: str) -> list[str]:
 
 
 def pointing_html(sentence: str, theme: Theme) -> str:
-    """Return a plain sentence with pointers as HTML."""
+    """Return a plain sentence with pointers and emphasis as HTML."""
     parts, end = [], 0
     for found in POINTER.finditer(sentence):
         before, end = sentence[end : found.start()], found.end()
         parts += escape(before), _anchor(link_of(found), theme), escape(found["words"]), "</a>"
-    return "".join(parts) + escape(sentence[end:])
+    return EMPHASIS.sub(r"<em>\2</em>", "".join(parts) + escape(sentence[end:]))
 
 
 def _anchor(href: str, theme: Theme) -> str:

@@ -33,7 +33,7 @@ from raftviz.ui.base.widgets.layouts import (
     column_layout,
     row_layout,
 )
-from raftviz.ui.base.widgets.markdown import pointing_html, rich_sentences
+from raftviz.ui.base.widgets.markdown import EMPHASIS, pointing_html, rich_sentences
 from raftviz.ui.base.widgets.plain_text import set_html, with_full_stop
 from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.homework_step import first_tries, question_note
@@ -90,8 +90,8 @@ def linked_label(lessons: LessonController, *, scale: float = 1.0) -> QLabel:
 def sentence_label(
     text: str, lessons: LessonController, theme: Theme, *, scale: float = 1.0, bold: bool = True
 ) -> QLabel:
-    """Return a label for a task or a question, which is plain text except for its pointers."""
-    if not POINTER.search(text):
+    """Return a label for a task or a question, which is plain text except for pointers and emphasis."""
+    if not (POINTER.search(text) or EMPHASIS.search(text)):
         return text_label(native_keys(text), scale=scale, bold=bold)
     label = linked_label(lessons)
     label.setFont(changed_font(label.font(), scale, bold=bold))

@@ -88,6 +88,8 @@ class Student:
     def go_on(self) -> None:
         """Check that the step is done, and open the next step or the next lesson."""
         assert self.place.buttons.on.isEnabled(), f"step {self.run.number + 1} is not done"
+        if self.place.lessons.can_finish:
+            self.place.buttons.on.click()
         QTest.mouseClick(self.place.buttons.on, Qt.MouseButton.LeftButton)
 
 

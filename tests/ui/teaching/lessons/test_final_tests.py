@@ -71,6 +71,7 @@ def test_the_result_counts_the_first_answers_and_names_the_lesson_to_repeat(
     assert lessons.run is not None
     while lessons.run.current.hidden_answer is not None:
         person.wait(1)
+    panel(person).buttons.on.click()
     texts = [label.text() for label in panel(person).findChildren(QLabel)]
     assert any("lesson:split-votes" in text for text in texts)
 

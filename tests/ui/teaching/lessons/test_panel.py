@@ -419,6 +419,8 @@ def test_after_an_answer_enter_opens_the_next_step(person: Person, place: Lesson
     play(person)
     assert place.buttons.on.hasFocus()
     QTest.keyClick(place.buttons.on, Qt.Key.Key_Return)
+    assert place.buttons.on.hasFocus()
+    QTest.keyClick(place.buttons.on, Qt.Key.Key_Return)
     assert person.window.context.get(HomeController).is_shown
 
 
