@@ -177,7 +177,7 @@ class LookAhead:
                 stop = yield from self._awaiting_leader(step, at, rest, effects)
         if done is not None:
             return Outlook(needs_time=True, stop_count=min(stop, done), done_count=done)
-        if recent and not (is_paused or is_urgent):
+        if recent and not is_paused:
             stop = yield from self._playing_out(step, at, rest, stop)
         yield Outlook(stop_count=stop)
         judged = yield from self._judging(step, at, rest, plays_on=stop > at.count)
@@ -187,19 +187,11 @@ class LookAhead:
         self, step: StepProgress, at: Cursor, rest: Plan, stop: int
     ) -> Generator[None, None, int]:
         """Return after how many events the result of an attempt shows. A good beginning pauses at ``stop``."""
-        can_go_on = any(map(word_of, rest)) and (
-            yield from StepTrial(self._session, at, step).running(rest)
-        )
-        if can_go_on and self.follows_solution(step, at):
+        has_begun = any(map(word_of, rest)) and self.follows_solution(step, at)
+        if has_begun and (yield from StepTrial(self._session, at, step).running(rest)):
             return stop
         told = yield from StepTrial(self._session, at, step).reaching_result()
-        end = told or (yield from StepTrial(self._session, at, step).playing_out())
-        if can_go_on and not told:
-            late = StepTrial(self._session, at, step)
-            yield from late.reaching(end)
-            if not (yield from late.running(rest)):
-                return stop
-        return end
+        return told or (yield from StepTrial(self._session, at, step).playing_out())
 
     def _looking_for_moves(self, step: StepProgress, at: Cursor) -> Looking:
         """On the whiteboard, find the next move. Only a proof is told before all searches have ended."""

@@ -49,7 +49,7 @@ def attempt(text, action, head=FIVE):
 @pytest.mark.slow
 def test_a_crash_plays_until_the_election_has_a_result():
     run, feedback = attempt(TWO_LEADERS, Crash(1))
-    assert "leader" in feedback.sentence
+    assert "won term 3" in feedback.sentence
     assert run.session.moment.state.hosts[2].server.current_term > 2
 
 
