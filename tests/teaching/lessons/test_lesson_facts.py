@@ -212,7 +212,7 @@ def test_the_entry_that_conflicts_with_a_snapshot_is_deleted_on_the_whiteboard()
     run.solve(run.current.step)
     deleted = deleted_entries(before, run.session.moment.state.hosts[1].server)
     assert run.session.is_on_whiteboard
-    assert [entry.text for entry in deleted] == ["x=7", "y=8"]
+    assert [entry.text for entry in deleted] == ["gate=C", "gate=D"]
 
 
 @pytest.mark.usefixtures("shipped")

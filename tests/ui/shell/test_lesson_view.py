@@ -247,11 +247,11 @@ def test_each_step_of_a_lesson_has_the_step_buttons(person: Person, tmp_path: Pa
 
 @slow
 def test_read_asks_for_a_server_if_none_is_selected(person: Person) -> None:
-    view_of(person, "reads-with-read-index")
+    view_of(person, "reads-with-read-index", 9)
     person.window.context.actions["read-from"].trigger()
     menu = QApplication.activePopupWidget()
     menu.actions()[1].trigger()
     menu.close()
     branch = person.session.branch
     request = branch[next(branch.act_numbers(0, len(branch)))].event.act
-    assert (request.command, request.target) == ("get x", 2)
+    assert (request.command, request.target) == ("get", 2)

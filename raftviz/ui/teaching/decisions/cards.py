@@ -23,7 +23,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 
 INSTRUCTIONS = {
     DELETE: "Click the first one in your log, or leave the log as it is.",
-    COMMIT: "Click that entry in your row, or leave the row as it is.",
+    COMMIT: "Click that entry on your card, or leave the card as it is.",
 }
 
 

@@ -1,0 +1,66 @@
+"""The tasks about passengers can be done with the buttons that their steps show."""
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QPushButton
+
+from tests.ui.teaching.lessons.student import at_step
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+
+
+def choose(path):
+    popup = menu = QApplication.activePopupWidget()
+    for words in path:
+        entry = next(entry for entry in menu.actions() if words in entry.text())
+        menu = entry.menu()
+    (menu.actions()[0] if menu else entry).trigger()
+    popup.close()
+
+
+def click(window, name):
+    """Click a button of the window, or one on a card, such as “S1 Crash”."""
+    logs = window.stage.logs
+    for offer in reversed(logs.moves.offers.all if logs.moves.offers else ()):
+        if offer.look and name in " ".join((f"S{offer.server}", *offer.look.lines)):
+            center = QPoint(*map(round, offer.box.at(0.5, 0.5)))
+            QTest.mouseClick(logs.viewport(), Qt.MouseButton.LeftButton, pos=center)
+            return
+    buttons = window.findChildren(QPushButton)
+    next(button for button in buttons if button.isVisible() and button.text() == name).click()
+
+
+@pytest.mark.parametrize(
+    ("step", "clicks"),
+    [
+        (
+            "clients#the-same-story-with-sessions",
+            "Lose > Lose the result, Ask again > S1, S1 Copy to all",
+        ),
+        ("clients#sessions-expire", "S1 +, S1 Copy to all, Ask again > S1, S1 Copy to all"),
+        (
+            "reads-with-read-index#the-same-story-with-the-check",
+            "Play, Ask again > S3, S3 Heartbeat",
+        ),
+        (
+            "snapshots#a-snapshot-for-s1",
+            "S2 Copy to all, S2 … > snapshot, S1 Restart, S1 Send the snapshot",
+        ),
+        (
+            "changing-members#add-two-servers-at-once",
+            "Play, S1 Time out, S2 Ask S2, S1 +, S1 Copy to all",
+        ),
+    ],
+)
+def test_the_visible_buttons_finish_a_step(shared_window, step, clicks):
+    student = at_step(shared_window, *step.split("#"))
+    person = student.person
+    for name, *path in (words.split(" > ") for words in clicks.split(", ")):
+        person.wait(1, frames=2)
+        click(person.window, name)
+        if path:
+            choose(path)
+        while person.session.playback.playing:
+            person.wait(2, frames=1)
+    assert student.run.current.is_done
