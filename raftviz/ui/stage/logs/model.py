@@ -388,6 +388,8 @@ def extent_of(logs: list[Log]) -> Extent:
     conflicts = {log.last_common_index(other) + 1 for log, other in combinations(different, 2)}
     snapshots = [log.snapshot_index for log in logs]
     last = different[0].last_index
+    if len({*snapshots}) > 1:  # Commands that another server has compacted still need their width.
+        different.append(max(logs, key=lambda log: log.last_index - log.snapshot_index))
     return Extent(tuple(different), last, tuple(sorted(conflicts)), min(snapshots), any(snapshots))
 
 

@@ -277,3 +277,10 @@ def test_the_words_of_the_table_name_both_leaders():
     moment = now(two_leaders())
     words = table_words(stage_state(moment), table_at(moment))
     assert all(name in words for name in ("S1", "S4"))
+
+
+def test_the_columns_depend_on_entries_that_only_another_server_has_compacted():
+    world = sending()
+    wait(world, "S1.last_applied == 2")
+    do(world, "compact S1")
+    assert any(not log.snapshot_index for log in table_at(now(world)).extent.logs)
