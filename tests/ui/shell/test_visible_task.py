@@ -75,3 +75,11 @@ def test_a_task_shows_emphasis_and_keeps_other_asterisks(person: Person, tmp_pat
     task = "\n# Act\n\n```{until} Click *Crash* 2*3*4 times.\nleaders == 0\n```\n"
     view_of(person, file_with(tmp_path, task + "\n```{solution}\ncrash S1\n```\n"))
     assert "Click <em>Crash</em> 2*3*4 times." in words(panel(person))
+
+
+def test_the_settings_end_with_the_step_and_select_nothing(person: Person, tmp_path: Path) -> None:
+    view_of(person, file_with(tmp_path, CRASH + PREDICTION))
+    person.window.cluster_settings.open()
+    person.window.lessons.steps.begin_at(1)
+    assert not person.window.cluster_settings.is_open()
+    assert person.window.controller.selected is None

@@ -51,8 +51,8 @@ class ViewDirector(QObject):
 
     def forget(self, run: "LessonRun") -> None:
         """End the selection and the highlights of the previous step, including those of the student."""
-        self._controller.select(None)
         self.step_left.emit()
+        self._controller.select(None)
         if run.blocks.view_directive is None:
             self.clear()
 
