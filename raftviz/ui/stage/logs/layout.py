@@ -93,10 +93,11 @@ class LogsRoom(NamedTuple):
         """The text of the link below the cards, if any. In a narrow room, it leaves space for the key."""
         if not self.offers_mishaps:
             return ""
-        needed = 42 if self.is_lesson else 54  # A lesson has no link that changes the members.
+        if self.is_lesson:  # The text of a step can name the link.
+            return "Lose or hold…"
         if self.width < 42 * self.size:
             return "Lose…"
-        return "Lose or hold a message…" if self.width >= needed * self.size else "Lose or hold…"
+        return "Lose or hold a message…" if self.width >= 54 * self.size else "Lose or hold…"
 
     @property
     def has_menus(self) -> bool:
@@ -220,6 +221,8 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
     @property
     def links(self) -> tuple[Box, ...]:
         """The places of *Add a server* and, if the key leaves room for it, of *Change members…*."""
+        if self.room.is_lesson and self.room.offers_mishaps:
+            return ()
         size, line = self.shape.small, self.footer
         first = line._replace(w=9 * size)
         if self.room.is_slide or self.room.is_lesson or line.w < _TWO_LINKS * size:

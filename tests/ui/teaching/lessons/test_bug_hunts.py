@@ -142,6 +142,7 @@ def test_a_search_on_the_whiteboard_offers_to_hold_a_message(qtbot: QtBot) -> No
         QApplication.processEvents()
         names = [thing.name for thing in person.window.logs.accessible_things()]
         assert "Lose or hold a message…" in names
+        assert person.window.logs.grid.room.mishaps_link == "Lose or hold…"
 
 
 def press(person: Person, name: str) -> None:
