@@ -19,7 +19,7 @@ LESSONS = {file.name: file.lesson for file in shipped_lessons()}
     [
         ("off-by-one", 3, "timeout S3; run 50ms", "both directions"),
         ("election-timer", 6, "timeout S3; run 500ms", "only one election"),
-        ("sent-and-stored", 3, "crash S5; run 300ms", "to a majority"),
+        ("sent-and-stored", 3, "crash S5; run 300ms", "still leads"),
         ("late-copies", 3, "crash S1; run 400ms", "only running server"),
         ("unchecked-entries", 3, "release 2nd AppendEntries S2 -> S1; run 30ms", "harmless"),
         ("unwritten-entries", 2, "crash S2; restart S2", "intact disk"),
