@@ -69,6 +69,8 @@ class Secrecy:
     """The details that a step hides by name. The stage omits them even where it would add them by itself."""
     hides_clients: bool = False
     """Whether a step hides commits and conclusions for a question. Who still waits would answer it."""
+    hides_cards: bool = False
+    """Whether the window shows only the ring, because the logs would answer a question."""
     staging: Staging = Staging()
     is_slide: bool = False
     """Whether a class watches. Only the teacher names properties, and a row has at most one short note."""

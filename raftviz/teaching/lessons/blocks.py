@@ -161,6 +161,8 @@ class ViewDirective(Block):
     hides_conclusions: bool = False
     details: DetailChange = NO_CHANGE
     """Like ``hides_conclusions``, this applies to the whole step."""
+    hides_cards: bool = False
+    """Whether the window omits the cards of the servers until the step's questions are answered."""
 
 
 @attrs.frozen

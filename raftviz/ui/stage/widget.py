@@ -147,7 +147,9 @@ class Stage(QWidget):
         before, self._frame = self._frame, frame
         self.canvas.show_frame(frame)
         self.logs.show_frame(frame)
-        if not self._has_empty_logs and (before is None or before.state is not frame.state):
+        hid_cards = before is not None and before.state.moment.secrecy.hides_cards
+        can_change = not self._has_empty_logs or hid_cards != moment.secrecy.hides_cards
+        if can_change and (before is None or before.state is not frame.state):
             self._place_parts()
 
     def set_violations(self, violations: Iterable[Violation]) -> None:
@@ -169,7 +171,11 @@ class Stage(QWidget):
 
     @property
     def _has_logs(self) -> bool:
-        if self._has_empty_logs or self._state is None or self._state.moment.secrecy.viewpoint:
+        if self._state is None or self._state.moment.secrecy.viewpoint:
+            return True
+        if self._state.moment.secrecy.hides_cards:
+            return False
+        if self._has_empty_logs:
             return True
         return any(host.server.log.last_index for host in self._state.cluster.hosts.values())
 

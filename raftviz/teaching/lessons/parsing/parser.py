@@ -477,6 +477,7 @@ class _Reader:
         selected = among("select", "server", servers)
         if len(selected) > 1:
             raise directive.error("“select” must name one server, such as S1", values["select"][1])
+        hidden = {*map(keyword, values.get("hide", ("", 0))[0].split(","))}
         return ViewDirective(
             directive.line,
             tuple(listed("panels", "panel", PANEL_NAMES, panel_id)),
@@ -484,8 +485,9 @@ class _Reader:
             tuple(listed("highlight", "server", servers, server_or_entry)),
             directive.is_yes(values, "pause", "no"),
             selected,
-            "conclusions" in map(keyword, values.get("hide", ("", 0))[0].split(",")),
-            read_details(values, directive.error, ("conclusions",)),
+            "conclusions" in hidden,
+            read_details(values, directive.error, ("conclusions", "cards")),
+            hides_cards="cards" in hidden,
         )
 
     def _speed(self, directive: Directive, text: str, at: int) -> Fraction:

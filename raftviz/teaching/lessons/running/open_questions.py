@@ -55,6 +55,7 @@ def secrecy_of(
     secrecy = Secrecy(
         bool(questions) or hides_conclusions,
         hides_clients=bool(questions) and hides_conclusions and "commits" in change.hidden,
+        hides_cards=bool(questions) and any(directive.hides_cards for directive in directives),
         hides_terms="terms" in change.hidden,
         withheld=change.hidden,
         details=change.applied_to(level),

@@ -49,6 +49,8 @@ class OperationsLayout:
     clients: tuple[Address, ...]
     bars: tuple[OperationBar, ...]
     crowds: tuple[Crowd, ...]
+    moments: Sequence[tuple[Address, int]] = ()
+    """The result of ``moments_of``, unless it is hidden."""
 
 
 def chart(

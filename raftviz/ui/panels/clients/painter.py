@@ -93,6 +93,7 @@ def paint_chart(
                 _paint_crowd(painter, crowd, rows)
             for bar in seen.bars:
                 _paint_bar(painter, bar, rows, selected=bar.operation is selected)
+            _paint_moments(painter, seen, rows)
             _paint_words(painter, seen, rows)
         paint_axis(painter, rows, style, cursor_us)
         paint_cursor(painter, rows, style, cursor_us)
@@ -135,6 +136,16 @@ def _paint_bar(painter: QPainter, bar: OperationBar, rows: Rows, *, selected: bo
         corners = ((0, -0.7 * side), (side, 0), (0, 0.7 * side))
         painter.drawPolygon([QPointF(x + dx, y + dy) for dx, dy in corners])
         painter.fillRect(QRectF(x - 0.7, y - 3, 1.4, box.height() + 4), QColor(theme.text))
+
+
+def _paint_moments(painter: QPainter, seen: OperationsLayout, rows: Rows) -> None:
+    """Paint a dot for each moment on the lower edge of its bar, where it covers no text."""
+    theme, unit = rows.style.theme, rows.style.unit
+    colored(painter, pen(theme.surface, unit), theme.text)
+    for client, time_us in seen.moments:
+        x = rows.scale.x(time_us)
+        center = rows.bar(seen.clients.index(client), x, x, 0.0).bottomLeft()
+        painter.drawEllipse(center, 4.5 * unit, 4.5 * unit)
 
 
 def _paint_words(painter: QPainter, seen: OperationsLayout, rows: Rows) -> None:

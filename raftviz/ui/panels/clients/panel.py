@@ -12,7 +12,7 @@ from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.time_display import SINCE_START
-from raftviz.raft.addresses import STANDARD_NAMING
+from raftviz.raft.addresses import STANDARD_NAMING, Address
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
@@ -32,6 +32,7 @@ from raftviz.ui.panels.clients.layout import (
     steps,
 )
 from raftviz.ui.panels.clients.model import ChartOperation, Operations, verdict_words
+from raftviz.ui.panels.clients.moments import moments_of
 from raftviz.ui.panels.clients.painter import Rows, paint_chart
 
 HINT = (
@@ -39,6 +40,8 @@ HINT = (
     "▸: the client sent the command again. Dashed bar: no response yet.\n"
     "Click a bar to list its events. Drag to move through time. Scroll to zoom."
 )
+
+_MOMENTS_KEY = " ● marks when an operation can have taken effect."
 
 _WHEEL_STEP = 120.0
 _REACH_PX = 4.0
@@ -62,6 +65,7 @@ class ClientsChart(TimeChart):
         self._chart: OperationsLayout | None = None
         self._made_of: tuple[object, ...] = ()
         self.chosen: ChartOperation | None = None
+        self.moments: list[tuple[Address, int]] = []
         self.setAccessibleName("Operations of clients")
         self.setToolTip(HINT)
         self.setAccessibleDescription(
@@ -82,6 +86,8 @@ class ClientsChart(TimeChart):
         if self.chosen is not None and operations is not self._operations:
             self._choose(_same(operations, self.chosen))
         self._operations, self._moment, self.naming = operations, moment, moment.naming
+        is_hidden = moment.secrecy.hides_conclusions
+        self.moments = [] if is_hidden else moments_of(operations, moment.count, moment.time_us)
         head = max(moment.branch.time_at(len(moment.branch)), moment.time_us)
         self._window.begins_us = moment.branch.begins_us
         self._window.show(moment.time_us, head)
@@ -123,9 +129,8 @@ class ClientsChart(TimeChart):
     def _paint(self, painter: QPainter, area: QRectF) -> None:
         if self._operations is not None and self._moment is not None:
             times = {"head_us": self._window.head_us, "cursor_us": self._moment.time_us}
-            paint_chart(
-                painter, area, self._seen(), self._rows(), self.chosen, self.naming, **times
-            )
+            seen = attrs.evolve(self._seen(), moments=self.moments)
+            paint_chart(painter, area, seen, self._rows(), self.chosen, self.naming, **times)
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -302,7 +307,8 @@ class ClientsView(IndexedPage[Operations]):
     def _judge(self, operations: Operations, moment: Moment) -> None:
         verdict, _ = operations.verdict_at(moment.count)
         is_told = operations.all and not moment.secrecy.shows_only_facts
-        self.verdict.setText(verdict_words(operations, moment.count) if is_told else "")
+        key = _MOMENTS_KEY if self.chart.moments else ""
+        self.verdict.setText(verdict_words(operations, moment.count) + key if is_told else "")
         tone = "broken" if verdict is ResponseVerdict.BROKEN else "text"
         set_style_property(self.verdict, "tone", tone)
 
