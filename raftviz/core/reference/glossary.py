@@ -350,7 +350,7 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     GlossaryEntry(
         "partition",
         "A network failure that divides the servers into groups that cannot reach each other. "
-        "Only a group with a [majority] can elect a [leader] and commit [entries].",
+        "Only a group with a [majority] can elect a [leader] and commit new [entries].",
         "§2",
         ("partitioned",),
     ),
