@@ -39,6 +39,7 @@ from raftviz.ui.stage.logs.words import cell_words, row_words, table_words
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.scene import cluster_picture
 from raftviz.ui.stage.ring.screen_reader_text import summary
+from raftviz.ui.stage.widget import Stage
 from tests.core.session.stories import shipped as played
 from tests.course import shipped_lessons
 from tests.random_runs import runs
@@ -329,3 +330,12 @@ def test_the_key_says_that_a_question_hides_commits_once_they_are_taught(hidden,
     pieces = logs_pieces(table, grid_for(table, LogsRoom(600, 400, 13, 13)))
     texts = {piece.look.text for piece in pieces if isinstance(piece.look, TextLook)}
     assert bool(texts & HIDDEN_KEY) is is_said
+
+
+@pytest.mark.parametrize("question", ["```{predict} Why?\n- [x] A\n- [ ] B\n```\n", ""])
+def test_a_step_hides_the_cards_only_for_an_open_question(question: str, qtbot) -> None:
+    run = start_lesson("# One\nLook.\n```{watch}\nhide: cards\n```\n" + question)
+    stage = Stage()
+    qtbot.addWidget(stage)
+    stage.show_moment(run.session.moment)
+    assert stage.rect().intersects(stage.logs.geometry()) == (not question)
