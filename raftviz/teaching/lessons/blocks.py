@@ -33,6 +33,14 @@ class Prose(TextBlock):
     """Text of a lesson that all students see."""
 
 
+@attrs.frozen
+class ProofLine(Prose):
+    """A line of the lesson's proof. The window collects these lines; elsewhere, ``text`` is a paragraph."""
+
+    claim: str
+    """The line without its number."""
+
+
 class Hint(TextBlock):
     """A hint for the student, which is hidden until the student opens it."""
 

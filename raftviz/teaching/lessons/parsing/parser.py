@@ -41,6 +41,7 @@ from raftviz.teaching.lessons.blocks import (
     LessonAction,
     Notes,
     PlayedAction,
+    ProofLine,
     Prose,
     RunComparison,
     SliderBlock,
@@ -180,6 +181,7 @@ class _Reader:
     """The statements so far. Later statements can use their bookmarks and their names of servers."""
     links: dict[tuple[str, str], int] = attrs.field(factory=dict)
     servers: int = 0
+    proof_lines: int = 0
     decision_ids: Counter[str] = attrs.field(factory=Counter)
 
     def start(
@@ -413,6 +415,15 @@ class _Reader:
             raise directive.error(message)
         return self._text(Prose, directive.text, directive.line + 1)
 
+    def proof(self, directive: Directive) -> Block:
+        if not directive.whole_text:
+            raise directive.error("“{proof}” needs a text")
+        self.proof_lines += 1
+        claim = self._text(Prose, directive.whole_text, directive.line)
+        label = f"**Proof, line {self.proof_lines}:** "
+        paper_text = claim.paper_text and label + claim.paper_text
+        return ProofLine(claim.line, label + claim.text, claim.text, paper_text=paper_text)
+
     def notes(self, directive: Directive) -> Block:
         return Notes(directive.line, directive.whole_text)
 
@@ -619,6 +630,7 @@ _DIRECTIVES: dict[str, tuple[Callable[[_Reader, Directive], Block], str, str]] =
     "compare": (_Reader.compare, "", ""),
     "hint": (_Reader.hint, "", ""),
     "paragraph": (_Reader.paragraph, "", "a text"),
+    "proof": (_Reader.proof, "", ""),
     "solution": (_Reader.solution, "", _STATEMENTS),
     "notes": (_Reader.notes, "", ""),
     "note": (_Reader.notes, "", ""),

@@ -12,6 +12,7 @@ from raftviz.teaching.lessons.blocks import (
     Bugfix,
     FuturesTask,
     PlayedAction,
+    ProofLine,
     Prose,
     RunComparison,
     SliderBlock,
@@ -36,6 +37,7 @@ from raftviz.ui.teaching.lessons.controller import LessonController
 from raftviz.ui.teaching.lessons.decide_card import decide_card
 from raftviz.ui.teaching.lessons.homework_step import tasks_note
 from raftviz.ui.teaching.lessons.mistake_cards import belief_cards, rule_after_tasks
+from raftviz.ui.teaching.lessons.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.question_card import PredictCard
 from raftviz.ui.teaching.lessons.recap_card import RecapCard
 
@@ -156,6 +158,7 @@ class StepWidgets:
         if self._lessons.side_trips.is_away:
             return widgets
         widgets += rule_after_tasks(run, self._lessons)
+        widgets += proof_cards(run, self._lessons, self.theme, self._size(PROSE_SCALE))
         if run.lesson.rules is not None and not run.is_finished:
             widgets.append(cards.RulesCard(run.lesson.rules))
         return [*widgets, *self._exercises(run)]
@@ -178,6 +181,8 @@ class StepWidgets:
     def _cards(self, block: Block, at: int, run: LessonRun) -> Iterator[QWidget]:
         """Yield the widgets for the block with the index ``at``. Most blocks have one widget or none."""
         match block:
+            case ProofLine():
+                pass  # The proof stands below all blocks.
             case Prose():
                 yield self._prose(block.text, run, self._size(PROSE_SCALE))
             case SliderBlock() if run.current.story and not block.story.goal:

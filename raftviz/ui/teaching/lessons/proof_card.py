@@ -1,0 +1,31 @@
+"""The proof of a lesson, which grows with each step that the student finishes."""
+
+from collections.abc import Iterator
+
+from PySide6.QtCore import Qt
+
+from raftviz.teaching.lessons.blocks import ProofLine
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.teaching.lessons.cards import StepCard, explanation_label
+from raftviz.ui.teaching.lessons.controller import LessonController
+
+
+def proof_cards(
+    run: LessonRun, lessons: LessonController, theme: Theme, scale: float
+) -> Iterator[StepCard]:
+    """Yield a card with the lines so far, if there are any. Those of the current step stand out."""
+    earlier = [line for step in run.lesson.steps[: run.number] for line in step.all(ProofLine)]
+    won = run.current.step.all(ProofLine) if run.current.is_done else []
+    if not (earlier or won):
+        return
+    card = StepCard("The proof")
+    card.column.setSpacing(4)
+    for number, line in enumerate([*earlier, *won], 1):
+        tone = "accent" if line in won else ""
+        mark = text_label(f"{number}.", scale=scale, tone=tone or "muted", wraps=False)
+        claim = explanation_label(line.claim, lessons, theme, scale=scale, tone=tone)
+        card.add(row_layout(None, (mark, 0, Qt.AlignmentFlag.AlignTop), (claim, 1), spacing=6))
+    yield card
