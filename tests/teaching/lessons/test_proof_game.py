@@ -46,14 +46,15 @@ def test_a_game_ends_when_each_candidate_of_its_task_has_lost(number, candidates
     assert run.current.is_done
 
 
-def test_further_elections_do_not_spoil_the_questions_about_other_logs():
+def test_further_elections_do_not_spoil_the_questions_of_the_proof():
     run = game(COMMITTED)
     for candidate in (5, 5, 4, 4):
         make_move(run, Elect(candidate, (1, 2, 3)))
-    while run.next() and run.current.step.title != "Possible logs":
-        run.questions.answer(0)
+    while run.next() and run.current.step.title != "The same game?":
+        run.solve(run.current.step)
+        assert {answer.departure for answer in run.current.answers.values()} == {None}
         run.reveals.leave()
-    assert [run.questions.answer(right).departure for right in (0, 2)] == [None, None]
+    assert run.current.step.title == "The same game?"
 
 
 def test_the_game_about_the_old_booking_begins_with_its_majority():

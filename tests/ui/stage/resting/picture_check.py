@@ -219,11 +219,7 @@ def passed_tokens(ring):
 
 
 def _overlaps(seen):
-    # With over four tokens for each server, as in a storm of elections, the lanes are too short for all.
-    is_storm = len(seen.ring.tokens) > 4 * len(seen.ring.servers)
-    passed = {shapes.message(sign.face).key for sign in passed_tokens(seen.ring) if is_storm}
-    in_ring = [(shape, drawn) for shape, drawn in seen.in_ring if shape.key not in passed]
-    for symbols in (in_ring, seen.in_logs):
+    for symbols in (seen.in_ring, seen.in_logs):
         texts = [text for _, drawn in symbols for text in drawn.texts]
         for (text, box), (other, other_box) in combinations(texts, 2):
             if box.touches(other_box):
