@@ -5,7 +5,6 @@ web pages.
 """
 
 import re
-import re
 from collections.abc import Callable, Mapping, Sequence
 from html import escape, unescape
 
