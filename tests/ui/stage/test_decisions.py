@@ -261,7 +261,7 @@ def test_after_a_decision_a_crowded_row_has_only_the_clients_that_matter() -> No
         for picture in pictures_of_round(0, lambda *_: draw_round("up-to-date", 8))
         if "scene" in picture.name
     )
-    assert len(harmed.state.clients) == 4
+    assert [client.is_passenger for client in harmed.state.clients] == [True] * 7
     assert [sign.client.is_broken for sign in harmed.ring.clients] == [True, True]
 
 

@@ -7,6 +7,7 @@ from PySide6.QtCore import QCoreApplication, QEvent
 
 from raftviz.core.explain.point import resting_point
 from raftviz.system.generators import result_of
+from raftviz.teaching.lessons.editions import UNSTORED
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.pointing import targets_of
 from raftviz.teaching.lessons.rounds import round_lesson
@@ -69,7 +70,7 @@ def pictures_of_round(number: int, draw=draw_round) -> Iterator[SeenPicture]:
     """Yield the question, the right answer, and all scenes after the most tempting wrong answer."""
     topic = [*TOPICS][number % len(TOPICS)]
     drawn, name = draw(topic, number), f"round-{number}"
-    run = LessonRun(read_lesson(round_lesson(drawn), "round"), solved=iter(()))
+    run = LessonRun(read_lesson(round_lesson(drawn), UNSTORED), solved=iter(()))
     home, start, decision = run.session, run.session.cursor, run.shown_decision
     yield _at_rest(f"{name}-opening", home)
     run.reveals.show_stop(run.questions.answer(decision.right))
