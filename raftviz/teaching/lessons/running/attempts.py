@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.running.trials import StepTrial
 
 ACT_NOW = "The clock has paused, so that you can act before the cluster goes on."
 YOUR_TURN = "The clock waits for your next action."
-STILL_OPEN = "The task is still open. You can go on from here, or try again."
+STILL_OPEN = "The task is still open. Go on, or try again."
 PLAY_OR_ACT = "The clock has paused. You can play, act, or try again."
 
 _MOST_LINES = 2
@@ -27,8 +27,12 @@ class AttemptFeedback:
     retry: DeadEnd | None = None
 
 
-def feedback_of(run: LessonRun, outlook: Outlook) -> AttemptFeedback | None:
-    """Return what the student reads while the picture rests, or None if the task says enough."""
+def feedback_of(run: LessonRun, outlook: Outlook | None) -> AttemptFeedback | None:
+    """Return what the student reads while the picture rests, or None if the task says enough.
+
+    The search for a way can take seconds, so a move gets its words before its ``outlook`` is known.
+    """
+    outlook = outlook or Outlook()
     session, step, dead_end = run.session, run.current, outlook.dead_end
     if not step.current_tasks or step.open_measurements or outlook.needs_time:
         return None

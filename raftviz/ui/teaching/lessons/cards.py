@@ -25,7 +25,7 @@ from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import link_button, push_button
 from raftviz.ui.base.widgets.code_comparison import comparison_html, fits_side_by_side
-from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, text_label
+from raftviz.ui.base.widgets.labels import PROSE_SCALE, TASK_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import (
     Item,
     StretchedItem,
@@ -190,7 +190,7 @@ class TaskCard(StepCard):
     def add_feedback(self, feedback: AttemptFeedback, try_again: Callable[[], None]) -> None:
         """Say what has come of an attempt. If it has missed the open task, offer to go back."""
         self.column.addSpacing(4)
-        self.add(text_label(feedback.sentence, scale=READING_SCALE, tone="accent"))
+        self.add(text_label(feedback.sentence, scale=min(self._scale, PROSE_SCALE)))
         if feedback.retry:
             tip = "Go back to a moment from which you can finish the task."
             self.retry = push_button("Try again", try_again, tip=tip)

@@ -72,11 +72,13 @@ class TaskWatcher(QObject):
         from raftviz.teaching.lessons.running import attempts  # noqa: PLC0415 - slow to import
 
         run, outlook, session = self._run, self._outlook, self._controller.session
-        if run is None or outlook is None:
+        if run is None or not self._attempt:
             return None
         if session.is_on_whiteboard:
             if not rests(session.moment):
                 return None
+        elif outlook is None:
+            return None
         elif self.is_playing:
             # If the student lets the clock run, no pause will come.
             dead_end = None if session.pauses_after else outlook.dead_end
@@ -177,9 +179,8 @@ class TaskWatcher(QObject):
             progress = step.position, step.block_index, [*step.done_tasks]
         if (attempt, progress) == (self._attempt, self._progress):
             self._follow_time()
-            if self._outlook and (
-                session.is_on_whiteboard or not self.is_playing
-            ):  # The move may have come to rest.
+            # A move may have come to rest.
+            if attempt and (session.is_on_whiteboard or not self.is_playing):
                 self.changed.emit()
             return
         # A task that an action has finished at once does not cancel the playback after this action.

@@ -80,6 +80,11 @@ def test_another_move_can_be_tried_again():
     assert attempt(LOSE, Crash(5), BOARD)[1].retry
 
 
+def test_a_move_gets_its_words_before_the_search_has_ended():
+    run, _ = attempt(LOSE, Crash(5), BOARD)
+    assert "S5 crashed." in feedback_of(run, None).sentence
+
+
 def test_an_authors_sentence_keeps_the_edition_and_the_indexes_of_blocks():
     texts = TWO_LEADERS, TWO_LEADERS + SENTENCE
     assert len({edition_of((FIVE + text).encode()) for text in texts}) == 1
