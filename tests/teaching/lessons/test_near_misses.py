@@ -1,20 +1,24 @@
-"""A task of the course is finished only by what its text asks for, and a near miss gets a note."""
+"""A task with the clock is finished only by what its text asks for, and a near miss gets a note."""
+
+from pathlib import Path
 
 import pytest
 
 from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.teaching.lessons.catalog import read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
-from tests.course import shipped_lessons
 from tests.teaching.lessons.running.wanderer import follow_way, make_move, outlook_of, wait
 
 pytestmark = pytest.mark.slow
+
+LESSONS = Path(__file__).parents[2] / "files" / "near-misses"
 
 THREE_WRITES = ["request a=1 to S1", 90, "request b=2 to S1", 90, "request c=3 to S1"]
 
 
 def played(lesson: int, step: int, moves: list[str | int]) -> LessonRun:
     """Return the run after these actions and waiting times in ms."""
-    run = LessonRun(shipped_lessons()[lesson - 1].lesson)
+    run = LessonRun(read_file(next(LESSONS.glob(f"{lesson:02}-*"))))
     for earlier in run.lesson.steps[: step - 1]:
         run.solve(earlier)
         run.next()
