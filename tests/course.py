@@ -43,6 +43,6 @@ def shipped_course() -> Iterator[None]:
 
 @cache
 def shipped_lessons() -> list[LessonFile]:
-    """Return the lessons and challenges that come with raftviz."""
+    """Return the lessons and challenges that come with raftviz, by the numbers of their files."""
     with shipped_course():
-        return all_lessons()
+        return sorted(all_lessons(), key=lambda found: found.path)

@@ -13,6 +13,7 @@ from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
 from raftviz.teaching.lessons.blocks import MeasurementTask, Task
 from raftviz.teaching.lessons.catalog import (
     LessonFile,
+    all_lessons,
     check_file,
     find_lesson,
     names_of,
@@ -173,9 +174,7 @@ def test_a_lesson_about_raft_has_two_answers_on_the_picture(found: LessonFile) -
 
 def test_the_lessons_have_the_same_order_as_their_files() -> None:
     orders = [
-        lesson_file.lesson.order
-        for lesson_file in sorted(SHIPPED, key=lambda lesson_file: lesson_file.path)
-        if lesson_file.lesson
+        lesson_file.lesson.order for lesson_file in SHIPPED if not lesson_file.lesson.is_challenge
     ]
     assert orders == sorted(orders)
     assert len(set(orders)) == len(orders)
@@ -206,7 +205,7 @@ def test_the_summary_of_each_lesson_matches_the_lesson() -> None:
             of.ids.former_steps,
             of.is_challenge,
         )
-        for lesson_file in SHIPPED
+        for lesson_file in all_lessons()
         if (of := lesson_file.lesson) is not None
     ]
     assert seen == there

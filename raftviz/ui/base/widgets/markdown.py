@@ -52,7 +52,8 @@ def pointers_in_html(html: str) -> list[str]:
 
 def pointing_html(sentence: str, theme: Theme) -> str:
     """Return a plain sentence with pointers and emphasis as HTML."""
-    parts, end = [], 0
+    parts: list[str] = []
+    end = 0
     for found in POINTER.finditer(sentence):
         before, end = sentence[end : found.start()], found.end()
         parts += escape(before), _anchor(link_of(found), theme), escape(found["words"]), "</a>"
