@@ -66,8 +66,7 @@ def test_crashing_a_wrong_server_costs_no_point(person: Person, first_answer: in
     crash(person, wrong_server=True)
     assert not any(button.isEnabled() for button in Student(person).card.choices)
     steps.answer(first_answer)
-    Student(person).card.restart.click()
-    crash(person, wrong_server=False)
+    Student(person).card.way_back.click()
     steps.answer(0)
     assert (state(person, 0).score.points, state(person, 0).reason) == (2, "")
 
