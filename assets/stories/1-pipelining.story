@@ -7,8 +7,8 @@ about "With pipelining, the leader S1 sends more requests without waiting for a 
 about "With batching, one request carries all entries that have waited."
 omits "Sending a message and writing to disk cost nothing here. Real servers spend time on each request, so batching saves them work."
 
-slider pipeline 1..8 "requests on the way (pipelining)"
-slider max_entries 1..8 "entries in a request (batching)"
+slider pipeline 1..8 "requests on the way, at most (pipelining)"
+slider max_entries 1..8 "entries in a request, at most (batching)"
 show 100..475ms
 measure tickets requests
 
