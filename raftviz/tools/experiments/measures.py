@@ -10,6 +10,7 @@ from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered, TimedOut
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.split_vote import split_votes
 from raftviz.core.sim.units import US_PER_S, duration_words
 from raftviz.raft.addresses import name
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteResponse
@@ -56,7 +57,7 @@ MEASURES: Mapping[str, Measure] = {
     ),
     "timeouts": Measure(
         "timeouts of candidates", "In {terms}, candidates timed out {value} before they had enough votes",
-        "time", "No candidate timed out",
+        "time", "No candidate had to try again",
     ),
     "split_votes": Measure("split votes", "The vote was split in {value}", "term", "No vote was split"),
 }  # fmt: skip
@@ -96,7 +97,8 @@ class RunNumbers:
         terms = [state.hosts[leader].server.current_term for leader in self._leaders]
         self.waiting = sum(client.operation is not None for client in clients)
         done_us = None if self.waiting else self.last_response_us
-        last_term = max(self._elections, default=0)
+        # The last election may still find a winner, unless its vote is already split.
+        open_term = None if split_votes(history, branch, last) else max(self._elections, default=0)
         self.values: dict[str, int | None] = {
             "tickets": None if done_us is None else done_us - start_us,
             "wait": None if done_us is None else max(self._waits_us),
@@ -108,7 +110,7 @@ class RunNumbers:
             "elections": len(self._elections),
             "timeouts": len(self._timeouts),
             "split_votes": sum(
-                candidates > 1 and term < last_term and term not in self._won_us
+                candidates > 1 and term != open_term and term not in self._won_us
                 for term, candidates in Counter(self._elections).items()
             ),
         }

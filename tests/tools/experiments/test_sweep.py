@@ -45,7 +45,7 @@ def test_elections_begin_to_fail_when_the_round_trip_exceeds_the_shortest_timeou
 
 
 def test_wider_ranges_of_timeouts_split_fewer_votes() -> None:
-    assert prepared_values("split-votes", "split_votes") == [12, 2, 0]
+    assert prepared_values("split-votes", "split_votes") == [13, 2, 0]
 
 
 def test_pre_vote_keeps_the_leader() -> None:

@@ -35,6 +35,9 @@ def count_trace(lines: Iterable[str], start_us: int, end_us: int) -> dict[str, i
     votes = [message for message in sent.values() if message["type"] == "RequestVoteResponse"]
     trips = [v["arrives_us"] - started[v["to"], v["term"]] for v in votes if v["vote_granted"]]
     terms = [term for _, term in started]
+    # The last term is decided if all running servers are its candidates.
+    running = sum(map(bool, roles.values()))
+    decided = {t for t in terms if t < max(terms) or terms.count(t) == running}
     is_done = done.keys() == asked.keys()
     return {
         "tickets": max(done.values()) - start_us if is_done else None,
@@ -50,7 +53,5 @@ def count_trace(lines: Iterable[str], start_us: int, end_us: int) -> dict[str, i
         "messages": len(sent),
         "elections": len(started),
         "timeouts": sum(event["old_role"] == "candidate" for event in having("election_started")),
-        "split_votes": len(
-            {t for t in terms if terms.count(t) > 1 and t < max(terms)} - won.keys()
-        ),
+        "split_votes": len({t for t in decided if terms.count(t) > 1} - won.keys()),
     }

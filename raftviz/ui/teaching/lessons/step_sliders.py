@@ -21,7 +21,7 @@ from raftviz.ui.teaching.lessons.page_zoom import keep_numbers_with_words
 from raftviz.ui.teaching.lessons.step_navigation import StepIndicator
 from raftviz.ui.tools.experiments.story_controller import StoryController
 from raftviz.ui.tools.experiments.story_sliders import StorySliders
-from raftviz.ui.tools.experiments.story_view import StoryView
+from raftviz.ui.tools.experiments.story_view import StoryView, timeline_key
 
 _MOVES: dict[int, int] = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}
 _CHOICES: dict[int, int] = {Qt.Key.Key_Up: 0, Qt.Key.Key_Down: -1}
@@ -52,8 +52,9 @@ class StepSliders(Overlay):
         self._omits = text_label(
             story.omits and f"What the model leaves out: {story.omits}", tone="muted"
         )
+        self.key = text_label(timeline_key(story), tone="muted")
         page = QWidget()
-        column_layout(page, (view, 1), self._omits, margins=8)
+        column_layout(page, (view, 1), self.key, self._omits, margins=8)
         column_layout(self, shrinking_area(page), margins=0)
         self.setAttribute(Qt.WidgetAttribute.WA_NoMousePropagation)
         self.column: StorySliders | None = None
@@ -92,7 +93,7 @@ class StepSliders(Overlay):
         for timeline in (self.view.timeline, self.view.kept):
             timeline.setFont(changed_font(self.font(), scale))
         self.view.set_theme(theme)
-        for widget in (self.view.keep_button, self._omits):
+        for widget in (self.view.keep_button, self.key, self._omits):
             widget.setHidden(audience.sees_slide)
         controller.set_positions(self._run.current.slider_positions or controller.story.start)
         if audience.sees_slide:  # The size of a slide's text depends on the result.

@@ -22,10 +22,8 @@ from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.base.widgets.panel import View, shrinking_area
 from raftviz.ui.tools.experiments.story_controller import StoryController
 from raftviz.ui.tools.experiments.story_sliders import StorySliders
-from raftviz.ui.tools.experiments.story_view import StoryView
+from raftviz.ui.tools.experiments.story_view import StoryView, timeline_key
 
-_KEY = "Slanted lines are messages, and green dots are tickets."
-_TIMERS = "Gray bars are election timers."
 _CLICK = "Click the timeline to watch that moment."
 
 
@@ -42,12 +40,11 @@ class StorySheet(QWidget):
         if (curve := self.view.curve) is not None:
             curve.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Maximum)
             add_items(column, 8, (curve, 100), curve.caption)
-        key = " ".join((_KEY, _TIMERS, _CLICK) if story.shows_timers else (_KEY, _CLICK))
         column_layout(
             right,
             text_label(story.about, scale=READING_SCALE),
             (self.view, 1),
-            text_label(key, tone="muted"),
+            text_label(f"{timeline_key(story)} {_CLICK}", tone="muted"),
             text_label(f"What the model leaves out: {story.omits}", tone="muted"),
             margins=(0, 0, 6, 0),
         )

@@ -4,6 +4,7 @@ from PySide6.QtCore import QEvent, QSize, Qt, Signal
 from PySide6.QtGui import QColor, QKeyEvent, QMouseEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
+from raftviz.tools.experiments.stories import SliderStory
 from raftviz.tools.experiments.sweep import StoryResult
 from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -165,3 +166,10 @@ class StoryView(QWidget):
             set_plain(self.kept_title, f"Kept ({story.positions_text(kept.positions)}): {results}.")
         for widget in (self.kept, self.kept_title, self.remove_button):
             widget.setVisible(kept is not None)
+
+
+def timeline_key(story: SliderStory) -> str:
+    """Return the sentences that explain the symbols in the timeline of a story."""
+    key = "Slanted lines are messages, and green dots are tickets."
+    bars = "Gray bars are election timers, striped bars candidates, and colored bars leaders."
+    return f"{key} {bars}" if story.shows_timers else key

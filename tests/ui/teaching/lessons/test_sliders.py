@@ -68,6 +68,12 @@ def test_show_me_moves_the_sliders_and_earns_nothing(person):
     assert place.sliders.controller.positions == (0, 0)
 
 
+def test_the_timeline_has_a_key(person):
+    key = panel(person).sliders.key
+    assert key.isVisible()
+    assert "lines are messages" in key.text()
+
+
 def test_the_next_step_uncovers_the_stage(person):
     place = panel(person)
     cover = place.sliders
